@@ -69,7 +69,7 @@ export interface Audit {
 /** The request that replays a history, which brings a node to a local state, and then gives the node an input. */
 export function question(node: string, history: History | undefined, input: Input, fresh = false): StepRequest {
   const starts = input.kind === "start";
-  return { node, history: starts ? [] : inputsOf(history), input, fresh };
+  return { node, history: starts ? [] : inputsOf(history), input, fresh, compares: false };
 }
 
 /** Keeps a second history of each local state, and lists the audits that are due. */

@@ -35,6 +35,9 @@ const longestHistory = 100;
  */
 const defaultExecutions = 200_000;
 
+/** A number that is larger than the count of different inputs in any search. */
+const mostInputs = 2 ** 24;
+
 /** Numbers of executions of protocol code. */
 export interface Effort {
   /** First executions, without those of the audit. */
@@ -70,7 +73,7 @@ export class ClusterSystem implements System {
   private readonly executor: Executor;
   private readonly unmergeable: ReadonlySet<number>;
   private executionsLeft: number;
-  private asked = new Map<string, { readonly local: Local; readonly number: number }>();
+  private asked = new Map<number, { readonly local: Local; readonly number: number }>();
   private readonly inputOfMessage: (number | undefined)[] = [];
 
   constructor(cluster: Cluster, options: SystemOptions) {
@@ -122,7 +125,7 @@ export class ClusterSystem implements System {
   }
 
   awaits(local: number, call: number): boolean {
-    return this.locals.get(local).awaited.has(call);
+    return this.locals.get(local).awaited.includes(call);
   }
 
   retired(message: number, call: number): number {
@@ -218,7 +221,7 @@ export class ClusterSystem implements System {
   private ask(local: number, number: number): Reaction | undefined {
     const state = this.locals.get(local);
     const known = state.known.get(number);
-    if (!known) this.asked.set(`${local}/${number}`, { local: state, number });
+    if (!known) this.asked.set(local * mostInputs + number, { local: state, number });
     return known?.reaction;
   }
 
@@ -238,8 +241,9 @@ export class ClusterSystem implements System {
       const name = this.nodes[local.node]!;
       // Fields that show the whole state need no comparison: their text already identifies an unchanged state.
       const compares = !local.shown.mergeable;
+      const { history } = question(name, local.first, input);
       return [
-        { ...question(name, local.first, input), compares },
+        { node: name, history, input, fresh: false, compares },
         question(name, local.second ?? local.first, input, true),
       ];
     });

@@ -109,27 +109,35 @@ export class CompiledReactions {
   private record(local: number, input: number, reaction: Reaction | undefined): number {
     if (!reaction) return unknown;
     const { whole, cut } = reaction;
-    const outcomes = [...whole, ...cut].map((outcome) => this.write(this.outcomeProgram(outcome)));
-    const idle = changesNothing(local, reaction) ? 1 : 0;
-    const program = this.write([idle, whole.length, outcomes.length, ...outcomes]);
+    const words = [changesNothing(local, reaction) ? 1 : 0, whole.length, whole.length + cut.length];
+    for (const outcome of whole) words.push(this.writeOutcome(outcome));
+    for (const outcome of cut) words.push(this.writeOutcome(outcome));
+    const program = this.write(words);
     this.programs.set(local, input, program);
     return program;
   }
 
-  private outcomeProgram(outcome: Outcome): number[] {
+  private writeOutcome(outcome: Outcome): number {
     const { local, sends, ends, seen, failure, todo, crash } = outcome;
     const number = this.outcomes.push(outcome) - 1;
     const { todo: asks, failure: fails, crash: crashes, plain } = outcomeKinds;
     const kind = todo !== undefined ? asks : failure ? fails : crash ? crashes : plain;
-    const watched = [...seen.entries()].filter(([, list]) => list !== 0).flat();
-    return [local, number, kind, sends.length, ...sends, ends.length, ...ends, watched.length / 2, ...watched];
+    const watched: number[] = [];
+    for (let fold = 0; fold < seen.length; fold++) if (seen[fold] !== 0) watched.push(fold, seen[fold]!);
+    const program = this.write([local, number, kind, sends.length]);
+    this.write(sends);
+    this.write([ends.length]);
+    this.write(ends);
+    this.write([watched.length / 2]);
+    this.write(watched);
+    return program;
   }
 
   private write(words: readonly number[]): number {
     const begin = this.used;
     this.used += words.length;
     if (this.used > this.code.length) this.code = enlarged(this.code, this.used * 2);
-    this.code.set(words, begin);
+    for (let at = 0; at < words.length; at++) this.code[begin + at] = words[at]!;
     return begin;
   }
 }
@@ -196,7 +204,7 @@ function set(all: Bits, local: number, message: number): void {
 }
 
 /** A map from pairs of integers to integers that are not negative, in one typed array. */
-class PairMap {
+export class PairMap {
   /** Slots of four integers: the pair, its value plus one, and one that is not used. */
   private slots = new Int32Array(4 << 6);
   private size = 0;

@@ -26,7 +26,8 @@ export class Graph {
   }
 
   add(to: number, successors: Successors, index: number, outcomes: readonly Outcome[]): void {
-    const [kind, outcome] = [successors.kind(index), successors.outcome(index)];
+    const kind = successors.kind(index);
+    const outcome = successors.outcome(index);
     const crashes = outcome !== noOutcome && outcomes[outcome]!.crash !== undefined;
     const nature = crashes ? Nature.fault : natureOf(kind, successors.early(index));
     const action = actionOf(kind, successors.process(index), successors.thing(index), this.processes);

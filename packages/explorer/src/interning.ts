@@ -192,7 +192,7 @@ export interface Local {
   /** The part of the state that the node itself showed after the step that led here. */
   readonly shown: Pick<StepResult, "fields" | "mergeable" | "proof" | "suspended" | "readsClock" | "draws">;
   /** Pending calls by number. */
-  readonly awaited: ReadonlySet<number>;
+  readonly awaited: readonly number[];
   readonly timers: readonly number[];
   readonly retries: readonly Retry[];
   /** The history that first led here; none before a start and after a crash. */

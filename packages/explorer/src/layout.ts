@@ -48,12 +48,20 @@ export const never = -1;
 /** No slot: this fault may happen any number of times. */
 export const unbounded = -2;
 
+/** Looks slots up in a table by node and receiver. All budgets share this one function, so that V8 keeps its optimized code for the next search. */
+function slotsIn(table: readonly number[], nodes: number, otherwise: number): SlotOf {
+  const slots = Int32Array.from({ length: nodes * nodes }, (_, place) => table[place] ?? otherwise);
+  return (node, receiver = 0) => slots[node * nodes + receiver]!;
+}
+
 /** The slots of all budgets. */
 export class Budgets {
   /** The initial value of each slot. */
   readonly initial: number[] = [];
   /** The cost of taking from each slot: 1 for a fault. */
   readonly costs: number[] = [];
+  /** The slots of events that take from no budget. */
+  readonly free: SlotOf;
   readonly crashes: SlotOf;
   readonly drops: SlotOf;
   readonly duplicates: SlotOf;
@@ -67,6 +75,7 @@ export class Budgets {
   constructor(faults: Faults, nodes: readonly NodeId[]) {
     this.faults = faults;
     this.slots = new Map(budgetNames.map((name) => [name, this.lay(name, nodes)]));
+    this.free = slotsIn([], nodes.length, unbounded);
     this.crashes = this.of("crashes");
     this.drops = this.of("drops");
     this.duplicates = this.of("duplicates");
@@ -76,9 +85,9 @@ export class Budgets {
   }
 
   private layLeeway(nodes: readonly NodeId[]): SlotOf {
-    if (!mayPause(this.faults)) return () => never;
-    const slots = nodes.map(() => this.add(0, 0));
-    return (node) => slots[node]!;
+    const slots: number[] = [];
+    if (mayPause(this.faults)) for (const node of nodes.keys()) slots[node * nodes.length] = this.add(0, 0);
+    return slotsIn(slots, nodes.length, never);
   }
 
   /** Tells whether a budget allows anything, at any place. */
@@ -94,14 +103,11 @@ export class Budgets {
   private lay(name: BudgetName, nodes: readonly NodeId[]): SlotOf {
     const budget = budgetOf(this.faults, name);
     const { at, cost } = faultKinds[name];
-    if (typeof budget === "number") {
-      const slot = this.slot(budget, cost);
-      return () => slot;
-    }
+    if (typeof budget === "number") return slotsIn([], nodes.length, this.slot(budget, cost));
     const slots: number[] = [];
     for (const [where, count] of Object.entries(budget))
       slots[placeOf(where, nodes, at === "link")] = this.slot(count, cost);
-    return (node, receiver = 0) => slots[node * nodes.length + receiver] ?? never;
+    return slotsIn(slots, nodes.length, never);
   }
 
   private slot(count: number, cost: number): number {

@@ -11,6 +11,7 @@ import {
   type Observed,
   type Plain,
 } from "@workbook/harness";
+import { PairMap } from "./compiled-reactions.ts";
 import { Interner } from "./interning.ts";
 
 /** A property that is broken, and the sentence that says how. */
@@ -30,7 +31,11 @@ class Fold {
   readonly monitor: Monitor<unknown>;
   readonly states = new Interner<unknown>();
   private readonly claims: readonly Always[];
-  private readonly steps: (MonitorStep | undefined)[][] = [];
+  /** The place of each known step in `steps`, by state and list of events. */
+  private places = new PairMap();
+  private readonly steps: MonitorStep[] = [];
+  /** The breach in each state that was judged; false if there is none. */
+  private readonly verdicts: (Broken | false)[] = [];
 
   constructor(monitor: Monitor<unknown>, claims: readonly Always[]) {
     this.monitor = monitor;
@@ -42,24 +47,29 @@ class Fold {
   }
 
   forgetSteps(): void {
+    this.places = new PairMap();
     this.steps.length = 0;
   }
 
   known(state: number, list: number): MonitorStep | undefined {
-    return this.steps[state]?.[list];
+    const place = this.places.get(state, list);
+    return place < 0 ? undefined : this.steps[place];
   }
 
   step(state: number, list: number, events: readonly Observed[]): MonitorStep {
-    const row = (this.steps[state] ??= []);
-    return (row[list] = this.work(state, events));
+    const step = this.work(state, events);
+    this.places.set(state, list, this.steps.push(step) - 1);
+    return step;
   }
 
   private work(from: number, events: readonly Observed[]): MonitorStep {
     let next = from;
     let broken: Broken | undefined;
     for (const event of events) {
-      next = this.number(this.monitor.observe(this.states.values[next], event));
-      broken ??= this.judge(next);
+      const before = this.states.values[next];
+      const after = this.monitor.observe(before, event);
+      if (after !== before) next = this.number(after);
+      broken ??= (this.verdicts[next] ??= this.judge(next) ?? false) || undefined;
     }
     return { next, broken };
   }
@@ -79,6 +89,7 @@ export class Monitors {
   onStep: ((fold: number, state: number, list: number) => void) | undefined;
   readonly folds: readonly Fold[];
   private readonly lists: Interner<readonly Observed[]>[];
+  private readonly events = new Interner<Observed>();
   private readonly goals: readonly Goal[];
 
   constructor(claims: readonly Always[], goals: readonly Goal[], others: readonly Monitor<unknown>[] = []) {
@@ -89,7 +100,7 @@ export class Monitors {
     ]);
     this.folds = [...monitors].map((monitor) => new Fold(monitor, claims));
     this.lists = this.folds.map(() => new Interner<readonly Observed[]>());
-    for (const list of this.lists) list.intern("[]", () => []);
+    for (const list of this.lists) list.intern("", () => []);
     this.goals = goals;
   }
 
@@ -100,9 +111,15 @@ export class Monitors {
 
   /** Numbers, for each monitor, the list of those events that it watches. */
   seen(events: readonly Observed[]): number[] {
-    return this.folds.map(({ monitor }, index) => {
-      const watched = events.filter(({ kind }) => monitor.watches.includes(kind));
-      return this.lists[index]!.intern(canonical(watched as unknown as Plain), () => watched);
+    const numbers: number[] = [];
+    return this.folds.map(({ monitor: { watches } }, index) => {
+      let key = "";
+      for (let at = 0; at < events.length; at++) {
+        const event = events[at]!;
+        if (!watches.includes(event.kind)) continue;
+        key += `${(numbers[at] ??= this.events.intern(canonical(event as unknown as Plain), () => event))},`;
+      }
+      return key === "" ? 0 : this.lists[index]!.intern(key, () => events.filter(({ kind }) => watches.includes(kind)));
     });
   }
 

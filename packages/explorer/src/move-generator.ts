@@ -11,7 +11,10 @@ import type { Guard, System } from "./system.ts";
 
 const { waiting, up, paused } = statuses;
 
-/** Enumerates moves, in an order that depends on the state alone. */
+/**
+ * Enumerates moves, in an order that depends on the state alone. Its loops count: most searches end before V8 has optimized them, and until
+ * then an iterator costs more than a move.
+ */
 export class MoveGenerator {
   readonly writer: SuccessorWriter;
   private readonly system: System;
@@ -125,7 +128,9 @@ export class MoveGenerator {
       const slot = this.slotOfTimers(process, quiet);
       if (slot === never) continue;
       const early = slot !== unbounded && this.budgets.costs[slot] !== 0;
-      for (const timer of this.writer.reactions.timers(local)) {
+      const timers = this.writer.reactions.timers(local);
+      for (let at = 0; at < timers.length; at++) {
+        const timer = timers[at]!;
         if (!this.allows(this.writer.reactions.guard(timer))) continue;
         const reaction = this.writer.reactions.expire(local, timer);
         this.writer.react(Kind.expire, process, timer, early, reaction, noMessage, slot);
@@ -160,7 +165,9 @@ export class MoveGenerator {
     for (let process = 0; process < this.layout.processes; process++) {
       const slot = quiet ? unbounded : this.writer.slot(this.budgets.timeouts(process));
       if (slot === never) continue;
-      for (const { call, request } of this.system.retries(this.local(process))) {
+      const retries = this.system.retries(this.local(process));
+      for (let at = 0; at < retries.length; at++) {
+        const { call, request } = retries[at]!;
         if (this.underWay(call)) continue;
         this.writer.spend(slot);
         this.writer.applier.send(this.writer.row, request);
@@ -173,7 +180,8 @@ export class MoveGenerator {
     const { system, budgets, inFlight, writer } = this;
     for (let i = 0; i < this.messageCount; i++) {
       const message = this.messages[i]!;
-      const [sender, receiver] = [system.sender(message), system.receiver(message)];
+      const sender = system.sender(message);
+      const receiver = system.receiver(message);
       const dropping = writer.slot(budgets.drops(sender, receiver));
       if (dropping !== never) {
         writer.spend(dropping);
@@ -194,7 +202,9 @@ export class MoveGenerator {
     const { writer } = this;
     for (let process = 0; process < this.layout.processes; process++) {
       const local = this.local(process);
-      for (const { kind, slotOf, pause } of this.eventsAt[writer.reactions.status(local)]!) {
+      const events = this.eventsAt[writer.reactions.status(local)]!;
+      for (let at = 0; at < events.length; at++) {
+        const { kind, slotOf, pause } = events[at]!;
         const slot = writer.slot(slotOf(process));
         if (slot === never) continue;
         if (pause) {

@@ -8,7 +8,7 @@ import {
   nodeEvents,
   nodeStatuses,
 } from "@workbook/harness/internal";
-import { type Budgets, type SlotOf, unbounded } from "./layout.ts";
+import type { Budgets, SlotOf } from "./layout.ts";
 import type { Outcome } from "./system.ts";
 
 /** The kinds of moves; an index into this list is a kind's number. The events of nodes are those of the harness's table. */
@@ -84,7 +84,7 @@ export function eventsByStatus(budgets: Budgets): PossibleEvent[][] {
     (Object.keys(others) as Exclude<NodeEventName, "start">[]).flatMap((name) => {
       const budget = budgetOfChoice(name);
       if (!canHappen(name, status) || (budget && !budgets.has(budget))) return [];
-      return [{ kind: Kind[name], slotOf: budget ? budgets.of(budget) : () => unbounded, pause: pauseOf(name) }];
+      return [{ kind: Kind[name], slotOf: budget ? budgets.of(budget) : budgets.free, pause: pauseOf(name) }];
     }),
   );
 }

@@ -93,12 +93,15 @@ export class Packing {
     into.fit(count, stride);
     const { words: packed, hashes, count: before } = into;
     for (let index = 0, change = 0; index < count; index++) {
-      const [at, length] = [(before + index) * stride, lengths[index]!];
+      const at = (before + index) * stride;
+      const length = lengths[index]!;
       if (length > this.longest) return false;
       for (let word = 0; word < stride; word++) packed[at + word] = origin.packed[origin.at + word]!;
-      let [lost, hash] = [0, origin.hash];
+      let lost = 0;
+      let hash = origin.hash;
       for (const end = ends[index]!; change < end; change += 2) {
-        const [field, value] = [changes[change]!, changes[change + 1]!];
+        const field = changes[change]!;
+        const value = changes[change + 1]!;
         lost |= this.change(packed, at, field, this.stored(field, value));
         hash ^= mix(field, value);
         if (field < origin.length) hash ^= mix(field, origin.words[field]!);
@@ -116,7 +119,9 @@ export class Packing {
 
   /** Gives a field of a packed row another value, and returns the bits for which there is no room. */
   private change(packed: Int32Array, at: number, field: number, value: number): number {
-    const [word, shift, mask] = [at + this.words[field]!, this.shifts[field]!, this.masks[field]!];
+    const word = at + this.words[field]!;
+    const shift = this.shifts[field]!;
+    const mask = this.masks[field]!;
     packed[word] = (packed[word]! & ~(mask << shift)) | ((value & mask) << shift);
     return value & ~mask;
   }

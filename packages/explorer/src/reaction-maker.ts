@@ -170,8 +170,12 @@ export class ReactionMaker {
   }
 
   private sendsOf(node: number, effects: readonly Effect[]): number[] {
-    const envelopes = effects.flatMap((effect) => envelopeOf(this.nodes[node]!, effect) ?? []);
-    return envelopes.map((envelope) => this.messages.number(envelope));
+    const sends: number[] = [];
+    for (const effect of effects) {
+      const envelope = envelopeOf(this.nodes[node]!, effect);
+      if (envelope) sends.push(this.messages.number(envelope));
+    }
+    return sends;
   }
 
   private endsOf({ node }: Local, input: Input): number[] {
@@ -208,10 +212,12 @@ export class ReactionMaker {
       status,
       harness,
       shown: { fields, mergeable, proof, suspended, readsClock, draws },
-      awaited: new Set(harness.calls.map(({ call }) => this.messages.callNumber(node, call))),
+      awaited: harness.calls.map(({ call }) => this.messages.callNumber(node, call)),
       timers: harness.expirable().map(({ input }) => this.inputNumber(input)),
       retries: this.retriesOf(node, harness),
       first,
+      second: undefined,
+      proven: undefined,
       exchanges: 0,
       known: new Map(),
     }));
@@ -257,10 +263,11 @@ function survivorsOf({ log, forced }: LocalState): number[] {
   return Array.from({ length: log.length - forced + 1 }, (_, survivors) => survivors);
 }
 
-function distinct(outcomes: readonly Outcome[]): Outcome[] {
+function distinct(outcomes: Outcome[]): Outcome[] {
+  if (outcomes.length < 2) return outcomes;
   const seen = new Map<string, Outcome>();
   for (const outcome of outcomes) {
-    const key = JSON.stringify([outcome.local, outcome.sends, outcome.ends, outcome.seen]);
+    const key = `${outcome.local} ${outcome.sends} ${outcome.ends} ${outcome.seen}`;
     if (!seen.has(key)) seen.set(key, outcome);
   }
   return [...seen.values()];

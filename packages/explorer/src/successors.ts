@@ -89,7 +89,8 @@ export class SuccessorWriter {
     }
     const { code } = this.reactions;
     const first = reaction + reactionWords.outcomes;
-    const [whole, all] = [first + code[reaction + reactionWords.whole]!, first + code[reaction + reactionWords.all]!];
+    const whole = first + code[reaction + reactionWords.whole]!;
+    const all = first + code[reaction + reactionWords.all]!;
     let changed = false;
     for (let at = first; at < whole; at++) {
       if (this.apply(kind, process, thing, early, code[at]!, consumed, slot, unbounded)) changed = true;

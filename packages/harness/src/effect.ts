@@ -43,8 +43,8 @@ export function isCrashPoint(effect: Effect): effect is CrashPoint {
 /** The effects that a crash after the k-th crash point leaves done. */
 export function prefixOf(effects: readonly Effect[], k: number): readonly Effect[] {
   let seen = 0;
-  for (const [index, effect] of effects.entries()) {
-    if (isCrashPoint(effect)) seen++;
+  for (let index = 0; index < effects.length; index++) {
+    if (isCrashPoint(effects[index]!)) seen++;
     if (seen > k) return effects.slice(0, index);
   }
   return effects;

@@ -64,7 +64,7 @@ export function agree(one: StepResult, other: StepResult): boolean {
     one.failure?.rule === other.failure?.rule &&
     one.todo === other.todo &&
     // Histories in which the same handlers began in another order are merged, so this order is no disagreement.
-    isSame([...one.suspended].sort(), [...other.suspended].sort()) &&
+    (isSame(one.suspended, other.suspended) || isSame(one.suspended.toSorted(), other.suspended.toSorted())) &&
     isSame(one.effects as readonly Plain[], other.effects as readonly Plain[])
   );
 }

@@ -3,6 +3,7 @@
  * shown beside diagrams. The writer calls none of the node's own code, which could lie.
  */
 import { type Captures, capturesOf } from "./captures.ts";
+import { quoted, remembered } from "./plain.ts";
 import { Refusal } from "./refusal.ts";
 
 /** The text of the fields, and marks for state that the text cannot show. */
@@ -62,10 +63,12 @@ export function fieldsOf(
 
 /** Numbers objects in the order in which they are first seen. */
 export class Numbering {
-  private readonly numbers = new WeakMap<object, number>();
+  /** Made only when it is needed: few nodes keep such objects, and each WeakMap costs the garbage collector time. */
+  private numbers: WeakMap<object, number> | undefined;
   private count = 0;
 
   of(value: object): number {
+    this.numbers ??= new WeakMap();
     const number = this.numbers.get(value) ?? this.count++;
     this.numbers.set(value, number);
     return number;
@@ -113,7 +116,7 @@ class Writer {
   write(value: unknown): string {
     if (++this.values > this.most) tooLarge(`more than ${this.most.toLocaleString("en-US")} values`);
     if (value === null || value === undefined || typeof value === "boolean") return String(value);
-    if (typeof value === "string") return JSON.stringify(this.counted(value));
+    if (typeof value === "string") return quoted(this.counted(value));
     if (typeof value === "number") return Object.is(value, -0) ? "-0" : String(value);
     if (typeof value === "bigint") return `${value}n`;
     if (typeof value === "function" && !capturesOf(value))
@@ -154,8 +157,8 @@ class Writer {
     if (Array.isArray(value)) return this.list(value);
     // Plain objects come first: most objects are plain, and the checks below take longer than writing one down.
     if (Object.getPrototypeOf(value) === Object.prototype) return this.own(value) || "{}";
-    if (value instanceof Set) return `Set {${this.each(setValues.call(value))}}${this.own(value)}`;
-    if (value instanceof Map) return `Map {${this.each(mapEntries.call(value), " → ")}}${this.own(value)}`;
+    if (value instanceof Set) return `Set {${this.members(value)}}${this.own(value)}`;
+    if (value instanceof Map) return `Map {${this.entries(value)}}${this.own(value)}`;
     if (value instanceof Date) return `Date ${Date.prototype.getTime.call(value)}`;
     const kind = opaque.find((type) => value instanceof type);
     if (kind || ArrayBuffer.isView(value)) return this.hidden(kind?.name ?? "bytes", value);
@@ -176,33 +179,41 @@ class Writer {
 
   private list(value: readonly unknown[]): string {
     if (value.length > this.most) tooLarge(`more than ${this.most.toLocaleString("en-US")} values`);
-    const items = Array.from({ length: value.length }, (_, at) => (at in value ? this.write(value[at]) : "empty"));
-    const more = this.own(value, (key) => typeof key === "string" && (key === "length" || /^\d+$/.test(key)));
-    return `[${items.join(", ")}]${more}`;
+    let text = "";
+    for (let at = 0; at < value.length; at++) text = listed(text, at in value ? this.write(value[at]) : "empty");
+    // The length is the first key after those of the items.
+    const keys = Reflect.ownKeys(value);
+    return `[${text}]${this.own(value, keys.slice(keys.lastIndexOf("length") + 1))}`;
   }
 
-  private each(items: Iterable<unknown>, between?: string): string {
-    const written: string[] = [];
-    for (const item of items)
-      written.push(between ? (item as unknown[]).map((part) => this.write(part)).join(between) : this.write(item));
-    return written.join(", ");
+  private members(set: ReadonlySet<unknown>): string {
+    let text = "";
+    eachMember.call(set, (member) => void (text = listed(text, this.write(member))));
+    return text;
+  }
+
+  private entries(map: ReadonlyMap<unknown, unknown>): string {
+    let text = "";
+    eachEntry.call(map, (value, key) => void (text = listed(text, `${this.write(key)} → ${this.write(value)}`)));
+    return text;
   }
 
   /** Own fields in braces; nothing when there are none. Accessors are not called. */
-  private own(value: object, skipped: (key: string | symbol) => boolean = () => false): string {
-    const written: string[] = [];
+  private own(value: object, keys = Reflect.ownKeys(value)): string {
+    if (keys.length === 0) return "";
+    let written = "";
     const limits = this.limitsOf(value);
-    for (const key of Reflect.ownKeys(value)) {
-      if (skipped(key)) continue;
+    for (let at = 0; at < keys.length; at++) {
+      const key = keys[at]!;
       const field = Object.getOwnPropertyDescriptor(value, key)!;
-      if (this.left.has(field.value) && "value" in field && field.value !== undefined) continue;
+      if (field.value !== undefined && this.left.has(field.value)) continue;
       const limit = limits?.[key as string];
       if (limit === 0) continue;
       const shown = limit !== undefined && field.value >= limit ? limit : field.value;
       const text = "value" in field ? this.write(shown) : this.hidden("accessor");
-      written.push(`${this.key(key)}: ${text}`);
+      written = listed(written, `${typeof key === "symbol" ? this.hidden("symbol") : keyText(key)}: ${text}`);
     }
-    return written.length === 0 ? "" : `{ ${written.join(", ")} }`;
+    return written === "" ? "" : `{ ${written} }`;
   }
 
   private limitsOf(value: object): Readonly<Record<string, number>> | undefined {
@@ -215,18 +226,21 @@ class Writer {
     return name === undefined ? undefined : fields[name];
   }
 
-  private key(key: string | symbol): string {
-    if (typeof key === "symbol") return this.hidden("symbol");
-    if (key.startsWith(privateMark)) return `#${key.slice(privateMark.length)}`;
-    return /^[\w$-]+$/.test(key) ? key : JSON.stringify(key);
-  }
-
   private hidden(what: string, value?: object): string {
     if (what !== "function") this.complete = false;
     if (value) this.opaque.push(steady.has(what) ? this.known.of(value) : this.known.next());
     return `<${what}>`;
   }
 }
+
+function listed(list: string, item: string): string {
+  return list === "" ? item : `${list}, ${item}`;
+}
+
+const keyText = remembered((key) => {
+  if (key.startsWith(privateMark)) return `#${key.slice(privateMark.length)}`;
+  return /^[\w$-]+$/.test(key) ? key : JSON.stringify(key);
+});
 
 const bound = new WeakMap<object, boolean>();
 const functionText = Function.prototype.toString;
@@ -249,8 +263,8 @@ function readAt(read: Captures["read"], at: number): unknown {
   }
 }
 
-const setValues = Set.prototype.values;
-const mapEntries = Map.prototype.entries;
+const eachMember = Set.prototype.forEach;
+const eachEntry = Map.prototype.forEach;
 
 /** The name of an object's class; empty for a plain object. It is read from data properties alone, so that no getter runs. */
 export function classNameOf(value: object): string {

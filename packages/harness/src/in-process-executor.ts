@@ -8,35 +8,38 @@ import {
   type StepResult,
 } from "./executor.ts";
 import { Incarnation } from "./incarnation.ts";
-import { restoreIntrinsics } from "./intrinsics.ts";
+import { checkFor, type IntrinsicsCheck, restoreIntrinsics } from "./intrinsics.ts";
 import type { NodeId } from "./plain.ts";
 import { type Evaluation, Modules, type Source } from "./source.ts";
 import type { PromiseWatch, Surroundings } from "./surroundings.ts";
 
 /**
- * An executor in this process. Each node has modules of its own, evaluated once and kept for all its runs, except for
- * requests that ask for fresh ones.
+ * An executor in this process. Each node has modules of its own, kept for all its runs, except for requests that ask for fresh ones. One
+ * evaluation stands for all of them as long as no run changes it.
  *
  * @throws Refusal (from `execute`) when the source cannot be evaluated
  */
 export function inProcessExecutor(source: Source, surroundings: Surroundings): LiveExecutor {
   const watching = new Watching(surroundings);
-  let modules = new Modules(source);
+  const check = checkFor(source.sparesBuiltIns);
+  let modules = new Modules(source, true);
+  // A live run cannot be repeated, so its nodes never share modules on trust.
+  const alive = new Modules(source, false, check);
   const started = new Set<NodeId>();
   const run: Run = async (requests) => {
-    const results = await executeUnwatched(requests, modules, surroundings, watching.watch);
+    const results = await unwatched(check, executeAll(requests, modules, watching));
     if (results && modules.areUntouched()) return results;
     if (results) {
       // A run has changed its modules. The requests run again, and from now on fresh modules are evaluated anew.
       modules = new Modules(source, false);
-      const again = await executeUnwatched(requests, modules, surroundings, watching.watch);
+      const again = await unwatched(check, executeAll(requests, modules, watching));
       if (again) return again;
     }
     // A shared built-in object was changed. The requests run again in new modules, with a check after every step, to find the node.
     modules = new Modules(source, modules.renews);
-    return executeAll(requests, modules, surroundings, watching.watch, true);
+    return executeAll(requests, new Modules(source, false, restoreIntrinsics), watching, true);
   };
-  const starts = new Starts(run, (node) => modules.isOpen(node));
+  const starts = new Starts(run, () => modules.areOpen);
   return {
     async execute(requests) {
       watching.begin();
@@ -51,7 +54,7 @@ export function inProcessExecutor(source: Source, surroundings: Surroundings): L
       }
     },
     begin: ({ fresh = false } = {}) =>
-      liveRun((node) => (fresh ? modules.evaluate(true) : modules.of(node, true)), surroundings, watching, started),
+      liveRun((node) => (fresh ? alive.fresh() : alive.of(node)), check, watching, started),
     lanes: 1,
   };
 }
@@ -66,10 +69,10 @@ class Starts {
   /** Each node's start, with its result in fresh modules. */
   private readonly known = new Map<NodeId, { readonly request: StepRequest; readonly result: StepResult }>();
   private readonly run: Run;
-  private readonly isOpen: (node: NodeId) => boolean;
+  private readonly isOpen: () => boolean;
 
-  /** @param isOpen tells whether the node's modules show every change, and have not been changed */
-  constructor(run: Run, isOpen: (node: NodeId) => boolean) {
+  /** @param isOpen tells whether the modules show every change, and have not been changed */
+  constructor(run: Run, isOpen: () => boolean) {
     this.run = run;
     this.isOpen = isOpen;
   }
@@ -82,9 +85,7 @@ class Starts {
     const asked = requests.filter((_, at) => !spared[at]);
     const starts = [...new Set(requests.map(({ node }) => node))].flatMap((node) => this.known.get(node) ?? []);
     const results = await this.run([...asked, ...starts.map(({ request }) => request)]);
-    const isSame = starts.every(
-      ({ request, result }, at) => this.isOpen(request.node) && agree(results[asked.length + at]!, result),
-    );
+    const isSame = starts.every(({ result }, at) => this.isOpen() && agree(results[asked.length + at]!, result));
     if (isSame) await this.learn(requests);
     else this.end();
     if (!isSame && spared.includes(true)) return undefined;
@@ -97,8 +98,8 @@ class Starts {
     const unknown = new Map(
       requests.filter(({ node }) => !this.known.has(node)).map((one) => [one.node, startOf(one)]),
     );
-    const starts = [...unknown.values()].filter(({ node }) => this.isTrusted && this.isOpen(node));
-    if (starts.length === 0) return;
+    if (unknown.size === 0 || !this.isTrusted || !this.isOpen()) return;
+    const starts = [...unknown.values()];
     const results = await this.run(starts.flatMap((start) => [start, { ...start, fresh: true }]));
     for (const [at, request] of starts.entries()) {
       const [own, fresh] = [results[2 * at]!, results[2 * at + 1]!];
@@ -130,18 +131,12 @@ function startOf({ node, history, input }: StepRequest): StepRequest {
 async function executeAll(
   requests: readonly StepRequest[],
   modules: Modules,
-  surroundings: Surroundings,
-  watch: PromiseWatch | undefined,
-  watchful: boolean,
+  { surroundings, watch }: Watching,
+  watchful = false,
 ): Promise<StepResult[]> {
   const results: StepResult[] = [];
   for (const { node, history, input, fresh, compares } of requests) {
-    const incarnation = new Incarnation(
-      node,
-      fresh ? modules.freshOf(node, watchful) : modules.of(node, watchful),
-      surroundings,
-      watchful,
-    );
+    const incarnation = new Incarnation(node, fresh ? modules.fresh() : modules.of(node), surroundings, watchful);
     for (const earlier of history) {
       const continuing = incarnation.advance(earlier, watch);
       if (continuing) await continuing;
@@ -153,15 +148,10 @@ async function executeAll(
 }
 
 /** Checks the shared built-in objects once, at the end. Returns `undefined` if one was changed: then no answer counts. */
-async function executeUnwatched(
-  requests: readonly StepRequest[],
-  modules: Modules,
-  surroundings: Surroundings,
-  watch: PromiseWatch | undefined,
-): Promise<StepResult[] | undefined> {
+async function unwatched(check: IntrinsicsCheck, execution: Promise<StepResult[]>): Promise<StepResult[] | undefined> {
   try {
-    const results = await executeAll(requests, modules, surroundings, watch, false);
-    return restoreIntrinsics() === undefined ? results : undefined;
+    const results = await execution;
+    return check() === undefined ? results : undefined;
   } catch (error) {
     if (restoreIntrinsics() === undefined) throw error;
     return undefined;
@@ -172,7 +162,7 @@ async function executeUnwatched(
 class Watching {
   watch: PromiseWatch | undefined;
   private runs = 0;
-  private readonly surroundings: Surroundings;
+  readonly surroundings: Surroundings;
 
   constructor(surroundings: Surroundings) {
     this.surroundings = surroundings;
@@ -198,7 +188,7 @@ class Watching {
  */
 function liveRun(
   evaluationFor: (node: NodeId) => Evaluation,
-  surroundings: Surroundings,
+  check: IntrinsicsCheck,
   watching: Watching,
   started: Set<NodeId>,
 ): LiveRun {
@@ -206,7 +196,7 @@ function liveRun(
   watching.begin();
 
   const begin = (node: NodeId): Incarnation => {
-    const incarnation = new Incarnation(node, evaluationFor(node), surroundings, true);
+    const incarnation = new Incarnation(node, evaluationFor(node), watching.surroundings, true);
     alive.set(node, incarnation);
     return incarnation;
   };
@@ -218,7 +208,7 @@ function liveRun(
       // The first start of each run is checked too, for changes that were made since.
       const looks = alive.size === 1 || !started.has(node);
       started.add(node);
-      return incarnation.live(input, watching.watch, looks);
+      return incarnation.live(input, watching.watch, looks ? check : undefined);
     },
     close() {
       watching.end();

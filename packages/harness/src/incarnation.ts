@@ -7,7 +7,7 @@ import type { CallId, Effect, Input } from "./effect.ts";
 import type { LiveStep, StepResult } from "./executor.ts";
 import { classNameOf, type FieldLimits, type Fields, fieldsOf, limitsAny, Numbering } from "./fields.ts";
 import { marksOf } from "./hidden-state.ts";
-import { restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
+import { type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
 import { LocalState } from "./local-state.ts";
 import { assertMayAct, makeContext, namesOfPending, type Pending, settlePending } from "./make-context.ts";
 import { handlerName } from "./message.ts";
@@ -101,12 +101,12 @@ export class Incarnation {
    * Takes a step and returns its effects alone. It returns synchronously if the watch saw no promise touched, since no continuation is left
    * then.
    *
-   * @param looks checks the shared built-in objects after a start
+   * @param check checks the shared built-in objects after a start
    */
-  live(input: Input, watch: PromiseWatch | undefined, looks: boolean): LiveStep | Promise<LiveStep> {
+  live(input: Input, watch: PromiseWatch | undefined, check?: IntrinsicsCheck): LiveStep | Promise<LiveStep> {
     watch?.touched();
     this.begin(input, false);
-    if (looks && input.kind === "start") this.notes.changed(restoreIntrinsics());
+    if (check && input.kind === "start") this.notes.changed(check());
     if (!watch || watch.touched()) return this.afterContinuations();
     this.running = false;
     return this.done();

@@ -116,6 +116,27 @@ export function restoreIntrinsics(): string | undefined {
   return restoreAll(saved);
 }
 
+/** Undoes changes to built-in objects, and returns the name of a changed one. */
+export type IntrinsicsCheck = () => string | undefined;
+
+/**
+ * Makes the check for one source. Code that names no way to the built-in objects can still reach two of them by a key from its data, such as
+ * `"__proto__"`. So each check looks at those two. The first, the 16th and the 256th look at all, and so on: a name can be computed.
+ */
+export function checkFor(sparesBuiltIns = false): IntrinsicsCheck {
+  let isTrusted = sparesBuiltIns;
+  let checks = 0;
+  let next = 1;
+  return () => {
+    if (isTrusted && ++checks < next && (differenceIn(saved[0]!) ?? differenceIn(saved[1]!)) === undefined)
+      return undefined;
+    next = checks * 16;
+    const changed = restoreIntrinsics();
+    if (changed !== undefined) isTrusted = false;
+    return changed;
+  };
+}
+
 /** Restores only the objects through which a change could keep an `await` from ever ending. */
 export function restoreAwaiting(): string | undefined {
   return restoreAll(awaiting);
@@ -150,7 +171,7 @@ const unnamed: readonly [string, object][] = [
 ];
 
 const saved: readonly SavedObject[] = [
-  // Object.prototype is the first to be put back.
+  // Object.prototype is the first to be put back. Object follows it.
   saveObject("Object.prototype", Object.prototype),
   ...found(constructors).flatMap(([name, made]) => [
     saveObject(name, made),

@@ -5,7 +5,7 @@
 
 import type { Decision } from "./context.ts";
 import type { CallId, Effect, Input } from "./effect.ts";
-import { canonical, deepFreeze, type NodeId, type Plain } from "./plain.ts";
+import { canonical, deepFreeze, type NodeId, type Plain, quoted } from "./plain.ts";
 
 /** The input that a node gets when a timer, a sleep or a call's timeout expires. */
 export type Expiry = Extract<Input, { kind: "timer" | "wake" | "expire" }>;
@@ -29,6 +29,8 @@ export interface PendingCall {
   readonly retry: boolean;
 }
 
+const none: readonly never[] = Object.freeze([]);
+
 /** The harness's own state of one incarnation. */
 export class LocalState {
   readonly incarnation: number;
@@ -37,7 +39,7 @@ export class LocalState {
   /** Milliseconds of virtual time, as far as the node has been told. */
   clock: number;
   decided: Decision | undefined;
-  private records: SharedList<Plain>;
+  private records: SharedLog;
   private running = new SharedMap<string, PendingTimer>();
   private pending = new SharedMap<CallId, PendingCall>();
   private step = 0;
@@ -46,14 +48,18 @@ export class LocalState {
 
   constructor(incarnation: number, durable: readonly Plain[], clock = 0) {
     this.incarnation = incarnation;
-    this.records = new SharedList(deepFreeze(durable));
+    this.records = new SharedLog(deepFreeze(durable));
     this.forced = durable.length;
     this.clock = clock;
   }
 
   /** An independent copy. */
   clone(): LocalState {
-    const copy = Object.assign(new LocalState(this.incarnation, []), this);
+    const copy = new LocalState(this.incarnation, none, this.clock);
+    copy.forced = this.forced;
+    copy.decided = this.decided;
+    copy.step = this.step;
+    copy.callCount = this.callCount;
     copy.records = this.records.copy();
     copy.running = this.running.copy();
     copy.pending = this.pending.copy();
@@ -127,7 +133,7 @@ export class LocalState {
         this.forced = this.records.length;
         return;
       case "compact":
-        this.records = new SharedList(effect.records);
+        this.records = new SharedLog(effect.records);
         this.forced = this.records.length;
         return;
       case "decide":
@@ -170,13 +176,15 @@ export class LocalState {
    * @param readsClock true if the node has read the clock, so that time is part of its state
    */
   identity(readsClock: boolean): string {
-    const ranks = [...new Set(this.timers.map(({ setAt }) => setAt))].sort((a, b) => a - b);
-    const timers = this.timers
-      .map(({ input, ms, setAt, deadline }) => canonical([input, ms, ranks.indexOf(setAt), readsClock ? deadline : 0]))
-      .sort();
+    let rank = -1;
+    // Timers stand in the order in which they were set.
+    const timers = this.timers.map(({ input, ms, setAt, deadline }, at, all) => {
+      if (at === 0 || setAt !== all[at - 1]!.setAt) rank++;
+      return `${quoted(timerKey(input))} ${ms} ${rank} ${readsClock ? deadline : 0}`;
+    });
     const calls = this.calls.map(({ call }) => call);
-    const rest = [this.incarnation, this.forced, this.decided ?? null, this.callCount, readsClock ? this.clock : 0];
-    return canonical([...rest, timers, calls, this.log]);
+    const counts = `${this.incarnation} ${this.forced} ${this.decided} ${this.callCount} ${readsClock ? this.clock : 0}`;
+    return `${counts} [${timers.sort()}] [${calls}] ${this.records.text}`;
   }
 
   private start(input: PendingTimer["input"], ms: number): void {
@@ -204,22 +212,25 @@ export function timerKey(input: Expiry): string {
   }
 }
 
-// A list that grows at its end and has cheap copies: for a log, which is copied with every state that it is part of.
+// A log and a map with cheap copies: they are copied with every state that they are part of.
 
-/** A growing list. Copies share what they have in common. */
-class SharedList<T> {
+/** A growing list of records. Copies share what they have in common. */
+class SharedLog {
   /** The items, which copies share. Each copy sees only its own first `length` items. */
-  private items: T[];
-  private shown: readonly T[] | undefined;
+  private items: Plain[];
+  private shown: readonly Plain[] | undefined;
+  /** The text of the first `spelled` items. */
+  private spelling = "";
+  private spelled = 0;
   length: number;
 
-  constructor(items: readonly T[]) {
+  constructor(items: readonly Plain[]) {
     this.items = [...items];
     this.length = items.length;
   }
 
   /** Adds an item. If another copy has added one since, this copy first moves its own items to a new array. */
-  push(item: T): void {
+  push(item: Plain): void {
     if (this.items.length > this.length) this.items = this.items.slice(0, this.length);
     this.items.push(item);
     this.length++;
@@ -227,25 +238,39 @@ class SharedList<T> {
   }
 
   /** All items, as they are now; frozen. */
-  get all(): readonly T[] {
+  get all(): readonly Plain[] {
     return (this.shown ??= Object.freeze(this.items.slice(0, this.length)));
   }
 
   /** The items from `begin` up to, not including, `end`. */
-  slice(begin: number, end: number): T[] {
+  slice(begin: number, end: number): Plain[] {
     return this.items.slice(begin, Math.min(end, this.length));
   }
 
   /** An independent copy. */
-  copy(): SharedList<T> {
-    return Object.assign(new SharedList<T>([]), this);
+  copy(): SharedLog {
+    const copy = new SharedLog(none);
+    copy.items = this.items;
+    copy.length = this.length;
+    copy.shown = this.shown;
+    copy.spelling = this.spelling;
+    copy.spelled = this.spelled;
+    return copy;
+  }
+
+  /** All items as canonical text. */
+  get text(): string {
+    while (this.spelled < this.length) this.spelling += `${canonical(this.items[this.spelled++])},`;
+    return this.spelling;
   }
 }
 
+const empty = new Map<never, never>();
+
 /** A map whose entries are in the order in which they were last set. */
 class SharedMap<K, V> {
-  private entries: Map<K, V> = new Map();
-  private shared = false;
+  private entries: Map<K, V> = empty;
+  private shared = true;
   /** The key that was set last: while it is there, its entry is the last one. */
   private last: K | undefined;
 
@@ -277,18 +302,21 @@ class SharedMap<K, V> {
   }
 
   values(): V[] {
-    return [...this.entries.values()];
+    return this.entries.size === 0 ? [] : [...this.entries.values()];
   }
 
   /** A copy that can go another way. */
   copy(): SharedMap<K, V> {
     this.shared = true;
-    return Object.assign(new SharedMap<K, V>(), this);
+    const copy = new SharedMap<K, V>();
+    copy.entries = this.entries;
+    copy.last = this.last;
+    return copy;
   }
 
   private own(): void {
     if (!this.shared) return;
-    this.entries = new Map(this.entries);
+    this.entries = this.entries.size === 0 ? new Map() : new Map(this.entries);
     this.shared = false;
   }
 }

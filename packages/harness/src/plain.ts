@@ -158,6 +158,8 @@ function grouped(count: number): string {
 /** Writes plain data as canonical JSON: keys in order, no white space. Two values are equal if their texts are. */
 export function canonical(value: Plain | undefined): string {
   if (value === undefined) return "null";
+  if (typeof value === "string") return quoted(value);
+  if (typeof value === "number" && Number.isFinite(value)) return `${value}`;
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   let text = "";
   // Loops, since a search spells some hundred thousand values: with `map` and `join` each takes twice as long.
@@ -167,7 +169,7 @@ export function canonical(value: Plain | undefined): string {
   }
   for (const key of orderedKeys(value)) {
     const item = value[key];
-    if (item !== undefined) text += `${text === "" ? "" : ","}${spelledKey(key)}:${canonical(item)}`;
+    if (item !== undefined) text += `${text === "" ? "" : ","}${quoted(key)}:${canonical(item)}`;
   }
   return `{${text}}`;
 }
@@ -201,17 +203,25 @@ function orderedKeys(value: object): string[] {
   return keys;
 }
 
-/** Quoted keys, which are kept because the same few are written again and again. */
-const spelledKeys = new Map<string, string>();
-const mostKeys = 1_000;
-
-function spelledKey(key: string): string {
-  const known = spelledKeys.get(key);
-  if (known !== undefined) return known;
-  const spelled = JSON.stringify(key);
-  if (spelledKeys.size < mostKeys) spelledKeys.set(key, spelled);
-  return spelled;
+/** Keeps the spellings of short texts, because the same few names and keys are written again and again. */
+export function remembered(spell: (text: string) => string): (text: string) => string {
+  const spellings = new Map<string, string>();
+  return (text) => {
+    if (text.length > longestRemembered) return spell(text);
+    const known = spellings.get(text);
+    if (known !== undefined) return known;
+    if (spellings.size === mostRemembered) spellings.clear();
+    const spelled = spell(text);
+    spellings.set(text, spelled);
+    return spelled;
+  };
 }
+
+const longestRemembered = 40;
+const mostRemembered = 2_000;
+
+/** A text in quotes, as JSON has it. */
+export const quoted = remembered((text) => JSON.stringify(text));
 
 function isArray(value: Plain): value is readonly Plain[] {
   return Array.isArray(value);

@@ -2,7 +2,7 @@
 import type { Cluster } from "./cluster.ts";
 import type { Context } from "./context.ts";
 import type { FieldLimits } from "./fields.ts";
-import { restoreIntrinsics, sharedBy } from "./intrinsics.ts";
+import { type IntrinsicsCheck, sharedBy } from "./intrinsics.ts";
 import type { NodeId } from "./plain.ts";
 import { Refusal } from "./refusal.ts";
 import { Sandbox } from "./sandbox.ts";
@@ -19,7 +19,7 @@ export interface Evaluation {
   /** Left out if all fields mean what they hold. */
   readonly limits?: FieldLimits | undefined;
   /** A replacement for the next evaluation; left out if something in the modules may change without a trace. */
-  readonly renewal?: Renewal;
+  readonly renewal?: Renewal | undefined;
 }
 
 /** Modules that pass for new as long as no run has changed them. */
@@ -36,9 +36,12 @@ export interface Renewal {
 export interface Source {
   /**
    * Evaluates all modules afresh.
+   * @param renews false if no renewal is needed, which takes as long to prepare as the evaluation
    * @throws Refusal when they cannot be evaluated: the sentence says what, where and what to do
    */
-  evaluate(): Evaluation;
+  evaluate(renews?: boolean): Evaluation;
+  /** True if the code names no way to change a built-in object. */
+  readonly sparesBuiltIns?: boolean | undefined;
 }
 
 /** A source for code that is already loaded, such as a test's own classes: every evaluation shares its modules. */
@@ -59,62 +62,51 @@ export function sourceOf(cluster: Cluster): Source {
 
 /** The evaluated modules of each node. */
 export class Modules {
-  /** True if modules that no run has changed may pass for fresh ones. */
+  /** True if modules that no run has changed may pass for fresh ones, and for those of another node. */
   readonly renews: boolean;
   private readonly kept = new Map<NodeId, Evaluation>();
-  private readonly trusted = new Set<Renewal>();
+  /** The modules that serve all nodes and all fresh runs, on trust, until {@link Modules.areUntouched} checks them. */
+  private common: Renewal | undefined;
   private readonly source: Source;
+  private readonly check: IntrinsicsCheck | undefined;
 
-  constructor(source: Source, renews = true) {
+  /** @param check finds out whether loading the modules changes a shared built-in object */
+  constructor(source: Source, renews: boolean, check?: IntrinsicsCheck) {
     this.source = source;
     this.renews = renews;
+    this.check = check;
   }
 
-  /**
-   * The modules of one node, which no other node shares.
-   *
-   * @param watchful checks whether loading them changes a shared built-in object
-   */
-  of(node: NodeId, watchful: boolean): Evaluation {
-    const evaluation = this.kept.get(node) ?? this.evaluate(watchful);
+  /** The modules of one node. No other node sees a change to them. */
+  of(node: NodeId): Evaluation {
+    const evaluation = this.kept.get(node) ?? this.fresh();
     this.kept.set(node, evaluation);
     return evaluation;
   }
 
-  /** True if every change to the node's modules is visible, and none has been made. */
-  isOpen(node: NodeId): boolean {
-    return this.renews && this.kept.get(node)?.renewal !== undefined;
-  }
-
-  /** Modules for a single run. The node's own may serve again, on trust, until {@link Modules.areUntouched} checks them. */
-  freshOf(node: NodeId, watchful: boolean): Evaluation {
-    const renewal = this.renews && !watchful ? this.of(node, watchful).renewal : undefined;
-    if (!renewal) return this.evaluate(watchful);
-    this.trusted.add(renewal);
-    return renewal.renewed();
-  }
-
-  /** Checks that the modules that have passed for fresh since the last check were indeed unchanged. */
-  areUntouched(): boolean {
-    const trusted = [...this.trusted];
-    this.trusted.clear();
-    return trusted.every((renewal) => renewal.isUntouched());
-  }
-
-  evaluate(watchful: boolean): Evaluation {
-    if (!watchful) return this.source.evaluate();
+  /** Modules that no run has changed. */
+  fresh(): Evaluation {
+    if (this.common) return this.common.renewed();
     try {
-      const evaluation = this.source.evaluate();
-      assertUnchanged();
+      const evaluation = this.source.evaluate(this.renews);
+      if (this.renews) this.common = evaluation.renewal;
       return evaluation;
-    } catch (error) {
-      assertUnchanged();
-      throw error;
+    } finally {
+      assertUnchanged(this.check?.());
     }
+  }
+
+  /** True if every change to the modules is visible, and none has been made. */
+  get areOpen(): boolean {
+    return this.common !== undefined;
+  }
+
+  /** Checks that the modules that have served on trust were indeed unchanged. */
+  areUntouched(): boolean {
+    return this.common?.isUntouched() ?? true;
   }
 }
 
-function assertUnchanged(): void {
-  const changed = restoreIntrinsics();
+function assertUnchanged(changed: string | undefined): void {
   if (changed !== undefined) throw new Refusal("real-world", `loading the file ${sharedBy(changed)}`);
 }

@@ -120,26 +120,24 @@ export class FaultInjector {
   private readonly splitting: number;
   private readonly relapsing: number;
   private readonly straggling: number;
-  private readonly slow: Uint8Array;
+  private readonly slow: Float64Array;
   private readonly delay: (random: RandomNumbers) => number;
   private readonly outage: (random: RandomNumbers) => number;
   private readonly atMost: Swarm["atMost"];
 
   constructor(nodes: readonly NodeId[], latency: Latency, swarm: Swarm, random: RandomNumbers) {
-    const links = nodes.flatMap((from) => nodes.map((to) => linkName(from, to)));
-    const drawn = (chance: Chance, places: readonly string[]) => scaled(chance, places, severity(random));
+    const drawn = (chance: Chance, places: "nodes" | "links" = "nodes") =>
+      scaled(chance, nodes, places, severity(random));
     this.size = nodes.length;
     this.random = random;
-    this.crashing = drawn(swarm.crash, nodes);
-    this.dropping = drawn(swarm.drop, links);
-    this.duplicating = drawn(swarm.duplicate, links);
-    this.splitting = nodes.length < 2 ? 0 : drawn(swarm.partition, ["all"])[0]!;
-    this.slow = Uint8Array.from(drawn(swarm.slow, links), (chance) => (random.happens(chance) ? 1 : 0));
+    this.crashing = drawn(swarm.crash);
+    this.dropping = drawn(swarm.drop, "links");
+    this.duplicating = drawn(swarm.duplicate, "links");
+    this.splitting = nodes.length < 2 ? 0 : swarm.partition * severity(random);
+    this.slow = drawn(swarm.slow, "links").map((chance) => (random.happens(chance) ? 1 : 0));
     this.further = nodeFaults.flatMap((name) => {
       const chance = swarm[name];
-      return chance === undefined
-        ? []
-        : [{ name, kind: budgetOfChoice(name) as FaultKind, chances: drawn(chance, nodes) }];
+      return chance === undefined ? [] : [{ name, kind: budgetOfChoice(name) as FaultKind, chances: drawn(chance) }];
     });
     this.relapsing = swarm.relapse ?? 0;
     this.straggling = swarm.straggle ?? 0;
@@ -201,7 +199,10 @@ function severity(random: RandomNumbers): number {
   return drawn < absence ? 0 : (drawn - absence) / (1 - absence);
 }
 
-function scaled(chance: Chance, places: readonly string[], severity: number): Float64Array {
-  const most = (place: string) => (typeof chance === "number" ? chance : (chance[place] ?? 0));
-  return Float64Array.from(places, (place) => most(place) * severity);
+/** The probabilities of a fault at each place: at each node, or on each link. */
+function scaled(chance: Chance, nodes: readonly NodeId[], places: "nodes" | "links", severity: number): Float64Array {
+  if (typeof chance === "number")
+    return new Float64Array(places === "links" ? nodes.length ** 2 : nodes.length).fill(chance * severity);
+  const names = places === "links" ? nodes.flatMap((from) => nodes.map((to) => linkName(from, to))) : nodes;
+  return Float64Array.from(names, (name) => (chance[name] ?? 0) * severity);
 }

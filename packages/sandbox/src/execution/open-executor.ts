@@ -49,12 +49,14 @@ export async function openExecutor(kind: ExecutorKind, options: ExecutorOptions)
       : {
           close: async () => {},
           ...inProcessExecutor(
-            bundleSource(bundle, options.cluster, { clock: { now: () => performance.now(), patienceMs: patience } }),
+            bundleSource(bundle, options.cluster, { clock: { now, patienceMs: patience } }),
             nodeSurroundings(),
           ),
         };
   return { ...executor, bundle };
 }
+
+const now = () => performance.now();
 
 /** An executor in this process: fast, and for code that you trust as your own. */
 export function inProcess(options: ExecutorOptions): Promise<SubmissionExecutor> {

@@ -8,10 +8,10 @@ import {
   closeIntrinsics,
   describeThrown,
   type Evaluation,
-  type FieldLimits,
   isWatched,
   NotImplemented,
   Refusal,
+  type Renewal,
   Sandbox,
   type Source,
   stepLimit,
@@ -74,14 +74,21 @@ export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, ente
   const values = Object.values(names);
   const run = compiled(bundle, Object.keys(names), scriptName);
 
-  const evaluate = (): Evaluation => {
+  const evaluate = (renews = true): Evaluation => {
     top = undefined;
     sandbox.begin();
     const definition = attempt(sandbox, () => definitionIn(run(...values), cluster.name, bundle.exerciseId));
     if (definition instanceof NotImplemented) return unwritten(sandbox, definition);
-    return built(sandbox, definition, cluster, top && ModuleState.of(top, new Set(values)), bundle.limits);
+    const state = renews && top ? ModuleState.of(top, new Set(values)) : undefined;
+    const renewed = () => built(sandbox, definition, cluster, { limits: bundle.limits, renewal });
+    const renewal: Renewal | undefined = state && {
+      renewed,
+      isUntouched: () => state.isUntouched,
+      placeOf: (object) => state.placeOf(object),
+    };
+    return renewed();
   };
-  return { evaluate };
+  return { evaluate, sparesBuiltIns: bundle.sparesBuiltIns };
 }
 
 type Run = (...values: unknown[]) => object;
@@ -102,8 +109,7 @@ function built(
   sandbox: Sandbox,
   definition: ClusterDefinition,
   cluster: ClusterCall,
-  state: ModuleState | undefined,
-  limits: FieldLimits | undefined,
+  { limits, renewal }: Pick<Evaluation, "limits" | "renewal">,
 ): Evaluation {
   sandbox.begin();
   const { name, params } = cluster;
@@ -116,13 +122,7 @@ function built(
     nodes: Object.keys(made.nodes),
     answersAtOnce: made.answersAtOnce,
     create: (node, ctx) => (made.nodes[node] ?? unknownNode(name, node))(ctx),
-    ...(state && {
-      renewal: {
-        renewed: () => built(sandbox, definition, cluster, state, limits),
-        isUntouched: () => state.isUntouched,
-        placeOf: (object) => state.placeOf(object),
-      },
-    }),
+    renewal,
   };
 }
 

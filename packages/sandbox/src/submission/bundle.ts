@@ -38,6 +38,8 @@ export interface Bundle {
   readonly tick: string;
   /** The limits of the fields of the target's own classes. */
   readonly limits?: FieldLimits;
+  /** True if the target's own code names no way to change a built-in object. */
+  readonly sparesBuiltIns?: boolean;
   /** The hash of the sources, the same on every machine. */
   readonly hash: string;
   /** The target's own files by the names that positions have; present in a bundle for a debugger. */

@@ -3,6 +3,7 @@ import type { FieldLimits } from "@workbook/harness";
 import type { Function as AnyFunction, AnyNode, Node, Program } from "acorn";
 import { full } from "acorn-walk";
 import { analyze } from "eslint-scope";
+import { sparesBuiltIns } from "./built-ins.ts";
 import { type BundleMap, type Place, placeOf, type Segment } from "./bundle-map.ts";
 import { showCaptures } from "./captures.ts";
 import type { Insertion } from "./insertion.ts";
@@ -54,6 +55,7 @@ export interface Counted {
   readonly map: BundleMap;
   readonly insertions: readonly Insertion[];
   readonly limits: FieldLimits;
+  readonly sparesBuiltIns: boolean;
 }
 
 /** Puts the counters in. */
@@ -92,6 +94,7 @@ export function instrument({ code, others = [], program, map, tick, top, pausabl
     map: { ...map, mappings: moved(code, insertions, map.mappings) },
     insertions,
     limits,
+    sparesBuiltIns: sparesBuiltIns(program, isOwn),
   };
 }
 
