@@ -8,7 +8,7 @@ import {
   type StepResult,
 } from "./executor.ts";
 import { Incarnation } from "./incarnation.ts";
-import { checkFor, type IntrinsicsCheck, restoreIntrinsics } from "./intrinsics.ts";
+import { type IntrinsicsCheck, restoreIntrinsics } from "./intrinsics.ts";
 import type { NodeId } from "./plain.ts";
 import { type Evaluation, Modules, type Source } from "./source.ts";
 import type { PromiseWatch, Surroundings } from "./surroundings.ts";
@@ -21,7 +21,7 @@ import type { PromiseWatch, Surroundings } from "./surroundings.ts";
  */
 export function inProcessExecutor(source: Source, surroundings: Surroundings): LiveExecutor {
   const watching = new Watching(surroundings);
-  const check = checkFor(source.sparesBuiltIns);
+  const { check = restoreIntrinsics } = source;
   let modules = new Modules(source, true);
   // A live run cannot be repeated, so its nodes never share modules on trust.
   const alive = new Modules(source, false, check);

@@ -20,6 +20,7 @@ export {
 } from "./faults.ts";
 export { type FieldLine, fieldLines } from "./field-lines.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./in-flight.ts";
+export { rareCheck } from "./intrinsics.ts";
 export { type Change, changeBy, eventsAt, isNodeEvent, type NodeEvent, type SilentEvent } from "./node-changes.ts";
 export {
   canHappen,

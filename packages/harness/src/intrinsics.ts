@@ -120,17 +120,15 @@ export function restoreIntrinsics(): string | undefined {
 export type IntrinsicsCheck = () => string | undefined;
 
 /**
- * Makes the check for one source. Code that names no way to the built-in objects can still reach two of them by a key from its data, such as
- * `"__proto__"`. So each check looks at those two. The first, the 16th and the 256th look at all, and so on: a name can be computed.
+ * Makes a check for code that names no way to the built-in objects. Such code can still reach two of them by a key from its data, such as
+ * `"__proto__"`, so each check looks at those two. One check in 64 looks at all, because a name can be computed. After a find, each one does.
  */
-export function checkFor(sparesBuiltIns = false): IntrinsicsCheck {
-  let isTrusted = sparesBuiltIns;
+export function rareCheck(): IntrinsicsCheck {
+  let isTrusted = true;
   let checks = 0;
-  let next = 1;
   return () => {
-    if (isTrusted && ++checks < next && (differenceIn(saved[0]!) ?? differenceIn(saved[1]!)) === undefined)
-      return undefined;
-    next = checks * 16;
+    const isDue = !isTrusted || checks++ % 64 === 0;
+    if (!isDue && (differenceIn(saved[0]!) ?? differenceIn(saved[1]!)) === undefined) return undefined;
     const changed = restoreIntrinsics();
     if (changed !== undefined) isTrusted = false;
     return changed;

@@ -40,8 +40,8 @@ export interface Source {
    * @throws Refusal when they cannot be evaluated: the sentence says what, where and what to do
    */
   evaluate(renews?: boolean): Evaluation;
-  /** True if the code names no way to change a built-in object. */
-  readonly sparesBuiltIns?: boolean | undefined;
+  /** A cheaper check of the built-in objects that is enough for this code. */
+  readonly check?: IntrinsicsCheck | undefined;
 }
 
 /** A source for code that is already loaded, such as a test's own classes: every evaluation shares its modules. */

@@ -30,11 +30,12 @@ const effects: Monitor<readonly Seen[]> = {
   observe: (seen, event) => {
     if (event.kind !== "emit") return seen;
     const what = canonical(event.observation);
-    const before = seen.find((one) => one.node === event.node && one.what === what);
-    const rest = seen.filter((one) => one !== before);
+    const { node } = event;
+    const later = seen.findIndex((one) => (one.node === node ? one.what >= what : one.node > node));
+    const at = later < 0 ? seen.length : later;
+    const isKnown = seen[at]?.node === node && seen[at].what === what;
     // Counts only to two: more would make every repetition a new state.
-    const now = { node: event.node, what, times: Math.min(2, (before?.times ?? 0) + 1) };
-    return [...rest, now].sort((a, b) => (`${a.node} ${a.what}` < `${b.node} ${b.what}` ? -1 : 1));
+    return seen.toSpliced(at, isKnown ? 1 : 0, { node, what, times: isKnown ? 2 : 1 });
   },
 };
 
@@ -63,9 +64,8 @@ export interface EffectKind {
 /** The values of such effects, as canonical text. */
 function valuesOf(seen: readonly Seen[], { node, field }: EffectKind): string[] {
   const start = `{${canonical(field)}:`;
-  return seen.flatMap((one) =>
-    one.node === node && one.what.startsWith(start) ? [one.what.slice(start.length, -1)] : [],
-  );
+  const found = seen.filter((one) => one.node === node && one.what.startsWith(start));
+  return found.map(({ what }) => what.slice(start.length, -1));
 }
 
 /**

@@ -28,17 +28,21 @@ export function fieldOf<V>(record: PersistentRecord<V>, name: string): V | undef
   return valueAt(record, { hash: hashOf(name), name });
 }
 
-/** All fields and their values, in the order of their names. */
-export function fieldsOf<V>(record: PersistentRecord<V>): [string, V][] {
+/**
+ * Fields and their values, in the order of their names.
+ *
+ * @param matches chooses the fields. A claim is judged after each change, and should not sort all fields to find that none is wrong
+ */
+export function fieldsOf<V>(record: PersistentRecord<V>, matches?: (value: V) => boolean): [string, V][] {
   const fields: [string, V][] = [];
   const add = (field: PersistentRecord<V>): void => {
     if (field === null) return;
-    fields.push([field.name, field.value]);
+    if (!matches || matches(field.value)) fields.push([field.name, field.value]);
     add(field.before);
     add(field.after);
   };
   add(record);
-  return fields.sort(([one], [other]) => (one < other ? -1 : 1));
+  return fields.sort((one, other) => (one[0] < other[0] ? -1 : 1));
 }
 
 /** Sets a field, or removes it if there is no value. Returns the changed record. */

@@ -27,6 +27,9 @@ describe("a persistent record", () => {
       record = withField(record, name, value);
       expect(fieldOf(record, name)).toBe(value);
       expect(fieldsOf(record)).toEqual([...map].sort(([one], [other]) => (one < other ? -1 : 1)));
+      expect(fieldsOf(record, (value) => value % 2 === 0)).toEqual(
+        fieldsOf(record).filter(([, value]) => value % 2 === 0),
+      );
     }
   });
 

@@ -6,10 +6,10 @@ import { isWatched } from "@workbook/harness";
 import type { AnyNode, Node, Program } from "acorn";
 import { fullAncestor } from "acorn-walk";
 
-/** Names that lead from any value to a built-in object. */
-const ways = /^(prototype|__proto__|constructor|getPrototypeOf|getOwnPropertyDescriptors?|__lookup[GS]etter__)$/;
-/** Names under which code can find the built-in objects without naming them. */
-const worlds = new Set(["globalThis", "global", "self", "window", "Reflect", "Proxy", "Function"]);
+/** Names that lead from any value to a built-in object, or that add a field which `Object.keys` does not list. */
+const ways = /^(prototype|constructor|[gs]etPrototypeOf|(getOwn|define)Propert\w+|__\w+__)$/;
+/** Names with which code can do the same. */
+const worlds = new Set(["globalThis", "Reflect", "Proxy", "Function", "Symbol"]);
 /** Fields of `Number` and `Math` that cannot be set. */
 const constants = /^((MAX|MIN)_(SAFE_INTEGER|VALUE)|(POSI|NEGA)TIVE_INFINITY|EPSILON|NaN|PI|E)$/;
 /** Methods of lists that only call their argument, as in `map(Number)`. */

@@ -16,7 +16,7 @@ import {
   type Source,
   stepLimit,
 } from "@workbook/harness";
-import { awaits, noteCaptures } from "@workbook/harness/internal";
+import { awaits, noteCaptures, rareCheck } from "@workbook/harness/internal";
 import type { Bundle } from "./bundle.ts";
 import { locator } from "./bundle-map.ts";
 import { harnessModule, harnessName } from "./harness-module.ts";
@@ -72,14 +72,14 @@ export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, ente
     },
   };
   const values = Object.values(names);
-  const run = compiled(bundle, Object.keys(names), scriptName);
+  const { run, check } = compiled(bundle, Object.keys(names), scriptName);
 
   const evaluate = (renews = true): Evaluation => {
     top = undefined;
     sandbox.begin();
     const definition = attempt(sandbox, () => definitionIn(run(...values), cluster.name, bundle.exerciseId));
     if (definition instanceof NotImplemented) return unwritten(sandbox, definition);
-    const state = renews && top ? ModuleState.of(top, new Set(values)) : undefined;
+    const state = renews && top ? ModuleState.of(top, new Set(values), bundle.sparesBuiltIns) : undefined;
     const renewed = () => built(sandbox, definition, cluster, { limits: bundle.limits, renewal });
     const renewal: Renewal | undefined = state && {
       renewed,
@@ -88,18 +88,21 @@ export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, ente
     };
     return renewed();
   };
-  return { evaluate, sparesBuiltIns: bundle.sparesBuiltIns };
+  return { evaluate, check };
 }
 
-type Run = (...values: unknown[]) => object;
+interface Compiled extends Pick<Source, "check"> {
+  run(...values: unknown[]): object;
+}
 
 /** Compiled bundles, so that the next search profits from what V8 has optimized in this one. */
-const compilations = new WeakMap<Bundle, Run>();
+const compilations = new WeakMap<Bundle, Compiled>();
 
-function compiled(bundle: Bundle, names: readonly string[], filename: string): Run {
+function compiled(bundle: Bundle, names: readonly string[], filename: string): Compiled {
   const known = compilations.get(bundle);
   if (known) return known;
-  const made = compileFunction(bundle.code, [...names], { filename }) as Run;
+  const run = compileFunction(bundle.code, [...names], { filename }) as Compiled["run"];
+  const made = { run, check: bundle.sparesBuiltIns ? rareCheck() : undefined };
   compilations.set(bundle, made);
   return made;
 }

@@ -201,10 +201,15 @@ function isOpenClass({ superClass, body }: Class | AnonymousClassDeclaration): b
 /** The values at the top of modules, saved right after their evaluation. */
 export class ModuleState {
   private readonly objects: readonly SavedObject[];
+  /** Methods and arrow functions without fields. They are most of the objects, and a list of their keys is much cheaper than a comparison. */
+  private readonly bare: readonly object[];
   private readonly places: ReadonlyMap<object, number>;
 
-  private constructor(objects: readonly SavedObject[]) {
-    this.objects = objects;
+  private constructor(objects: readonly SavedObject[], onlyAssigns: boolean) {
+    const isBare = ({ object, keys }: SavedObject) =>
+      onlyAssigns && typeof object === "function" && keys.every((key) => key === "length" || key === "name");
+    this.objects = objects.filter((saved) => !isBare(saved));
+    this.bare = objects.filter(isBare).map(({ object }) => object);
     this.places = new Map(objects.map(({ object }, place) => [object, place]));
   }
 
@@ -212,9 +217,10 @@ export class ModuleState {
    * Saves all objects that can be reached from the values at the top of modules.
    *
    * @param given values there that do not belong to the modules: the names of the simulated world
+   * @param onlyAssigns true if the code can add fields by assignment alone
    * @returns `undefined` when one of the objects can change unseen
    */
-  static of(values: readonly unknown[], given: ReadonlySet<unknown>): ModuleState | undefined {
+  static of(values: readonly unknown[], given: ReadonlySet<unknown>, onlyAssigns = false): ModuleState | undefined {
     const found = new Set<object>();
     const add = (value: unknown) => {
       if ((typeof value !== "object" && typeof value !== "function") || value === null) return;
@@ -229,7 +235,7 @@ export class ModuleState {
       objects.push(saved);
       for (const { value, get, set } of saved.fields) [value, get, set].forEach(add);
     }
-    return new ModuleState(objects);
+    return new ModuleState(objects, onlyAssigns);
   }
 
   /** The place of a saved object. */
@@ -239,6 +245,7 @@ export class ModuleState {
 
   /** True if no saved object has changed. */
   get isUntouched(): boolean {
+    if (this.bare.some((made) => Object.keys(made).length > 0)) return false;
     try {
       return this.objects.every((saved) => differenceIn(saved) === undefined);
     } catch {

@@ -49,6 +49,9 @@ describe("modules are evaluated anew", () => {
     ["", "Ponger.last = 1;"],
     ["", "Ponger.prototype.last = 1;"],
     ["", "Ponger.prototype.onPing.last = 1;"],
+    ["", "this.onPing.last = 1;"],
+    ["", "Object.defineProperty(this.onPing, 'last', { value: 1 });"],
+    ["", "this.onPing[Symbol.for('last')] = 1;"],
     ["class Base { declare static last: number; }", "Base.last = 1;"],
   ])("when a run has left something behind: %s %s", async (top, deed) => {
     const modules = await evaluated(top, deed);
