@@ -67,7 +67,9 @@ export class JudgeChild {
     this.isWalled = walled !== undefined;
     // A learner's own test may print. The terminal shows it, but the output of the command stays free of it.
     const stdio = ["ignore", 2, 2, "ipc"] as const;
-    this.process = walled ?? fork(join(packages, "judge-process.mjs"), [], { execArgv: flags, stdio: [...stdio] });
+    // From version 22 on, Node keeps what it has compiled for the next process.
+    const env = { ...process.env, NODE_COMPILE_CACHE: join(packages, "compiled") };
+    this.process = walled ?? fork(join(packages, "judge-process.mjs"), [], { execArgv: flags, env, stdio: [...stdio] });
     this.process.on("message", (message: FromJudge) => this.receive(message));
     this.process.once("exit", () => {
       this.hasEnded = true;
