@@ -1,4 +1,4 @@
-/** Operations on lists that Node.js 20 lacks. */
+/** Operations on lists and maps that Node.js 20 lacks. */
 
 /** Groups items by a key, in the order in which the keys appear. */
 export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
@@ -13,4 +13,13 @@ export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) =
 /** Drops repeated items. */
 export function unique<Item>(items: readonly Item[]): Item[] {
   return [...new Set(items)];
+}
+
+/** Makes a function that computes its value for each key once. */
+export function memoized<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const values = new Map<Key, Value>();
+  return (key) => {
+    if (!values.has(key)) values.set(key, compute(key));
+    return values.get(key)!;
+  };
 }

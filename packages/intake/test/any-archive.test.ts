@@ -5,8 +5,7 @@ import fc from "fast-check";
 import { pack } from "tar-stream";
 import { expect, it } from "vitest";
 import { ZipFile } from "yazl";
-import type { Opened } from "../src/collect/archive.ts";
-import { openArchive } from "../src/collect/entries.ts";
+import { type Opened, openArchive } from "../src/collect/entries.ts";
 
 interface File {
   readonly path: string;

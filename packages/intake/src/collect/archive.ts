@@ -1,15 +1,22 @@
-/** Archives, and the entries of any source: formats told by their first bytes, limits, and errors in sentences that tell an instructor what to do. */
+/** Archives. Zip and tar archives are read alike, from front to back, whether a submission or a whole download. */
 
-import { closeSync, openSync, readSync } from "node:fs";
-import { diskPath } from "../read/spelling.ts";
+import { isUtf8 } from "node:buffer";
+import { closeSync, createReadStream, openSync, readFileSync, readSync, statSync } from "node:fs";
+import { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { createGunzip } from "node:zlib";
+import { extract } from "tar-stream";
+import { fromBufferPromise, getFileNameLowLevel, openPromise, type Entry as ZipEntry, type ZipFile } from "yauzl";
+import { momentAt } from "../read/moment.ts";
+import { diskPath, nameOfBytes } from "../read/spelling.ts";
+import { pathOf } from "./file-names.ts";
 
 /** A format that can be read, or the name of one that cannot. */
-export type ArchiveFormat = "zip" | "tar" | "gzip" | { readonly unreadable: string };
+export type ArchiveFormat = Packed["format"] | { readonly unreadable: string };
 
 /** Bytes at the beginning that are enough to tell a format. */
 const headLength = 512;
 
-const ending = /\.(zip|tar|tgz|tar\.gz|gz|7z|rar|tar\.bz2|tbz2?|bz2|tar\.xz|txz|xz|tar\.zst|zst)$/i;
 const starts: readonly (readonly [start: string, format: ArchiveFormat])[] = [
   ["PK\u0003\u0004", "zip"],
   ["PK\u0005\u0006", "zip"],
@@ -21,27 +28,20 @@ const starts: readonly (readonly [start: string, format: ArchiveFormat])[] = [
   ["\u0028\u00b5\u002f\u00fd", { unreadable: "a Zstandard archive" }],
 ];
 
-/** Tells whether a name is that of an archive. */
-export function isArchiveName(name: string): boolean {
-  return ending.test(name);
+/** Tells the format of an archive by its first bytes; `undefined` if they are those of no archive. */
+export function formatOf(archive: Packed["archive"]): ArchiveFormat | undefined {
+  const head = (typeof archive === "string" ? headOf(archive) : archive).toString("latin1", 0, headLength);
+  return starts.find(([start]) => head.startsWith(start))?.[1] ?? (head.startsWith("ustar", 257) ? "tar" : undefined);
 }
 
-/** Tells whether a file can be an archive: its name says so, or has no ending at all. */
-export function mayBeArchive(path: string): boolean {
-  return isArchiveName(path) || !path.slice(path.lastIndexOf("/") + 1).includes(".");
-}
-
-/** A name without the ending of an archive. */
-export function withoutArchiveEnding(name: string): string {
-  return name.replace(ending, "");
-}
-
-/** The format of an archive, or `undefined` if the bytes belong to no archive. */
-export function formatOf(head: Buffer): ArchiveFormat | undefined {
-  const text = head.toString("latin1", 0, headLength);
-  const known = starts.find(([start]) => text.startsWith(start));
-  if (known) return known[1];
-  return text.startsWith("ustar", 257) ? "tar" : undefined;
+function headOf(file: string): Buffer {
+  const descriptor = openSync(diskPath(file), "r");
+  try {
+    const head = Buffer.alloc(headLength);
+    return head.subarray(0, readSync(descriptor, head));
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 /** The reason why nothing can be read from a broken archive. */
@@ -61,153 +61,120 @@ const sentences: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   ],
 ];
 
-/** Advice on files that hold no source, by their names. */
-const waysOut: readonly (readonly [pattern: RegExp, sentence: string])[] = [
-  [/\.(\d{3}|[rz]\d\d)$/i, "it is one part of a split archive; join the parts to one archive, and collect again"],
-  [/\.(crdownload|part|partial|download)$/i, "the download is not complete; download it again"],
-  [/\.(eml|msg)$/i, "save the attachments of the e-mail into a folder named as its student, and collect again"],
-  [
-    /(^|_)(text|link|onlinetext)\.html$/i,
-    "the student wrote a text or a link on the platform, and uploaded no file; ask for the files that end with .ts",
-  ],
-  [/(?:)/, "ask the student for the files that end with .ts"],
-];
-
-/** Tells the instructor what to do about a file that holds no source. */
-export function wayOutOf(name: string): string {
-  return waysOut.find(([pattern]) => pattern.test(name))![1];
-}
-
 /** Explains an error. Errors of this project are sentences already. */
 export function reasonOf({ message }: Error): string {
   return sentences.find(([pattern]) => pattern.test(message))?.[1] ?? message;
 }
 
-/** An archive that cannot be read. Others can still be. */
-export class UnreadableArchive extends Error {
-  /** The message without the archive's path. */
-  readonly why: string;
-
-  /** @param why a sentence without a subject */
-  constructor(archive: string, why: string) {
-    super(`${archive} ${why}`);
-    this.why = why;
-  }
-}
-
-/** Tells the format of a file by its first bytes; `undefined` if they are those of no archive. */
-export function formatOnDisk(file: string): ArchiveFormat | undefined {
-  const descriptor = openSync(diskPath(file), "r");
-  try {
-    const head = Buffer.alloc(headLength);
-    return formatOf(head.subarray(0, readSync(descriptor, head, 0, headLength, 0)));
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-const names = new Set(["node_modules", "__macosx", "$recycle.bin", "thumbs.db", "desktop.ini"]);
-
-/** Tells whether the collector skips a folder or a file of this name, with its contents. */
-export function isClutter(name: string): boolean {
-  const lowered = name.toLowerCase();
-  // Hidden names belong to programs: `.git`, `._coordinator.ts`, or `.history` with hundreds of old versions.
-  return names.has(lowered) || /^\.[^.]/.test(lowered);
-}
-
-/** Tells whether a path leads to clutter. */
-export function leadsToClutter(path: string): boolean {
-  return path.split("/").some(isClutter);
-}
-
-/** One entry of a folder, an archive or a repository. */
-export interface Entry {
-  /** The path from the source's top, with `/`, as the source spells it. */
+/** One file in an archive. */
+export interface PackedFile {
+  /** The path in the archive, with `/`. Names in an old encoding are as `nameOfBytes` writes them. */
   readonly path: string;
-  /** The kind of an entry that is no file, in words: a link, a device, or a module of another repository. */
-  readonly what?: string;
-  /** The time of the last change, in milliseconds since 1970, if the source tells that of each file. */
-  readonly changed?: number;
-  /** Tells, for a file on this disk, whether `changed` can be the time at which the file was copied here. */
-  readonly isCopy?: boolean;
-  /**
-   * Reads the contents.
-   * @throws Error when the contents cannot be read, or are more than `limit` bytes
-   */
-  read(limit: number): Promise<Buffer>;
+  /** The time of the last change. */
+  readonly changed: Date | undefined;
+  readonly bytes: number;
+  /** The kind of an entry that is no readable file, such as a link. */
+  readonly other: string | undefined;
+  readonly open: () => Promise<Readable>;
 }
 
-/** Makes an entry that is no file. */
-export function otherEntry(path: string, what: string): Entry {
-  return { path, what, read: async () => Buffer.alloc(0) };
+type Use = (file: PackedFile) => Promise<void>;
+
+/** An archive that can be read. */
+export interface Packed {
+  /** A file on this disk, or the contents. */
+  readonly archive: string | Buffer;
+  readonly format: "zip" | "tar" | "gzip";
+  /** The time zone of times that name none. */
+  readonly zone: string;
 }
 
-/** The time at which work was handed in, as far as its source tells. */
-export interface HandedIn {
-  /** The time, or `undefined` if the source does not tell it. */
-  readonly at?: string;
-  /** The reason why the work can be older than `at`, or why there is no time. */
-  readonly doubt?: string;
-  /** Tells that the time is of a file on this disk, and not of one in an archive or a repository. */
-  readonly isOfDisk?: boolean;
+/** Limit for an archive in memory, which is read faster. Larger archives stay on disk. */
+const mostInMemory = 128 * 2 ** 20;
+/** Limit for the bytes between two files of a tar archive: the library keeps a name in memory until it is complete. */
+const mostBetween = 2 ** 20;
+const pieceLength = 2 ** 16;
+
+/** Hands each file of an archive to `use`, one after another. An archive can be larger than the memory. */
+export function forEachFile(packed: Packed, use: Use): Promise<void> {
+  return packed.format === "zip" ? forEachInZip(packed, use) : forEachInTar(packed, use);
 }
 
-/** An opened source. */
-export interface Opened {
-  readonly entries: readonly Entry[];
-  /** Finds the time at which the files of one folder were handed in. */
-  handedIn(folder: string): Promise<HandedIn>;
-  /** Lists sentences on places that can hold the work if the entries do not: branches and modules of a repository. */
-  elsewhere?(): Promise<readonly string[]>;
+/** Lists the paths in an archive on this disk; none if it cannot be read. */
+export async function pathsIn(archive: string): Promise<string[]> {
+  const paths: string[] = [];
+  const format = formatOf(archive) ?? "zip";
+  if (typeof format === "string")
+    await forEachFile({ archive, format, zone: "UTC" }, async ({ path }) => void paths.push(path)).catch(() => {});
+  return paths;
 }
 
-const lastMs = Date.parse("9999-12-31T23:59:59Z");
-/** The first date that counts. Reproducible archives date their files to the first day of their format: in 1970 or 1980. */
-const firstMs = Date.parse("1981-01-01T00:00:00Z");
-
-/** Finds the last change of a folder's files. */
-export function newestIn(entries: readonly Entry[], folder: string): HandedIn {
-  const dated = entries.filter(({ path, changed = 0 }) => path.startsWith(folder) && changed >= firstMs);
-  const [newest] = dated.sort((a, b) => (b.changed ?? 0) - (a.changed ?? 0));
-  if (newest?.changed === undefined) return { doubt: "its files have no dates" };
-  const at = momentOf(newest.changed);
-  if (newest.isCopy === undefined) return { at };
-  const copied = { doubt: "its files are as old as their copies on this disk; copy with cp -a" };
-  return { at, isOfDisk: true, ...(newest.isCopy ? copied : {}) };
+async function forEachInTar({ archive, format }: Packed, use: Use): Promise<void> {
+  const unpacker = extract();
+  let between = 0;
+  const counted = async function* (pieces: AsyncIterable<Buffer>) {
+    for await (const piece of pieces)
+      for (let at = 0; at < piece.length; at += pieceLength) {
+        const part = piece.subarray(at, at + pieceLength);
+        between += part.length;
+        if (between > mostBetween) throw new Error("holds a name that is too long");
+        yield part;
+      }
+  };
+  unpacker.on("entry", ({ name, type, size = 0, mtime }, stream, next) => {
+    between = -size;
+    const other = type === "file" || type === "contiguous-file" ? undefined : "a link or a device";
+    const path = pathOf(name.replace(/^(\.\/)+/, ""));
+    const file = { path, changed: mtime, bytes: size, other, open: async () => stream };
+    // Contents that nobody reads would stop the archive.
+    (type === "directory" ? Promise.resolve() : use(file)).then(() => stream.resume()).then(() => next(), next);
+  });
+  const packed = typeof archive === "string" ? createReadStream(diskPath(archive)) : Readable.from([archive]);
+  if (format === "gzip") await pipeline(packed, createGunzip(), counted, unpacker);
+  else await pipeline(packed, counted, unpacker);
 }
 
-/** Converts milliseconds since 1970 to a date. Sources can name years beyond the range of dates; one of them must not stop a class. */
-export function momentOf(ms: number): string {
-  return new Date(Math.min(Math.max(ms, 0), lastMs)).toISOString();
+async function forEachInZip({ archive, zone }: Packed, use: Use): Promise<void> {
+  // The library refuses a file that is larger than the directory says. This module decodes and checks the names.
+  const manner = { autoClose: false, validateEntrySizes: true, decodeStrings: false };
+  const isLarge = typeof archive === "string" && statSync(diskPath(archive)).size > mostInMemory;
+  // The library also opens a path of bytes, though its types do not say so.
+  const zip = isLarge
+    ? await openPromise(diskPath(archive) as string, manner)
+    : await fromBufferPromise(typeof archive === "string" ? readFileSync(diskPath(archive)) : archive, manner);
+  try {
+    for await (const found of zip.eachEntry()) {
+      const file = zippedFile(zip, found, zone);
+      if (!file.path.endsWith("/")) await use(file);
+    }
+  } finally {
+    zip.close();
+  }
 }
 
-/** Limit for the entries of one source. */
-export const mostEntries = 5_000;
+const [fileType, regular, encrypted, namesAreUtf8] = [0o170000, 0o100000, 1, 0x800];
+/** The extra field with a name in UTF-8. */
+const unicodeName = 0x7075;
+/** Extra fields with a time that needs no time zone: those of Unix and of Windows. */
+const moments = [0x5455, 0x000a];
 
-const reserved = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
-
-/** Explains why a path from a source is unsafe; `undefined` for a safe path. */
-export function wrongWithPath(path: string): string | undefined {
-  if (path.length > 200) return "its name is too long";
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for.
-  if (/[\u0000-\u001f\u007f]/.test(path)) return "its name holds control characters";
-  if (/[\\:*?"<>|]/.test(path)) return "its name holds a character that some systems do not have";
-  const parts = path.split("/");
-  if (parts.some((part) => part === "" || part === "." || part === "..")) return "its name leads elsewhere";
-  if (parts.some((part) => reserved.test(part) || /[. ]$/.test(part)))
-    return "its name means something else on some systems";
-  return undefined;
-}
-
-/**
- * Restores the folders in a path: some unpackers do not know Windows's `\`, and make one name of the whole path. In Japanese names, the
- * same byte can be the second half of a letter, after a byte that is no UTF-8.
- */
-export function pathOf(name: string): string {
-  return name.includes("/") ? name : name.replace(/(?<![\udc80-\udcff])\\/g, "/");
-}
-
-/** Makes a path safe for a terminal. */
-export function printable(path: string): string {
-  return JSON.stringify(path).slice(1, -1).slice(0, 200);
+function zippedFile(zip: ZipFile, found: ZipEntry, zone: string): PackedFile {
+  const { externalFileAttributes, generalPurposeBitFlag, extraFields, fileNameRaw, uncompressedSize } = found;
+  const has = (...ids: number[]) => extraFields.some(({ id }) => ids.includes(id));
+  // Some programs for macOS write UTF-8 without saying so, some for Windows write `\`, and old ones use the encoding of their country.
+  const path =
+    isUtf8(fileNameRaw) || has(unicodeName)
+      ? getFileNameLowLevel(generalPurposeBitFlag | namesAreUtf8, fileNameRaw, extraFields, false)
+      : pathOf(nameOfBytes(fileNameRaw));
+  const type = (externalFileAttributes >>> 16) & fileType;
+  const locked = generalPurposeBitFlag & encrypted ? "encrypted; unpack it with its password" : undefined;
+  const time = found.getLastModDate({ timezone: "UTC" });
+  return {
+    path: path.replace(/^(\.\/)+/, ""),
+    // In this machine's zone, the same archive would have another time on each machine.
+    changed: has(...moments) ? time : new Date(momentAt(time.toISOString().replace("Z", ""), zone)),
+    bytes: uncompressedSize,
+    other: type !== 0 && type !== regular ? "a link or a device" : locked,
+    open: () => zip.openReadStreamPromise(found),
+  };
 }

@@ -9,17 +9,12 @@ import { pipeline } from "node:stream/promises";
 import type { Collection } from "../collection.ts";
 import { diskPath, readable } from "../read/spelling.ts";
 import { unwritten } from "../write-whole.ts";
-import { formatOnDisk, isClutter, mayBeArchive, printable, reasonOf, UnreadableArchive } from "./archive.ts";
-import { forEachFile, type PackedFile } from "./entries.ts";
+import { forEachFile, formatOf, type PackedFile, reasonOf } from "./archive.ts";
+import { isClutter, isWorkName, mayBeArchive, printable } from "./file-names.ts";
 import { listName } from "./platforms.ts";
-import { isWorkName } from "./starter.ts";
 
-/** An unpacked download. */
-interface Download {
-  readonly path: string;
-  /** Files of the archive that could not be written, with the reasons. */
-  readonly unread: Collection["strangers"];
-}
+/** An unpacked download with the files that could not be written, or the reason why the archive cannot be read. */
+type Download = { readonly path: string; readonly unread: Collection["strangers"] } | { readonly why: string };
 
 const single = "is a single file; put it into a folder, and give the folder";
 const neither = "is neither a folder nor an archive; download it again";
@@ -42,46 +37,40 @@ export class Unpacked {
     this.#dir = resolve(dir);
     this.#zone = zone;
     // A command that was killed has left its folders.
-    for (const name of readdirSync(dir).filter((name) => name.startsWith(prefix)))
-      rmSync(join(dir, name), { recursive: true, force: true });
+    for (const name of readdirSync(dir)) if (name.startsWith(prefix)) this.discard(join(dir, name));
   }
 
   /**
    * Unpacks an archive. Paths in later ones come after those in earlier ones, because of equal attempts, the last by name counts.
-   * @throws Error when the archive cannot be read, or when the disk is full
+   * @throws Error when the disk takes no file
    */
   async open(archive: string): Promise<Download> {
-    const format = formatOnDisk(archive);
-    const shown = readable(archive);
-    if (format === undefined) throw new UnreadableArchive(shown, isWorkName(archive) ? single : neither);
-    if (typeof format === "object") throw new UnreadableArchive(shown, `is ${format.unreadable}, ${unreadable}`);
+    const format = formatOf(archive);
+    if (format === undefined) return { why: isWorkName(archive) ? single : neither };
+    if (typeof format === "object") return { why: `is ${format.unreadable}, ${unreadable}` };
     this.#top ??= mkdtempSync(join(this.#dir, prefix));
     const path = join(this.#top, String(++this.#count));
     mkdirSync(path);
-    this.#archives.set(path, this.shown(shown));
+    this.#archives.set(path, this.shown(readable(archive)));
     const unread: Collection["strangers"] = [];
     let stopped: Error | undefined;
-    await forEachFile({ archive, format, zone: this.#zone }, async (file) => {
-      const why = await unpack(file, path).catch((error: Error) => {
-        stopped = error;
-        throw error;
+    try {
+      await forEachFile({ archive, format, zone: this.#zone }, async (file) => {
+        const why = await unpack(file, path).catch((error: Error) => Promise.reject((stopped = error)));
+        if (why !== undefined) unread.push({ source: printable(readable(file.path)), why });
       });
-      if (why !== undefined) unread.push({ source: printable(readable(file.path)), why });
-    }).catch((error: Error) => {
-      throw stopped ?? new UnreadableArchive(shown, reasonOf(error));
-    });
-    return { path, unread };
+      return { path, unread };
+    } catch (error) {
+      if (stopped) throw stopped;
+      return { why: reasonOf(error as Error) };
+    }
   }
 
-  /** Removes one download. */
-  discard(path: string): void {
+  /** Removes one download, or all of them. */
+  discard(path = this.#top): void {
+    if (path === undefined) return;
     rmSync(path, { recursive: true, force: true });
     this.#archives.delete(path);
-  }
-
-  /** Removes all downloads. */
-  close(): void {
-    if (this.#top !== undefined) rmSync(this.#top, { recursive: true, force: true });
   }
 
   /** Replaces the folders in all texts of some data by the archives, which the instructor knows. */

@@ -1,153 +1,43 @@
-/** The files in a folder or an archive. Zip and tar archives are read alike, from front to back, whether a submission or a whole download. */
+/** The entries of a folder, an archive or a repository: one form for all of them. */
 
-import { isUtf8 } from "node:buffer";
-import {
-  closeSync,
-  constants,
-  createReadStream,
-  fstatSync,
-  lstatSync,
-  openSync,
-  readFileSync,
-  readSync,
-  statSync,
-} from "node:fs";
+import { closeSync, constants, fstatSync, lstatSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
-import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { pipeline } from "node:stream/promises";
-import { createGunzip } from "node:zlib";
-import { extract } from "tar-stream";
-import { fromBufferPromise, getFileNameLowLevel, openPromise, type Entry as ZipEntry, type ZipFile } from "yauzl";
-import { momentAt } from "../read/moment.ts";
-import { diskPath, nameOfBytes, namesOnDisk, readable } from "../read/spelling.ts";
-import {
-  type ArchiveFormat,
-  type Entry,
-  formatOnDisk,
-  isClutter,
-  leadsToClutter,
-  mayBeArchive,
-  mostEntries,
-  newestIn,
-  type Opened,
-  otherEntry,
-  pathOf,
-} from "./archive.ts";
-import { isWorkName } from "./starter.ts";
+import { diskPath, namesOnDisk, readable } from "../read/spelling.ts";
+import { forEachFile, type Packed } from "./archive.ts";
+import { isArchiveName, isClutter, isWorkName, mayBeArchive, pathOf } from "./file-names.ts";
 
-/** One file in an archive. */
-export interface PackedFile {
-  /** The path in the archive, with `/`. Names in an old encoding are as `nameOfBytes` writes them. */
+/** One entry of a folder, an archive or a repository. */
+export interface Entry {
+  /** The path from the source's top, with `/`, as the source spells it. */
   readonly path: string;
-  /** The time of the last change. */
-  readonly changed: Date | undefined;
-  readonly bytes: number;
-  /** The kind of an entry that is no readable file, such as a link. */
-  readonly other: string | undefined;
-  readonly open: () => Promise<Readable>;
+  /** The kind of an entry that is no file, in words: a link, a device, or a module of another repository. */
+  readonly what?: string | undefined;
+  /** The time of the last change, in milliseconds since 1970, if the source tells that of each file. */
+  readonly changed?: number | undefined;
+  /** Tells, for a file on this disk, whether `changed` can be the time at which the file was copied here. */
+  readonly isCopy?: boolean;
+  /** Reads the contents of a file. It throws when they cannot be read, or are more than `limit` bytes. */
+  read(limit: number): Promise<Buffer>;
 }
 
-type Use = (file: PackedFile) => Promise<void>;
-
-/** An archive that can be read. */
-export interface Packed {
-  /** A file on this disk, or the contents. */
-  readonly archive: string | Buffer;
-  readonly format: Exclude<ArchiveFormat, object>;
-  /** The time zone of times that name none. */
-  readonly zone: string;
+/** An opened folder, archive or repository. */
+export interface Opened {
+  readonly entries: readonly Entry[];
+  /** The history of a repository, whose files have no dates. */
+  readonly history?: History;
 }
 
-/** Limit for an archive in memory, which is read faster. Larger archives stay on disk. */
-const mostInMemory = 128 * 2 ** 20;
-/** Limit for the bytes between two files of a tar archive: the library keeps a name in memory until it is complete. */
-const mostBetween = 2 ** 20;
-const pieceLength = 2 ** 16;
-
-/** Hands each file of an archive to `use`, one after another. An archive can be larger than the memory. */
-export function forEachFile(packed: Packed, use: Use): Promise<void> {
-  return packed.format === "zip" ? forEachInZip(packed, use) : forEachInTar(packed, use);
+/** The knowledge that a repository has beside its last commit. */
+export interface History {
+  /** Finds the time of the last commit that has changed a folder, or the reason why there is none. */
+  lastChange(folder: string): Promise<{ readonly changed?: number; readonly doubt?: string }>;
+  /** Lists sentences on places that can hold the work if the entries do not: branches and modules. */
+  elsewhere(): Promise<readonly string[]>;
 }
 
-/** Lists the paths in an archive on this disk; none if it cannot be read. */
-export async function pathsIn(archive: string): Promise<string[]> {
-  const paths: string[] = [];
-  const format = formatOnDisk(archive) ?? "zip";
-  if (typeof format === "string")
-    await forEachFile({ archive, format, zone: "UTC" }, async ({ path }) => void paths.push(path)).catch(() => {});
-  return paths;
-}
-
-async function forEachInTar({ archive, format }: Packed, use: Use): Promise<void> {
-  const unpacker = extract();
-  let between = 0;
-  const counted = async function* (pieces: AsyncIterable<Buffer>) {
-    for await (const piece of pieces)
-      for (let at = 0; at < piece.length; at += pieceLength) {
-        const part = piece.subarray(at, at + pieceLength);
-        between += part.length;
-        if (between > mostBetween) throw new Error("holds a name that is too long");
-        yield part;
-      }
-  };
-  unpacker.on("entry", ({ name, type, size = 0, mtime }, stream, next) => {
-    between = -size;
-    const other = type === "file" || type === "contiguous-file" ? undefined : "a link or a device";
-    const path = pathOf(name.replace(/^(\.\/)+/, ""));
-    const file = { path, changed: mtime, bytes: size, other, open: async () => stream };
-    // Contents that nobody reads would stop the archive.
-    (type === "directory" ? Promise.resolve() : use(file)).then(() => stream.resume()).then(() => next(), next);
-  });
-  const packed = typeof archive === "string" ? createReadStream(diskPath(archive)) : Readable.from([archive]);
-  if (format === "gzip") await pipeline(packed, createGunzip(), counted, unpacker);
-  else await pipeline(packed, counted, unpacker);
-}
-
-async function forEachInZip({ archive, zone }: Packed, use: Use): Promise<void> {
-  // The library refuses a file that is larger than the directory says. This module decodes and checks the names.
-  const manner = { autoClose: false, validateEntrySizes: true, decodeStrings: false };
-  const isLarge = typeof archive === "string" && statSync(diskPath(archive)).size > mostInMemory;
-  // The library also opens a path of bytes, though its types do not say so.
-  const zip = isLarge
-    ? await openPromise(diskPath(archive) as string, manner)
-    : await fromBufferPromise(typeof archive === "string" ? readFileSync(diskPath(archive)) : archive, manner);
-  try {
-    for await (const found of zip.eachEntry()) {
-      const file = zippedFile(zip, found, zone);
-      if (!file.path.endsWith("/")) await use(file);
-    }
-  } finally {
-    zip.close();
-  }
-}
-
-const [fileType, regular, encrypted, namesAreUtf8] = [0o170000, 0o100000, 1, 0x800];
-/** The extra field with a name in UTF-8. */
-const unicodeName = 0x7075;
-/** Extra fields with a time that needs no time zone: those of Unix and of Windows. */
-const moments = [0x5455, 0x000a];
-
-function zippedFile(zip: ZipFile, found: ZipEntry, zone: string): PackedFile {
-  const { externalFileAttributes, generalPurposeBitFlag, extraFields, fileNameRaw, uncompressedSize } = found;
-  const has = (...ids: number[]) => extraFields.some(({ id }) => ids.includes(id));
-  // Some programs for macOS write UTF-8 without saying so, some for Windows write `\`, and old ones use the encoding of their country.
-  const path =
-    isUtf8(fileNameRaw) || has(unicodeName)
-      ? getFileNameLowLevel(generalPurposeBitFlag | namesAreUtf8, fileNameRaw, extraFields, false)
-      : pathOf(nameOfBytes(fileNameRaw));
-  const type = (externalFileAttributes >>> 16) & fileType;
-  const locked = generalPurposeBitFlag & encrypted ? "encrypted; unpack it with its password" : undefined;
-  const time = found.getLastModDate({ timezone: "UTC" });
-  return {
-    path: path.replace(/^(\.\/)+/, ""),
-    // In this machine's zone, the same archive would have another time on each machine.
-    changed: has(...moments) ? time : new Date(momentAt(time.toISOString().replace("Z", ""), zone)),
-    bytes: uncompressedSize,
-    other: type !== 0 && type !== regular ? "a link or a device" : locked,
-    open: () => zip.openReadStreamPromise(found),
-  };
-}
+/** Limit for the entries of one source. */
+export const mostEntries = 5_000;
 
 /** Limits for a submission in an archive: bytes of one file, bytes of all that can be work, unpacked bytes, and names with installed packages. */
 const [mostOfFile, mostKept, mostUnpacked, mostNames] = [32 * 2 ** 20, 64 * 2 ** 20, 2 ** 30, 200_000];
@@ -167,76 +57,75 @@ export async function openArchive(packed: Packed): Promise<Opened> {
     if (packed.format !== "zip") unpacked += bytes;
     if (unpacked > mostUnpacked) throw new Error(`holds more than ${mostUnpacked} bytes`);
     if (++names > mostNames) throw new Error(`has more than ${mostNames} files`);
-    if (leadsToClutter(path)) return;
+    if (isClutter(path)) return;
     if (entries.length >= mostEntries) throw new Error(`has more than ${mostEntries} files`);
-    const head = { path, ...(changed ? { changed: changed.getTime() } : {}) };
-    if (other !== undefined) return void entries.push({ ...head, ...otherEntry(path, other) });
-    const isKept = (isWorkName(path) || mayBeArchive(path)) && bytes <= mostOfFile && kept + bytes <= mostKept;
+    const mayBeWork = other === undefined && (isWorkName(path) || mayBeArchive(path));
+    const isKept = mayBeWork && bytes <= mostOfFile && kept + bytes <= mostKept;
     if (isKept) kept += bytes;
-    const readAll = async () => buffer(await open());
-    const contents = isKept ? await readAll().catch((error: Error) => error) : undefined;
+    const contents = isKept && (await open().then(buffer).catch(asValue));
     const read = async (limit: number) => {
       if (contents instanceof Error) throw contents;
       if (!contents || bytes > limit) throw new Error(`has more than ${Math.min(limit, mostOfFile)} bytes`);
       return contents;
     };
-    entries.push({ ...head, read });
+    entries.push({ path, what: other, changed: changed?.getTime(), read });
   });
-  return openedOf(entries);
+  return { entries };
+}
+
+/** Makes a value of a failure to read one entry, so that the other entries are still read. */
+export const asValue = (error: Error) => error;
+
+/** Tells a folder, an archive and another file apart; links are neither. */
+export function kindOf(path: string): "folder" | "archive" | "file" | "neither" {
+  const stats = lstatSync(diskPath(path), { throwIfNoEntry: false });
+  if (stats?.isDirectory()) return "folder";
+  if (!stats?.isFile()) return "neither";
+  return isArchiveName(path) ? "archive" : "file";
+}
+
+/** Lists the visible names in a folder, sorted. */
+export function namesIn(folder: string): string[] {
+  return namesOnDisk(folder)
+    .filter((name) => !name.startsWith(".") && !isClutter(name))
+    .sort();
+}
+
+/** Lists a folder. The collector names links, but never follows them. */
+export function entriesBelow(dir: string, below = "", entries: Entry[] = []): Entry[] {
+  for (const name of namesOnDisk(join(dir, below))) {
+    if (entries.length >= mostEntries) throw new Error(`has more than ${mostEntries} files`);
+    if (isClutter(name)) continue;
+    const path = below === "" ? name : `${below}/${name}`;
+    if (kindOf(join(dir, path)) === "folder") entriesBelow(dir, path, entries);
+    else entries.push(entryOf({ name: pathOf(path), path: join(dir, path) }));
+  }
+  return entries;
+}
+
+/** A student's file on this disk. */
+export interface LooseFile {
+  /** The name that the student gave. */
+  readonly name: string;
+  readonly path: string;
 }
 
 /** Milliseconds between creation and last change that prove work on this disk. A copy has a shorter gap. */
 const copyMs = 60_000;
 
-/** A student's file without a folder of its own. */
-export interface LooseFile {
-  /** The name that the student gave. */
-  readonly name: string;
-  /** The path on this disk. */
-  readonly path: string;
-}
-
-/** Lists a folder. The collector names links, but never follows them. */
-export function openFolder(dir: string): Opened {
-  const entries: Entry[] = [];
-  const walk = (below: string) => {
-    for (const name of namesOnDisk(join(dir, below))) {
-      if (entries.length >= mostEntries) throw new Error(`has more than ${mostEntries} files`);
-      if (isClutter(name)) continue;
-      const path = below === "" ? name : `${below}/${name}`;
-      if (lstatSync(diskPath(join(dir, path))).isDirectory()) walk(path);
-      else entries.push(entryOf(join(dir, path), pathOf(path)));
-    }
-  };
-  walk("");
-  return openedOf(entries);
-}
-
-/** Lists loose files as if they lay in a folder. */
-export function openFiles(files: readonly LooseFile[]): Opened {
-  return openedOf(files.map(({ name, path }) => entryOf(path, name)));
-}
-
-function openedOf(entries: readonly Entry[]): Opened {
-  return { entries, handedIn: async (folder) => newestIn(entries, folder) };
-}
-
-function entryOf(file: string, name: string): Entry {
-  const [stats, path] = [lstatSync(diskPath(file)), readable(name)];
-  const what = stats.isFile() ? undefined : stats.isSymbolicLink() ? "a link" : "no file";
-  if (what !== undefined) return otherEntry(path, what);
-  const { mtimeMs, ctimeMs, birthtimeMs } = stats;
-  const age = mtimeMs - (birthtimeMs || ctimeMs);
-  const isCopy = age > -1000 && age < copyMs;
-  return { path, changed: mtimeMs, isCopy, read: async (limit) => readWithout(file, limit) };
+/** Makes the entry of a file on this disk. */
+export function entryOf({ name, path }: LooseFile): Entry {
+  const stats = lstatSync(diskPath(path));
+  const entry = { path: readable(name), read: async (limit: number) => readWithout(path, limit) };
+  if (!stats.isFile()) return { ...entry, what: stats.isSymbolicLink() ? "a link" : "no file" };
+  const age = stats.mtimeMs - (stats.birthtimeMs || stats.ctimeMs);
+  return { ...entry, changed: stats.mtimeMs, isCopy: age > -1000 && age < copyMs };
 }
 
 /** Reads a file that may have become a link since it was listed. */
 function readWithout(file: string, limit: number): Buffer {
-  const descriptor = openSync(
-    diskPath(file),
-    constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0),
-  );
+  const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = constants;
+  const descriptor = openSync(diskPath(file), O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   try {
     const stats = fstatSync(descriptor);
     if (!stats.isFile()) throw new Error("is no file any more");

@@ -1,149 +1,165 @@
-/** Sources of a class: the places that hold the work of students, in a folder and in the downloads that lie in it. */
+/**
+ * Search for the sources of a class in a folder, on its shelves, and in the downloads that lie there. A shelf is a folder or an archive with the
+ * work of several students under their own names, and no submission itself.
+ */
 
-import { basename, dirname, join, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
-import { grouped } from "../lists.ts";
+import { basename, join, relative } from "node:path";
+import { unique } from "../lists.ts";
 import { readable } from "../read/spelling.ts";
-import type { Student } from "../roster.ts";
-import { isArchiveName, UnreadableArchive, withoutArchiveEnding } from "./archive.ts";
+import { taskIn } from "../read/task-name.ts";
+import { pathsIn } from "./archive.ts";
 import type { Unpacked } from "./download.ts";
+import { kindOf, namesIn } from "./entries.ts";
+import { byName, isArchiveName, isWorkName } from "./file-names.ts";
+import { isRepository } from "./git-source.ts";
 import { withCommonDates } from "./lateness.ts";
-import { listName, readPlatformName } from "./platforms.ts";
-import { holdsOthers, itemsIn, namesInside } from "./shelves.ts";
-import { type Found, kindOf, namesIn, type Source, type Stranger } from "./source.ts";
-import { withAttempts } from "./upload-attempts.ts";
-import { type Clues, ownWork, studentsNamed, toldByList, toldByName } from "./whose-name.ts";
+import { listName, readGradescopeList, readPlatformName } from "./platforms.ts";
+import { isSource, isStranger, type Lead } from "./source.ts";
+import { inAttempts } from "./upload-attempts.ts";
+import { type Clues, studentsNamed, toldByList, toldByName, whoseIs } from "./whose-name.ts";
 
 /** Limit for downloads in downloads. */
-const mostDeep = 3;
-
-/** Sorts `work.zip` before `work (1).zip`, and this before `work (10).zip`. */
-function byName(a: Source | Stranger, b: Source | Stranger): number {
-  const [one, other] = [a, b].map(({ path }) => withoutArchiveEnding(path)) as [string, string];
-  return one.localeCompare(other, "en", { numeric: true });
-}
+const mostDownloads = 3;
+/** Limit for shelves in shelves: a section, its tasks, and the folder that an unpacker has made around them. */
+const mostShelves = 4;
 
 /** The knowledge and the means of a search for sources. */
-interface Search {
-  readonly clues: Clues;
+interface Search extends Clues {
   /** Paths that the roster names; they are no sources again. */
   readonly named: ReadonlySet<string>;
-  /** Takes the downloads. */
   readonly unpacked: Unpacked;
 }
 
-/** A folder of submissions, with the names of the folders and archives around it, the innermost first. */
-interface Top {
-  readonly path: string;
-  readonly around: readonly string[];
-}
-
 /**
- * Finds the sources of a class.
+ * Finds the sources of a class, and the names that tell no student.
  * @param given the path that the instructor has given: `top`, or the archive that was unpacked there
  */
-export async function findSources(top: string, given: string, search: Search): Promise<Found> {
-  const { sources, strangers } = await withDownloads({ path: top, around: [basename(given)] }, search);
-  if (sources.length > 0) return { sources: withCommonDates(sources), strangers };
-  const own = ownWork(given, search.clues);
-  return { sources: own, strangers: own.length > 0 ? [] : strangers };
-}
-
-/** Finds the sources below a folder, and those in the downloads that lie there. */
-async function withDownloads(top: Top, search: Search): Promise<Found> {
-  const found = sourcesIn(top, search);
-  if (top.around.length > mostDeep) return found;
-  const downloads = new Map<string, Found>();
-  for (const one of [...found.sources, ...found.strangers].sort(byName)) {
-    if (downloads.has(one.path) || !(await isDownload(one, search.clues))) continue;
-    const inner = await inDownload(one.path, top, search, found.sources.length > 0);
-    if (inner) downloads.set(one.path, inner);
-  }
-  const isOther = ({ path }: Source | Stranger) => !downloads.has(path);
-  const inner = [...downloads.values()];
-  return {
-    sources: [...found.sources.filter(isOther), ...inner.flatMap(({ sources }) => sources)],
-    strangers: [...found.strangers.filter(isOther), ...inner.flatMap(({ strangers }) => strangers)],
-  };
-}
-
-/** Tells whether an archive can hold the work of several students. */
-async function isDownload(one: Source | Stranger, clues: Clues): Promise<boolean> {
-  if (kindOf(one.path) !== "archive" || readPlatformName(basename(one.path)).isDownload) return false;
-  if (!("why" in one)) return holdsOthers(one.path, clues);
-  // A folder for downloads also has large archives that are no work, and would take long to unpack.
-  const names = await namesInside(one.path);
-  const isClue = (name: string) => name === listName || isArchiveName(name) || studentsNamed([name], clues).length > 0;
-  return names.length === 0 || names.some(isClue);
-}
-
-/** Finds the sources in an archive; `undefined` if no name in it tells a student. */
-async function inDownload(archive: string, top: Top, search: Search, hasStudents: boolean): Promise<Found | undefined> {
-  const source = readable(archive.slice(top.path.length + 1));
-  try {
-    const { path, unread } = await search.unpacked.open(archive);
-    const { sources, strangers } = await withDownloads({ path, around: [basename(archive), ...top.around] }, search);
-    const below = [...strangers, ...unread.map((one) => ({ ...one, path: archive }))];
-    // Beside the archives of students, one can be that of a stranger, who has worked with a student.
-    const isOfSeveral = new Set(sources.map(({ student }) => student)).size > (hasStudents ? 1 : 0);
-    if (isOfSeveral || sources.some(({ isDownload }) => isDownload))
-      return { sources, strangers: below.map((one) => ({ ...one, source: `${source}/${one.source}` })) };
-    search.unpacked.discard(path);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof UnreadableArchive)) throw error;
-    return { sources: [], strangers: [{ source, why: error.why, path: archive }] };
-  }
-}
-
-/** Finds the sources in a folder that holds a folder, an archive, a repository or files for each student. */
-function sourcesIn({ path: top, around }: Top, { clues, named }: Search): Found {
-  const sources: Source[] = [];
-  const strangers: Stranger[] = [];
-  const [only, ...others] = namesIn(top);
-  // Many downloads have a folder around them, which instructors do not see as one.
-  const shownFrom = only !== undefined && others.length === 0 ? join(top, only) : top;
-  for (const { path, around: shelves, listed } of itemsIn(top, around, clues)) {
-    if (named.has(path)) continue;
-    for (const one of listed ? toldByList(path, listed, clues.people) : toldByName(path, shelves, clues)) {
-      if ("why" in one) strangers.push({ ...one, source: readable(relative(shownFrom, path) || basename(path)), path });
-      else sources.push(one);
-    }
-  }
-  return { sources: gathered(sources, clues.files), strangers };
+export async function findSources(top: string, given: string, search: Search): Promise<Lead[]> {
+  const leads = await withDownloads(top, [basename(given)], search);
+  if (leads.some(isSource)) return [...withCommonDates(leads.filter(isSource)), ...leads.filter(isStranger)];
+  // An instructor also gives the work of one student, who has uploaded it again. But a number can be that of an assignment.
+  const isOwn = ["name", "whole", "group"].includes(whoseIs(given, search).by);
+  const own = isOwn ? toldByName(given, [], search).filter((one) => "student" in one) : [];
+  return own.length > 0 ? own : leads;
 }
 
 /**
- * Lists the sources that the roster names.
- * @throws Error for a source that is not on this disk
+ * Finds the leads below a folder, and those in the downloads that lie there.
+ * @param around names of the archives around the folder, the innermost first
  */
-export function sourcesInRoster(students: readonly Student[], from: string): Source[] {
-  return students.flatMap(({ id, source }) => {
-    if (source === undefined) return [];
-    return [{ student: id, task: undefined, path: onDisk(source, from), isDownload: false, isLate: false }];
+async function withDownloads(top: string, around: readonly string[], search: Search): Promise<Lead[]> {
+  const names = namesIn(top);
+  // Many downloads have a folder around them, which instructors do not see as one.
+  const shownFrom = names.length === 1 ? join(top, names[0]!) : top;
+  const shown = (path: string) => readable(relative(shownFrom, path) || basename(path));
+  const told = toldIn(top, around, search).map((one) => ("why" in one ? { ...one, source: shown(one.path) } : one));
+  const leads = [...inAttempts(told.filter(isSource), search.files), ...told.filter(isStranger)];
+  if (around.length > mostDownloads) return leads;
+  const downloads = new Map<string, Lead[]>();
+  for (const lead of leads.toSorted((a, b) => byName(a.path, b.path))) {
+    if (downloads.has(lead.path) || !(await mayBeDownload(lead, search))) continue;
+    const inner = await inDownload(lead.path, { top, around, hasStudents: leads.some(isSource) }, search);
+    if (inner) downloads.set(lead.path, inner);
+  }
+  return [...leads.filter(({ path }) => !downloads.has(path)), ...[...downloads.values()].flat()];
+}
+
+/** Finds the leads in an archive; `undefined` if no name in it tells a student. */
+async function inDownload(
+  archive: string,
+  { top, around, hasStudents }: { top: string; around: readonly string[]; hasStudents: boolean },
+  search: Search,
+): Promise<Lead[] | undefined> {
+  const source = readable(archive.slice(top.length + 1));
+  const download = await search.unpacked.open(archive);
+  if ("why" in download) return [{ ...download, source, path: archive }];
+  const found = await withDownloads(download.path, [basename(archive), ...around], search);
+  const sources = found.filter(isSource);
+  // Beside the archives of students, one can be that of a stranger, who has worked with a student.
+  const isOfSeveral = unique(sources.map(({ student }) => student)).length > (hasStudents ? 1 : 0);
+  if (!isOfSeveral && !sources.some(({ isDownload }) => isDownload)) return void search.unpacked.discard(download.path);
+  const strangers = [...found.filter(isStranger), ...download.unread.map((one) => ({ ...one, path: archive }))];
+  return [...sources, ...strangers.map((one) => ({ ...one, source: `${source}/${one.source}` }))];
+}
+
+/** Reads the names of the submissions in a folder, and of those on its shelves. */
+function toldIn(folder: string, around: readonly string[], search: Search): ReturnType<typeof toldByName> {
+  const list = readGradescopeList(folder);
+  const all = namesIn(folder);
+  // Teams keeps the drafts of all students beside the work that they have handed in.
+  const names = all.includes("Submitted files") ? all.filter((name) => name !== "Working files") : all;
+  const beside = { isOnly: names.length === 1, hasStudents: names.some((name) => whoseIs(name, search).by === "name") };
+  return names.flatMap((name) => {
+    const [path, listed] = [join(folder, name), list.get(name)];
+    if (!listed && isShelf(path, search, beside)) return toldIn(path, [name, ...around], search);
+    if (name === listName || search.named.has(path)) return [];
+    return listed ? toldByList(path, listed, search.people) : toldByName(path, around, search);
   });
 }
 
-function onDisk(source: string, from: string): string {
-  if (source.startsWith("file:")) return fileURLToPath(source);
-  if (/^([a-z][a-z0-9+.-]*:\/\/|[^/\\]+@[^/\\]+:|[a-z0-9-]+::)/i.test(source))
-    throw new Error(`the roster's source ${source} is not on this disk; clone it here first, and name the clone`);
-  return resolve(from, source);
-}
+/** Students whose names must stand in a folder to make it a shelf, by the clue for which the folder itself tells a student. */
+const needed = { group: 2, whole: 2, mark: 2, number: 1, nobody: 1 } as const;
+
+const isUpload = (path: string) => readPlatformName(basename(path)).isDownload;
 
 /**
- * Joins the loose files of each student, task and attempt to one source. Files of different folders stay apart.
- * @param files names of the files that students hand in
+ * Tells whether a folder holds the work of students under their own names. The number of a section or a task can be a student's id.
+ * @param beside tells whether nothing else lies beside the folder, and whether students' own folders do
  */
-function gathered(sources: readonly Source[], files: readonly string[]): Source[] {
-  const together = grouped(withAttempts(sources, new Set(files)), ({ student, person, task, attempt, path, files }) =>
-    JSON.stringify(files ? [student, person, task, attempt, dirname(path)] : [student, path]),
-  );
-  return [...together.values()].map((own) => ({
-    ...own[0]!,
-    ...(own[0]!.files && { files: own.flatMap(({ files = [] }) => files) }),
-    // The files of an attempt come in the order of their numbers.
-    number: own.findLast(({ number }) => number !== undefined)?.number,
-    isLate: own.some(({ isLate }) => isLate),
-  }));
+function isShelf(path: string, clues: Clues, beside: { isOnly: boolean; hasStudents: boolean }, depth = 0): boolean {
+  if (kindOf(path) !== "folder" || isUpload(path) || isRepository(path)) return false;
+  const { students, by } = whoseIs(path, clues);
+  const inner = namesIn(path).map((name) => join(path, name));
+  if (inner.includes(join(path, listName))) return true;
+  // Instructors sort the uploads of a platform into folders for students. The names of the uploads still tell the attempts.
+  const isSorted = inner.length > 0 && inner.every(isUpload);
+  if (isSorted && studentsNamed(inner, clues).every((one) => by === "nobody" || students.includes(one))) return true;
+  if (by === "name") return false;
+  const works = inner.filter((one) => kindOf(one) !== "file" || isUpload(one));
+  const others = studentsNamed(works, clues).filter((one) => by === "group" || !students.includes(one));
+  // Beside those of students, a folder can be that of a stranger, who has worked with a student.
+  if (others.length >= (beside.hasStudents && by === "nobody" ? 2 : needed[by])) return true;
+  if (by !== "nobody" || beside.hasStudents) return false;
+  // Loose files can have names of people for other reasons.
+  if (studentsNamed(inner, clues).length > (beside.isOnly ? 0 : 1)) return true;
+  const within = { isOnly: inner.length === 1, hasStudents: false };
+  return depth < mostShelves && inner.some((one) => isShelf(one, clues, within, depth + 1));
+}
+
+/** Tells whether an archive can hold the work of several students, even if its own name tells one by a number. */
+async function mayBeDownload(lead: Lead, clues: Clues): Promise<boolean> {
+  if (kindOf(lead.path) !== "archive" || isUpload(lead.path)) return false;
+  if (isStranger(lead)) {
+    // A folder for downloads also has large archives that are no work, and would take long to unpack.
+    const names = await namesInside(lead.path);
+    const isClue = (name: string) =>
+      name === listName || isArchiveName(name) || studentsNamed([name], clues).length > 0;
+    return names.length === 0 || names.some(isClue);
+  }
+  const { students, by } = whoseIs(lead.path, clues);
+  if (by === "name") return false;
+  const paths = await pathsIn(lead.path);
+  const namesAt = (depth: number) => unique(paths.map((path) => path.split("/")[depth] ?? ""));
+  const named = studentsNamed(namesAt(namesAt(0).length > 1 ? 0 : 1), clues);
+  return named.filter((one) => by === "group" || !students.includes(one)).length >= needed[by];
+}
+
+/** Tells whether a name in a download is that of a student, of a task of the class, or of a file that students hand in. */
+export async function holdsWork(path: string, clues: Clues): Promise<boolean> {
+  const kind = kindOf(path);
+  if (kind === "neither" || (kind === "file" && !isWorkName(path))) return false;
+  const names = [basename(path), ...(kind === "archive" ? await namesInside(path) : namesBelow(path))];
+  const isClue = (name: string) => name === listName || clues.files.has(name) || taskIn(name, clues.ofClass);
+  return names.some(isClue) || studentsNamed(names, clues).length > 0;
+}
+
+/** Lists the names of the files and folders in an archive; none if it cannot be read. */
+async function namesInside(archive: string): Promise<string[]> {
+  return unique((await pathsIn(archive)).flatMap((path) => path.split("/")));
+}
+
+/** Lists the names in a folder, and in the folders of sections and tasks below it. */
+function namesBelow(path: string, deep = 3): string[] {
+  if (deep === 0 || kindOf(path) !== "folder") return [];
+  return namesIn(path).flatMap((name) => [name, ...namesBelow(join(path, name), deep - 1)]);
 }

@@ -5,26 +5,13 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import {
-  type Entry,
-  type HandedIn,
-  leadsToClutter,
-  momentOf,
-  mostEntries,
-  type Opened,
-  otherEntry,
-} from "./archive.ts";
-
-const run = promisify(execFile);
-const listLimit = 32 * 2 ** 20;
-
-type Git = (words: readonly string[], maxBuffer?: number) => Promise<Buffer>;
+import { unique } from "../lists.ts";
+import { type Entry, mostEntries, type Opened } from "./entries.ts";
+import { isClutter } from "./file-names.ts";
 
 /** Settings with which Git runs no program of the repository's. */
-const harmless = [
-  ...["-c", "core.hooksPath=/dev/null", "-c", "core.fsmonitor=false", "-c", "protocol.allow=never"],
-  ...["-c", "core.pager=cat"],
-];
+const harmless = ["core.hooksPath=/dev/null", "core.fsmonitor=false", "protocol.allow=never", "core.pager=cat"];
+const safe = { GIT_CONFIG_NOSYSTEM: "1", GIT_TERMINAL_PROMPT: "0", GIT_NO_LAZY_FETCH: "1" };
 
 let home: string | undefined;
 
@@ -38,7 +25,16 @@ function homeOfGit(): string {
   return folder;
 }
 
-const module = "another repository";
+async function git(dir: string, words: readonly string[], maxBuffer = 32 * 2 ** 20): Promise<Buffer> {
+  const env = { PATH: process.env["PATH"], HOME: homeOfGit(), ...safe };
+  const all = [...harmless.flatMap((setting) => ["-c", setting]), "-C", dir, ...words];
+  const { stdout } = await promisify(execFile)("git", all, { env, encoding: "buffer", maxBuffer }).catch((error) => {
+    throw new Error(error.stderr?.toString().trim().split("\n").at(-1) || error.message);
+  });
+  return stdout;
+}
+
+const ask = async (dir: string, ...words: string[]) => (await git(dir, words)).toString().trim();
 
 /** Tells whether a folder is a repository, with a folder to work in or without. */
 export function isRepository(dir: string): boolean {
@@ -50,64 +46,51 @@ export function isRepository(dir: string): boolean {
  * @throws Error when there is no commit, or Git cannot read it
  */
 export async function openRepository(dir: string): Promise<Opened> {
-  const safe = { GIT_CONFIG_NOSYSTEM: "1", GIT_TERMINAL_PROMPT: "0", GIT_NO_LAZY_FETCH: "1" };
-  const env = { PATH: process.env["PATH"], HOME: homeOfGit(), ...safe };
-  const git: Git = (words, maxBuffer = listLimit) =>
-    run("git", [...harmless, "-C", dir, ...words], { env, encoding: "buffer", maxBuffer }).then(
-      ({ stdout }) => stdout,
-      (error: Error & { stderr?: Buffer }) => {
-        throw new Error(error.stderr?.toString().trim().split("\n").at(-1) || error.message);
-      },
-    );
-  const commit = (await git(["rev-parse", "--verify", "HEAD^{commit}"])).toString().trim();
-  const listed = (await git(["ls-tree", "-r", "-l", "-z", "--full-tree", commit])).toString();
-  const lines = listed.split("\0").filter((line) => line !== "" && !leadsToClutter(line.slice(line.indexOf("\t") + 1)));
-  if (lines.length > mostEntries) throw new Error(`has more than ${mostEntries} files`);
-  const entries = lines.map((line) => entryOf(line, (hash, limit) => git(["cat-file", "blob", hash], limit)));
-  const handedIn = (folder: string) => lastTouched(git, commit, folder);
-  return { entries, handedIn, elsewhere: () => elsewhereIn(git, commit, entries) };
+  const commit = await ask(dir, "rev-parse", "--verify", "HEAD^{commit}");
+  const lines = (await ask(dir, "ls-tree", "-r", "-l", "-z", "--full-tree", commit)).split("\0").filter(Boolean);
+  const entries = lines.map((line) => entryOf(dir, line)).filter(({ path }) => !isClutter(path));
+  if (entries.length > mostEntries) throw new Error(`has more than ${mostEntries} files`);
+  const lastChange = (folder: string) => lastTouched(dir, commit, folder);
+  return { entries, history: { lastChange, elsewhere: () => elsewhereIn(dir, commit, entries) } };
+}
+
+const module = "another repository";
+const kindsByMode: Readonly<Record<string, string>> = { 120000: "a link", 160000: module };
+
+/** A line of `ls-tree -l`: mode, type, hash, size, a tab, the path. */
+function entryOf(dir: string, line: string): Entry {
+  const tab = line.indexOf("\t");
+  const [mode = "", , hash = "", size] = line.slice(0, tab).split(/ +/);
+  const read = async (limit: number) => {
+    if (Number(size) > limit) throw new Error(`has more than ${limit} bytes`);
+    return git(dir, ["cat-file", "blob", hash], limit + 1);
+  };
+  return { path: line.slice(tab + 1), what: kindsByMode[mode], read };
 }
 
 /** Names the modules, which Git keeps in repositories of their own, and the branches with further commits. */
-async function elsewhereIn(git: Git, commit: string, entries: readonly Entry[]): Promise<string[]> {
+async function elsewhereIn(dir: string, commit: string, entries: readonly Entry[]): Promise<string[]> {
   const modules = entries.filter(({ what }) => what === module).map(({ path }) => path);
   const refs = ["--format=%(refname:short)", "refs/heads", "refs/remotes"];
-  const listed = (await git(["for-each-ref", `--no-merged=${commit}`, ...refs])).toString().trim();
-  const branches = new Set(listed === "" ? [] : listed.split("\n").map((name) => name.replace(/^origin\//, "")));
+  const listed = await ask(dir, "for-each-ref", `--no-merged=${commit}`, ...refs);
+  const branches = unique(listed.replace(/^origin\//gm, "").split("\n")).filter(Boolean);
   return [
     ...modules.map((path) => `${path} is ${module}; put a clone of it into the student's folder, and collect again`),
-    ...[...branches].map(
-      (name) => `the branch ${name} has other commits; if they count, check it out, and collect again`,
-    ),
+    ...branches.map((name) => `the branch ${name} has other commits; if they count, check it out, and collect again`),
   ];
 }
 
 /** Finds the last change of a folder. A commit for another task makes this one's work no younger. */
-async function lastTouched(git: Git, commit: string, folder: string): Promise<HandedIn> {
-  const touched = await git(["rev-list", "-1", "--timestamp", commit, "--", `:(top,literal)${folder}`]);
-  const [, seconds, hash] = /^(\d+) (\w+)/.exec(touched.toString()) ?? [];
-  if (seconds === undefined || hash === undefined) return { doubt: "no commit tells" };
-  if (await isCutOff(git, hash)) return { doubt: "the clone is shallow; clone the whole history" };
-  return { at: momentOf(Number(seconds) * 1000) };
+async function lastTouched(dir: string, commit: string, folder: string) {
+  const touched = await ask(dir, "rev-list", "-1", "--timestamp", commit, "--", `:(top,literal)${folder}`);
+  const [, seconds, hash] = /^(\d+) (\w+)/.exec(touched) ?? [];
+  if (hash === undefined) return { doubt: "no commit tells" };
+  if (await isCutOff(dir, hash)) return { doubt: "the clone is shallow; clone the whole history" };
+  return { changed: Number(seconds) * 1000 };
 }
 
 /** Tells whether a commit has parents that a shallow clone does not have: all files seem to come from such a commit. */
-async function isCutOff(git: Git, hash: string): Promise<boolean> {
-  const [, ...known] = (await git(["rev-list", "-1", "--parents", hash])).toString().trim().split(" ");
-  const [header = ""] = (await git(["cat-file", "commit", hash])).toString().split("\n\n");
-  return known.length === 0 && /^parent /m.test(header);
-}
-
-/** A line of `ls-tree -l`: mode, type, hash, size, a tab, the path. */
-function entryOf(line: string, blob: (hash: string, limit: number) => Promise<Buffer>): Entry {
-  const tab = line.indexOf("\t");
-  const path = line.slice(tab + 1);
-  const [mode = "", , hash = "", size = "0"] = line.slice(0, tab).split(/ +/);
-  const what = mode === "120000" ? "a link" : mode === "160000" ? module : undefined;
-  if (what !== undefined) return otherEntry(path, what);
-  const read = async (limit: number) => {
-    if (Number(size) > limit) throw new Error(`has more than ${limit} bytes`);
-    return blob(hash, limit + 1);
-  };
-  return { path, read };
+async function isCutOff(dir: string, hash: string): Promise<boolean> {
+  const [header = ""] = (await ask(dir, "cat-file", "commit", hash)).split("\n\n");
+  return /^parent /m.test(header) && (await ask(dir, "rev-list", "-1", "--parents", hash)) === hash;
 }

@@ -6,14 +6,15 @@ import { readable } from "../read/spelling.ts";
 import { knownStudents } from "../roster.ts";
 import { filesBelow } from "../write-whole.ts";
 import type { People } from "./people.ts";
-import type { Found, Source, Stranger } from "./source.ts";
+import { isSource, isStranger, type Lead, type Source, type Stranger } from "./source.ts";
 import { personsName } from "./whose-name.ts";
 
 /**
  * Sets aside the work of other people with a student's name: a table of the platform has another number for the student, or the parts of the
  * name stand in the wrong order.
  */
-export function withoutNamesakes({ sources, strangers }: Found, folder: ClassFolder, people: People): Found {
+export function withoutNamesakes(leads: readonly Lead[], folder: ClassFolder, people: People): Lead[] {
+  const [sources, strangers] = [leads.filter(isSource), leads.filter(isStranger)];
   const numbers = grouped(numbersIn(folder, people), ({ student, platform }) => `${student} ${platform}`);
   const rightOf = ({ student, person }: Source) =>
     numbers.get(`${student} ${person?.platform}`)?.map(({ number }) => number) ?? [];
@@ -43,7 +44,7 @@ export function withoutNamesakes({ sources, strangers }: Found, folder: ClassFol
     const why = `the name is that of ${student}, but ${contradiction}; if it is the student's, rename it to ${student}`;
     return { source: readable(basename(path)), why, perhaps: [student], path, task };
   });
-  return { sources: sources.filter((one) => !isOthers(one)), strangers: [...strangers, ...others] };
+  return [...sources.filter((one) => !isOthers(one)), ...strangers, ...others];
 }
 
 /** Finds the students' numbers on platforms, in the class list and in the tables that the class has kept. */

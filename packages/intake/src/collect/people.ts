@@ -3,10 +3,10 @@
  * that only one student has. A part of a name proves nothing, and a contradiction tells nobody.
  */
 
-import { unique } from "../lists.ts";
+import { grouped, unique } from "../lists.ts";
 import { readingsOf } from "../read/spelling.ts";
 import { idIn } from "../read/student-id.ts";
-import { lettersOf, spaced } from "../read/words.ts";
+import { lettersOf, spaced, wordsOf } from "../read/words.ts";
 import type { KnownStudent, Student } from "../roster.ts";
 
 /**
@@ -36,46 +36,47 @@ const idle =
   /^(\d+|v\d+|hw\d*|homework|assignment|submissions?|submitted|task\d*|exercises?|solutions?|final|week\d*|lab\d*|copy|work|project|late|main|master|abgabe|aufgabe|hausaufgabe|losung|kopie|text|link|html|eml|tsx?|txt|git|zip|rar|7z|tar|t?gz|part|crdownload|download)$/;
 
 /** A login of a university, or a name on GitHub. */
-export type LoginKind = "login" | "handle";
+type LoginKind = "login" | "handle";
 
-interface Known {
-  readonly id: string;
-  readonly name: string;
-  /** Tells whether the class list has a login of the student, so that another one is that of another person. */
-  readonly hasLogin: boolean;
-  /** Names on GitHub, if the class list has a column for them. A student without one has not joined, and has no repository there. */
-  readonly handles: readonly string[] | undefined;
-  readonly address: string;
-  /** The id, the logins and the address. */
-  readonly marks: readonly string[];
+function knownOf({ email = "", logins = [], ...student }: KnownStudent) {
+  return {
+    ...student,
+    email,
+    /** Tells whether the class list has a login of the student, so that another one is that of another person. */
+    hasLogin: logins.some((login) => /^[^@]*\p{L}[^@]*$/u.test(login)),
+    /** The id, the logins and the address. */
+    marks: [student.id, ...logins, ...(student.handles ?? []), email].map(spaced).filter(Boolean),
+  };
 }
+type Known = ReturnType<typeof knownOf>;
+type Index = ReadonlyMap<string, Known[]>;
 
 /** The students of a class, and the one finder for them. */
 export class People {
-  readonly #byName = new Map<string, Known[]>();
-  readonly #byMark = new Map<string, Known[]>();
+  readonly #byId: Index;
+  readonly #byName: Index;
+  readonly #byMark: Index;
   /** By the part of an address before its `@`. It is often a login, but also often a common word, so it counts only alone. */
-  readonly #byMailbox = new Map<string, Known[]>();
-  readonly #byWord = new Map<string, Known[]>();
-  readonly #byGroup = new Map<string, Known[]>();
-  /** By id: the letters of a name with the family's name last, and first. */
-  readonly #orders = new Map<string, readonly string[]>();
+  readonly #byMailbox: Index;
+  readonly #byWord: Index;
+  readonly #byGroup: Index;
 
   constructor(students: readonly KnownStudent[]) {
-    for (const { id, name, family = "", email = "", logins = [], handles, groups = [] } of students) {
-      const [all, last] = [lettersOf(name), lettersOf(family)];
-      const first = all.startsWith(last) ? all.slice(last.length) : all.slice(0, all.length - last.length);
-      if (last !== "") this.#orders.set(id, [first + last, last + first]);
-      const hasLogin = logins.some((login) => /^[^@]*\p{L}[^@]*$/u.test(login));
-      const marks = [id, ...logins, ...(handles ?? []), email].map(spaced).filter(Boolean);
-      const known = { id, name, hasLogin, handles, address: spaced(email), marks };
-      for (const group of groups) add(this.#byGroup, lettersOf(group), known);
-      for (const key of isUnnamed(known) ? [...namesOf(name), ...namesOf(id)] : namesOf(name))
-        add(this.#byName, key, known);
-      for (const key of known.marks) add(this.#byMark, key, known);
-      for (const key of spaced(name).split(" ")) add(this.#byWord, key, known);
-      if (!hasLogin && !handles) add(this.#byMailbox, spaced(email.replace(/@.*/, "")), known);
-    }
+    const all = students.map(knownOf);
+    const by = (keysOf: (one: Known) => string[]) => {
+      const index = new Map<string, Known[]>();
+      for (const one of all)
+        for (const key of unique(keysOf(one))) if (key) index.set(key, [...(index.get(key) ?? []), one]);
+      return index;
+    };
+    this.#byId = grouped(all, ({ id }) => id);
+    this.#byName = by((one) => (isUnnamed(one) ? [one.name, one.id] : [one.name]).flatMap(namesOf));
+    this.#byMark = by(({ marks }) => marks);
+    this.#byMailbox = by(({ hasLogin, handles, email }) =>
+      hasLogin || handles ? [] : [spaced(email.replace(/@.*/, ""))],
+    );
+    this.#byWord = by(({ name }) => wordsOf(name));
+    this.#byGroup = by(({ groups = [] }) => groups.map(lettersOf));
   }
 
   /** Finds the student of a person whom a platform describes. */
@@ -83,7 +84,9 @@ export class People {
     const named = this.#called(name);
     const own = marks.filter((mark) => mark.trim() !== "");
     const keys = own.flatMap((mark) => [spaced(mark), spaced(idIn(mark.trim()))]);
-    const byAddress = unique(keys.flatMap((key) => (this.#byMark.get(key) ?? []).filter((one) => one.address === key)));
+    const byAddress = unique(
+      keys.flatMap((key) => (this.#byMark.get(key) ?? []).filter((one) => spaced(one.email) === key)),
+    );
     const exact = unique(keys.flatMap((key) => this.#byMark.get(key) ?? this.#byMailbox.get(key) ?? []));
     const byNumber = numbers.flatMap((number) => this.#byMark.get(spaced(number)) ?? []);
     const marked = unique([...exact, ...byNumber]);
@@ -122,7 +125,7 @@ export class People {
     const [first] = found;
     if ("student" in first! || told.length === 0 || first!.why !== nobody) return first!;
     // In different encodings, a name can be that of different students.
-    const students = [...new Set(told.map(({ student }) => student))];
+    const students = unique(told.map(({ student }) => student));
     return students.length === 1 ? told[0]! : severalOf(students.map((id) => ({ id })));
   }
 
@@ -131,8 +134,10 @@ export class People {
    * @param isFamilyFirst tells that the platform writes the family's name first
    */
   isTurned(id: string, name: string, isFamilyFirst: boolean): boolean {
-    const orders = this.#orders.get(id) ?? [];
-    return orders[0] !== orders[1] && lettersOf(name) === orders[isFamilyFirst ? 0 : 1];
+    const student = this.#byId.get(id)?.findLast(({ family }) => family);
+    const [all, last] = [lettersOf(student?.name ?? ""), lettersOf(student?.family ?? "")];
+    const first = all.startsWith(last) ? all.slice(last.length) : all.slice(0, all.length - last.length);
+    return first + last !== last + first && lettersOf(name) === (isFamilyFirst ? first + last : last + first);
   }
 
   /** Finds the members of the group that the name of a submission tells. Platforms put a number behind the group's name. */
@@ -149,9 +154,7 @@ export class People {
   }
 
   #called(name: string): Known[] {
-    const [first = [], ...others] = readingsOf(name).map(
-      (reading) => this.#byName.get(spaced(reading).replaceAll(" ", "")) ?? [],
-    );
+    const [first = [], ...others] = readingsOf(name).map((reading) => this.#byName.get(lettersOf(reading)) ?? []);
     return first.length > 0 ? first : unique(others.flat());
   }
 
@@ -198,10 +201,7 @@ export class People {
         return named.length + marked.length > 0 ? [{ from, to: from + more + 1, named, marked }] : [];
       }),
     );
-    const lengthOf = ({ from, to }: (typeof runs)[0]) => to - from;
-    return runs.filter(
-      (run) => !runs.some((one) => one.from <= run.from && run.to <= one.to && lengthOf(one) > lengthOf(run)),
-    );
+    return runs.filter((run) => !runs.some((one) => one !== run && one.from <= run.from && run.to <= one.to));
   }
 
   /**
@@ -262,27 +262,16 @@ function isUnnamed({ id, name }: Known): boolean {
 
 /** Tells whether a name does not contradict an id: it is empty, in another script, or has further parts. */
 function isLike(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((name) => spaced(name).split(" ").filter(Boolean)) as [string[], string[]];
+  const [a, b] = [wordsOf(one), wordsOf(other)];
   const isLatin = (words: readonly string[]) => words.some((word) => /\p{Script=Latin}/u.test(word));
   if (a.length === 0 || isLatin(a) !== isLatin(b)) return true;
   return a.every((word) => b.includes(word)) || b.every((word) => a.includes(word));
 }
 
 /** Platforms write the family's name first or last, and it can have several words. Germans write Mueller where there is no ü. */
-function namesOf(name: string): Set<string> {
-  const umlauts: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
-  const german = name
-    .normalize("NFC")
-    .toLowerCase()
-    .replace(/[äöü]/g, (letter) => umlauts[letter]!);
-  return new Set(
-    [name, german].flatMap((one) => {
-      const words = spaced(one).split(" ");
-      return words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(""));
-    }),
-  );
-}
-
-function add(index: Map<string, Known[]>, key: string, known: Known): void {
-  if (key !== "" && !index.get(key)?.includes(known)) index.set(key, [...(index.get(key) ?? []), known]);
+function namesOf(name: string): string[] {
+  const german = name.normalize("NFD").replace(/(?<=[aou])\u0308(?!\p{M})/giu, "e");
+  const rotations = (words: string[]) =>
+    words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(""));
+  return [name, german].map(wordsOf).flatMap(rotations);
 }

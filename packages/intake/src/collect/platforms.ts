@@ -97,7 +97,7 @@ export interface UploadName {
   /** The part that identifies the student. */
   readonly who: string;
   /** The student's login alone, if the platform writes it behind the title of the assignment. */
-  readonly login?: string;
+  readonly login?: string | undefined;
   /** The name that the student gave. */
   readonly upload: string;
   /** The platform that made the name, if one did. */
@@ -107,7 +107,7 @@ export interface UploadName {
   /** Tells whether the platform marks the work as late. */
   readonly isLate: boolean;
   /** The time at which the platform received the work, by its own clock, such as `2026-11-30T10:23:00`. */
-  readonly clock?: string;
+  readonly clock?: string | undefined;
   /** Canvas's number of the uploaded file. A later file has a higher one. */
   readonly number?: number | undefined;
 }
@@ -118,23 +118,22 @@ export function readPlatformName(name: string): UploadName {
     const parts = uploads.map((pattern) => pattern.exec(name)?.groups).find((groups) => groups);
     if (!parts) continue;
     const { who = name, upload, late, number, login } = parts;
-    const more = { ...(number && { number: Number(number) }), ...(login && { login }), ...clockIn(parts) };
-    return { who, upload: upload || name, platform, isDownload: true, isLate: late !== undefined, ...more };
+    const marks = { isLate: late !== undefined, number: number ? Number(number) : undefined, clock: clockIn(parts) };
+    return { who, login, upload: upload || name, platform, isDownload: true, ...marks };
   }
   return { who: name, upload: name, isDownload: false, isLate: false };
 }
 
-function clockIn({ date, time, day, hour, minute, half }: Readonly<Record<string, string>>): { clock?: string } {
-  if (date !== undefined) return { clock: `${date}T${time?.replaceAll("-", ":")}` };
-  if (day === undefined) return {};
+function clockIn({ date, time, day, hour, minute, half }: Readonly<Record<string, string>>): string | undefined {
+  if (date !== undefined) return `${date}T${time?.replaceAll("-", ":")}`;
   try {
-    return { clock: momentIn(`${day} ${hour}:${minute} ${half ?? ""}`.trim()) };
+    return day && momentIn(`${day} ${hour}:${minute} ${half ?? ""}`.trim());
   } catch {
-    return {}; // The month is in a language that is not known here.
+    return undefined; // The month is in a language that is not known here.
   }
 }
 
-/** The name of the list. */
+/** The name of the file in which Gradescope lists the submissions of a download. */
 export const listName = "submission_metadata.yml";
 const mostBytes = 256 * 2 ** 20;
 

@@ -1,22 +1,26 @@
-/** Starters, whose files are those that students hand in. */
+/** Starters, whose files are those that students hand in, and the names under which these files come back. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sourcesIn } from "@workbook/grading";
-import { isSourceName as isImportable } from "@workbook/sandbox";
+import { grouped } from "../lists.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
 import { lettersOf, spaced, stands } from "../read/words.ts";
-
-/** Marks that browsers, systems and platforms add to the name of a copy. */
-const copyMarks = [
-  /[-_ ]*\(\d+\)$/,
-  /[-_ ]\d+$/,
-  /[-_ ]+(copy|kopie|copie|copia|cópia|kopia|kopi|másolat|копия|副本|コピー)([-_ ]*\(?\d+\)?)?$/iu,
-];
-const copyOf = /^(copy of|kopie von|copie de|copia de|cópia de) /iu;
+import { isGiven, nameOf, printable } from "./file-names.ts";
 
 /** Contents by path below the starter's folder. */
 export type Starter = ReadonlyMap<string, Buffer>;
+
+/** Tasks, and the knowledge that tells them apart. */
+export interface Tasks {
+  /** All tasks of the course. */
+  readonly known: readonly string[];
+  /** The exercises that the class has as tasks, or whose tests it has. */
+  readonly ofClass: readonly string[];
+  /** The instructor's choice of a task for all work whose name does not tell one. */
+  readonly told?: string | undefined;
+  readonly starterOf: (task: string) => Starter;
+}
 
 /** The folder with the files that all students have received for a task. */
 export function starterFolder(root: string, task: string): string {
@@ -30,80 +34,102 @@ export function readStarter(root: string, task: string): Starter {
   return new Map(sourcesIn(folder).map((path) => [path, readFileSync(join(folder, path))]));
 }
 
-/** Tells whether a file is a TypeScript source. Windows hides endings, so that some sources end with `.ts.txt`. */
-export function isSourceName(name: string): boolean {
-  return /\.tsx?(\.txt)?$/i.test(name) && !/\.d\.ts$/i.test(name);
+/** Finds the task whose starter fits best: the work has all of its files, and names all messages that each of these files handles. */
+export function fittingTask(work: ReadonlyMap<string, Buffer>, { known, starterOf }: Tasks): string | undefined {
+  const own = traitsOf(work);
+  const all = known.map((task) => ({ task, traits: [...traitsOf(starterOf(task))] }));
+  const fitting = all.filter(({ traits }) => traits.every((trait) => own.has(trait)));
+  return fitting.sort((a, b) => b.traits.length - a.traits.length)[0]?.task;
 }
 
-/** Tells whether a file can be a source under another ending: some platforms refuse `.ts`, which is also that of films. */
-export function isRenamedName(name: string): boolean {
-  return /\.(txt|[mc]ts)$/i.test(name) && !/\.d\.[mc]?ts$/i.test(name) && !isSourceName(name);
+/** Lists the files, and the methods such as `onVote` that each has. */
+function traitsOf(files: ReadonlyMap<string, Buffer>): Set<string> {
+  const handlersIn = (content: Buffer) => content.toString("utf8").match(/\bon[A-Z]\w*/g) ?? [];
+  return new Set([...files].flatMap(([path, content]) => ["", ...handlersIn(content)].map((one) => `${path}:${one}`)));
 }
 
-/** Tells whether a file can be a part of the work. */
-export function isWorkName(name: string): boolean {
-  return isSourceName(name) || isHelperName(name) || isRenamedName(name);
-}
+/** Marks that browsers, systems and platforms add to the name of a copy. */
+const copyMarks = [
+  /[-_ ]*\(\d+\)$/,
+  /[-_ ]\d+$/,
+  /[-_ ]+(copy|kopie|copie|copia|cópia|kopia|kopi|másolat|копия|副本|コピー)([-_ ]*\(?\d+\)?)?$/iu,
+];
+const copyOf = /^(copy of|kopie von|copie de|copia de|cópia de) /iu;
 
-/** Files of the course and settings of tools, which lie beside the work in a whole project. */
-const settings = /(^|\/)(exercise|hints|package|package-lock|tsconfig[^/]*|biome|turbo)\.json$|\.config\.\w+$/i;
+const stemOf = (name: string) => name.replace(/(\.[mc]?tsx?)*(\.txt)?$/i, "");
 
-/** Tells whether a file is no TypeScript source, but can be imported by one: data in JSON, a module in JavaScript. */
-export function isHelperName(name: string): boolean {
-  return isImportable(name) && !isSourceName(name) && !/\.d\.m?ts$/i.test(name) && !settings.test(name);
+function withoutCopyMarks(stem: string): string {
+  const shorter = copyMarks.reduce((rest, mark) => rest.replace(mark, ""), stem);
+  return shorter === stem ? stem : withoutCopyMarks(shorter);
 }
 
 /** Finds the starter's file for a name: `Coordinator (1).ts` is `coordinator.ts`. */
 export function meantFile(name: string, starter: Starter | ReadonlySet<string>): string | undefined {
   if (starter.has(name)) return name;
-  const wanted = lettersOf(withoutCopyMarks(name));
+  const wanted = lettersOf(withoutCopyMarks(stemOf(name).replace(copyOf, "")));
   return [...starter.keys()].find((path) => lettersOf(stemOf(path)) === wanted);
 }
 
 /** Finds the only file of the starter whose name is part of another name: `coordinator_final.ts`, `src/coordinator.ts`. */
-export function likelyFile(path: string, starter: Starter): string | undefined {
-  const name = path.slice(path.lastIndexOf("/") + 1);
-  const meant = meantFile(name, starter);
-  if (meant !== undefined) return meant;
+function likelyFile(name: string, starter: Starter): string | undefined {
   const within = [...starter.keys()].filter((file) => stands(spaced(stemOf(file)), spaced(stemOf(name))));
-  return within.length === 1 ? within[0] : undefined;
+  return meantFile(name, starter) ?? (within.length === 1 ? within[0] : undefined);
 }
 
-/** A name without its ending and the marks of a copy. */
-function withoutCopyMarks(name: string): string {
-  let stem = stemOf(name).replace(copyOf, "");
-  for (let before = ""; before !== stem; ) {
-    before = stem;
-    for (const mark of copyMarks) stem = stem.replace(mark, "");
-  }
-  return stem;
-}
-
-function stemOf(name: string): string {
-  return name.replace(/(\.[mc]?tsx?)*(\.txt)?$/i, "");
-}
+const listOf = (paths: readonly string[]) => paths.map(printable).join(" and ");
 
 /**
- * Finds the task whose starter fits best: the work has all of its files, and names all messages that each of these files handles.
- * @returns nothing when no starter fits
+ * Gives files the names that the starter has for them, if their meaning is certain.
+ *
+ * @param contents files by path; the function changes this map
+ * @param leftOut paths that the collection already reports
+ * @returns a sentence for each change, and for each doubt
  */
-export function fittingTask(
-  work: ReadonlyMap<string, Buffer>,
-  tasks: readonly string[],
-  starterOf: (task: string) => Starter,
-): string | undefined {
-  const fitting = tasks.flatMap((task) => {
-    const traits = [...starterOf(task)].map(([path, content]) => ({ path, handlers: handlersIn(content) }));
-    const fits = traits.every(({ path, handlers }) => {
-      const own = handlersIn(work.get(path) ?? Buffer.alloc(0));
-      return work.has(path) && [...handlers].every((handler) => own.has(handler));
-    });
-    return fits ? [{ task, size: traits.reduce((sum, { handlers }) => sum + 1 + handlers.size, 0) }] : [];
+export function renameFiles(contents: Map<string, Buffer>, starter: Starter, leftOut: readonly string[]): string[] {
+  const newest = takeNewest(contents, starter);
+  if (newest !== undefined) return [newest];
+  return [...starter.keys()].flatMap((file) => {
+    const others = leftOut.includes(file) ? [] : [...contents.keys()].filter((path) => !starter.has(path));
+    const copies = others.filter((path) => !path.includes("/") && meantFile(path, starter) === file);
+    if (contents.has(file)) return dropCopies(contents, file, copies) ?? [];
+    const likely = others.filter((path) => !isGiven(path) && likelyFile(nameOf(path), starter) === file);
+    return rename(contents, file, copies.length > 0 ? copies : likely) ?? [];
   });
-  return fitting.sort((a, b) => b.size - a.size)[0]?.task;
 }
 
-/** Methods such as `onVote`. */
-function handlersIn(content: Buffer): Set<string> {
-  return new Set(content.toString("utf8").match(/\bon[A-Z]\w*/g));
+/** Takes the files with the highest count, if there is one for each file of the starter: browsers and platforms count what comes again. */
+function takeNewest(contents: Map<string, Buffer>, starter: Starter): string | undefined {
+  const fileOf = (path: string) => meantFile(path, starter)!;
+  const countOf = (path: string) => {
+    const [, dashed, enclosed] = /(?:-(\d+)| ?\((\d+)\))\.\w+$/.exec(path) ?? [];
+    return starter.has(path) ? 0 : Number(dashed ?? enclosed);
+  };
+  const meant = [...contents.keys()].filter((path) => !path.includes("/") && meantFile(path, starter));
+  const sets = grouped(meant, countOf);
+  const isWhole = (paths: string[]) =>
+    paths.length === starter.size && new Set(paths.map(fileOf)).size === starter.size;
+  if (sets.size < 2 || sets.has(Number.NaN) || ![...sets.values()].every(isWhole)) return undefined;
+  const newest = sets.get(Math.max(...sets.keys()))!;
+  for (const path of newest) contents.set(fileOf(path), contents.get(path)!);
+  for (const path of meant) if (!starter.has(path)) contents.delete(path);
+  return `${listOf(newest)} were taken, because they have the highest count; if others count, remove these, and collect again`;
+}
+
+/** Gives a file its name, if all candidates have the same contents. */
+function rename(contents: Map<string, Buffer>, file: string, paths: readonly string[]): string | undefined {
+  const [content, ...others] = paths.map((path) => contents.get(path)!);
+  if (!content) return undefined;
+  if (!others.every((other) => other.equals(content)))
+    return `${listOf(paths)} could each be ${file}, and differ; none was taken for it; remove all but the one that counts, and collect again`;
+  for (const path of paths) contents.delete(path);
+  contents.set(file, content);
+  return `${listOf(paths)} was taken as ${file}`;
+}
+
+/** Removes the copies of a file, and reports those with other contents. */
+function dropCopies(contents: Map<string, Buffer>, file: string, copies: readonly string[]): string | undefined {
+  const differing = copies.filter((path) => !contents.get(path)?.equals(contents.get(file)!));
+  for (const path of copies) contents.delete(path);
+  if (differing.length === 0) return undefined;
+  return `${file} was taken, and not ${listOf(differing)}, which differs; if the other counts, remove ${file} there, and collect again`;
 }

@@ -5,71 +5,65 @@
 
 import { basename, dirname } from "node:path";
 import { grouped } from "../lists.ts";
-import { isArchiveName } from "./archive.ts";
+import { isArchiveName, isWorkName } from "./file-names.ts";
 import { readPlatformName } from "./platforms.ts";
 import type { Source } from "./source.ts";
-import { isWorkName, meantFile } from "./starter.ts";
+import { meantFile } from "./starter.ts";
 
 /** Numbers that Canvas gave in one upload lie closer together than those of two, by this factor. */
 const muchCloser = 4;
 
 /**
- * Marks each source of a platform with its attempt.
- * @param files names of the files that students hand in
+ * Marks each source with its attempt, and joins the loose files of each attempt to one source. Files of different folders stay apart.
+ * @param names names of the files that students hand in
  */
-export function withAttempts(sources: readonly Source[], files: ReadonlySet<string>): Source[] {
-  const groups = grouped(sources, ({ student, person, task, number, path }) =>
-    JSON.stringify([student, person, task, number === undefined, dirname(path)]),
-  );
-  return [...groups.values()].flatMap((own) =>
-    own[0]?.number === undefined ? own.map(byClock) : byNumber(own, files),
-  );
+export function inAttempts(sources: readonly Source[], names: ReadonlySet<string>): Source[] {
+  const keyOf = ({ student, person, task, path }: Source, more: unknown) =>
+    JSON.stringify([student, person, task, dirname(path), more]);
+  const groups = [...grouped(sources, (one) => keyOf(one, one.number === undefined)).values()];
+  const marked = groups.flatMap((own) => (own[0]?.number === undefined ? own.map(byClock) : byNumber(own, names)));
+  const attempts = grouped(marked, (one) => keyOf(one, one.files ? one.attempt : one.path));
+  return [...attempts.values()].map((own) => ({
+    ...own[0]!,
+    files: own[0]!.files && own.flatMap(({ files = [] }) => files),
+    // The files of an attempt come in the order of their numbers.
+    number: own.findLast(({ number }) => number !== undefined)?.number,
+    isLate: own.some(({ isLate }) => isLate),
+  }));
 }
 
 function byClock(source: Source): Source {
   return source.at === undefined ? source : { ...source, attempt: Date.parse(source.at) };
 }
 
-function byNumber(own: readonly Source[], files: ReadonlySet<string>): Source[] {
-  const sorted = [...own].sort((a, b) => numberOf(a) - numberOf(b));
-  const works = sorted.filter((source) => isWork(uploadOf(source)));
-  const names = new Set(works.map(uploadOf));
-  const uploads = works.map((source) => ({
-    name: meantFile(uploadOf(source), files) ?? withoutCount(uploadOf(source), names),
-    number: numberOf(source),
-    isLate: source.isLate,
-  }));
-  const starts = startsOf(uploads);
-  if (starts === undefined) return sorted.map((source) => ({ ...source, unclear: unclearOf(works) }));
-  const attempts = starts.map((start) => uploads[start]!.number);
-  return sorted.map((source) => {
-    const attempt = attempts.findLast((first) => first <= numberOf(source)) ?? attempts[0];
-    return attempt === undefined ? source : { ...source, attempt };
-  });
-}
-
-function numberOf({ number = 0 }: Source): number {
-  return number;
-}
-
-function uploadOf({ path }: Source): string {
-  return readPlatformName(basename(path)).upload.toLowerCase();
-}
-
-function isWork(name: string): boolean {
-  return isWorkName(name) || isArchiveName(name);
-}
-
-/** Removes Canvas's count, if there is a file without it: students count their files, too. */
-function withoutCount(name: string, names: ReadonlySet<string>): string {
-  const first = name.replace(/-\d+(?=(\.[^.]*)?$)/, "");
-  return names.has(first) ? first : name;
-}
-
+/** A file that Canvas has numbered. */
 interface Upload {
   readonly name: string;
   readonly number: number;
   readonly isLate: boolean;
+}
+
+function byNumber(own: Source[], files: ReadonlySet<string>): Source[] {
+  const works = own
+    .sort((a, b) => a.number! - b.number!)
+    .map(({ path, number = 0, isLate = false }) => ({ name: uploadOf(path), number, isLate }))
+    .filter(({ name }) => isWorkName(name) || isArchiveName(name));
+  const names = works.map(({ name }) => name);
+  const starts = startsOf(
+    works.map((one) => ({ ...one, name: meantFile(one.name, files) ?? withoutCount(one.name, names) })),
+  );
+  const unclear = `these files are of several attempts, and Canvas's numbers do not tell which belong together: ${names.join(", ")}; put those that count into a folder named ${own[0]!.student}, remove the others, and collect again`;
+  if (!starts) return own.map((source) => ({ ...source, unclear }));
+  const firsts = starts.map((start) => works[start]!.number);
+  return own.map((source) => ({ ...source, attempt: firsts.findLast((one) => one <= source.number!) ?? firsts[0] }));
+}
+
+const uploadOf = (path: string) => readPlatformName(basename(path)).upload.toLowerCase();
+
+/** Removes Canvas's count, if there is a file without it: students count their files, too. */
+function withoutCount(name: string, names: readonly string[]): string {
+  const first = name.replace(/-\d+(?=(\.[^.]*)?$)/, "");
+  return names.includes(first) ? first : name;
 }
 
 /** Finds the places at which attempts begin; `undefined` if they could begin at several. */
@@ -102,10 +96,4 @@ function likeliest(uploads: readonly Upload[], from: number, to: number): number
   const places = Array.from({ length: to - from + 1 }, (_, index) => from + index).sort((a, b) => gapAt(b) - gapAt(a));
   const [widest, next] = places;
   return next === undefined || gapAt(widest!) >= muchCloser * gapAt(next) ? widest : undefined;
-}
-
-function unclearOf(sources: readonly Source[]): string {
-  const { student } = sources[0]!;
-  const names = sources.map(uploadOf).join(", ");
-  return `these files are of several attempts, and Canvas's numbers do not tell which belong together: ${names}; put those that count into a folder named ${student}, remove the others, and collect again`;
 }

@@ -1,29 +1,27 @@
 /** Names of submissions: whose each is, and for which task. */
 
 import { basename, dirname, isAbsolute } from "node:path";
+import { unique } from "../lists.ts";
 import { momentAt } from "../read/moment.ts";
 import { taskIn, titledTask, withoutTask, withoutTitles } from "../read/task-name.ts";
-import { withoutArchiveEnding } from "./archive.ts";
+import { kindOf, namesIn } from "./entries.ts";
+import { isWorkName, withoutArchiveEnding } from "./file-names.ts";
 import { type Certainty, type Identified, nobody, type People } from "./people.ts";
-import { isoTime, type Listed, readPlatformName, receivedBySakai } from "./platforms.ts";
-import { kindOf, namesIn, type Source, type Stranger } from "./source.ts";
-import { isWorkName } from "./starter.ts";
+import { isoTime, type Listed, readPlatformName, receivedBySakai, type UploadName } from "./platforms.ts";
+import type { Numbered, Source, Stranger } from "./source.ts";
+import type { Tasks } from "./starter.ts";
 
 /** Knowledge that identifies sources. */
-export interface Clues {
+export interface Clues extends Tasks {
   readonly people: People;
-  /** All tasks of the course. */
-  readonly tasks: readonly string[];
-  /** The tasks of the class. */
-  readonly ofClass: readonly string[];
   /** Names of the files that students hand in. */
-  readonly files: readonly string[];
+  readonly files: ReadonlySet<string>;
   /** The time zone of the class, whose time the clocks of platforms show. */
   readonly zone: string;
 }
 
 /** A source, or the reason why nobody's work is certain. */
-type Told = Source | Pick<Stranger, "why" | "perhaps" | "task">;
+type Told = Source | Omit<Stranger, "source">;
 
 /** Names that platforms give where the instructor has hidden those of the students. */
 const hidden = /^(LATE_)?anon_|^participant[ _]\d+$/i;
@@ -41,10 +39,9 @@ export function toldByList(path: string, { submitters, at }: Listed, people: Peo
   return submitters.map((person) => {
     const [name = "", ...marks] = person;
     const found = people.find({ name, marks });
-    if ("student" in found)
-      return { student: found.student, isDownload: true, isLate: false, task: undefined, path, at };
-    const said = person.filter((text) => text !== "").join(", ");
-    return { why: `the platform's list says ${said}: ${found.why}`, perhaps: people.perhaps(person.join(" ")) };
+    if ("student" in found) return { student: found.student, isDownload: true, path, at };
+    const said = person.filter(Boolean).join(", ");
+    return { path, why: `the platform's list says ${said}: ${found.why}`, perhaps: people.perhaps(person.join(" ")) };
   });
 }
 
@@ -54,41 +51,27 @@ export function toldByList(path: string, { submitters, at }: Listed, people: Peo
  */
 export function toldByName(path: string, around: readonly string[], clues: Clues): Told[] {
   const name = basename(path).normalize("NFC");
-  const { who, upload, login, clock, platform = "", ...told } = readPlatformName(name);
-  const names = [upload, name, ...around];
-  const task = names.map((text) => taskIn(text, clues.tasks)).find((one) => one);
+  const read = readPlatformName(name);
+  const { who, upload, login, clock, isDownload, isLate, number } = read;
   const kind = kindOf(path);
-  const titles = kind === "file" ? around : names;
-  const hint = titles.map((text) => titledTask(text, clues.ofClass)).find((one) => one);
-  const received = clock === undefined ? undefined : momentAt(clock, clues.zone);
-  const at = kind === "folder" ? (receivedBySakai(path) ?? received) : received;
-  const source = { ...told, task, hint, at: isoTime(at), path };
-  const whole = kind === "file" ? { ...source, files: [{ name: upload, path }] } : source;
+  const names = [upload, name, ...around];
+  const task = names.map((text) => taskIn(text, clues.known)).find(Boolean);
+  const hint = (kind === "file" ? around : names).map((text) => titledTask(text, clues.ofClass)).find(Boolean);
+  const at = (kind === "folder" && receivedBySakai(path)) || isoTime(clock && momentAt(clock, clues.zone));
+  const files = kind === "file" ? [{ name: upload, path }] : undefined;
+  const source = { path, task, hint, at, files, isDownload, isLate, number };
   const { students, by, why = nobody } = whoseIs(path, clues);
-  if (students.length > 0)
-    return students.map((student) => {
-      const person = by === "name" ? personIn(who, platform, clues.people, student) : {};
-      return { ...whole, ...person, student };
-    });
-  if (kind === "file" && !isWorkName(upload) && why === nobody)
-    return [{ why: "is no work, and names no student; you can ignore it" }];
+  const personOf = (student: string) => (by === "name" ? personIn(read, clues.people, student) : undefined);
+  if (students.length > 0) return students.map((student) => ({ ...source, student, person: personOf(student) }));
+  if (files && !isWorkName(upload) && why === nobody)
+    return [{ path, why: "is no work, and names no student; you can ignore it" }];
   // A login that the roster does not have, or a hidden name, can be that of every student.
-  const isRepository = !told.isDownload && kind === "folder" && (task ?? hint ?? withoutShared(path, who)) !== who;
-  const isLogin = login !== undefined || isRepository;
-  const isNameless = isLogin || hidden.test(who) || perhapsHidden.test(name);
-  const untaken = { perhaps: clues.people.perhaps(who, isNameless), task: task ?? hint };
+  const isRepository = !isDownload && kind === "folder" && (task ?? hint ?? withoutShared(path, who)) !== who;
+  const isNameless = login !== undefined || isRepository || hidden.test(who) || perhapsHidden.test(name);
+  const untaken = { path, perhaps: clues.people.perhaps(who, isNameless), task: task ?? hint };
   if (hidden.test(who)) return [{ ...untaken, why: unhide }];
   if (why !== nobody) return [{ ...untaken, why }];
-  if (perhapsHidden.test(name)) return [{ ...untaken, why: nobodyOrHidden }];
-  return [{ ...untaken, why: told.isDownload ? nobodyOrGroup : nobody }];
-}
-
-/** Lists a source for each student whose own work an instructor has given in place of a class's: the student has uploaded it again. */
-export function ownWork(given: string, clues: Clues): Source[] {
-  const { by } = whoseIs(given, clues);
-  // A number can be that of an assignment.
-  if (by === undefined || by === "mark" || by === "number") return [];
-  return toldByName(given, [], clues).flatMap((one) => ("why" in one ? [] : one));
+  return [{ ...untaken, why: perhapsHidden.test(name) ? nobodyOrHidden : isDownload ? nobodyOrGroup : nobody }];
 }
 
 /** Finds a person's name in that of an upload, without the platform's numbers. */
@@ -97,30 +80,29 @@ export function personsName(path: string): string {
 }
 
 /** Finds the number that Canvas and Moodle write behind a person's name, and Brightspace before it. */
-function personIn(who: string, platform: string, people: People, student: string): Pick<Source, "person"> {
+function personIn({ who, platform = "" }: UploadName, people: People, student: string): Numbered | undefined {
   const [number] = /(?<=_)\d+$|^\d+(?=-\d+ - )/.exec(who) ?? [];
-  if (number === undefined) return {};
+  if (number === undefined) return undefined;
   const isTurned = people.isTurned(student, who.replace(numbers, ""), platform === "Canvas");
-  return { person: { platform, number, isKnown: "student" in people.identify(number), isTurned } };
+  return { platform, number, isKnown: "student" in people.identify(number), isTurned };
 }
 
-/** The students whom a name tells, and how certain that is. */
+/** The students whom a name tells, how certain that is, and the reason if nobody is certain. */
 interface Whose {
   readonly students: readonly string[];
-  /** `number` is a short one among other words, which can also count tasks or sections. */
-  readonly by?: "group" | Certainty;
-  /** The reason why nobody is certain. */
+  readonly by: Certainty | "group" | "nobody";
   readonly why?: string;
 }
 
 /** Finds the students whom the name of a file or a folder tells. */
-export function whoseIs(path: string, { people, tasks, files }: Clues): Whose {
+export function whoseIs(path: string, { people, known, files }: Clues): Whose {
   const name = basename(path).normalize("NFC");
   const { who, upload, login, isDownload } = readPlatformName(name);
   const stem = withoutArchiveEnding(who).replace(/\.git$/i, "");
+  const titles = [...known, ...files];
   const members = [stem, login ?? ""].flatMap((one) => people.membersOf(one));
   if (members.length > 0) return { students: members, by: "group" };
-  if (login !== undefined) return whoseOf(people.identify(withoutTitles(loginIn(stem), [...tasks, ...files]), "login"));
+  if (login !== undefined) return whoseOf(people.identify(withoutTitles(loginIn(stem), titles), "login"));
   // Sakai lists the members of a group, each with a login.
   const submitters = [...stem.matchAll(/(?:^|; )([^()]+,[^()]*)\(([^()]+)\)/g)];
   if (isDownload && submitters.length > 0) {
@@ -128,17 +110,17 @@ export function whoseIs(path: string, { people, tasks, files }: Clues): Whose {
     return found.length === 1 ? found[0]! : { students: found.flatMap(({ students }) => students), by: "name" };
   }
   const bare = isDownload ? stem.replace(numbers, "") : stem;
-  if (bare !== stem) {
-    const found = people.find({ name: bare, numbers: stem.replace(bare, " ").match(/\d+/g) ?? [] });
-    return { ...whoseOf(found), ...("student" in found ? { by: "name" } : {}) };
-  }
-  const titles = [...tasks, ...files];
-  const task = [upload, name].map((text) => taskIn(text, tasks)).find((one) => one);
+  if (bare !== stem)
+    return whoseOf(people.find({ name: bare, numbers: stem.replace(bare, " ").match(/\d+/g) ?? [] }), "name");
   // GitHub writes a dash and the login behind the assignment.
   const identify = (text: string) => people.identify(text, text !== stem && /^-\S+$/.test(text) ? "handle" : undefined);
-  const found = identify(withoutTask(stem, task));
+  const found = identify(withoutTask(stem, taskIn(upload, known) ?? taskIn(name, known)));
   const bared = "student" in found ? found : identify(withoutTitles(stem, titles));
   return whoseOf("student" in bared ? bared : identify(withoutTitles(withoutShared(path, stem), titles)));
+}
+
+function whoseOf(found: Identified, by?: Certainty): Whose {
+  return "why" in found ? { ...found, students: [], by: "nobody" } : { students: [found.student], by: by ?? found.by };
 }
 
 /** Finds the login behind the title of an assignment. Both can have underscores, but a login has no spaces, and more than digits. */
@@ -153,19 +135,16 @@ function withoutShared(path: string, stem: string): string {
   if (!isAbsolute(path)) return stem;
   const [, slug] = /^(.+)-submissions$/.exec(basename(dirname(path))) ?? [];
   const beside = namesIn(dirname(path)).filter((name) => !/\.(csv|txt|md|ya?ml|json)$/i.test(name));
-  const names = slug === undefined ? [...new Set(beside.map(withoutArchiveEnding))] : [`${slug}-`];
+  const names = slug === undefined ? unique(beside.map(withoutArchiveEnding)) : [`${slug}-`];
   const isShared = (start: string) => names.every((name) => name.startsWith(start));
   const ends = [...stem.matchAll(/-/g)].map(({ index }) => index);
   const end = ends.findLast((end) => isShared(stem.slice(0, end + 1)));
   return slug === undefined && names.length < 2 ? stem : stem.slice(end ?? 0);
 }
 
-function whoseOf(found: Identified): Whose {
-  return "why" in found ? { students: [], why: found.why } : { students: [found.student], by: found.by };
-}
-
 /** Lists the students whom names tell for certain. */
 export function studentsNamed(names: readonly string[], clues: Clues): string[] {
-  const told = names.map((name) => whoseIs(name, clues)).filter(({ by }) => by !== "number");
-  return [...new Set(told.flatMap(({ students }) => students))];
+  return unique(
+    names.map((name) => whoseIs(name, clues)).flatMap(({ students, by }) => (by === "number" ? [] : students)),
+  );
 }

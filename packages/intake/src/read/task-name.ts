@@ -90,13 +90,16 @@ function numberedTask(name: string, tasks: readonly string[]): string | undefine
   return tasks.find((task) => number !== undefined && Number.parseInt(task, 10) === Number(number));
 }
 
+/** Finds the task of a path. */
+export type TaskOf = (path: string) => string | undefined;
+
 /**
  * Makes a function that finds the task of a path within a student's work. There, a folder can be named by the task's title or number alone:
  * `two-phase-commit`, `01`. The function reads each folder once, because whole projects have thousands of files.
  *
  * @param all the tasks of the course
  */
-export function taskFinder(all: readonly string[], ofClass: readonly string[]): (path: string) => string | undefined {
+export function taskFinder(all: readonly string[], ofClass: readonly string[]): TaskOf {
   const found = new Map<string, string | undefined>();
   const taskOf = (part: string) => {
     const name = spaced(part);
