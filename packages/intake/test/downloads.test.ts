@@ -62,3 +62,12 @@ it("a file that is no archive, or one that cannot be read, is refused with a way
   await expect(collectClass(dir, join(from, "a.rar"))).rejects.toThrow("unpack it, and give the folder");
   await expect(collectClass(dir, join(from, "a.html"))).rejects.toThrow("is neither a folder nor an archive");
 });
+
+it("work that was not taken stays refused after another download whose name begins alike", async () => {
+  const { dir, from } = classOf("id,name\n9001,Ann Lee\n9002,Bo Ek\n");
+  writeFiles(from, { ...below("section-2/Ann Lee Brown"), ...below("section/Bo Ek") });
+  const statusAfter = async (folder: string) =>
+    (await collectClass(dir, join(from, folder))).submissions.map(({ status }) => status);
+  expect(await statusAfter("section-2")).toEqual(["refused", "missing"]);
+  expect(await statusAfter("section")).toEqual(["refused", "collected"]);
+});

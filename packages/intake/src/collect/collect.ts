@@ -1,7 +1,7 @@
 /** Collection of a class: it takes the source files of each submission, reports all other files, and runs nothing. */
 
 import { existsSync, statSync } from "node:fs";
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exerciseIds, findExercises, findRoot } from "@workbook/grading";
 import { type ClassFolder, classFolder } from "../class-folder.ts";
@@ -113,7 +113,7 @@ async function survey(from: string, { folder, settings, tasks }: Class, unpacked
   // A refusal for the name of a source ends when the source is read again, perhaps under a new name.
   const lasting = unpacked
     .unshown(last)
-    .filter(({ status, source }) => status !== "refused" || !source.startsWith(top.path));
+    .filter(({ status, source }) => status !== "refused" || !source.startsWith(join(top.path, "/")));
   return {
     ids,
     sources: grouped(sources, ({ student }) => student),
