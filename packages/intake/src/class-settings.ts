@@ -3,31 +3,27 @@
 import { dirname, join } from "node:path";
 import { findRoot, readBlackBoxes } from "@workbook/grading";
 import { z } from "zod";
+import { studentNamed } from "./collect/people.ts";
+import { memoized } from "./lists.ts";
 import { lastMoment, offsetIn, placeWithSummerTime, zoneHere, zoneNamed } from "./read/class-clock.ts";
 import { readWritten } from "./read/json.ts";
 import { isPlaced, momentAt, momentIn } from "./read/moment.ts";
-import { type ExtendedStudent, extendedStudents, numberIn, settingsObject, tasksByName } from "./read/settings.ts";
+import { numberIn, settingsObject, tasksByName } from "./read/settings.ts";
 import { idIn, isSameId } from "./read/student-id.ts";
 import { exerciseOf, isTests, taskNamed } from "./read/task-name.ts";
 import { type Tell, tellOnTerminal } from "./read/text.ts";
 import { lettersOf } from "./read/words.ts";
-import { named } from "./roster.ts";
+import { isInRoster, listedIn, named } from "./roster.ts";
 
 const root = findRoot(import.meta.dirname);
 
 /** Rules for the attempt that counts if a student hands in several. */
 export const attemptNames = ["latest", "best", "last on time"] as const;
 
-const numberOf = (what: string) =>
-  z.number({
-    error: ({ code }) => (code === "invalid_type" ? `write a number${what}, without quotation marks` : undefined),
-  });
-
 const siteAddress = 'write the address of the site, such as "https://example.org/instructors"';
-
 const naming = "give the class a name";
-
 const percentage = "write a percentage from 0 to 100, such as 10";
+const eachTask = 'write each task with its settings, as in { "01-two-phase-commit": { "worth": 20 } }';
 
 /** Finds the name of a rule for attempts, which can have other capitals and dashes. */
 const attemptNamed = (value: unknown) =>
@@ -47,15 +43,11 @@ function textRead(read: (text: string) => string, wrongType: string) {
 
 const deadline = textRead(momentIn, 'write a date, such as "2026-12-01"');
 
-const eachTask = 'write each task with its settings, as in { "01-two-phase-commit": { "worth": 20 } }';
-
 /** One task of a class. */
 export const taskSettingsSchema = settingsObject(
   {
     /** Value of full points in the class's own scale. */
-    worth: z
-      .preprocess(numberIn("points"), numberOf(", such as 20").positive("write a number above 0, such as 20"))
-      .default(100),
+    worth: numberIn("points", (n) => n.positive("write a number above 0, such as 20")).default(100),
     /** The deadline. A task without one is never late. */
     due: deadline.optional(),
     /** Later deadlines of single students, by their ids in the roster. */
@@ -78,18 +70,11 @@ const writtenObject = settingsObject({
   late: settingsObject(
     {
       /** Minutes after the deadline that cost nothing. */
-      graceMinutes: z
-        .preprocess(numberIn("minutes"), numberOf(" of minutes, such as 30").nonnegative("write 0 or more minutes"))
-        .default(0),
+      graceMinutes: numberIn("minutes", (n) => n.nonnegative("write 0 or more minutes")).default(0),
       /** Percentage of the points that each day of delay costs. A day that has begun counts. */
-      percentADay: z
-        .preprocess(numberIn("percent"), numberOf(", such as 10").min(0, percentage).max(100, percentage))
-        .default(0),
+      percentADay: numberIn("percent", (n) => n.min(0, percentage).max(100, percentage)).default(0),
       /** Days of delay after which work gets no points. */
-      closedAfterDays: z.preprocess(
-        numberIn("days"),
-        numberOf(" of days, such as 5").nonnegative("write 0 or more days").optional(),
-      ),
+      closedAfterDays: numberIn("days", (n) => n.nonnegative("write 0 or more days")).optional(),
     },
     'write what lateness costs, as in { "percentADay": 10 }',
   ).default({ graceMinutes: 0, percentADay: 0 }),
@@ -127,6 +112,19 @@ export function readClassSettings(file: string, tell: Tell = tellOnTerminal): Cl
   return named(file, () => settled(written, extendedStudents(join(dirname(file), "roster.csv"), doubt)));
 }
 
+/** Finds students of a roster by id, address or name. Unknown students stop no command, because they may have left the class. */
+function extendedStudents(roster: string, tell: Tell) {
+  const listed = memoized(listedIn);
+  return (name: string, task: string) => {
+    const student = studentNamed(listed(roster), name);
+    const id = student?.id ?? idIn(name.trim());
+    if (student || listed(roster).length === 0) return id;
+    const fate = isInRoster(roster, id) ? "has left the class, as roster.csv says" : "is not in roster.csv";
+    tell(`the extension for ${task} is for ${name.trim()}, who ${fate}`);
+    return id;
+  };
+}
+
 /** Settings for one student: the student's extensions replace the deadlines. */
 export function settingsFor(settings: ClassSettings, student: string): ClassSettings {
   const tasks = Object.entries(settings.tasks).map(([id, task]): [string, SettledTask] => {
@@ -153,7 +151,7 @@ export function zoneOf({ timeZone, tasks }: ClassSettings): string {
 /** A task's settings with deadlines that name their offsets from UTC. */
 type SettledTask = z.output<typeof taskSettingsSchema>;
 
-function settled({ tasks, ...settings }: Written, extended: ExtendedStudent) {
+function settled({ tasks, ...settings }: Written, extended: (student: string, task: string) => string) {
   const at = (moment: string) => momentAt(moment, settings.timeZone ?? zoneHere());
   const placed = Object.entries(tasks).map(([name, { due, extensions, ...others }]): [string, SettledTask] => {
     const task = taskNamed(root, name);
@@ -203,44 +201,26 @@ function requireTasks(tasks: Readonly<Record<string, unknown>>, { addIssue }: z.
 }
 
 /** Lists the doubts, each with a way to end it. */
-function doubtsIn({ timeZone, tasks, late }: Written): string[] {
-  const moments = Object.values(tasks).flatMap(({ due, extensions = {} }) => [
-    ...(due === undefined ? [] : [due]),
-    ...Object.values(extensions),
-  ]);
-  const doubts = moments.filter((moment) => /T00:00(:00)?(\.0+)?(Z|[+-].*)?$/.test(moment)).map(midnight);
-  if (timeZone !== undefined) doubts.push(...doubtsAboutZone(timeZone));
-  else if (!moments.every(isPlaced))
-    doubts.push(
-      `a deadline names no time zone, so this computer's counts: ${zoneHere()}. To name the class's, add "timeZone": "Europe/Berlin".`,
-    );
-  // Somebody who writes 0.1 for a share means 10%.
-  const { percentADay: cost } = late;
-  if (cost > 0 && cost < 1)
-    doubts.push(`a day of delay costs ${cost}% of the points. If you mean ${percentOf(cost)}%, write that.`);
-  for (const [task, { worth }] of Object.entries(tasks))
-    if (worth < 1)
-      doubts.push(`full points for ${task} are worth ${worth}. If you mean ${percentOf(worth)}, write that.`);
-  return doubts;
-}
-
-function doubtsAboutZone(name: string): string[] {
-  const summer = placeWithSummerTime(name);
-  if (summer) return [`the time zone ${name} has no summer time. If your class has it, write "${summer}".`];
+function* doubtsIn({ timeZone, tasks, late: { percentADay: cost } }: Written): Generator<string> {
+  const moments = Object.values(tasks).flatMap(({ due, extensions = {} }) =>
+    [due ?? [], Object.values(extensions)].flat(),
+  );
+  for (const [day, time = ""] of moments.map((moment) => moment.split("T")))
+    if (/^00:00(:00)?(\.0+)?(Z|[+-].*)?$/.test(time))
+      yield `the deadline ${day} 00:00 is the midnight at which that day begins. If you mean its end, write "${day}".`;
+  if (timeZone === undefined && !moments.every(isPlaced))
+    yield `a deadline names no time zone, so this computer's counts: ${zoneHere()}. To name the class's, add "timeZone": "Europe/Berlin".`;
+  const summer = timeZone && placeWithSummerTime(timeZone);
+  if (summer) yield `the time zone ${timeZone} has no summer time. If your class has it, write "${summer}".`;
   // In these names, the signs are the other way round.
-  const [, sign, hours] = /^Etc\/GMT([+-])(\d+)$/i.exec(name) ?? [];
-  if (sign === undefined) return [];
+  const [, sign, hours] = /^Etc\/GMT([+-])(\d+)$/i.exec(timeZone ?? "") ?? [];
   const [side, opposite] = sign === "+" ? ["behind", "-"] : ["ahead of", "+"];
-  return [
-    `the clocks of ${name} are ${hours} h ${side} UTC. If you mean the opposite, write "Etc/GMT${opposite}${hours}".`,
-  ];
-}
-
-function midnight(moment: string): string {
-  const [day] = moment.split("T");
-  return `the deadline ${day} 00:00 is the midnight at which that day begins. If you mean its end, write "${day}".`;
-}
-
-function percentOf(share: number): number {
-  return Number((share * 100).toFixed(2));
+  if (sign)
+    yield `the clocks of ${timeZone} are ${hours} h ${side} UTC. If you mean the opposite, write "Etc/GMT${opposite}${hours}".`;
+  // Somebody who writes 0.1 for a share means 10%.
+  const percentOf = (share: number) => Number((share * 100).toFixed(2));
+  if (cost > 0 && cost < 1)
+    yield `a day of delay costs ${cost}% of the points. If you mean ${percentOf(cost)}%, write that.`;
+  for (const [task, { worth }] of Object.entries(tasks))
+    if (worth < 1) yield `full points for ${task} are worth ${worth}. If you mean ${percentOf(worth)}, write that.`;
 }

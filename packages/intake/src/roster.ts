@@ -4,11 +4,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
 import { classFolder } from "./class-folder.ts";
-import { grouped } from "./lists.ts";
-import { allStudentsIn, isCanvas, type ListedStudent, lostZeros, studentsIn } from "./read/class-list.ts";
-import { damageOf, idIn, isParticipant, sortedWords } from "./read/student-id.ts";
-import { type ClassList, findHeader, lineEnd, tablesIn } from "./read/table.ts";
+import { grouped, unique } from "./lists.ts";
+import { isCanvas, type ListedStudent, studentsIn } from "./read/class-list.ts";
+import { damageOf, idIn, isParticipant, repair } from "./read/student-id.ts";
+import { type ClassList, findHeader, lineEnd, tablesIn, titleOf } from "./read/table.ts";
 import { encoded, readMarkedText, readText, type Tell, tellOnTerminal } from "./read/text.ts";
+import { wordsOf } from "./read/words.ts";
 import { namesAt } from "./write-whole.ts";
 
 /** Limit for the mistakes in a message: a column that a spreadsheet has changed is wrong on every line. */
@@ -46,30 +47,34 @@ export interface KnownStudent extends Student {
  * @throws Error that names each bad row with its line
  */
 export function readRoster(file: string, tell: Tell = tellOnTerminal): Student[] {
-  const list = listIn(file, readText(file, tell));
-  const used = idsInUse(file);
-  const all = named(file, () => studentsIn(list, (sentence) => tell(`${file}: ${sentence}`)));
-  const listed = withUsedIds(all, used);
+  const doubt = (sentence: string) => tell(`${file}: ${sentence}`);
+  const { list, all, listed, used } = rowsIn(file, readText(file, tell), doubt);
+  for (const { lines, name, gone } of all.filter(({ gone }) => gone))
+    doubt(
+      `line ${lines.first}: ${name} is left out, because the list says ${gone}. To keep this student, delete that.`,
+    );
   const problems: string[] = [];
-  const known = new Map<string, { readonly line: number; readonly data: Student }>();
+  const known = new Map<string, { readonly line: number; readonly student: Student }>();
   for (const one of listed) {
-    const line = one.lines.first;
-    const { data, problems: wrong } = checked(one, used);
-    for (const problem of wrong) problems.push(`line ${line}: ${problem}`);
-    if (!data) continue;
+    const [line, student] = [one.lines.first, checked(one, list, used)];
+    if (Array.isArray(student)) {
+      problems.push(...student.map((problem) => `line ${line}: ${problem}`));
+      continue;
+    }
     // Some systems do not distinguish letter case in the names of folders.
-    const key = data.id.toLowerCase();
-    const earlier = known.get(key);
+    const earlier = known.get(student.id.toLowerCase());
     // A student of a lecture and of its lab has a row for each.
-    if (earlier && isSamePerson(earlier.data, data)) continue;
-    if (earlier) problems.push(`line ${line}: id ${data.id} stands on line ${earlier.line} already`);
-    known.set(key, { line, data });
+    if (earlier && isSameName(earlier.student.name, student.name) && earlier.student.source === student.source)
+      continue;
+    if (earlier) problems.push(`line ${line}: id ${student.id} stands on line ${earlier.line} already`);
+    known.set(student.id.toLowerCase(), { line, student });
   }
-  problems.push(...lostZeros(listed, used, (sentence) => isCanvas(list) || tell(`${file}: ${sentence}`)));
-  if (problems.length > 0) throw new Error(`${file}:\n${listOf(problems)}`);
+  problems.push(...lostZeros(listed, used, isCanvas(list) ? () => {} : doubt));
+  const more = problems.length > mostProblems ? [`and ${problems.length - mostProblems} more`] : [];
+  if (problems.length > 0) throw new Error([`${file}:`, ...problems.slice(0, mostProblems), ...more].join("\n  "));
   if (known.size === 0) throw new Error(`${file} lists no student`);
-  for (const doubt of doubtsAbout(list, listed)) tell(`${file}: ${doubt}`);
-  return [...known.values()].map(({ data }) => data);
+  for (const sentence of [...doubtsAboutRows(listed), ...doubtsAboutColumns(list, listed)]) doubt(sentence);
+  return [...known.values()].map(({ student }) => student);
 }
 
 /** Reads a table of students without a word; empty if it cannot be read. Commands that need the roster report its mistakes. */
@@ -83,15 +88,24 @@ export function listedIn(file: string): Student[] {
 
 /** Lists the students with the logins, numbers and groups by which platforms know them. */
 export function knownStudents(file: string): KnownStudent[] {
-  const list = listIn(file, readMarkedText(file).text);
-  return withUsedIds(studentsIn(list), idsInUse(file)).map(({ id, cells, logins, ...known }) => {
-    const { name, family, email, handles, groups } = known;
+  const { list, listed } = rowsIn(file, readMarkedText(file).text);
+  return listed.map(({ id, name, family, email, logins, handles, groups, cells }) => {
     const numbers = isCanvas(list)
-      ? [{ platform: "Canvas", number: cells[list.columns.get("id") ?? -1] ?? "" }]
+      ? [{ platform: "Canvas", number: cells[list.places.get("id")?.[0] ?? -1] ?? "" }]
       : cells.filter(isParticipant).map((cell) => ({ platform: "Moodle", number: /\d+$/.exec(cell)![0] }));
     const marks = logins.flatMap((mark) => (mark.includes("@") ? [mark.replace(/^[#@]/, ""), idIn(mark)] : idIn(mark)));
     return { id: idIn(id), name, family, email, logins: marks, handles, groups, numbers };
   });
+}
+
+/** Reads the rows of all students in a file's text. `listed` has those who take part, under the ids by which the class knows them. */
+function rowsIn(file: string, text: string, tell?: Tell) {
+  if (text.trim() === "") throw new Error(`${file} is empty; save the class list again`);
+  if (/^[[\s]*\{\s*"/.test(text)) throw new Error(`${file} is JSON, and no table; save the class list as CSV`);
+  const list = named(file, () => findHeader(tablesIn(text)));
+  const [all, used] = [named(file, () => studentsIn(list, tell)), idsInUse(file)];
+  const present = all.filter(({ gone }) => !gone);
+  return { list, all, used, listed: withUsedIds(present, used) };
 }
 
 /** The ids by which the class knows students already, each with the name in the table of grades. They name its folders. */
@@ -113,21 +127,15 @@ export function idsInUse(file: string): ReadonlyMap<string, string> {
 function withUsedIds(listed: readonly ListedStudent[], used: ReadonlyMap<string, string>): ListedStudent[] {
   const now = new Set(listed.map(({ id }) => idIn(id)));
   return listed.map((one) => {
-    const isOwn = (id: string) => {
-      const name = used.get(id);
-      return name !== undefined && !now.has(id) && (name === "" || sortedWords(name) === sortedWords(one.name));
-    };
-    const [known, ...others] = used.has(idIn(one.id))
-      ? []
-      : new Set([...one.logins, ...(one.handles ?? []), one.email].map(idIn).filter(isOwn));
-    return known === undefined || others.length > 0 ? one : { ...one, id: known };
+    if (used.has(idIn(one.id))) return one;
+    const isOwn = (id: string) => used.has(id) && !now.has(id) && isSameName(used.get(id) || one.name, one.name);
+    const own = unique([...one.logins, ...(one.handles ?? []), one.email].map(idIn).filter(isOwn));
+    return own.length === 1 ? { ...one, id: own[0]! } : one;
   });
 }
 
-/** Tells whether two rows with one id are about one person, however the name is written. */
-function isSamePerson(one: Student, other: Student): boolean {
-  return sortedWords(one.name) === sortedWords(other.name) && one.source === other.source;
-}
+/** Compares names by their words, because some lists begin with the last name. */
+const isSameName = (one: string, other: string) => wordsOf(one).sort().join() === wordsOf(other).sort().join();
 
 /** Tells whether the roster has a row of this student, who may have left the class. */
 export function isInRoster(file: string, student: string): boolean {
@@ -145,13 +153,8 @@ export function rosterWithout(file: string, student: string): Buffer {
 }
 
 function rowsOf(file: string, text: string, student: string): ListedStudent[] {
-  return withUsedIds(allStudentsIn(listIn(file, text)), idsInUse(file)).filter(({ id }) => idIn(id) === student);
-}
-
-function listIn(file: string, text: string): ClassList {
-  if (text.trim() === "") throw new Error(`${file} is empty; save the class list again`);
-  if (/^[[\s]*\{\s*"/.test(text)) throw new Error(`${file} is JSON, and no table; save the class list as CSV`);
-  return named(file, () => findHeader(tablesIn(text)));
+  const { all, used } = rowsIn(file, text);
+  return withUsedIds(all, used).filter(({ id }) => idIn(id) === student);
 }
 
 /** Names the file in an error about its contents. */
@@ -163,77 +166,81 @@ export function named<Read>(file: string, read: () => Read): Read {
   }
 }
 
-function checked(
-  { id, name, email, source, hasSurplus }: ListedStudent,
-  used: ReadonlyMap<string, string>,
-): { data?: Student; problems: string[] } {
-  if (hasSurplus)
-    return { problems: ["there are more cells than columns; put a cell with a separator in it into quotes"] };
-  if (id.includes("\n")) return { problems: ["id: has several lines; write each student into a row"] };
+/** Makes a student of a row, or lists its mistakes. */
+function checked(row: ListedStudent, { header }: ClassList, used: ReadonlyMap<string, string>): Student | string[] {
+  const { id, name, email, source, cells } = row;
+  if (cells.slice(header.cells.length).some(Boolean))
+    return ["there are more cells than columns; put a cell with a separator in it into quotes"];
+  if (id.includes("\n")) return ["id: has several lines; write each student into a row"];
   const damage = id === "" ? "is empty" : used.has(id) ? undefined : damageOf(id);
-  if (damage !== undefined) return { problems: [`id: ${damage}`] };
-  const filled = { id: idIn(id), name, ...(email === "" ? {} : { email }), ...(source === "" ? {} : { source }) };
+  if (damage !== undefined) return [`id: ${damage}`];
+  const filled = { id: idIn(id), name, ...(email && { email }), ...(source && { source }) };
   const { data, error } = studentSchema.safeParse(filled);
-  if (data) return { data, problems: [] };
-  const notId = (path: string) => (path === "id" ? `, and not ${id}` : "");
-  return {
-    problems: error.issues.map(({ path, message }) => `${path.join(".")}: ${message}${notId(path.join("."))}`),
-  };
+  if (data) return data;
+  return error.issues.map(
+    ({ path, message }) => `${path.join(".")}: ${message}${path[0] === "id" ? `, and not ${id}` : ""}`,
+  );
 }
 
-function listOf(problems: readonly string[]): string {
-  const more = problems.length > mostProblems ? [`and ${problems.length - mostProblems} more`] : [];
-  return [...problems.slice(0, mostProblems), ...more].map((line) => `  ${line}`).join("\n");
+/**
+ * Reports the ids whose loss of leading zeros the list itself proves.
+ *
+ * @param used ids that the class knows already; they stay as they are
+ * @param tell receives a sentence on the first id that only has fewer digits than most
+ */
+function lostZeros(all: readonly ListedStudent[], used: ReadonlyMap<string, string>, tell: Tell): string[] {
+  const numbers = all.filter(({ id }) => /^\d+$/.test(id));
+  const digits = Math.max(0, ...numbers.map(({ id }) => id.length));
+  const short = numbers.filter(({ id }) => id.length < digits);
+  const hasZeros = numbers.some(({ id }) => id.length === digits && id.startsWith("0"));
+  const isTelling = digits >= 5 && numbers.length === all.length && short.length * 2 <= all.length;
+  const first = short.find(({ id }) => !used.has(id));
+  if (first && isTelling && !hasZeros)
+    tell(
+      `line ${first.lines.first}: id ${first.id} has fewer than ${digits} digits, unlike most. If a spreadsheet has dropped its first zeros, format the column as text, and write ${first.id.padStart(digits, "0")}.`,
+    );
+  // An address or a login often contains the whole number.
+  const isElsewhere = ({ id, cells }: ListedStudent) =>
+    id.length >= 4 && cells.some((cell) => new RegExp(`(^|\\D)0+${id}(\\D|$)`).test(cell));
+  return (hasZeros ? short : numbers.filter(isElsewhere))
+    .filter(({ id }) => !used.has(id))
+    .map(({ id, lines }) => `line ${lines.first}: id: ${id} has lost the zeros that it began with; ${repair}`);
 }
 
 /** Lists the doubts, each with its line and a way to end it. One example of each kind is enough. */
-function doubtsAbout(list: ClassList, listed: readonly ListedStudent[]): string[] {
-  const about = (isMeant: (one: ListedStudent) => boolean, sentenceOn: (one: ListedStudent) => string) =>
-    listed
-      .filter(isMeant)
-      .slice(0, 1)
-      .map((one) => `line ${one.lines.first}: ${sentenceOn(one)}`);
+function doubtsAboutRows(listed: readonly ListedStudent[]): string[] {
   const byAddress = grouped(listed, ({ email }) => email.toLowerCase());
-  const lacksId = ({ lacks }: ListedStudent) => lacks !== undefined;
-  const isNoFolder = ({ id }: ListedStudent) => /[\s/\\]/.test(id);
-  const lostLetters = ({ name }: ListedStudent) => /\ufffd|\p{L}\?+\p{L}|\?\p{Ll}|&#?\w+;|^#\p{Lu}/u.test(name);
-  const isMoved = ({ email }: ListedStudent) => /^\p{L}{3,}[^@]*$/u.test(email);
-  const isShared = ({ email, id }: ListedStudent) =>
-    email !== "" && idIn(byAddress.get(email.toLowerCase())![0]!.id) !== idIn(id);
-  return [
-    ...about(lacksId, ({ name, lacks, id }) => `${name} has no ${lacks}; the id is ${idIn(id)}.`),
-    ...about(isNoFolder, ({ id }) => `ids name folders, so ${id} becomes ${idIn(id)}.`),
-    ...about(lostLetters, ({ name }) => `${name} has lost letters. Correct the name, or save the list as UTF-8.`),
-    ...about(isMoved, ({ email }) => `${email} is no address. If the name has a comma, put it into quotes.`),
-    ...about(isShared, ({ email }) => `${email} is the address of two ids. If they are one student, remove a line.`),
-    ...countedIds(list, listed),
-    ...halfNames(list),
+  const isShared = (email: string, id: string) => idIn(byAddress.get(email.toLowerCase())![0]!.id) !== idIn(id);
+  const lostLetters = /\ufffd|\p{L}\?+\p{L}|\?\p{Ll}|&#?\w+;|^#\p{Lu}/u;
+  const noAddress = /^\p{L}{3,}[^@]*$/u;
+  const kinds: ((row: ListedStudent) => string | false | undefined)[] = [
+    ({ name, lacks, id }) => lacks && `${name} has no ${lacks}; the id is ${idIn(id)}.`,
+    ({ id }) => /[\s/\\]/.test(id) && `ids name folders, so ${id} becomes ${idIn(id)}.`,
+    ({ name }) => lostLetters.test(name) && `${name} has lost letters. Correct the name, or save the list as UTF-8.`,
+    ({ email }) => noAddress.test(email) && `${email} is no address. If the name has a comma, put it into quotes.`,
+    ({ email, id }) =>
+      email && isShared(email, id) && `${email} is the address of two ids. If they are one student, remove a line.`,
   ];
+  return kinds.flatMap((doubtOf) => {
+    const row = listed.find(doubtOf);
+    return row ? `line ${row.lines.first}: ${doubtOf(row)}` : [];
+  });
 }
 
-/** Forms and spreadsheets count the rows in a column `ID`, beside the students' own numbers. */
-function countedIds(list: ClassList, listed: readonly ListedStudent[]): string[] {
-  const { header, columns } = list;
-  const [counter, number] = [columns.get("id"), columns.get("number")].map((place) => header.cells[place ?? -1]);
+function* doubtsAboutColumns(list: ClassList, listed: readonly ListedStudent[]): Generator<string> {
+  const line = `line ${list.header.lines.first}`;
+  const [counter, number, first, last] = (["id", "number", "first", "last"] as const).map((role) =>
+    titleOf(list, role),
+  );
+  // Forms and spreadsheets count the rows in a column `ID`, beside the students' own numbers.
   const start = listed[0]?.id === "0" ? 0 : 1;
   const isCounted = listed.length > 1 && listed.every(({ id }, index) => id === String(start + index));
-  if (!isCounted || counter === undefined || number === undefined || isCanvas(list)) return [];
-  return [
-    `line ${header.lines.first}: the ids are those of ${counter}. To use ${number} in its place, delete the column ${counter}.`,
-  ];
-}
-
-/** Finds names of which the list gives one half, or gives both in columns of one name. */
-function halfNames({ header, columns, places }: ClassList): string[] {
-  const nameOf = (place: number | undefined) => header.cells[place ?? -1];
-  const [first, last] = [nameOf(columns.get("first")), nameOf(columns.get("last"))];
-  const [name, again] = places.get("name") ?? [];
-  const line = `line ${header.lines.first}`;
-  if (again !== undefined && nameOf(name) === nameOf(again))
-    return [
-      `${line} names ${nameOf(name)} twice, and the first counts. For two halves, write first name and last name.`,
-    ];
-  if (name !== undefined || (first === undefined) === (last === undefined)) return [];
-  const other = first === undefined ? "first name" : "last name";
-  return [`${line}: only ${first ?? last} has names. If a column has the other half, call it ${other}.`];
+  if (isCounted && counter && number && !isCanvas(list))
+    yield `${line}: the ids are those of ${counter}. To use ${number} in its place, delete the column ${counter}.`;
+  // A list can give both halves of a name in columns of one name, or give one half alone.
+  const [name, again] = (list.places.get("name") ?? []).map((place) => list.header.cells[place]);
+  if (name && name === again)
+    yield `${line} names ${name} twice, and the first counts. For two halves, write first name and last name.`;
+  if (!name && !first !== !last)
+    yield `${line}: only ${first ?? last} has names. If a column has the other half, call it ${first ? "last" : "first"} name.`;
 }

@@ -1,6 +1,7 @@
 /** The class's clock: its time zone, and the days between a deadline and a later moment. */
 
 import { DateTime, IANAZone } from "luxon";
+import { memoized, unique } from "../lists.ts";
 import { lettersOf, nearest } from "./words.ts";
 
 /** Time zones with summer time, for a class whose settings name no time zone. */
@@ -11,15 +12,10 @@ const changingClocks = [
 ];
 
 /** Names of time zones by the setting of the process. To ask for the name takes long. */
-const zones = new Map<string | undefined, string>();
+const zoneBySetting = memoized((_setting: string | undefined) => DateTime.local().zoneName);
 
 /** The time zone of this computer. */
-export function zoneHere(): string {
-  const set = process.env["TZ"];
-  const zone = zones.get(set) ?? DateTime.local().zoneName;
-  zones.set(set, zone);
-  return zone;
-}
+export const zoneHere = (): string => zoneBySetting(process.env["TZ"]);
 
 /** The offset from UTC in a deadline, as the name of a time zone, unless a time zone has it then. */
 export function offsetIn(due: string, zone: string): string[] {
@@ -48,12 +44,9 @@ export function daysLate(due: string, handedIn: string, zone: string | undefined
   const written = DateTime.fromISO(due, { setZone: true });
   const late = DateTime.fromISO(handedIn);
   const fits = (name: string) => written.setZone(name).offset === written.offset;
-  const here = zoneHere();
-  const named = zone ?? (fits(here) ? here : undefined);
-  const clocks = named === undefined ? changingClocks.filter(fits).map((name) => written.setZone(name)) : [];
-  return Math.min(
-    ...[named === undefined ? written : written.setZone(named), ...clocks].map((due) => daysBetween(due, late)),
-  );
+  const named = zone ?? (fits(zoneHere()) ? zoneHere() : undefined);
+  const clocks = named === undefined ? [written.zone, ...changingClocks.filter(fits)] : [named];
+  return Math.min(...clocks.map((clock) => daysBetween(written.setZone(clock), late)));
 }
 
 /** Tells whether a moment is more than some days after a deadline, by the same clock. Half a day has 12 hours. */
@@ -66,12 +59,6 @@ export function isPast(due: string, days: number, handedIn: string, zone: string
 function daysBetween(due: DateTime, late: DateTime): number {
   const days = Math.floor(late.setZone(due.zone).diff(due, "days").days);
   return due.plus({ days }) < late ? days + 1 : days;
-}
-
-/** A time zone that some letters can mean, with the offset from UTC that they stand for. */
-export interface Meaning {
-  readonly offset: string;
-  readonly zone: string;
 }
 
 /** Letters that people write for time zones, with their offsets from UTC. */
@@ -89,8 +76,8 @@ const letters = `
 /** Letters that name a time zone with its own summer time. Computers know further letters, but without it, or for another country. */
 const official = /^(UTC|UCT|GMT|CET|MET|EET|WET|PRC|ROC|ROK)$/i;
 
-/** Lists the time zones that some letters can mean, such as CST. */
-export function meaningsOf(name: string): Meaning[] {
+/** Lists the time zones that some letters can mean, such as CST, each with the offset from UTC that the letters stand for. */
+export function meaningsOf(name: string): { readonly offset: string; readonly zone: string }[] {
   return letters.filter(([known]) => known === name.toUpperCase()).map(([, offset, zone]) => ({ offset, zone }));
 }
 
@@ -100,12 +87,11 @@ export function meaningsOf(name: string): Meaning[] {
  */
 export function zoneNamed(text: string): string {
   const name = text.trim().replace(/\s+/g, "_");
-  const meant = [...new Set(meaningsOf(name).map(({ zone }) => zone))];
+  const meant = unique(meaningsOf(name).map(({ zone }) => zone));
   const clear = official.test(name) || !/^[a-z]{3}$/i.test(name) || (meant.length === 1 && agree(name, meant[0]!, 1));
   if (IANAZone.isValidZone(name) && clear) return name;
-  if (meant.length > 0)
-    throw new Error(`these letters do not name one time zone; write ${meant.map(quoted).join(" or ")}`);
-  throw new Error(`is no time zone; write one such as ${quoted(placeLike(name) ?? "Europe/Berlin")}`);
+  if (meant.length > 0) throw new Error(`these letters do not name one time zone; write "${meant.join('" or "')}"`);
+  throw new Error(`is no time zone; write one such as "${placeLike(name) ?? "Europe/Berlin"}"`);
 }
 
 /** Finds the place that may be meant by letters without its summer time, as `EST` may mean New York. */
@@ -125,8 +111,4 @@ function placeLike(name: string): string | undefined {
   const zones = Intl.supportedValuesOf("timeZone");
   const cityOf = (zone: string) => zone.slice(zone.lastIndexOf("/") + 1);
   return zones.find((zone) => lettersOf(cityOf(zone)) === lettersOf(name)) ?? nearest(name, zones);
-}
-
-function quoted(zone: string): string {
-  return `"${zone}"`;
 }

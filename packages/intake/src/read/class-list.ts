@@ -1,152 +1,131 @@
 /** Students of a class list: their ids and names, and the rows that belong to no student. */
 
-import { ids, names, type Role } from "./column-words.ts";
-import { damageOf, idIn, isParticipant, nameIn, remarkIn, repair } from "./student-id.ts";
-import { type ClassList, isHeaderAgain, type Row } from "./table.ts";
+import { allRoles, ids, names, type Role } from "./column-words.ts";
+import { damageOf, idIn, isParticipant } from "./student-id.ts";
+import { type ClassList, filledIn, isHeaderAgain, type Row, titleOf } from "./table.ts";
 import type { Tell } from "./text.ts";
+import { wordsOf } from "./words.ts";
 
 /** A student in the list, before any check. */
-export interface ListedStudent {
-  readonly lines: Row["lines"];
-  readonly id: string;
-  /** The name of the column that lacks the student's id. The id then comes from another column. */
-  readonly lacks?: string | undefined;
-  readonly name: string;
-  /** The name of the student's family, if the list tells it from the other names. */
-  readonly family: string | undefined;
-  readonly email: string;
-  readonly source: string;
-  /** The numbers and logins in the row, and further ids. */
-  readonly logins: readonly string[];
-  /** Names on GitHub; `undefined` if the list has no column for them. */
-  readonly handles: readonly string[] | undefined;
-  readonly groups: readonly string[];
-  /** All cells of the row. */
-  readonly cells: readonly string[];
-  /** Tells whether the row has more cells than the header, so that a cell may stand in the wrong column. */
-  readonly hasSurplus: boolean;
-  /** The words by which the list says that the student has left the class, or waits for a place. */
-  readonly gone: string | undefined;
-}
+export type ListedStudent = ReturnType<typeof studentIn>;
 
-/** Columns of which a list can have several, filled for some students only. */
-const exchangeable: ReadonlySet<Role> = new Set<Role>([...names, "email"]);
-/** Words of databases and of programs for statistics in empty cells. They could be names or logins, too. */
-const nothing = /^(null|\\n|n\/?a|nan|none|<na>)$/i;
-const numbered: ReadonlySet<Role> = new Set<Role>(["id", "number", "email"]);
+/** A row with the cell of each role. The cell is empty if the list has no such column. */
+type Fields = Row & Readonly<Record<Role, string>>;
 
 /** Tells whether a list is from Canvas, whose ids count all its users. */
-export function isCanvas({ header: { cells } }: Pick<ClassList, "header">): boolean {
+export function isCanvas({ header: { cells } }: ClassList): boolean {
   // Without numbers of the university, only the assignments tell the list from one that somebody has typed.
   const isExport = /^student,id,section,.*(\(\d+\)|(current|final) score)/i.test(cells.join());
   return isExport || (cells.includes("ID") && cells.some((cell) => /\bSIS\b/.test(cell)));
 }
 
 /**
- * Finds the students in a list who take part in the class.
+ * Finds the students in a list, with those who have left the class.
  *
  * @param tell receives a sentence for each row that is left out, if a reader could take it for a student
  * @throws Error when a column is missing
  */
 export function studentsIn(list: ClassList, tell: Tell = () => {}): ListedStudent[] {
-  return allStudentsIn(list, tell).filter(({ lines, name, gone }) => {
-    if (gone !== undefined)
-      tell(
-        `line ${lines.first}: ${name} is left out, because the list says ${gone}. To keep this student, delete that.`,
-      );
-    return gone === undefined;
-  });
-}
-
-/** Finds the students in a list, with those who have left the class. */
-export function allStudentsIn(list: ClassList, tell: Tell = () => {}): ListedStudent[] {
-  const { header, rows, columns } = list;
-  const cellOf = (row: Row, role: Role) => cellIn(row, role, list);
-  const own = rows.filter((row) => isStudent(row, list, tell));
-  const idRole =
-    ids.find((role) => own.some((row) => isIdLike(cellOf(row, role), role))) ?? ids.find((role) => columns.has(role));
-  const named = ([...names, "handle"] as const).some((role) => columns.has(role));
-  if (idRole === undefined || !named) throw missing([...(idRole ? [] : ["id"]), ...(named ? [] : ["name"])], header);
+  const { header, places } = list;
+  const own = list.rows.map((row) => fieldsOf(row, list)).filter((row, line) => isStudent(row, line, list, tell));
+  const idRole = ids.find((role) => own.some((row) => isIdLike(row, role))) ?? ids.find((role) => places.has(role));
+  const hasNames = places.has("handle") || names.some((role) => places.has(role));
   // Most lists have no columns that only say who takes part.
-  const departures = [...header.cells.keys()].filter((place) =>
-    [leaving, staying].some((one) => one.test(header.cells[place]!)),
-  );
-  return own.map((row) => {
-    const name = nameIn((role) => cellOf(row, role), columns);
-    return {
-      lines: row.lines,
-      ...idOf(row, idRole, list),
-      // GitHub Classroom knows many students by their identifier alone, and others by their login.
-      name: name || (columns.has("handle") ? cellOf(row, "number") || cellOf(row, "handle") : ""),
-      family: cellOf(row, "last") || /^([^,]+),/.exec(name)?.[1],
-      email: cellOf(row, "email"),
-      source: cellOf(row, "source"),
-      logins: (["id", "number", "login"] as const)
-        .flatMap((role) => list.places.get(role)?.slice(role === "id" ? 1 : 0) ?? [])
-        .flatMap((place) => row.cells[place]?.trim() || []),
-      handles: list.places.get("handle")?.flatMap((place) => row.cells[place]?.trim() || []),
-      // Moodle lists all groups of a student in one cell.
-      groups: [cellOf(row, "group"), ...cellOf(row, "group").split(/[,;]/)],
-      cells: row.cells,
-      hasSurplus: row.cells.slice(header.cells.length).some((cell) => cell !== ""),
-      gone:
-        [cellOf(row, "duty"), cellOf(row, "standing"), remarkIn(name)].find((text) => gone.test(text)) ??
-        departures
-          .map((place) => departureIn(header.cells[place]!, row.cells[place]))
-          .find((words) => words !== undefined),
-    };
-  });
-}
-
-function missing(columns: readonly string[], { cells, lines }: Row): Error {
-  const there = cells.filter((cell) => cell !== "").join(", ");
-  return new Error(
-    `the column ${columns.join(", ")} is missing; line ${lines.first} names ${there}; add it, or rename the column that has it to ${columns[0]}`,
+  const departures = [...header.cells.entries()].filter(([, title]) => leaving.test(title) || staying.test(title));
+  if (idRole && hasNames) return own.map((row) => studentIn(row, list, idRole, departures));
+  const missing = [...(idRole ? [] : ["id"]), ...(hasNames ? [] : ["name"])];
+  throw new Error(
+    `the column ${missing.join(", ")} is missing; line ${header.lines.first} names ${filledIn(header).join(", ")}; add it, or rename the column that has it to ${missing[0]}`,
   );
 }
 
-/** Reads a cell. Of several names or addresses, the first that is there counts. */
-function cellIn(row: Row, role: Role, { places }: Pick<ClassList, "places">): string {
-  const cells = (places.get(role) ?? []).map((place) => row.cells[place] ?? "");
-  const cell = (exchangeable.has(role) ? cells.find((text) => text !== "") : cells[0]) ?? "";
-  if (numbered.has(role) && nothing.test(cell)) return "";
-  return role === "email" ? addressIn(cell) : cell;
+function studentIn(row: Fields, list: ClassList, idRole: Role, departures: readonly [place: number, title: string][]) {
+  const name = nameIn(row, list);
+  const placesOf = (role: Role) => list.places.get(role) ?? [];
+  const cellsAt = (places: readonly number[]) => places.flatMap((place) => row.cells[place]?.trim() || []);
+  const left = departures.flatMap(([place, title]) => departureIn(title, row.cells[place]) ?? []);
+  return {
+    ...row,
+    ...idOf(row, idRole, list),
+    // GitHub Classroom knows many students by their identifier alone, and others by their login.
+    name: name || (list.places.has("handle") ? row.number || row.handle : ""),
+    /** The name of the student's family, if the list tells it from the other names. */
+    family: row.last || /^([^,]+),/.exec(name)?.[1],
+    /** The numbers and logins in the row, and further ids. */
+    logins: cellsAt([...placesOf("id").slice(1), ...placesOf("number"), ...placesOf("login")]),
+    /** Names on GitHub; `undefined` if the list has no column for them. */
+    handles: list.places.has("handle") ? cellsAt(placesOf("handle")) : undefined,
+    // Moodle lists all groups of a student in one cell.
+    groups: [row.group, ...row.group.split(/[,;]/)],
+    /** The words by which the list says that the student has left the class, or waits for a place. */
+    gone: [row.duty, row.standing, remark.exec(name)?.[0] ?? ""].find((text) => gone.test(text)) ?? left[0],
+  };
 }
 
-/** Takes the first address: `Ann Lee <ann@example.org>` has a name before it, and others have a second address behind it. */
-function addressIn(cell: string): string {
-  return /(?:mailto:)?([^\s<>()",;]+@[^\s<>()",;]+)/i.exec(cell)?.[1] ?? cell;
+/** Words of databases and of programs for statistics in empty cells. They could be names or logins, too. */
+const nothing = /^(null|\\n|n\/?a|nan|none|<na>)$/i;
+/** The first address: `Ann Lee <ann@example.org>` has a name before it, and others have a second address behind it. */
+const address = /(?:mailto:)?([^\s<>()",;]+@[^\s<>()",;]+)/i;
+
+function fieldsOf(row: Row, { places }: ClassList): Fields {
+  const cellOf = (role: Role) => {
+    const cells = (places.get(role) ?? []).map((place) => row.cells[place]);
+    // A list can have several columns for a name or an address, filled for some students only.
+    const cell = (role === "email" || names.includes(role) ? cells.find(Boolean) : cells[0]) ?? "";
+    if (["id", "number", "email"].includes(role) && nothing.test(cell)) return "";
+    return (role === "email" && address.exec(cell)?.[1]) || cell;
+  };
+  return { ...row, ...Object.fromEntries(allRoles.map((role) => [role, cellOf(role)])) } as Fields;
 }
 
-/** Finds a student's id. Platforms do not have a number for everybody; the next column then tells the student. */
-function idOf(row: Row, idRole: Role, list: ClassList) {
-  const id = cellIn(row, idRole, list);
-  const next = ids.slice(ids.indexOf(idRole)).find((role) => isIdLike(cellIn(row, role, list), role));
+/** Finds a student's id. Platforms do not have a number for everybody; the next column then tells the student, and `lacks` names the empty one. */
+function idOf(row: Fields, idRole: Role, list: ClassList): { id: string; lacks?: string | undefined } {
+  const next = ids.slice(ids.indexOf(idRole)).find((role) => isIdLike(row, role));
   // GitHub Classroom has no login yet for students who have not joined, but their identifier.
   const other = next ?? (idRole === "handle" ? "number" : undefined);
-  if (id !== "" || idRole === "id" || other === undefined) return { id };
-  return { id: cellIn(row, other, list), lacks: list.header.cells[list.columns.get(idRole) ?? -1] };
+  if (row[idRole] !== "" || idRole === "id" || other === undefined) return { id: row[idRole] };
+  return { id: row[other], lacks: titleOf(list, idRole) };
 }
 
 /** Tells ids from other contents: GitHub Classroom can have a person's name there, and Moodle a new number for each task. */
-function isIdLike(cell: string, role: Role): boolean {
+function isIdLike(row: Fields, role: Role): boolean {
+  const cell = row[role];
   if (cell === "" || isParticipant(cell)) return false;
   return role === "id" || damageOf(cell) !== undefined || (/^\S+$|\d/.test(cell) && /^[\w.-]+$/.test(idIn(cell)));
 }
 
-function isStudent(row: Row, list: ClassList, tell: Tell): boolean {
-  const cellOf = (role: Role) => cellIn(row, role, list);
-  const [marks, parts] = [ids.map(cellOf), names.map(cellOf)];
-  if (isBlank([...marks, ...parts]) || isHeaderAgain(row, list)) return false;
-  const name = nameIn(cellOf, list.columns);
+/** Joins a student's name. The column `name` can hold all of it or one half: in German the last name, in Spanish the first. */
+function nameIn(row: Fields, { places }: ClassList): string {
+  // A dash or a dot stands for the half that a person's name does not have.
+  const joined = (...parts: string[]) => parts.filter((part) => /[\p{L}\p{N}]/u.test(part)).join(" ");
+  const [name, first, last] = [joined(row.name), joined(row.first), joined(row.infix, row.last, row.second)];
+  // Workday repeats the id behind a name.
+  const cleaned = (whole: string) => whole.replace(/[ \u3000]+/g, " ").replace(/ \(\d+\)$/, "");
+  if (name !== "" && [first, last].every((half) => half === "" || isPartOf(half, name))) return cleaned(name);
+  const parts = places.has("first") ? [first, last || name] : [first || name, last];
+  // Chinese, Japanese and Korean names begin with the family name, and have no space.
+  const isEastern = /^[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]+$/u.test(parts.join(""));
+  return isEastern ? parts.reverse().join("") : cleaned(joined(...parts));
+}
+
+/** Tells whether a name has all words of another, and further words. */
+function isPartOf(half: string, name: string): boolean {
+  const [few, all] = [wordsOf(half), wordsOf(name)];
+  return few.length < all.length && few.every((word) => all.includes(word));
+}
+
+/** @param line the number of rows between the header and this one */
+function isStudent(row: Fields, line: number, list: ClassList, tell: Tell): boolean {
+  const [marks, parts] = [ids.map((role) => row[role]), names.map((role) => row[role])];
+  if (isBlank([...marks, ...parts]) || isHeaderAgain(row, list.header)) return false;
+  const name = nameIn(row, list);
   // In every language, Canvas gives an id to students, and none to the row of points.
-  const isMadeUp = marks.every((cell) => cell === "") || testStudent.test(name) || testLogin.test(cellOf("login"));
-  if ((isMadeUp && isCanvas(list)) || preview.test(cellOf("login"))) return false;
-  if (sums.test(name) || isTotal(marks, parts, list.rows.slice(0, list.rows.indexOf(row)))) return false;
-  if (isStaff(cellOf("duty")) || isStaff(cellOf("standing"))) return false;
-  const [text, ...others] = row.cells.filter((cell) => cell !== "");
-  const isNote =
-    text !== undefined && others.length === 0 && isRemark(text, marks.includes(text) && !list.columns.has("handle"));
+  const isMadeUp = marks.every((cell) => cell === "") || testStudent.test(name) || testLogin.test(row.login);
+  if ((isMadeUp && isCanvas(list)) || preview.test(row.login)) return false;
+  if (sums.test(name) || isTotal(marks, parts, list.rows.slice(0, line))) return false;
+  if ([row.duty, row.standing].some((role) => staff.test(role) && !/stud/i.test(role))) return false;
+  const [text = "", ...others] = filledIn(row);
+  const isNote = others.length === 0 && isRemark(text, marks.includes(text) && !list.places.has("handle"));
   if (isNote) tell(`line ${row.lines.first} is a remark, and no student: ${text}`);
   return !isNote;
 }
@@ -164,10 +143,11 @@ const testLogin = /^[0-9a-f]{40}$/;
 const preview = /_previewuser$/i;
 const staff =
   /teach|instruct|lectur|assist|professor|tutor|betreuer|besitzer|owner|trainer|dozent|lehrend|lehrkraft|enseignant|docente|staff|reader|grader|observ|admin|manager|designer|builder|maintain|\bta\b/i;
-/** Lines between the parts of a table, as Markdown and databases draw them. */
-const rule = /^:?[-+]+:?$/;
 /** Lines around the tables of HIS. */
 const sheet = /^(start|end)HISsheet$/i;
+
+/** Tells whether all cells are empty, or lines between the parts of a table, as Markdown and databases draw them. */
+const isBlank = (cells: readonly string[]) => cells.every((cell) => /^(:?[-+]+:?)?$/.test(cell));
 
 /**
  * Tells whether a row is a total: the word stands in place of the name, or in place of the id beside a number. In place of the id, there can
@@ -191,16 +171,8 @@ function isRemark(text: string, isInIds: boolean): boolean {
   );
 }
 
-/** Tells whether a role is that of the staff. */
-function isStaff(role: string): boolean {
-  return staff.test(role) && !/stud/i.test(role);
-}
-
-/** Tells whether all cells are empty, or lines that separate rows. */
-function isBlank(cells: readonly string[]): boolean {
-  return cells.every((cell) => cell === "" || rule.test(cell));
-}
-
+/** The remark behind a name: `Bo Ek (withdrawn)`, `Bo Ek - withdrawn`. */
+const remark = /([([]|(?<= )[-–—*] ).*$/u;
 /** Words of a status, or behind a name. */
 const gone =
   /withdr[ae]w|dropped|^drop$|suspended|inactive|not current|unenrol|deregister|cancel|removed|deleted|rejected|declined|waiting|wait-?list|abgemeldet|abgelehnt|exmatrikul|inaktiv|storniert|warteliste|nachrücker|suspendu|désinscri|liste d.attente|suspendid|de baja|lista de espera|sospes|ritirat|lista d.attesa|suspens|trancad|desistente|geschorst|uitgeschreven|wachtlijst|avbrott|avbrutit|zawieszon|skreślon|lista rezerwowa|přerušen|ukončen|čekací|askıya|kaydı silin|отчислен|退学|休学|退课|取消|휴학|취소/iu;
@@ -215,29 +187,4 @@ const no = /^(no|n|nein|non|false|0)$/i;
 function departureIn(column: string, cell = ""): string | undefined {
   const isLeft = staying.test(column) ? no.test(cell) : cell !== "" && cell !== "-" && !no.test(cell);
   return isLeft ? `${column} ${cell}` : undefined;
-}
-
-/**
- * Reports the ids whose loss of leading zeros the list itself proves.
- *
- * @param used ids that the class knows already; they stay as they are
- * @param tell receives a sentence on the first id that only has fewer digits than most
- */
-export function lostZeros(all: readonly ListedStudent[], used: ReadonlyMap<string, string>, tell: Tell): string[] {
-  const numbers = all.filter(({ id }) => /^\d+$/.test(id));
-  const digits = Math.max(0, ...numbers.map(({ id }) => id.length));
-  const short = numbers.filter(({ id }) => id.length < digits);
-  const hasZeros = numbers.some(({ id }) => id.length === digits && id.startsWith("0"));
-  const isTelling = digits >= 5 && numbers.length === all.length && short.length * 2 <= all.length;
-  const first = short.find(({ id }) => !used.has(id));
-  if (first && isTelling && !hasZeros)
-    tell(
-      `line ${first.lines.first}: id ${first.id} has fewer than ${digits} digits, unlike most. If a spreadsheet has dropped its first zeros, format the column as text, and write ${first.id.padStart(digits, "0")}.`,
-    );
-  // An address or a login often contains the whole number.
-  const isElsewhere = ({ id, cells }: ListedStudent) =>
-    id.length >= 4 && cells.some((cell) => new RegExp(`(^|\\D)0+${id}(\\D|$)`).test(cell));
-  return (hasZeros ? short : numbers.filter(isElsewhere))
-    .filter(({ id }) => !used.has(id))
-    .map(({ id, lines }) => `line ${lines.first}: id: ${id} has lost the zeros that it began with; ${repair}`);
 }

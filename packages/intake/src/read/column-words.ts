@@ -1,25 +1,12 @@
 /** Names of the columns in class lists of learning platforms and people, in many languages. */
+import { memoized } from "../lists.ts";
 import { lettersOf } from "./words.ts";
 
 /**
  * The role of a column. `name` holds the whole name, or the half that the other column lacks. `infix` stands before the family's name, as
  * in _van der_, and `second` is a second family name. `standing` says who has left the class, and `duty` who teaches it.
  */
-export type Role =
-  | "id"
-  | "number"
-  | "login"
-  | "handle"
-  | "name"
-  | "first"
-  | "last"
-  | "infix"
-  | "second"
-  | "email"
-  | "source"
-  | "duty"
-  | "standing"
-  | "group";
+export type Role = keyof typeof words;
 
 /** Columns that can identify students, the best first. */
 export const ids: readonly Role[] = ["id", "number", "login", "handle", "email"];
@@ -27,7 +14,7 @@ export const ids: readonly Role[] = ["id", "number", "login", "handle", "email"]
 export const names: readonly Role[] = ["name", "first", "last"];
 
 /** Words by role. Letter case, accents, spaces and punctuation do not matter; words in brackets are optional. */
-const words: Readonly<Record<Role, string>> = {
+const words = {
   id: "id, canvas user id",
   number: `
     id no, sid, id number, sis user id, sis id, identifier, org defined id, campus id, external id, student identifier, user id, uid, uin,
@@ -83,11 +70,9 @@ const words: Readonly<Record<Role, string>> = {
   duty: "role, role status, Rolle Status, roles, course role, Rolle, Rollen, rôle, rôles, rol, roles, ruolo, ruoli, papel, papéis, roll, roller, rola, role w kursie, роль, 角色, ロール",
 };
 
-const roles = new Map(
-  (Object.keys(words) as Role[])
-    .reverse()
-    .flatMap((role) => words[role].split(",").map((word) => [plain(word), role] as const)),
-);
+/** All roles. A word that two of them have belongs to the first. */
+export const allRoles = Object.keys(words) as Role[];
+const roles = new Map(allRoles.toReversed().flatMap((role) => [...setOf(words[role])].map((word) => [word, role])));
 
 /** Words that say whose number or name it is: `Student's ID`, `Número del alumno`. */
 const owners = setOf(`
@@ -112,27 +97,16 @@ const ownNumber = new RegExp(
 );
 /** Words that say which of a student's addresses it is. */
 const described = /^(\d|home|work|user|primary|official|preferred|uni|university|school|college|institu\w*)$/i;
-/** Addresses that a class list has beside those that platforms know. */
-const secondary = /privat|personal|persönlich|altern|second|other|recovery|personnel|particular/i;
 
-/** Tells whether a column has addresses that platforms may not know. */
-export function isSecondary(column: string): boolean {
-  return secondary.test(column);
-}
+/** Tells whether a column has addresses that a class list has beside those that platforms know. */
+export const isSecondary = (column: string) =>
+  /privat|personal|persönlich|altern|second|other|recovery|personnel|particular/i.test(column);
 
 /** Tells whether a column has the names that students use, and not those in their papers. */
-export function isPreferred(column: string): boolean {
-  return /preferred|chosen|rufname/i.test(column);
-}
+export const isPreferred = (column: string) => /preferred|chosen|rufname/i.test(column);
 
-/** Roles of names that were looked up before. Each possible separator gives the same names again. */
-const found = new Map<string, Role | undefined>();
-
-/** Finds the role of a column by its name; `undefined` for an unknown name. */
-export function roleOf(column: string): Role | undefined {
-  if (!found.has(column)) found.set(column, ownRoleOf(column) ?? roleOfPhrase(column) ?? roleOfFurther(column));
-  return found.get(column);
-}
+/** Finds the role of a column by its name; `undefined` for an unknown name. Each possible separator gives the same names again. */
+export const roleOf = memoized((column: string) => ownRoleOf(column) ?? roleOfPhrase(column) ?? roleOfFurther(column));
 
 /** A second address has a number or a word with its name: `E-Mail 2`, `Alternate Email`. */
 function roleOfFurther(column: string): Role | undefined {

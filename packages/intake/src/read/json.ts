@@ -47,21 +47,23 @@ function plainJson(text: string): unknown {
   }
 }
 
-/** A text of JSON, parsed, with its first mistake. */
+/** Parses a text of JSON, and finds its first mistake. */
 function parsed(text: string) {
   const errors: ParseError[] = [];
   const root = parseTree(text, errors, { allowTrailingComma: true });
   return { text, root, error: errors[0] };
 }
-type Parsed = ReturnType<typeof parsed>;
 
 /** @throws Error with the line of the first mistake, or of a repeated name */
-export function writtenJson(file: string, typed: string): Parsed & { root: Node } {
-  const [first, second] = [parsed(typed), parsed(withJsonQuotes(typed))];
-  const { text, root } = first.error ? second : first;
-  const problem = !root || (first.error && second.error) ? mistakeIn(first, second) : repeatIn(root, text);
+export function writtenJson(file: string, typed: string): { readonly text: string; readonly root: Node } {
+  const first = parsed(typed);
+  const { text, root, error } = first.error ? parsed(withJsonQuotes(typed)) : first;
+  // Only the text as typed tells where a quote is missing.
+  const isOpen = first.error && printParseErrorCode(first.error.error) === "UnexpectedEndOfString";
+  const mistake = error && (formatOf(typed) ?? (isOpen ? sentenceOn(typed, first.error!) : sentenceOn(text, error)));
+  const problem = mistake ?? (root ? repeatIn(root, text) : "it is empty");
   if (!root || problem !== undefined) throw new Error(`${file} is not valid JSON: ${problem}`);
-  return { text, root, error: undefined };
+  return { text, root };
 }
 
 /** Finds a name that an object has twice. */
@@ -79,7 +81,7 @@ function repeatIn({ type, children = [] }: Node, text: string): string | undefin
 }
 
 /** Finds the line of a value, counted from 1. For a missing value, it is the line of its parent. */
-function lineOf(path: readonly PropertyKey[], { text, root }: Parsed & { root: Node }): number {
+function lineOf(path: readonly PropertyKey[], { text, root }: ReturnType<typeof writtenJson>): number {
   let node = root;
   for (const step of path) node = childOf(node, step) ?? node;
   return lineAt(text, node.parent?.type === "property" ? node.parent.offset : node.offset);
@@ -120,14 +122,11 @@ const mistakes: Readonly<Record<string, string>> = {
   UnexpectedEndOfComment: "a comment is not closed",
 };
 
-/** Describes the first mistake in the text with the quotes of JSON. Only the text as typed tells where a quote is missing. */
-function mistakeIn(typed: Parsed, quoted: Parsed): string {
-  if (!typed.error || !quoted.error || typed.text.trim() === "") return "it is empty";
-  const format = otherFormats.find(([start]) => start.test(typed.text))?.[1];
-  if (format !== undefined)
-    return `it is ${format}; JSON has braces, quotes and commas, as in { "name": "DS", "tasks": {} }`;
-  const isOpen = printParseErrorCode(typed.error.error) === "UnexpectedEndOfString";
-  return isOpen ? sentenceOn(typed.text, typed.error) : sentenceOn(quoted.text, quoted.error);
+/** Describes a text that is no JSON at all. */
+function formatOf(text: string): string | undefined {
+  if (text.trim() === "") return "it is empty";
+  const format = otherFormats.find(([start]) => start.test(text))?.[1];
+  return format && `it is ${format}; JSON has braces, quotes and commas, as in { "name": "DS", "tasks": {} }`;
 }
 
 /** The line of a place in a text, counted from 1. */

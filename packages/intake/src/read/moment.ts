@@ -1,6 +1,7 @@
 /** Deadlines as people write them, in numbers or words, converted to ISO 8601. */
 
 import { DateTime, IANAZone } from "luxon";
+import { memoized, unique } from "../lists.ts";
 import { meaningsOf } from "./class-clock.ts";
 
 /** Words that belong to a date in many languages, and tell nothing: `the 1st of December`, `um 18:00`. */
@@ -10,7 +11,10 @@ const timeFirst =
   /^(?<time>\d\d?(?:[:h]\d\d){1,2}(?:\s*[ap]\.? ?m\b\.?)?|\d\d?\s*[ap]\.? ?m\b\.?)[\s,]+(?<date>.*\d{4}.*)$/i;
 /** Signs between a date and a time. */
 const between = /^(?:T(?=\d)|_|[\s,]+(?:-\s+)?)/i;
-const example = 'write "2026-12-01" or "2026-12-01T23:59"';
+/** The last moment of a day. */
+const endOfDay = "23:59:59.999";
+
+const unreadable = (why: string) => new Error(`${why}; write "2026-12-01" or "2026-12-01T23:59"`);
 
 /**
  * Reads a moment, with an offset from UTC if the text has one. A date alone means the last millisecond of that day.
@@ -24,17 +28,18 @@ export function momentIn(text: string): string {
     .replace(/\s+/g, " ")
     .trim()
     .replace(timeFirst, "$<date> $<time>");
-  const { days, rest } = writtenDay(plain, text);
-  const [day, second] = days;
-  if (second !== undefined)
+  // A word can be a month and a day of the week, such as `Mar`, so the date comes first.
+  const written = daysIn(plain) ?? daysAfterWeekday(plain);
+  if (!written) throw unreadable(`${JSON.stringify(text)} is no date that can be read`);
+  const [day, second] = written.days;
+  if (second)
     throw new Error(`${JSON.stringify(text)} can be two days; write "${day}" or "${second}", with the year first`);
-  const time = rest.replace(between, "").trim();
-  const read = time === "" ? { time: endOfDay } : clockTimeIn(time);
-  if (!read)
-    throw new Error(`${JSON.stringify(text.includes(time) ? time : text)} is no time that can be read; ${example}`);
+  const rest = written.rest.replace(between, "").trim();
+  const read: ClockTime | undefined = rest === "" ? { time: endOfDay } : clockTimeIn(rest);
+  if (!read) throw unreadable(`${JSON.stringify(text.includes(rest) ? rest : text)} is no time that can be read`);
   const moment = `${day}T${read.time}`;
-  if (!DateTime.fromISO(moment).isValid) throw new Error(`there is no ${text}; ${example}`);
-  return placed(moment, read, text);
+  if (!DateTime.fromISO(moment).isValid) throw unreadable(`there is no ${text}`);
+  return read.zone === undefined ? moment : placed(moment, read.zone, text);
 }
 
 /** Tells whether a moment has an offset from UTC. */
@@ -50,42 +55,23 @@ export function momentAt(moment: string, zone: string): string {
   return at?.toISO({ suppressMilliseconds: true }) ?? moment;
 }
 
-function writtenDay(plain: string, text: string): WrittenDay {
-  try {
-    const day = dayIn(plain);
-    if (day) return day;
-  } catch (error) {
-    throw new Error(`${(error as Error).message}; ${example}`);
-  }
-  throw new Error(`${JSON.stringify(text)} is no date that can be read; ${example}`);
-}
-
 /** Adds the offset of a time zone that stands behind the time. Letters such as CST can mean several. */
-function placed(moment: string, { zone }: ClockTime, text: string): string {
-  if (zone === undefined) return moment;
+function placed(moment: string, zone: string, text: string): string {
   if (zone.includes("/")) return momentAt(moment, zone);
-  const clocks = meaningsOf(zone).map((meaning) => ({
-    ...meaning,
-    shown: DateTime.fromISO(moment, { zone: meaning.zone }).toFormat("ZZ"),
-  }));
-  const right = clocks.filter(({ offset, shown }) => offset === shown);
+  const shownIn = (zone: string) => DateTime.fromISO(moment, { zone }).toFormat("ZZ");
+  const clocks = meaningsOf(zone).map(({ offset, zone }) => [offset, shownIn(zone)]);
+  const right = clocks.filter(([offset, shown]) => offset === shown);
   // People also write the letters of the winter in summer.
-  const offsets =
-    right.length > 0 ? right.map(({ offset }) => offset) : clocks.flatMap(({ offset, shown }) => [offset, shown]);
-  const [first, ...others] = [...new Set(offsets)].map((offset) => `${moment}${offset}`);
-  if (first !== undefined && others.length === 0) return first;
-  const forms = [first, ...others].map((form) => `"${form}"`).join(" or ");
-  throw new Error(`${JSON.stringify(text)} can be several times, because of ${zone}; write ${forms}`);
+  const forms = unique((right.length > 0 ? right : clocks).flat()).map((offset) => `${moment}${offset}`);
+  if (forms.length === 1) return forms[0]!;
+  throw new Error(`${JSON.stringify(text)} can be several times, because of ${zone}; write "${forms.join('" or "')}"`);
 }
 
 /** A time in ISO 8601, and the place or the letters behind it. */
-export interface ClockTime {
+interface ClockTime {
   readonly time: string;
   readonly zone?: string;
 }
-
-/** The last moment of a day. */
-const endOfDay = "23:59:59.999";
 
 const clock =
   /^(?<hour>\d{1,2})(?:\s*(?:[:.h]\s*(?<minute>\d\d)|(?<alone>h|uhr|(?=\s*[ap]\.? ?m\b)))(?<second>:\d\d(?:\.\d+)?)?)\s*(?<half>[ap]\.? ?m\b\.?)?\s*(?:uhr|h(?:(?:ou)?rs?)?\b|o.clock)?\s*(?<behind>.*)$/i;
@@ -113,12 +99,6 @@ function withZone(time: string, text: string): ClockTime | undefined {
   return isKnown ? { time, zone } : undefined;
 }
 
-/** The days that a text can mean, in ISO 8601, and the text behind them. */
-export interface WrittenDay {
-  readonly days: readonly string[];
-  readonly rest: string;
-}
-
 /** Dates in numbers, and in words, as platforms show them: `1 December 2026, 11:59 PM`, `Dec 1, 2026 at 11:59pm`, `1-Dec-2026`. */
 const forms = [
   /^(?<year>[1-9]\d{3})(?<sign>[-/.])\s?(?<month>\d\d?)\k<sign>\s?(?<day>\d\d?)(?!\d)\.?(?<rest>.*)$/u,
@@ -127,42 +107,34 @@ const forms = [
   /^(?<day>\d\d?)\.?(?:st|nd|rd|th|er|o)?[\s-]+(?<month>\p{L}+)\.?,?[\s-]+(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/iu,
   /^(?<month>\p{L}+)\.?[\s-]+(?<day>\d\d?)(?:st|nd|rd|th)?,?[\s-]+(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/iu,
 ];
-const firstWord = /^(?<word>\p{L}[\p{L}-]*)[.,]*\s+/u;
+const firstWord = /^(\p{L}[\p{L}-]*)[.,]*\s+/u;
 
-/**
- * Reads the day at the beginning of a text. A day of the week can tell which number is the month.
- * @throws Error when there is no such day; `undefined` for other text
- */
-function dayIn(text: string): WrittenDay | undefined {
-  const found = daysIn(text);
-  // A word can be a month and a day of the week, such as `Mar`, so the date comes first.
-  if (found) return found;
-  const weekdays = weekdaysNamed(firstWord.exec(text)?.groups?.["word"] ?? "");
+/** Reads the day behind a day of the week, which can tell which number is the month. */
+function daysAfterWeekday(text: string) {
+  const weekdays = numbersNamed("weekday", firstWord.exec(text)?.[1] ?? "");
   const behind = weekdays.length === 0 ? undefined : daysIn(text.replace(firstWord, ""));
   if (!behind) return undefined;
   const days = behind.days.filter((day) => weekdays.includes(DateTime.fromISO(day).weekday));
   if (days.length > 0) return { ...behind, days };
   const right = behind.days.map((day) => `${day} is a ${DateTime.fromISO(day).setLocale("en").weekdayLong}`);
-  throw new Error(right.join(", and "));
+  throw unreadable(right.join(", and "));
 }
 
-function daysIn(text: string): WrittenDay | undefined {
-  const parts = forms.map((form) => form.exec(text)?.groups).find((groups) => groups !== undefined);
+/**
+ * Reads the days that the beginning of a text can mean, in ISO 8601, and the text behind them; `undefined` for other text.
+ * @throws Error when there is no such day
+ */
+function daysIn(text: string) {
+  const parts = forms.map((form) => form.exec(text)?.groups).find(Boolean);
   if (!parts) return undefined;
-  const { year = "", month = "", day = "", one = "", other = "", rest = "" } = parts;
+  const { year, month = "", day = "", one, other = "", rest = "" } = parts;
+  const iso = (month: string, day: string) => `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
   const months = /^\d*$/.test(month) ? [month] : monthsNamed(month).map(String);
-  const possible =
-    one === ""
-      ? months.map((number) => [number, day])
-      : [
-          [other, one],
-          [one, other],
-        ];
+  const possible = one ? [iso(other, one), iso(one, other)] : months.map((number) => iso(number, day));
   if (possible.length === 0) return undefined;
-  const days = possible.map((numbers) => [year, ...numbers.map((number) => number.padStart(2, "0"))].join("-"));
-  const real = [...new Set(days)].filter((day) => DateTime.fromISO(day).isValid);
-  if (real.length === 0) throw new Error(`there is no ${text}`);
-  return { days: real, rest };
+  const days = unique(possible).filter((day) => DateTime.fromISO(day).isValid);
+  if (days.length === 0) throw unreadable(`there is no ${text}`);
+  return { days, rest };
 }
 
 const languages = [
@@ -170,41 +142,29 @@ const languages = [
   ...["ru", "uk", "el", "ca", "sl", "bg", "et", "lv", "lt", "is", "id"],
 ];
 
-/** Numbers by name. A few names have several: `listopad` is October in Croatian, and November in Polish. */
-type Names = ReadonlyMap<string, ReadonlySet<number>>;
-let months: Names | undefined;
-let weekdays: Names | undefined;
-
-/** Finds the months, from 1 to 12, that a name or its abbreviation can mean. */
+/** Finds the months, from 1 to 12, that a name or its abbreviation can mean: `listopad` is October in Croatian, and November in Polish. */
 export function monthsNamed(name: string): number[] {
-  months ??= namesOf("month", 12, (index) => Date.UTC(2026, index, 15));
-  const letters = plain(name);
-  return [...(months.get(letters === "sept" ? "sep" : letters) ?? [])];
+  return numbersNamed("month", plain(name) === "sept" ? "sep" : name);
 }
 
-/** Finds the days of the week, from 1 for Monday to 7, that a name or its abbreviation can mean. */
-function weekdaysNamed(name: string): number[] {
-  // The 1st of June 2026 is a Monday.
-  weekdays ??= namesOf("weekday", 7, (index) => Date.UTC(2026, 5, index + 1));
-  return [...(weekdays.get(plain(name)) ?? [])];
-}
+/** Finds the numbers that a name can mean. Days of the week count from 1 for Monday. */
+const numbersNamed = (part: "month" | "weekday", name: string) => [...(namesOf(part).get(plain(name)) ?? [])];
 
-function namesOf(part: "month" | "weekday", count: number, dateOf: (index: number) => number): Names {
+const namesOf = memoized((part: "month" | "weekday") => {
   const names = new Map<string, Set<number>>();
+  // The 1st of June 2026 is a Monday.
+  const dateOf = (number: number) => (part === "month" ? Date.UTC(2026, number - 1, 15) : Date.UTC(2026, 5, number));
   // Some languages change the name of a month behind a day.
   for (const language of languages)
     for (const length of ["long", "short"] as const)
       for (const day of [{ day: "numeric" } as const, {}]) {
         const format = new Intl.DateTimeFormat(language, { ...day, [part]: length, timeZone: "UTC" });
-        for (let index = 0; index < count; index++) {
-          const parts = format.formatToParts(dateOf(index));
-          const name = plain(parts.find(({ type }) => type === part)?.value ?? "");
-          names.set(name, (names.get(name) ?? new Set()).add(index + 1));
+        for (let number = 1; number <= (part === "month" ? 12 : 7); number++) {
+          const name = plain(format.formatToParts(dateOf(number)).find(({ type }) => type === part)?.value ?? "");
+          names.set(name, (names.get(name) ?? new Set()).add(number));
         }
       }
   return names;
-}
+});
 
-function plain(name: string): string {
-  return name.replaceAll(".", "").toLowerCase();
-}
+const plain = (name: string) => name.replaceAll(".", "").toLowerCase();

@@ -1,30 +1,18 @@
-/** Parts of a class's settings as people write them: names, numbers, tasks and students. */
+/** Parts of a class's settings as people write them: names, numbers and lists of tasks. */
 
 import { z } from "zod";
-import { studentNamed } from "../collect/people.ts";
-import { isInRoster, listedIn, type Student } from "../roster.ts";
-import { idIn } from "./student-id.ts";
-import type { Tell } from "./text.ts";
 import { lettersOf, nearest } from "./words.ts";
 
-/** Names that people expect, by their letters. */
-const otherNames: Readonly<Record<string, string>> = {
-  deadline: "due",
-  duedate: "due",
-  points: "worth",
-  maxpoints: "worth",
-  weight: "worth",
-  title: "name",
-  course: "name",
-  exercises: "tasks",
-  assignments: "tasks",
-  zone: "timeZone",
-  tz: "timeZone",
-  penalty: "percentADay",
-  percentperday: "percentADay",
-  percent: "percentADay",
-  grace: "graceMinutes",
-  attempts: "attempt",
+/** Other names that people expect for a setting, by their letters. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  due: ["deadline", "duedate"],
+  worth: ["points", "maxpoints", "weight"],
+  name: ["title", "course"],
+  tasks: ["exercises", "assignments"],
+  timeZone: ["zone", "tz"],
+  percentADay: ["penalty", "percentperday", "percent"],
+  graceMinutes: ["grace"],
+  attempt: ["attempts"],
 };
 
 /** Places of the settings that have only one. */
@@ -67,31 +55,33 @@ function hasNoDefault(schema: z.ZodType): boolean {
 }
 
 function adviceOn(key: string, known: readonly string[]): string {
-  const letters = lettersOf(key);
+  const expected = Object.keys(otherNames).find((name) => otherNames[name]?.includes(lettersOf(key)));
   const all = places.flatMap(([, names]) => names);
-  const meant = nearest(key, known) ?? otherNames[letters] ?? nearest(key, all);
+  const meant = nearest(key, known) ?? expected ?? nearest(key, all);
   if (meant === undefined) return `there are ${known.join(", ")}`;
   if (known.includes(meant)) return `did you mean "${meant}"?`;
   const place = places.find(([, names]) => names.includes(meant))?.[0] ?? "another place";
   return `"${meant}" belongs into ${place}`;
 }
 
-/** Units behind a number, which people add to make it plain. */
+/** Units behind a number, which people add to make it plain, each with the example for a value that is no number. */
 const units = {
-  points: /^(%|points?|pts?\.?|p\.?|punkte?)?$/i,
-  percent: /^(%|percent|per cent|prozent)?( ?(a|per|pro|\/) ?(day|tag))?$/i,
-  minutes: /^(minutes?|mins?\.?|minuten?|m)?$/i,
-  days: /^(days?|d|tage?)?$/i,
+  points: [/^(%|points?|pts?\.?|p\.?|punkte?)?$/i, ", such as 20"],
+  percent: [/^(%|percent|per cent|prozent)?( ?(a|per|pro|\/) ?(day|tag))?$/i, ", such as 10"],
+  minutes: [/^(minutes?|mins?\.?|minuten?|m)?$/i, " of minutes, such as 30"],
+  days: [/^(days?|d|tage?)?$/i, " of days, such as 5"],
 } as const;
 
-/** Reads a number in a text, such as `"20"`, `"12,5"` or `"10 %"`, with its unit or without. Any other value stays as it is. */
-export function numberIn(unit: keyof typeof units): (value: unknown) => unknown {
-  return (value) => {
+/** Makes the schema of a number, which can also stand in a text, such as `"20"`, `"12,5"` or `"10 %"`, with its unit or without. */
+export function numberIn(unit: keyof typeof units, limited: (number: z.ZodNumber) => z.ZodNumber) {
+  const [pattern, example] = units[unit];
+  const read = (value: unknown) => {
     // A mark before three digits can also separate thousands.
     const [whole, digits, decimals = "0", behind = ""] =
       (typeof value === "string" && /^\s*(-?\d+)(?:[.,](\d{1,2}))?\s*([^\s\d].*?)?\s*$/.exec(value)) || [];
-    return whole !== undefined && units[unit].test(behind) ? Number(`${digits}.${decimals}`) : value;
+    return whole !== undefined && pattern.test(behind) ? Number(`${digits}.${decimals}`) : value;
   };
+  return z.preprocess(read, limited(z.number(`write a number${example}, without quotation marks`)));
 }
 
 /** Names of the setting that tells which task an item is about. */
@@ -116,28 +106,4 @@ function named(item: unknown): { readonly name?: string; readonly settings: obje
   const [key, name] = naming.flatMap((one) => entries.filter(([key]) => lettersOf(key) === one))[0] ?? [];
   const settings = Object.fromEntries(entries.filter(([other]) => other !== key));
   return name === undefined ? { settings } : { name: String(name), settings };
-}
-
-/** Finds the id of a student who has an extension for a task. */
-export type ExtendedStudent = (named: string, task: string) => string;
-
-/**
- * Finds students of a roster by id, address or name. Unknown students stop no command, because they may have left the class.
- *
- * @param roster the file that lists the students
- * @param tell receives a sentence for each unknown student
- */
-export function extendedStudents(roster: string, tell: Tell): ExtendedStudent {
-  let students: readonly Student[] | undefined;
-  return (named, task) => {
-    students ??= listedIn(roster);
-    const student = studentNamed(students, named);
-    if (student) return student.id;
-    const id = idIn(named.trim());
-    if (students.length > 0)
-      tell(
-        `the extension for ${task} is for ${named.trim()}, who ${isInRoster(roster, id) ? "has left the class, as roster.csv says" : "is not in roster.csv"}`,
-      );
-    return id;
-  };
 }

@@ -1,6 +1,4 @@
-/** Ids and names of students, as lists have them. A spreadsheet may have changed an id: some can be restored, others are lost. */
-import type { Role } from "./column-words.ts";
-import { wordsOf } from "./words.ts";
+/** Ids of students, as lists have them. A spreadsheet may have changed an id: some can be restored, others are lost. */
 
 const months = "jan|feb|m[aä]r|mrz|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz]";
 /** Patterns of damaged ids, with descriptions. */
@@ -26,9 +24,7 @@ const participant =
   /^(partic[ií]p|partecip|teilnehm|deelnem|deltag|osallistuj|uczestni|účastn|résztvev|katılımc|участни|учасни)\D*\d+$/iu;
 
 /** Tells whether a cell has the number that a student has in one task of Moodle. The student has another one in the next task. */
-export function isParticipant(cell: string): boolean {
-  return participant.test(cell);
-}
+export const isParticipant = (cell: string) => participant.test(cell);
 
 /**
  * Restores an id: removes the `#` of Brightspace, the `@` of Banner, the apostrophe of spreadsheets, the `.0` of data frames, and the domain
@@ -49,43 +45,4 @@ export function idIn(cell: string): string {
 /** Tells whether two ids name one student. Some systems do not distinguish letter case in the names of folders. */
 export function isSameId(one: string, other: string): boolean {
   return one.toLowerCase() === other.toLowerCase();
-}
-
-/** Joins a student's name. The column `name` can hold all of it or one half: in German the last name, in Spanish the first. */
-export function nameIn(cellOf: (role: Role) => string, columns: ReadonlyMap<Role, number>): string {
-  // A dash or a dot stands for the half that a person's name does not have.
-  const partOf = (role: Role) => (/[\p{L}\p{N}]/u.test(cellOf(role)) ? cellOf(role) : "");
-  const [name, first] = [partOf("name"), partOf("first")];
-  const last = joined([partOf("infix"), partOf("last"), partOf("second")]);
-  if (name !== "" && [first, last].every((half) => half === "" || isPartOf(half, name))) return cleaned(name);
-  const parts = columns.has("first") ? [first, last || name] : [first || name, last];
-  // Chinese, Japanese and Korean names begin with the family name, and have no space.
-  return /^[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]+$/u.test(parts.join(""))
-    ? parts.reverse().join("")
-    : cleaned(joined(parts));
-}
-
-/** Finds the remark behind a name: `Bo Ek (withdrawn)`, `Bo Ek - withdrawn`. */
-export function remarkIn(name: string): string {
-  return /([([]|(?<= )[-–—*] ).*$/u.exec(name)?.[0] ?? "";
-}
-
-/** Tells whether a name has all words of another, and further words. */
-function isPartOf(half: string, name: string): boolean {
-  const [few, all] = [wordsOf(half), wordsOf(name)];
-  return few.length < all.length && few.every((word) => all.includes(word));
-}
-
-/** The words of a name in one order, because some lists begin with the last name. */
-export function sortedWords(name: string): string {
-  return wordsOf(name).sort().join(" ");
-}
-
-function joined(parts: readonly string[]): string {
-  return parts.filter((part) => part !== "").join(" ");
-}
-
-/** Removes further spaces, and the id that Workday repeats behind a name. */
-function cleaned(name: string): string {
-  return name.replace(/[ \u3000]+/g, " ").replace(/ \(\d+\)$/, "");
 }

@@ -1,6 +1,7 @@
 /** Tables as spreadsheets and learning platforms save them, with any separator, and the line that names their columns. */
 
 import { CsvError, parse } from "csv-parse/sync";
+import { grouped } from "../lists.ts";
 import { ids, isPreferred, isSecondary, names, type Role, roleOf } from "./column-words.ts";
 
 /** One row. */
@@ -11,7 +12,7 @@ export interface Row {
 }
 
 /** A text read with one separator. */
-export interface Table {
+interface Table {
   readonly rows: readonly Row[];
   /** The reason why the rows end before the text does. */
   readonly problem?: string;
@@ -110,110 +111,96 @@ export interface ClassList {
   readonly header: Row;
   /** The rows below the header. */
   readonly rows: readonly Row[];
-  /** The first column of each role. */
-  readonly columns: ReadonlyMap<Role, number>;
-  /** All columns of each role, the best first. */
-  readonly places: ReadonlyMap<Role, readonly number[]>;
+  /** The columns of each role, the best first. */
+  readonly places: ReadonlyMap<Role | undefined, readonly number[]>;
 }
+
+/** The name of a role's best column, if the list has one. */
+export const titleOf = ({ header, places }: ClassList, role: Role) => header.cells[places.get(role)?.[0] ?? -1];
+
+/** The cells of a row that are not empty. */
+export const filledIn = ({ cells }: Row) => cells.filter((cell) => cell !== "");
 
 /** Limit for the lines above a header, such as titles, dates and empty lines. */
 const mostAbove = 50;
-
-const identifying: ReadonlySet<Role | undefined> = new Set(ids);
-const naming: ReadonlySet<Role | undefined> = new Set(names);
 
 /**
  * Finds the header: with every possible separator, the line that names the most columns.
  * @throws Error when no line names a column for the students, or when the table does not keep its columns
  */
 export function findHeader(tables: readonly Table[]): ClassList {
-  const lists = tables.flatMap((table) => headersIn(table.rows).map((list) => ({ ...table, list })));
-  const best = lists.reduce<(typeof lists)[0] | undefined>(
-    (best, one) => (one.list.columns.size > (best?.list.columns.size ?? 0) ? one : best),
-    undefined,
-  );
-  if (!best || !isUseful(best.list))
+  const lists = tables.flatMap((table) => table.rows.slice(0, mostAbove).map((_, line) => listFrom(table, line)));
+  const [best] = lists.sort((a, b) => b.places.size - a.places.size);
+  if (!best || !(best.places.size > 1 || best.places.has("id") || best.places.has("name")))
     throw new Error(
       "no line names the columns; write a first line that does, such as id,name,email, and separate all cells by commas",
     );
-  const problem =
-    best.problem ?? (best.isAligned ? gapIn(best.list) : undefined) ?? columnsTwice(best.list) ?? tableAbove(best);
+  const problem = best.problem ?? (best.isAligned && gapIn(best)) ?? columnsTwice(best) ?? tableAbove(best, best.above);
   if (problem !== undefined) throw new Error(problem);
-  return best.list;
+  return best;
+}
+
+/** Reads a table as if one of its lines were the header. */
+function listFrom(table: Table, line: number) {
+  const header = table.rows[line]!;
+  const title = (place = -1) => header.cells[place] ?? "";
+  const places = grouped([...header.cells.keys()], (place) => roleOf(title(place)));
+  places.delete(undefined);
+  places.get("email")?.sort((a, b) => Number(isSecondary(title(a))) - Number(isSecondary(title(b))));
+  for (const role of names)
+    places.get(role)?.sort((a, b) => Number(isPreferred(title(b))) - Number(isPreferred(title(a))));
+  // A preferred name is the first half of a name only beside the other half.
+  if (places.has("name") && isPreferred(title(places.get("first")?.[0]))) places.delete("first");
+  return { ...table, header, places, above: table.rows.slice(0, line), rows: table.rows.slice(line + 1) };
+}
+
+/** Tells whether a column identifies students, names them, or does neither. */
+function kindOf(column = ""): "id" | "name" | undefined {
+  const role = roleOf(column);
+  return role && (ids.includes(role) ? "id" : names.includes(role) ? "name" : undefined);
+}
+
+/** Tells whether a row names columns for the students: most of its cells are such names, one for an id, and one for a name. */
+function namesColumns(row: Row): boolean {
+  const known = filledIn(row).filter(roleOf);
+  return (
+    known.length * 2 > filledIn(row).length && known.map(kindOf).includes("id") && known.map(kindOf).includes("name")
+  );
 }
 
 /**
  * Tells whether a row names columns, as some lists do in a second language, or for each group of students.
  * @throws Error when it names them in another order than the header
  */
-export function isHeaderAgain({ cells, lines }: Row, { header }: Pick<ClassList, "header">): boolean {
+export function isHeaderAgain(row: Row, header: Row): boolean {
+  if (row.cells.join() === header.cells.join()) return true;
   // A look at one cell is enough for almost every row.
-  if (cells.join() === header.cells.join()) return true;
-  if (roleOf(cells.find((cell) => cell !== "") ?? "") === undefined) return false;
-  if (!namesColumns(cells)) return false;
-  const kindOf = (cell = "") => [identifying, naming].findIndex((kind) => kind.has(roleOf(cell)));
-  if (cells.every((cell, place) => cell === "" || kindOf(cell) === kindOf(header.cells[place]))) return true;
-  throw new Error(otherOrder(lines, header.lines));
+  if (!roleOf(filledIn(row)[0] ?? "") || !namesColumns(row)) return false;
+  if (row.cells.every((cell, place) => cell === "" || kindOf(cell) === kindOf(header.cells[place]))) return true;
+  throw new Error(otherOrder(row, header));
 }
 
-/** Tells whether cells name columns for the students: most of them are such names, one for an id, and one for a name. */
-function namesColumns(cells: readonly string[]): boolean {
-  const filled = cells.filter((cell) => cell !== "");
-  const roles = filled.flatMap((cell) => roleOf(cell) ?? []);
-  return (
-    [identifying, naming].every((kind) => roles.some((role) => kind.has(role))) && roles.length * 2 > filled.length
-  );
-}
-
-function otherOrder(later: Row["lines"], first: Row["lines"]): string {
-  return `line ${later.first} names the columns in another order than line ${first.first}; write all students into one table`;
-}
-
-function isUseful({ columns }: ClassList): boolean {
-  return columns.size > 1 || columns.has("id") || columns.has("name");
+function otherOrder(later: Row, first: Row): string {
+  return `line ${later.lines.first} names the columns in another order than line ${first.lines.first}; write all students into one table`;
 }
 
 /** Finds a row that lacks a cell. Where spaces separate cells, the next cell would stand in its place. */
 function gapIn({ header, rows }: ClassList): string | undefined {
-  const row = rows.find(({ cells }) => cells.some((cell) => cell !== "") && cells.length !== header.cells.length);
-  return (
-    row && `line ${row.lines.first} has not as many columns as line ${header.lines.first}; separate them by commas`
-  );
+  const line = rows.find((row) => filledIn(row).length > 0 && row.cells.length !== header.cells.length)?.lines;
+  return line && `line ${line.first} has not as many columns as line ${header.lines.first}; separate them by commas`;
 }
 
 /** Finds students above the header, in a table with fewer columns. They would be lost. */
-function tableAbove({
-  list: { header },
-  rows,
-}: { readonly list: ClassList } & Pick<Table, "rows">): string | undefined {
-  const above = rows.slice(0, rows.indexOf(header));
-  const start = above.findIndex(({ cells }) => namesColumns(cells));
-  const isStudent = ({ cells }: Row) => cells.filter((cell) => cell !== "").length > 1 && !namesColumns(cells);
-  return start >= 0 && above.slice(start).some(isStudent) ? otherOrder(header.lines, above[start]!.lines) : undefined;
+function tableAbove({ header }: ClassList, above: readonly Row[]): string | undefined {
+  const start = above.findIndex(namesColumns);
+  const isStudent = (row: Row) => filledIn(row).length > 1 && !namesColumns(row);
+  return start >= 0 && above.slice(start).some(isStudent) ? otherOrder(header, above[start]!) : undefined;
 }
 
 /** Finds students who stand beside other students. Only the first would be read. */
 function columnsTwice({ header, rows }: ClassList): string | undefined {
-  const twice = header.cells.filter((cell, place) => cell !== "" && header.cells.indexOf(cell) < place);
-  const [id, name] = [identifying, naming].map((kind) => twice.find((cell) => kind.has(roleOf(cell))));
-  const last = header.cells.lastIndexOf(id ?? "");
-  if (id === undefined || name === undefined || !rows.some(({ cells }) => (cells[last] ?? "") !== "")) return undefined;
+  const twice = header.cells.filter((cell, place) => header.cells.indexOf(cell) < place);
+  const [id, name] = ["id", "name"].map((kind) => twice.find((cell) => kindOf(cell) === kind));
+  if (!id || !name || !rows.some(({ cells }) => cells[header.cells.lastIndexOf(id)])) return undefined;
   return `line ${header.lines.first} names ${id} and ${name} twice; write all students below one another`;
-}
-
-function headersIn(rows: readonly Row[]): ClassList[] {
-  return rows.slice(0, mostAbove).map((header, index) => {
-    const places = new Map<Role, number[]>();
-    for (const [place, cell] of header.cells.entries()) {
-      const role = roleOf(cell);
-      if (role !== undefined) places.set(role, [...(places.get(role) ?? []), place]);
-    }
-    places.get("email")?.sort((a, b) => Number(isSecondary(header.cells[a]!)) - Number(isSecondary(header.cells[b]!)));
-    for (const role of names)
-      places.get(role)?.sort((a, b) => Number(isPreferred(header.cells[b]!)) - Number(isPreferred(header.cells[a]!)));
-    // A preferred name is the first half of a name only beside the other half.
-    if (places.has("name") && isPreferred(header.cells[places.get("first")?.[0] ?? -1] ?? "")) places.delete("first");
-    const columns = new Map([...places].map(([role, [first]]) => [role, first!]));
-    return { header, rows: rows.slice(index + 1), columns, places };
-  });
 }

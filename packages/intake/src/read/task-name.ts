@@ -1,5 +1,6 @@
 /** Tasks in the words of people, platforms and folders: by their ids, numbers and titles. */
 import { type Exercise, exerciseIds, findRoot, readExercise } from "@workbook/grading";
+import { memoized } from "../lists.ts";
 import { spaced, stands, wordsOf } from "./words.ts";
 
 /** The names of each task: its id, with its number and without, and its title, whole and up to a colon. */
@@ -53,10 +54,7 @@ export function taskNamed(_root: string, name: string): string {
  *
  * @param ofClass the tasks of the class. If it has the tests of the exercise, the word _tests_ beside the title means these.
  */
-export function taskWithin(
-  text: string,
-  ofClass: readonly string[] = [],
-): { readonly task: string; readonly isWhole: boolean } | undefined {
+export function taskWithin(text: string, ofClass: readonly string[] = []) {
   const words = spaced(text);
   const all = [...namesOfAll()].flatMap(([task, names]) => names.map((name) => ({ task, name })));
   const [first, ...others] = all
@@ -66,10 +64,8 @@ export function taskWithin(
     task !== first?.task && (name === first?.name || !stands(name, first!.name));
   if (!first || others.some(isOther)) return undefined;
   const tests = `${first.task}-tests`;
-  return {
-    task: ofClass.includes(tests) && /\btests?\b/.test(words) ? tests : first.task,
-    isWhole: first.name === words,
-  };
+  const meansTests = ofClass.includes(tests) && /\btests?\b/.test(words);
+  return { task: meansTests ? tests : first.task, isWhole: first.name === words };
 }
 
 /** Finds the task whose id stands in a name, also with other words around it: `01_Two-Phase-Commit (1).zip`. */
@@ -100,7 +96,6 @@ export type TaskOf = (path: string) => string | undefined;
  * @param all the tasks of the course
  */
 export function taskFinder(all: readonly string[], ofClass: readonly string[]): TaskOf {
-  const found = new Map<string, string | undefined>();
   const taskOf = (part: string) => {
     const name = spaced(part);
     const isNumber = ofClass.length > 1 && /^\d\d$/.test(name);
@@ -108,12 +103,8 @@ export function taskFinder(all: readonly string[], ofClass: readonly string[]): 
       namesOfAll().get(task)?.includes(name) || (isNumber && task.startsWith(`${name}-`));
     return taskIn(part, all) ?? ofClass.find(isCalled) ?? numberedTask(part, ofClass);
   };
-  return (path) => {
-    const folders = path.split("/").slice(0, -1);
-    const folder = folders.join("/");
-    if (!found.has(folder)) found.set(folder, folders.map(taskOf).findLast(Boolean));
-    return found.get(folder);
-  };
+  const inFolder = memoized((folder: string) => folder.split("/").map(taskOf).findLast(Boolean));
+  return (path) => inFolder(path.slice(0, path.lastIndexOf("/") + 1));
 }
 
 /** Removes the task from a name, because its number could be a student's. */

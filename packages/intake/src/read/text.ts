@@ -6,24 +6,16 @@ import { basename, dirname } from "node:path";
 import { printable } from "@workbook/diagram";
 import iconv from "iconv-lite";
 import { namesAt } from "../write-whole.ts";
-import { roleOf } from "./column-words.ts";
-import {
-  isOddChinese,
-  isOddCyrillic,
-  isOddGreek,
-  isOddJapanese,
-  isOddKorean,
-  isOddLatin,
-  isOddWestern,
-  mostOfOneLanguage,
-} from "./spelling.ts";
+import { codePages, type Reading, readCodePage } from "./code-pages.ts";
+
+/** Receives one sentence. */
+export type Tell = (sentence: string) => void;
+
+/** Writes to the error output, so that programs can still read the standard output. */
+export const tellOnTerminal: Tell = (sentence) => void process.stderr.write(`${printable(sentence)}\n`);
 
 /** Encodings by their byte order marks. */
-const marks: readonly (readonly [encoding: string, bytes: readonly number[]])[] = [
-  ["utf-8", [0xef, 0xbb, 0xbf]],
-  ["utf-16le", [0xff, 0xfe]],
-  ["utf-16be", [0xfe, 0xff]],
-];
+const marks = { "utf-8": "efbbbf", "utf-16le": "fffe", "utf-16be": "feff" };
 
 /** Files that are not plain text, by their beginnings in small letters. */
 const otherKinds: readonly (readonly [start: string, kind: string])[] = [
@@ -42,7 +34,6 @@ const telling = 100;
 /** Names of spreadsheets' own files. */
 const workbook = /\.(xlsx?|xlsm|ods|numbers)$/i;
 
-const mark = /^\ufeff/;
 /** Marks of Markdown around copied text. The first mark leaves its line, so that the line numbers stay right. */
 const fence = /^```[^\n]*(\n.*)\n```\s*$/s;
 
@@ -54,10 +45,10 @@ const fence = /^```[^\n]*(\n.*)\n```\s*$/s;
  */
 export function readText(file: string, tell: Tell): string {
   const { encoding, text } = readMarkedText(file);
-  const unmarked = text.replace(mark, "").replace(fence, "$1");
+  const unmarked = text.replace(/^\ufeff/, "").replace(fence, "$1");
   const repaired = onceEncoded(unmarked);
   if (repaired !== undefined) tell(`${file} was converted to UTF-8 twice; it is read as ${sample(repaired)}.`);
-  else if (isGuessed(encoding))
+  else if (encoding in codePages)
     tell(
       `${file} does not say how it stores letters. In ${encoding}, it says ${sample(text)}. If that is wrong, ${savingOf(file)}.`,
     );
@@ -79,11 +70,11 @@ export function readMarkedText(file: string): Reading {
 
 /** Converts text back to its original bytes. */
 export function encoded({ encoding, text }: Reading): Buffer {
-  return iconv.encode(text, codecOf(encoding));
+  return iconv.encode(text, codePages[encoding]?.[0] ?? encoding);
 }
 
 function readingOf(file: string, bytes: Buffer): Reading {
-  const marked = marks.find(([, mark]) => mark.every((byte, place) => bytes[place] === byte))?.[0];
+  const marked = Object.entries(marks).find(([, mark]) => bytes.toString("hex", 0, 3).startsWith(mark))?.[0];
   const encoding = marked ?? unmarkedUtf16(bytes) ?? "utf-8";
   const whole = { encoding, text: iconv.decode(bytes, encoding, { stripBOM: false }) };
   if (encoding !== "utf-8" || isUtf8(bytes)) return whole;
@@ -106,9 +97,8 @@ function savingOf(file: string): string {
 /** Recognizes UTF-16 without a mark: every second byte of plain letters is zero. A single zero is a slip. */
 function unmarkedUtf16(bytes: Buffer): string | undefined {
   const start = bytes.subarray(0, 1000);
-  const zeros = [0, 0];
-  for (const [place, byte] of start.entries()) if (byte === 0) zeros[place % 2]!++;
-  const [even = 0, odd = 0] = zeros;
+  const zerosAt = (parity: number) => start.filter((byte, place) => byte === 0 && place % 2 === parity).length;
+  const [even, odd] = [zerosAt(0), zerosAt(1)];
   if (Math.abs(odd - even) * 8 < start.length) return undefined;
   return odd > even ? "utf-16le" : "utf-16be";
 }
@@ -139,114 +129,19 @@ function misnamed(file: string): string {
     : `, but ${found}; rename it to ${basename(file)}`;
 }
 
-/** Text with its encoding. */
-export interface Reading {
-  readonly encoding: string;
-  readonly text: string;
-}
-
-/** Encodings by their common names, with their tests for words that they cannot have. */
-const known = {
-  "Windows-1252": ["windows-1252", isOddWestern],
-  "Mac Roman": ["macroman", isOddWestern],
-  "MS-DOS": ["cp850", isOddWestern],
-  "Windows-1250": ["windows-1250", isOddLatin],
-  "Windows-1254": ["windows-1254", isOddLatin],
-  "Windows-1257": ["windows-1257", isOddLatin],
-  "Windows-1251": ["windows-1251", isOddCyrillic],
-  "Windows-1253": ["windows-1253", isOddGreek],
-  "Shift-JIS": ["shift_jis", isOddJapanese],
-  "EUC-KR": ["euc-kr", isOddKorean],
-  GBK: ["gbk", isOddChinese("gbk")],
-  Big5: ["big5", isOddChinese("big5")],
-} as const satisfies Record<string, readonly [codec: string, isOdd: (word: string) => boolean]>;
-
-/** An encoding that only the words of a text can tell. */
-export type CodePage = keyof typeof known;
-
-/** Tells whether an encoding is a guess from the words of a text. */
-function isGuessed(encoding: string): encoding is CodePage {
-  return encoding in known;
-}
-
-/** The name of an encoding for `iconv-lite`. */
-function codecOf(encoding: string): string {
-  return isGuessed(encoding) ? known[encoding][0] : encoding;
-}
-
-/**
- * Reads bytes that are not UTF-8.
- * @returns `undefined` when no encoding makes words of them, or two encodings make equally good ones
- */
-function readCodePage(bytes: Buffer): Reading | undefined {
-  const all = (Object.keys(known) as CodePage[]).map((encoding) => judged(encoding, bytes));
-  // Names of columns are known, and few bytes make one by chance.
-  const most = Math.max(...all.map(({ columns }) => columns));
-  const [first, ...others] = all.filter(({ columns }) => columns === most && most > 0);
-  if (first && others.every(({ text }) => text === first.text)) return first;
-  const [windows, mac, dos, ...rest] = all as [Judged, Judged, Judged, ...Judged[]];
-  const western = windows.odd <= mac.odd ? windows : mac;
-  const [best] = [western, ...rest].filter(isSound).sort((a, b) => a.odd - b.odd || b.explained - a.explained);
-  // Few programs still write for MS-DOS, so that encoding counts only where the others make no sense.
-  if (!best) return isSound(dos) ? dos : undefined;
-  return best === western && windows.odd === mac.odd ? undefined : best;
-}
-
-interface Judged extends Reading {
-  readonly words: number;
-  /** The number of words that cannot be real. */
-  readonly odd: number;
-  /** The number of words that can all be of one language. */
-  readonly explained: number;
-  /** The number of columns whose names are known. */
-  readonly columns: number;
-}
-
-/** Tells whether at most one word in ten is odd. */
-function isSound({ odd, words }: Judged): boolean {
-  return odd * 10 <= words;
-}
-
-/** Judges the words with more than plain letters. */
-function judged(encoding: CodePage, bytes: Buffer): Judged {
-  const [codec, isOdd] = known[encoding];
-  const text = iconv.decode(bytes, codec);
-  const isTelling = (word: string) => /\P{ASCII}/u.test(word);
-  const words = text.split(/[\s,;|"()<>-]+/).filter(isTelling);
-  const names = text
-    .split("\n", 10)
-    .flatMap((line) => line.split(/[,;|\t"]+/))
-    .filter(isTelling);
-  const real = words.filter((word) => !isOdd(word));
-  return {
-    encoding,
-    text,
-    words: words.length,
-    odd: words.length - real.length,
-    explained: mostOfOneLanguage(real),
-    columns: names.filter((name) => roleOf(name.trim()) !== undefined).length,
-  };
-}
-
 /**
  * Repairs UTF-8 that a program took for Windows-1252, and saved as UTF-8 once more, so that Müller became MÃ¼ller.
  * @returns the original text; `undefined` for text without this damage
  */
 function onceEncoded(text: string): string | undefined {
   if (!/[\u00c2-\u00f4]/.test(text)) return undefined;
-  const bytes = Buffer.from([...text].map((letter) => byteOf(letter) ?? 0xff));
+  const bytes = Buffer.from([...text].map(byteOf));
   return isUtf8(bytes) ? bytes.toString("utf8") : undefined;
 }
 
-function byteOf(letter: string): number | undefined {
-  const code = letter.codePointAt(0)!;
-  if (code <= 0xff) return code;
-  const [byte] = iconv.encode(letter, "windows-1252");
-  return byte === 0x3f ? undefined : byte;
+/** The byte of a letter in Windows-1252. For a letter that it lacks, a byte that UTF-8 never has. */
+function byteOf(letter: string): number {
+  if (letter <= "\u00ff") return letter.charCodeAt(0);
+  const [byte = 0xff] = iconv.encode(letter, "windows-1252");
+  return byte === 0x3f ? 0xff : byte;
 }
-
-/** Receives one sentence. */
-export type Tell = (sentence: string) => void;
-
-/** Writes to the error output, so that programs can still read the standard output. */
-export const tellOnTerminal: Tell = (sentence) => void process.stderr.write(`${printable(sentence)}\n`);

@@ -20,14 +20,10 @@ export function wordsOf(text: string): string[] {
 }
 
 /** The words of a text with spaces between them. */
-export function spaced(text: string): string {
-  return wordsOf(text).join(" ");
-}
+export const spaced = (text: string) => wordsOf(text).join(" ");
 
 /** Letters and digits alone: Canvas writes _Team A_ as `teama`. */
-export function lettersOf(text: string): string {
-  return wordsOf(text).join("");
-}
+export const lettersOf = (text: string) => wordsOf(text).join("");
 
 /** Tells whether a spaced text has all of these words, one after another. */
 export function stands(wanted: string, text: string): boolean {

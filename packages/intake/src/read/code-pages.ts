@@ -1,0 +1,132 @@
+/** Old encodings, which only the words of a text can tell: in a wrong encoding, words are odd. */
+
+import iconv from "iconv-lite";
+import { roleOf } from "./column-words.ts";
+
+const noLetters = /[\p{C}\ufffd]|^\P{L}{3,}$/u;
+/** Signs that occur in names: Niamh O’Brien, Mª José. */
+const signs = "’‘´ªº°\u00a0";
+const oddSign = new RegExp(`\\p{L}[^\\p{L}\\p{M}${signs}\\p{ASCII}]|[^\\p{L}\\p{M}${signs}\\p{ASCII}]\\p{L}`, "u");
+const capitalWithin = /\p{Ll}(?![A-Z])\p{Lu}|\p{Lu}(?![A-Z])\p{Lu}\p{Ll}|(?![a-z])\p{Ll}\p{Lu}\p{Ll}/u;
+const accentsAlone = /(?:(?![A-Za-z])\p{L}){3}|^(?:(?![A-Za-z])\p{L}){2,}$/u;
+/** A Turkish ş, which other encodings show as the Icelandic þ, in places where Icelandic has none. */
+const misplacedThorn = /[aeiou]þ|þ$/iu;
+/** Letters of Central Europe, which Windows-1252 shows as others: Kuèera is Kučera, Nìmec is Němec, and Kamiñski is Kamiński. */
+const misplacedAccent = /è[aeiouyáéíóúý]|ì\p{L}|ñ[b-df-hj-np-tv-xz]/iu;
+/** Letters that are no word by themselves. Dashes and other signs become such letters. */
+const lonely = /^(?![àèéòóùú])(?!\p{ASCII})\p{L}$/iu;
+/** Letters that occur together in one word, by language. A word with letters of several languages is in another encoding. */
+const alphabets = [
+  ...["äöüß", "åäöéüõšž", "æøåäöéèòóôü", "áðéíóúýþæö", "áéëïíóöüèê", "áéíóúàèìòù", "çöüâîû", "áäéíóôöúüýšž"],
+  ...["àâæçéèêëîïôœùûüÿ", "áàâãçéèêíïñóòôõúü", "àèéìíîòóùú"],
+  ...["áčďéěíňóřšťúůýž", "áäčďéíľňóôšťúýž", "ąćęłńóśźż", "áéíóöőúüű", "čćđšž", "ăâîşţ", "çğışöüâîû"],
+  ...["āčēģīķļņšūž", "ąčęėįšųūž"],
+];
+
+const oddLatin = [noLetters, oddSign, capitalWithin, accentsAlone, misplacedThorn, misplacedAccent, lonely];
+const capitalized = /^\p{Lu}(\p{Ll}*|\p{Lu}*)[.:]?$/u;
+
+function isLatin(word: string): boolean {
+  return !oddLatin.some((odd) => odd.test(word)) && alphabets.some((alphabet) => isIn(alphabet, word));
+}
+
+function isIn(alphabet: string, word: string): boolean {
+  return (word.toLowerCase().match(/(?![a-zªº])\p{L}/gu) ?? []).every((letter) => alphabet.includes(letter));
+}
+
+/** Letters of other alphabets and of old typesetting do not occur in Western names. */
+const isWestern = (word: string) => isLatin(word) && !/[Ωπµƒﬁﬂı]/u.test(word);
+
+/** In Russian, Ukrainian and related languages, four consonants in a row are rare. */
+const isCyrillic = (word: string) =>
+  capitalized.test(word) &&
+  /^[а-яёіїєґў']+[.:]?$/iu.test(word) &&
+  !/^[ьъы]|[бвгджзйклмнпрстфхцчшщ]{5}|^[^аеёиоуыэюяіїє]{3,}$/iu.test(word);
+
+/** A Greek word ends with ς, and has σ elsewhere. */
+const isGreek = (word: string) =>
+  capitalized.test(word) && /^[\u0386-\u03ce]+[.:]?$/u.test(word) && !/ς\p{L}|σ$/u.test(word);
+
+/** Narrow Japanese letters are what other encodings become. */
+const isJapanese = (word: string) =>
+  /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{ASCII}ー々　・]+$/u.test(word) &&
+  !/[\uff61-\uff9f]/.test(word);
+
+/** Frequent syllables of Korean. Chinese in the encoding of Korean has any of two thousand. */
+const syllables =
+  "가각간감강개거건검게겨경계고공과관광교구국군권규그근금기길김나남내노는능니다단당대도동드디라래량러로료류르름리린마만망매면명모목무문물미민바박반발방배백버번범법변별보복본부분북불비사산상생서석선설성세소속손송수숙순술스습승시식신실심아안양어언업여역연영예오온완왕용우운원월위유윤은을음의이인일임입자작장재저적전점정제조족종주준중지직진질차창채처천철청체초최추축출충치친카컴코크타탐터템통트특파판편평포표품프하학한합해행향허현형호화환활황회효후희";
+
+function isKorean(word: string): boolean {
+  const signs = [...word.replace(/[ -~]/g, "")];
+  const frequent = signs.filter((sign) => syllables.includes(sign));
+  return /^[\p{Script=Hangul}\p{ASCII}]+$/u.test(word) && frequent.length * 2 >= signs.length;
+}
+
+/**
+ * Makes a test for Chinese words. Both encodings have the common signs first, and the rare ones after them.
+ * @param usual the bytes of a word that has no rare signs, and begins with a common one
+ */
+const isChinese = (codec: string, usual: RegExp) => (word: string) => {
+  const signs = word.replace(/^[ -~]+|[ -~]+$/g, "");
+  return /^\p{Script=Han}+$/u.test(signs) && usual.test(iconv.encode(signs, codec).toString("latin1"));
+};
+
+/** Encodings by their common names, with their names for `iconv-lite`, and their tests for words that can be real. */
+export const codePages: Readonly<Record<string, readonly [codec: string, isReal: (word: string) => boolean]>> = {
+  "Windows-1252": ["windows-1252", isWestern],
+  "Mac Roman": ["macroman", isWestern],
+  "MS-DOS": ["cp850", isWestern],
+  "Windows-1250": ["windows-1250", isLatin],
+  "Windows-1254": ["windows-1254", isLatin],
+  "Windows-1257": ["windows-1257", isLatin],
+  "Windows-1251": ["windows-1251", isCyrillic],
+  "Windows-1253": ["windows-1253", isGreek],
+  "Shift-JIS": ["shift_jis", isJapanese],
+  "EUC-KR": ["euc-kr", isKorean],
+  GBK: ["gbk", isChinese("gbk", /^[\xb0-\xd7][\xa1-\xff]([\xb0-\xf7][\xa1-\xff])*$/)],
+  Big5: ["big5", isChinese("big5", /^([\xa4-\xc6].)+$/s)],
+};
+
+/** Text with its encoding. */
+export interface Reading {
+  readonly encoding: string;
+  readonly text: string;
+}
+
+/**
+ * Reads bytes that are not UTF-8.
+ * @returns `undefined` when no encoding makes words of them, or two encodings make equally good ones
+ */
+export function readCodePage(bytes: Buffer): Reading | undefined {
+  const all = Object.keys(codePages).map((encoding) => judged(encoding, bytes));
+  // Names of columns are known, and few bytes make one by chance.
+  const most = Math.max(...all.map(({ columns }) => columns));
+  const [first, ...others] = all.filter(({ columns }) => columns === most && most > 0);
+  if (first && others.every(({ text }) => text === first.text)) return first;
+  const [windows, mac, dos, ...rest] = all as [Judged, Judged, Judged, ...Judged[]];
+  const western = windows.odd <= mac.odd ? windows : mac;
+  const [best] = [western, ...rest]
+    .filter(({ isSound }) => isSound)
+    .sort((a, b) => a.odd - b.odd || b.explained - a.explained);
+  // Few programs still write for MS-DOS, so that encoding counts only where the others make no sense.
+  if (!best) return dos.isSound ? dos : undefined;
+  return best === western && windows.odd === mac.odd ? undefined : best;
+}
+
+type Judged = ReturnType<typeof judged>;
+
+/** Judges the words with more than plain letters. */
+function judged(encoding: string, bytes: Buffer) {
+  const [codec, isReal] = codePages[encoding]!;
+  const text = iconv.decode(bytes, codec);
+  const isTelling = (word: string) => /\P{ASCII}/u.test(word);
+  const words = text.split(/[\s,;|"()<>-]+/).filter(isTelling);
+  const cells = text.split("\n", 10).flatMap((line) => line.split(/[,;|\t"]+/));
+  const real = words.filter(isReal);
+  const odd = words.length - real.length;
+  /** The number of words that can all be of one language. */
+  const explained = Math.max(...alphabets.map((alphabet) => real.filter((word) => isIn(alphabet, word)).length));
+  /** The number of columns whose names are known. */
+  const columns = cells.filter((cell) => isTelling(cell) && roleOf(cell.trim())).length;
+  return { encoding, text, odd, isSound: odd * 10 <= words.length, explained, columns };
+}
