@@ -33,7 +33,7 @@ export type Student = z.infer<typeof studentSchema>;
 export interface KnownStudent extends Student {
   readonly family?: string | undefined;
   readonly logins?: readonly string[];
-  /** Names on GitHub; `undefined` if the class list has no column for them. */
+  /** Names on GitHub, if the class list has a column for them. A student without one has not joined, and has no repository there. */
   readonly handles?: readonly string[] | undefined;
   /** Numbers that the platform of the list has given: to a user of Canvas, or to a participant of an assignment in Moodle. */
   readonly numbers?: readonly { readonly platform: string; readonly number: string }[];
@@ -169,6 +169,7 @@ export function named<Read>(file: string, read: () => Read): Read {
 /** Makes a student of a row, or lists its mistakes. */
 function checked(row: ListedStudent, { header }: ClassList, used: ReadonlyMap<string, string>): Student | string[] {
   const { id, name, email, source, cells } = row;
+  // In such a row, a cell may stand in the wrong column.
   if (cells.slice(header.cells.length).some(Boolean))
     return ["there are more cells than columns; put a cell with a separator in it into quotes"];
   if (id.includes("\n")) return ["id: has several lines; write each student into a row"];
@@ -177,9 +178,8 @@ function checked(row: ListedStudent, { header }: ClassList, used: ReadonlyMap<st
   const filled = { id: idIn(id), name, ...(email && { email }), ...(source && { source }) };
   const { data, error } = studentSchema.safeParse(filled);
   if (data) return data;
-  return error.issues.map(
-    ({ path, message }) => `${path.join(".")}: ${message}${path[0] === "id" ? `, and not ${id}` : ""}`,
-  );
+  const notId = `, and not ${id}`;
+  return error.issues.map(({ path: [key], message }) => `${String(key)}: ${message}${key === "id" ? notId : ""}`);
 }
 
 /**
@@ -229,9 +229,7 @@ function doubtsAboutRows(listed: readonly ListedStudent[]): string[] {
 
 function* doubtsAboutColumns(list: ClassList, listed: readonly ListedStudent[]): Generator<string> {
   const line = `line ${list.header.lines.first}`;
-  const [counter, number, first, last] = (["id", "number", "first", "last"] as const).map((role) =>
-    titleOf(list, role),
-  );
+  const [counter, number] = [titleOf(list, "id"), titleOf(list, "number")];
   // Forms and spreadsheets count the rows in a column `ID`, beside the students' own numbers.
   const start = listed[0]?.id === "0" ? 0 : 1;
   const isCounted = listed.length > 1 && listed.every(({ id }, index) => id === String(start + index));
@@ -239,6 +237,7 @@ function* doubtsAboutColumns(list: ClassList, listed: readonly ListedStudent[]):
     yield `${line}: the ids are those of ${counter}. To use ${number} in its place, delete the column ${counter}.`;
   // A list can give both halves of a name in columns of one name, or give one half alone.
   const [name, again] = (list.places.get("name") ?? []).map((place) => list.header.cells[place]);
+  const [first, last] = [titleOf(list, "first"), titleOf(list, "last")];
   if (name && name === again)
     yield `${line} names ${name} twice, and the first counts. For two halves, write first name and last name.`;
   if (!name && !first !== !last)

@@ -36,11 +36,11 @@ type Candidate = Taken & { readonly place: Place; readonly time: Judged };
 export async function collectOne(wanted: Wanted, sources: readonly SourceToRead[]): Promise<CollectedSubmission> {
   const { student, task, tasks, ofClass } = wanted;
   const starter = tasks.starterOf(task);
-  const { candidates, problems, remarks, besides, isMistake } = await survey(sources, wanted);
+  const { candidates, problems, remarks, besides, isMistake } = await candidatesIn(sources, wanted);
   const earlier = wanted.earlier && ofClass && withoutMistakes(ofClass, wanted.earlier, isMistake);
   const isUsed = ({ place, isStarter }: Candidate) =>
     !place.isSpare || candidates.every((one) => one.place.isSpare || (one.isStarter && !isStarter));
-  const [chosen, ...others] = ranked(withoutNamesakes(student, candidates.filter(isUsed), problems), starter);
+  const [chosen, ...others] = ranked(withoutOtherNumbers(student, candidates.filter(isUsed), problems), starter);
   if (chosen ? chosen.isStarter : remarks.length > 0) problems.push(...(await otherPlacesIn(sources)));
   for (const one of candidates) if (chosen && !isUsed(one)) problems.push(...uncommittedIn(one, chosen, starter));
   if (!chosen) return withoutWork({ ...wanted, earlier }, [...problems, ...unique(remarks)], []);
@@ -93,7 +93,7 @@ function worseThan(earlier: CollectedSubmission, { place, lacks, isStarter, hash
 }
 
 /** Lists a task's work in the sources, the reasons why other work is refused, and files that are no work. */
-async function survey(sources: readonly SourceToRead[], wanted: Wanted) {
+async function candidatesIn(sources: readonly SourceToRead[], wanted: Wanted) {
   const [candidates, besides]: [Candidate[], Attempt["leftOut"]] = [[], []];
   const [problems, remarks, refused]: [string[], string[], string[]] = [[], [], []];
   for (const { source, places, problems: unread } of sources) {
@@ -134,7 +134,7 @@ async function workIn(place: Place, { task, tasks, deadline }: Wanted): Promise<
  * student's, none of it is taken.
  * @param problems receives the reason
  */
-function withoutNamesakes(student: string, candidates: Candidate[], problems: string[]): Candidate[] {
+function withoutOtherNumbers(student: string, candidates: Candidate[], problems: string[]): Candidate[] {
   if (unique(candidates.flatMap(({ place }) => place.source.person?.number ?? [])).length < 2) return candidates;
   const others = candidates.filter(({ place }) => place.source.person?.isKnown === false);
   const why = "can be of other people with this name, because the platform numbers them differently";

@@ -11,7 +11,7 @@ import { grouped, memoized, unique } from "../lists.ts";
 import { readData } from "../read/json.ts";
 import { readable } from "../read/spelling.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
-import { idsInUse, knownStudents, readRoster } from "../roster.ts";
+import { idsInUse, knownStudents, readRoster, type Student } from "../roster.ts";
 import { writeData } from "../write-whole.ts";
 import { collectOne } from "./collect-one.ts";
 import { Unpacked } from "./download.ts";
@@ -19,7 +19,7 @@ import { findSources, holdsWork } from "./find-sources.ts";
 import { withoutMistakes } from "./kept-attempts.ts";
 import { withoutNamesakes } from "./namesakes.ts";
 import { People } from "./people.ts";
-import { isSource, isStranger, type Lead, openSource, type Stranger } from "./source.ts";
+import { isSource, isStranger, type Lead, openSource, type Source, type Stranger } from "./source.ts";
 import { readStarter, type Tasks } from "./starter.ts";
 import type { Clues } from "./whose-name.ts";
 
@@ -42,20 +42,16 @@ export async function collectClass(
   const settings = readClassSettings(folder.settings);
   const unpacked = new Unpacked(dir, zoneOf(settings));
   try {
-    const tasks = tasksOf(settings, told);
-    const found = await survey(from, { folder, settings, tasks }, unpacked);
-    const submissions: CollectedSubmission[] = [];
+    const collector = { folder, settings, tasks: tasksOf(settings, told) };
+    const found = await survey(from, collector, unpacked);
+    const collection: Collection = { schema: "workbook.collected/1", submissions: [], strangers: found.strangers };
     for (const id of found.ids) {
       onStudent(id);
-      submissions.push(...(await collectStudent(id, found, { folder, settings, tasks })));
+      collection.submissions.push(...(await collectStudent(id, found, collector)));
     }
-    const collection: Collection = unpacked.shown({
-      schema: "workbook.collected/1",
-      submissions,
-      strangers: found.strangers,
-    });
-    writeData(folder.collected, collection);
-    return collection;
+    const shown = unpacked.shown(collection);
+    writeData(folder.collected, shown);
+    return shown;
   } finally {
     unpacked.discard();
   }
@@ -69,7 +65,7 @@ export function workFinder(folder: ClassFolder): (path: string) => Promise<boole
 }
 
 /** A class while it is collected. */
-interface Class {
+interface Collector {
   readonly folder: ClassFolder;
   readonly settings: ClassSettings;
   readonly tasks: Tasks;
@@ -87,26 +83,21 @@ function tasksOf({ tasks }: ClassSettings, named: string | undefined): Tasks {
   return { known: exerciseIds(root), ofClass: unique(all.map(exerciseOf)), told, starterOf };
 }
 
-function cluesOf({ folder, settings, tasks }: Class): Clues {
+function cluesOf({ folder, settings, tasks }: Collector): Clues {
   const files = new Set(tasks.ofClass.flatMap((task) => [...tasks.starterOf(task).keys()]));
   return { ...tasks, people: new People(knownStudents(folder.roster)), files, zone: zoneOf(settings) };
 }
 
 /** Finds whose all work in a download is, and what the last collection has left. It reads no student's work. */
-async function survey(from: string, { folder, settings, tasks }: Class, unpacked: Unpacked) {
+async function survey(from: string, { folder, settings, tasks }: Collector, unpacked: Unpacked) {
   const top = statSync(from).isDirectory() ? { path: from, unread: [] } : await unpacked.open(from);
   if ("why" in top) throw new Error(`${readable(from)} ${top.why}`);
   const students = readRoster(folder.roster);
   const ids = students.map(({ id }) => id);
   const clues = cluesOf({ folder, settings, tasks });
-  const inRoster = students.flatMap(({ id, source }) =>
-    source ? { student: id, path: onDisk(source, top.path) } : [],
-  );
-  const found = await findSources(top.path, from, {
-    ...clues,
-    unpacked,
-    named: new Set(inRoster.map(({ path }) => path)),
-  });
+  const inRoster = students.flatMap((student) => sourceInRoster(student, top.path) ?? []);
+  const named = new Set(inRoster.map(({ path }) => path));
+  const found = await findSources(top.path, from, { ...clues, unpacked, named });
   const leads: Lead[] = [...inRoster, ...withoutNamesakes(found, folder, clues.people)];
   const [sources, strangers] = [leads.filter(isSource), leads.filter(isStranger)];
   const last = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
@@ -127,12 +118,13 @@ async function survey(from: string, { folder, settings, tasks }: Class, unpacked
 }
 type Survey = Awaited<ReturnType<typeof survey>>;
 
-/** @throws Error for a source of the roster that is not on this disk */
-function onDisk(source: string, from: string): string {
-  if (source.startsWith("file:")) return fileURLToPath(source);
+/** @throws Error for a source that is not on this disk */
+function sourceInRoster({ id: student, source }: Student, from: string): Source | undefined {
+  if (source === undefined) return undefined;
+  if (source.startsWith("file:")) return { student, path: fileURLToPath(source) };
   if (/^([a-z][a-z0-9+.-]*:\/\/|[^/\\]+@[^/\\]+:|[a-z0-9-]+::)/i.test(source))
     throw new Error(`the roster's source ${source} is not on this disk; clone it here first, and name the clone`);
-  return resolve(from, source);
+  return { student, path: resolve(from, source) };
 }
 
 /** Finds work that was collected under ids that the roster does not have any more: a new class list can have other ones. */
@@ -149,7 +141,7 @@ function underOtherIds(last: readonly CollectedSubmission[], people: People, ros
   });
 }
 
-async function collectStudent(student: string, found: Survey, { folder, settings, tasks }: Class) {
+async function collectStudent(student: string, found: Survey, { folder, settings, tasks }: Collector) {
   const isMistake = (source: string) => isLost(student, source, found);
   const before = (found.earlier.get(student) ?? []).map((one) => withoutMistakes(folder, one, isMistake));
   const opened = [];
@@ -158,12 +150,8 @@ async function collectStudent(student: string, found: Survey, { folder, settings
   const submissions: CollectedSubmission[] = [];
   for (const [task, { due }] of Object.entries(settingsFor(settings, student).tasks)) {
     const earlier = before.find((one) => one?.task === task);
-    const deadline = {
-      due,
-      isExtended: due !== settings.tasks[task]?.due,
-      late: settings.late,
-      hasMarks: found.hasMarks,
-    };
+    const isExtended = due !== settings.tasks[task]?.due;
+    const deadline = { due, isExtended, late: settings.late, hasMarks: found.hasMarks };
     const places = { folder: folder.submission(student, task), ofClass: folder };
     const [own, untaken] = canHold(task, tasks.told, settings) ? [opened, found.untaken] : [[], []];
     const submission = await collectOne({ student, task, tasks, deadline, earlier, ...places }, own);

@@ -74,7 +74,7 @@ export async function openArchive(packed: Packed): Promise<Opened> {
 }
 
 /** Makes a value of a failure to read one entry, so that the other entries are still read. */
-export const asValue = (error: Error) => error;
+const asValue = (error: Error) => error;
 
 /** Tells a folder, an archive and another file apart; links are neither. */
 export function kindOf(path: string): "folder" | "archive" | "file" | "neither" {

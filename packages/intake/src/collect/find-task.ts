@@ -38,8 +38,9 @@ export function findTask(place: Place, task: string, tasks: Tasks): Folder | Ref
   const isOthers = ({ path }: Entry) => (taskOf(path) ?? task) !== task;
   const own = entries.filter((entry) => !isOthers(entry));
   const nameless = (isMeant: boolean) => namelessFolder(own, starterOf(task), isMeant);
-  const unsaid = () => (ofClass.length === 1 ? nameless(false) : wholeFolderOf(own, task, tasks));
-  const folder = named(task) ?? (isTold ? nameless(true) : said === undefined ? unsaid() : undefined);
+  // If no name tells the task, the class has only this one, or the names of the files tell it.
+  const guessed = () => (ofClass.length === 1 ? nameless(false) : wholeFolderOf(own, task, tasks));
+  const folder = named(task) || (isTold && nameless(true)) || (said === undefined && guessed());
   if (folder) return folder;
   const foreign = entries.find((entry) => work.test(entry.path) && isOthers(entry));
   const other = foreign ? taskOf(foreign.path) : isTold ? undefined : said;
@@ -47,7 +48,7 @@ export function findTask(place: Place, task: string, tasks: Tasks): Folder | Ref
   if (ofClass.some((one) => named(one) ?? wholeFolderOf(own, one, tasks))) return undefined;
   const meant = names.map((name) => titledTask(name, ofClass)).find(Boolean) ?? source.hint;
   if (meant !== undefined && meant !== task) return undefined;
-  return (meant === task ? nameless(true) : undefined) ?? unfound(entries, task, tasks);
+  return (meant === task && nameless(true)) || unfound(entries, task, tasks);
 }
 
 /** Refuses a place in which no folder is that of a task. */

@@ -3,16 +3,7 @@
 import { basename, join } from "node:path";
 import { readable } from "../read/spelling.ts";
 import { damaged, formatOf, reasonOf } from "./archive.ts";
-import {
-  asValue,
-  type Entry,
-  entriesBelow,
-  entryOf,
-  kindOf,
-  type LooseFile,
-  type Opened,
-  openArchive,
-} from "./entries.ts";
+import { type Entry, entriesBelow, entryOf, kindOf, type LooseFile, type Opened, openArchive } from "./entries.ts";
 import { isArchiveName, mayBeArchive } from "./file-names.ts";
 import { isRepository, openRepository } from "./git-source.ts";
 import type { UploadName } from "./platforms.ts";
@@ -151,7 +142,7 @@ const [mostDeep, mostArchives, archiveLimit] = [3, 20, 32 * 2 ** 20];
 async function isOpened({ path, what, read }: Entry, around: Where, opening: Opening): Promise<boolean> {
   if (what || !mayBeArchive(path) || around.names.length >= mostDeep || opening.archives >= mostArchives) return false;
   const inner = { ...around, path: `${around.path}/${path}`, names: [basename(path), ...around.names] };
-  const contents = await read(archiveLimit).catch(asValue);
+  const contents = await read(archiveLimit).catch((error: Error) => error);
   if (contents instanceof Error) opening.problems.push(`${inner.path}: ${contents.message}`);
   else if (formatOf(contents)) {
     opening.archives++;

@@ -58,6 +58,7 @@ const copyOf = /^(copy of|kopie von|copie de|copia de|cópia de) /iu;
 
 const stemOf = (name: string) => name.replace(/(\.[mc]?tsx?)*(\.txt)?$/i, "");
 
+/** Removes the marks one after another, because a copy can be copied again. */
 function withoutCopyMarks(stem: string): string {
   const shorter = copyMarks.reduce((rest, mark) => rest.replace(mark, ""), stem);
   return shorter === stem ? stem : withoutCopyMarks(shorter);

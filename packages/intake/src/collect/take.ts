@@ -24,9 +24,8 @@ export async function take(entries: readonly Entry[], folder: string, starter: S
   const leftOut: Attempt["leftOut"] = [];
   const lowered = new Set<string>();
   let bytes = 0;
-  const below = entries.flatMap((one) =>
-    one.path.startsWith(folder) ? { ...one, path: one.path.slice(folder.length) } : [],
-  );
+  const within = entries.filter(({ path }) => path.startsWith(folder));
+  const below = within.map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }));
   const hasSources = below.some(({ path }) => isSourceName(path));
   const contentOrReason = async (entry: Entry) => {
     const { path, what } = entry;

@@ -49,9 +49,8 @@ function byNumber(own: Source[], files: ReadonlySet<string>): Source[] {
     .map(({ path, number = 0, isLate = false }) => ({ name: uploadOf(path), number, isLate }))
     .filter(({ name }) => isWorkName(name) || isArchiveName(name));
   const names = works.map(({ name }) => name);
-  const starts = startsOf(
-    works.map((one) => ({ ...one, name: meantFile(one.name, files) ?? withoutCount(one.name, names) })),
-  );
+  const fileOf = (name: string) => meantFile(name, files) ?? withoutCount(name, names);
+  const starts = startsOf(works.map((one) => ({ ...one, name: fileOf(one.name) })));
   const unclear = `these files are of several attempts, and Canvas's numbers do not tell which belong together: ${names.join(", ")}; put those that count into a folder named ${own[0]!.student}, remove the others, and collect again`;
   if (!starts) return own.map((source) => ({ ...source, unclear }));
   const firsts = starts.map((start) => works[start]!.number);

@@ -128,5 +128,6 @@ function judged(encoding: string, bytes: Buffer) {
   const explained = Math.max(...alphabets.map((alphabet) => real.filter((word) => isIn(alphabet, word)).length));
   /** The number of columns whose names are known. */
   const columns = cells.filter((cell) => isTelling(cell) && roleOf(cell.trim())).length;
+  // A sound reading has at most one odd word in ten.
   return { encoding, text, odd, isSound: odd * 10 <= words.length, explained, columns };
 }

@@ -120,6 +120,7 @@ export const others: readonly (readonly [setting: string, read: object | string]
   ['"deadline": "2026-12-01"', 'Unrecognized key: "deadline"; "due" belongs into each task in "tasks"'],
   ['"atempt": "best"', 'Unrecognized key: "atempt"; did you mean "attempt"?'],
   ['"colour": 1', 'Unrecognized key: "colour"; there are schema, name, '],
+  ['"constructor": 1', 'Unrecognized key: "constructor"; there are schema, name, '],
   ['"Name": "DS"', 'Unrecognized key: "Name"; did you mean "name"?'],
   ['"timeZone": "EST"', { timeZone: "EST" }],
   ['"timeZone": "BST"', 'timeZone: these letters do not name one time zone; write "Europe/London"'],
