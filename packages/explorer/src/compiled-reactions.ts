@@ -204,7 +204,7 @@ function set(all: Bits, local: number, message: number): void {
 }
 
 /** A map from pairs of integers to integers that are not negative, in one typed array. */
-export class PairMap {
+class PairMap {
   /** Slots of four integers: the pair, its value plus one, and one that is not used. */
   private slots = new Int32Array(4 << 6);
   private size = 0;

@@ -11,7 +11,6 @@ import {
   type Observed,
   type Plain,
 } from "@workbook/harness";
-import { PairMap } from "./compiled-reactions.ts";
 import { Interner } from "./interning.ts";
 
 /** A property that is broken, and the sentence that says how. */
@@ -31,9 +30,7 @@ class Fold {
   readonly monitor: Monitor<unknown>;
   readonly states = new Interner<unknown>();
   private readonly claims: readonly Always[];
-  /** The place of each known step in `steps`, by state and list of events. */
-  private places = new PairMap();
-  private readonly steps: MonitorStep[] = [];
+  private readonly steps: (MonitorStep | undefined)[][] = [];
   /** The breach in each state that was judged; false if there is none. */
   private readonly verdicts: (Broken | false)[] = [];
 
@@ -47,19 +44,16 @@ class Fold {
   }
 
   forgetSteps(): void {
-    this.places = new PairMap();
     this.steps.length = 0;
   }
 
   known(state: number, list: number): MonitorStep | undefined {
-    const place = this.places.get(state, list);
-    return place < 0 ? undefined : this.steps[place];
+    return this.steps[state]?.[list];
   }
 
   step(state: number, list: number, events: readonly Observed[]): MonitorStep {
-    const step = this.work(state, events);
-    this.places.set(state, list, this.steps.push(step) - 1);
-    return step;
+    const row = (this.steps[state] ??= []);
+    return (row[list] = this.work(state, events));
   }
 
   private work(from: number, events: readonly Observed[]): MonitorStep {
