@@ -2,7 +2,6 @@
  * Downloads of a class, which are told by their contents. The class keeps a copy of each, so that it can be brought up to date after any
  * change, also when the instructor has deleted the file.
  */
-import { createHash } from "node:crypto";
 import {
   constants,
   copyFileSync,
@@ -10,6 +9,7 @@ import {
   lstatSync,
   mkdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
   statSync,
@@ -17,57 +17,44 @@ import {
   utimesSync,
 } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { findRoot } from "@workbook/grading";
 import {
   type ClassFolder,
+  collectClass,
+  collectionSchema,
   isSameId,
   isTests,
   knownStudents,
   listedIn,
   namesAt,
   People,
+  readClassSettings,
+  readData,
   readRoster,
   roleOf,
   type Student,
+  sharesDeadline,
+  taskNamed,
   taskWithin,
+  workFinder,
+  writeData,
   writeWhole,
 } from "@workbook/intake";
-import { type GradebookKind, kindOf, readDownloaded } from "./exports/downloaded-table.ts";
+import { type GradebookKind, readDownloaded } from "./exports/downloaded-table.ts";
+import { hashOf } from "./grade/results.ts";
 
-/** A table that an instructor downloads: a gradebook, a grading worksheet of Moodle, or a list of students. */
-export type TableKind = GradebookKind | "worksheet" | "list";
+const root = findRoot(import.meta.dirname);
 
 /** A download. */
 export interface Download {
-  readonly kind: TableKind | "works";
+  /** A platform's gradebook, a grading worksheet of Moodle, a list of students, or submissions. */
+  readonly kind: GradebookKind | "worksheet" | "list" | "works";
   /** The copy in the class's folder. For a folder, it is a link. */
   readonly path: string;
   /** The time of the download, in milliseconds since 1970. */
   readonly at: number;
   /** The task of all work whose name tells none, such as `01` or `01-tests`. */
   readonly task?: string | undefined;
-}
-
-/** Bytes of the largest table. */
-const mostBytes = 2 ** 25;
-
-/** Tells what a table is by its columns. A class list with mistakes has a reason instead, and other files have nothing. */
-export function tableKindOf(file: string): { readonly kind?: TableKind; readonly why?: string } {
-  let header: readonly string[] = [];
-  if (!/\.(csv|tsv|txt|xls)$/i.test(file) || statSync(file).size > mostBytes) return {};
-  try {
-    const { rows } = readDownloaded(file, () => {});
-    header = rows[0] ?? [];
-    const found = kindOf(rows);
-    // Other tables can have words in brackets, too, but Moodle writes the kind of each item before its name.
-    if (found !== undefined && (found !== "moodle" || header.some((cell) => /[:：].*\(.+\)$/.test(cell))))
-      return { kind: found };
-    readRoster(file, () => {});
-    return { kind: "list" };
-  } catch (error) {
-    const roles = new Set(header.map((cell) => roleOf(cell)));
-    const isList = ["name", "first"].some((role) => roles.has(role as never)) && roles.size > 2;
-    return isList ? { why: (error as Error).message } : {};
-  }
 }
 
 /** Lists the downloads that a class has kept, the oldest first. */
@@ -90,35 +77,25 @@ function downloadAt(path: string, kind: Download["kind"]): Download {
 /** Finds the folder in which the class has kept a download, or would keep it. */
 function keptAs({ downloads }: ClassFolder, kind: Download["kind"], file: string) {
   const stats = statSync(file);
-  const contents = stats.isDirectory() ? resolve(file) : `${basename(file)} ${stats.size} ${Math.round(stats.mtimeMs)}`;
-  const hash = createHash("sha256").update(contents).digest("hex").slice(0, 12);
-  return { hash, known: namesAt(join(downloads, kind)).find((id) => id.startsWith(hash)) };
-}
-
-/** Tells whether the class has these submissions already. */
-export function hasWorks(folder: ClassFolder, file: string): boolean {
-  return keptAs(folder, "works", file).known !== undefined;
+  const hash = hashOf(
+    stats.isDirectory() ? resolve(file) : `${basename(file)} ${stats.size} ${Math.round(stats.mtimeMs)}`,
+    12,
+  );
+  return { stats, hash, known: namesAt(join(downloads, kind)).find((id) => id.startsWith(hash)) };
 }
 
 /**
  * Keeps a download. The work in a folder can change, so the class keeps a link to it, and it is always new.
  * @param task the task of all work whose name tells none. The first one stays: later commands are about other tasks, and give all files again.
- * @returns `undefined` if the class has it already
+ * @returns nothing if the class has it already
  */
-export function keepDownload(
-  folder: ClassFolder,
-  kind: Download["kind"],
-  file: string,
-  task?: string,
-): Download | undefined {
-  const [{ downloads }, stats] = [folder, statSync(file)];
-  const { hash, known } = keptAs(folder, kind, file);
-  const id =
-    task === undefined || known?.includes("_")
-      ? (known ?? hash)
-      : `${hash}_${task.slice(0, 2)}${isTests(task) ? "_tests" : ""}`;
+function keep(folder: ClassFolder, kind: Download["kind"], file: string, task?: string): Download[] {
+  const { downloads } = folder;
+  const { stats, hash, known } = keptAs(folder, kind, file);
+  const ofTask = task && `${hash}_${task.slice(0, 2)}${isTests(task) ? "_tests" : ""}`;
+  const id = known?.includes("_") ? known : (ofTask ?? hash);
   const path = join(downloads, kind, id, basename(file));
-  if (known === id && !stats.isDirectory()) return undefined;
+  if (known === id && !stats.isDirectory()) return [];
   if (known !== undefined) rmSync(join(downloads, kind, known), { recursive: true, force: true });
   mkdirSync(dirname(path), { recursive: true });
   if (stats.isDirectory()) symlinkSync(resolve(file), path, "junction");
@@ -129,7 +106,7 @@ export function keepDownload(
     utimesSync(part, stats.atime, stats.mtime);
     renameSync(part, path);
   }
-  return downloadAt(path, kind);
+  return [downloadAt(path, kind)];
 }
 
 /** A file that was not used. */
@@ -151,31 +128,47 @@ export interface Taken {
  * @throws Error when several files can be the class list
  */
 export function takeTables(folder: ClassFolder, files: readonly string[]): Taken {
-  const [settings, others] = [files.filter(isJson), files.filter((file) => !isJson(file))];
-  const notes = settings.flatMap((file) => settingsFrom(folder, file));
-  const unused: Unused[] = [];
-  const tables = others.flatMap((file) => {
-    const { kind, why } = tableKindOf(file);
-    if (kind) return { kind, file };
-    unused.push({ file, why });
-    return [];
-  });
+  const isJson = (file: string) => /\.json$/i.test(file);
+  const notes = files.filter(isJson).flatMap((file) => settingsFrom(folder, file));
+  const read = files.filter((file) => !isJson(file)).map(tableIn);
+  const unused: Unused[] = read.flatMap(({ file, kind, why }) => (kind ? [] : { file, why }));
+  const tables = read.filter(({ kind }) => kind);
   if (!existsSync(folder.roster)) {
     const first = firstList(tables);
-    if (first === undefined) return { notes, unused };
-    useList(folder, first);
-    notes.push(`class list: ${readRoster(folder.roster).length} students, from ${basename(first)}`);
+    if (!first) return { notes, unused };
+    useList(folder, first.file);
+    notes.push(`class list: ${readRoster(folder.roster).length} students, from ${basename(first.file)}`);
   }
   const kept = tables.flatMap(({ kind, file }) => {
-    if (sharesStudents(folder, file)) return keepDownload(folder, kind, file) ?? [];
+    if (sharesStudents(folder, file)) return keep(folder, kind!, file);
     unused.push({ file, why: "has other students than the class" });
     return [];
   });
   return { notes: [...notes, ...newList(folder, kept)], unused };
 }
 
-function isJson(file: string): boolean {
-  return /\.json$/i.test(file);
+/** Bytes of the largest table. */
+const mostBytes = 2 ** 25;
+
+/** A file that may be a table. A class list with mistakes has a reason instead of a kind, and other files have neither. */
+type Table = Unused & { readonly kind?: Download["kind"]; readonly header?: readonly string[] };
+
+/** Tells what a table is by its columns. */
+function tableIn(file: string): Table {
+  if (!/\.(csv|tsv|txt|xls)$/i.test(file) || statSync(file).size > mostBytes) return { file };
+  let roles = new Set<unknown>();
+  try {
+    const { kind, header } = readDownloaded(file);
+    // Other tables can have words in brackets, too, but Moodle writes the kind of each item before its name.
+    if (kind && (kind !== "moodle" || header.some((cell) => /[:：].*\(.+\)$/.test(cell))))
+      return { file, kind, header };
+    roles = new Set(header.map((cell) => roleOf(cell)));
+    readRoster(file, () => {});
+    return { file, kind: "list", header };
+  } catch (error) {
+    const isList = (roles.has("name") || roles.has("first")) && roles.size > 2;
+    return { file, why: isList ? (error as Error).message : undefined };
+  }
 }
 
 /** Takes settings or a locked grader, unless the class has newer ones: the instructor may have changed them there. */
@@ -188,24 +181,14 @@ function settingsFrom(folder: ClassFolder, file: string): string[] {
   return [`${basename(place)}: taken from ${file}`];
 }
 
-interface Table {
-  readonly kind: TableKind;
-  readonly file: string;
-}
-
 /** Chooses the first class list: the newest table with a column for a task of the course, or else the only other table. */
-function firstList(tables: readonly Table[]): string | undefined {
-  const ofCourse = tables.filter(({ file }) =>
-    readDownloaded(file, () => {}).rows[0]?.some((cell) => taskWithin(cell)),
-  );
-  const [only, ...others] = tables.filter(({ kind }) => kind !== "worksheet");
-  const newest = ofCourse.sort((a, b) => statSync(b.file).mtimeMs - statSync(a.file).mtimeMs)[0];
-  if (newest || !only) return (newest ?? tables[0])?.file;
-  if (others.length > 0)
-    throw new Error(
-      `${[only, ...others].map(({ file }) => file).join(" and ")} can all be the class list; type the command with the right one alone first`,
-    );
-  return only.file;
+function firstList(tables: readonly Table[]): Table | undefined {
+  const ofCourse = tables.filter(({ header }) => header?.some((cell) => taskWithin(cell)));
+  const [newest] = ofCourse.sort((a, b) => statSync(b.file).mtimeMs - statSync(a.file).mtimeMs);
+  const lists = tables.filter(({ kind }) => kind !== "worksheet");
+  if (newest || lists.length < 2) return newest ?? lists[0] ?? tables[0];
+  const names = lists.map(({ file }) => file).join(" and ");
+  throw new Error(`${names} can all be the class list; type the command with the right one alone first`);
 }
 
 /** Copies a class list. Its date stays, which shows later that nobody has changed the copy. */
@@ -227,7 +210,7 @@ function sharesStudents({ roster }: ClassFolder, file: string): boolean {
 
 /** Replaces the class list by a newer one with other students, and says who is new, and who has left. */
 function newList(folder: ClassFolder, tables: readonly Download[]): string[] {
-  const own = tableKindOf(folder.roster);
+  const own = tableIn(folder.roster);
   const lists = tables.filter(({ kind }) => ["list", own.kind].includes(kind));
   const list = lists.sort((a, b) => b.at - a.at)[0];
   // An older list can be given later than a newer one.
@@ -243,15 +226,64 @@ function newList(folder: ClassFolder, tables: readonly Download[]): string[] {
     return [
       `${basename(list.path)} was not taken as the class list: it has another id for ${renamed.name}, ${renamed.id}. Export the list as before`,
     ];
-  const names = (students: readonly Student[]) => students.map(({ id, name }) => `${name} (${id})`).join(", ");
+
+  const said = (words: string, students: readonly Student[], advice = "") =>
+    students.length === 0 ? [] : [`${words} ${students.map(({ id, name }) => `${name} (${id})`).join(", ")}${advice}`];
   const isUntouched = downloadsOf(folder).some(({ at }) => Math.abs(at - statSync(folder.roster).mtimeMs) < 1000);
   if (!isUntouched)
-    return joined.length === 0
-      ? []
-      : [`${folder.roster} was changed by hand, so it stays; it lacks ${names(joined)}. Add these students there`];
+    return said(`${folder.roster} was changed by hand, so it stays; it lacks`, joined, ". Add these students there");
   useList(folder, list.path);
-  return [
-    ...(joined.length === 0 ? [] : [`new in the class list: ${names(joined)}`]),
-    ...(left.length === 0 ? [] : [`not in the class list any more: ${names(left)}`]),
-  ];
+  return [...said("new in the class list:", joined), ...said("not in the class list any more:", left)];
+}
+
+/**
+ * Keeps the archives, folders and files that hold work of the class.
+ * @param named the task of work whose name tells none. Without it, that is the only task that the class has now.
+ */
+export async function takeWorks(folder: ClassFolder, files: readonly string[], named: string | undefined) {
+  const settings = readClassSettings(folder.settings, () => {});
+  const tasks = Object.keys(settings.tasks);
+  const task = named === undefined ? (tasks.length === 1 ? tasks[0] : undefined) : taskNamed(root, named);
+  // The same archives are handed in for an exercise and for its tests, so only the instructor knows which deadline counts.
+  const unclear = tasks.find((one) => !task && isTests(one) && !sharesDeadline(settings, one))?.slice(0, 2);
+  const why = `can hold code or tests; add its task, as in --task ${unclear} or --task ${unclear}-tests`;
+  const holdsWork = workFinder(folder);
+  const [kept, unused]: [Download[], Unused[]] = [[], []];
+  for (const file of files) {
+    if (!(await holdsWork(file))) unused.push({ file });
+    else if (holdsCourses(file)) kept.push(...keep(folder, "works", file));
+    else if (unclear && !keptAs(folder, "works", file).known) unused.push({ file, why });
+    else kept.push(...keep(folder, "works", file, task));
+  }
+  return { kept, unused };
+}
+
+/** Tells whether a folder has the students' repositories of the whole course. They hold every task, and their commits tell the time of each. */
+function holdsCourses(folder: string): boolean {
+  const isCourse = (name: string) => [".git", "exercises"].every((part) => existsSync(join(folder, name, part)));
+  return statSync(folder).isDirectory() && namesAt(folder).some(isCourse);
+}
+
+/** Collects the work in all downloads again, the oldest first, so that a new class list or deadline counts for each. */
+export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<void> {
+  const tasks = Object.keys(readClassSettings(folder.settings, () => {}).tasks);
+  const works = downloadsOf(folder).filter(({ kind, task }) => {
+    return kind === "works" && (task === undefined || tasks.includes(taskNamed(root, task)));
+  });
+  const found: { tasks: string[]; strangers: { source: string; why: string }[] }[] = [];
+  for (const { path, task } of works) {
+    const from = realpathSync(path);
+    const { submissions, strangers } = await collectClass(folder.dir, from, onStudent, task);
+    found.push({ tasks: submissions.flatMap((one) => (one.source.startsWith(from) ? one.task : [])), strangers });
+  }
+  if (works.length === 0) return;
+  // A later download for the same task has all submissions again.
+  const strangers = found.flatMap(({ tasks, strangers }, place) => {
+    const later = found.slice(place + 1).flatMap((one) => one.tasks);
+    return tasks.length > 0 && tasks.every((task) => later.includes(task)) ? [] : strangers;
+  });
+  writeData(folder.collected, { ...readData(folder.collected, collectionSchema), strangers });
+  // A student can have handed in after the last download, so its time counts, and not that of this command.
+  const last = new Date(works.at(-1)!.at);
+  utimesSync(folder.collected, last, last);
 }

@@ -34,46 +34,55 @@ export {
 } from "@workbook/intake";
 
 export { type Attack, attacks, type Canaries, withAttack } from "./attacks.ts";
-export type { Platform } from "./autograder/class-rules.ts";
-export { type AutograderOptions, autograderFiles } from "./autograder/write-autograder.ts";
-export { changeSettings, type SettingsChange } from "./change-settings.ts";
-export { type Download, downloadsOf, type Taken, takeTables, type Unused } from "./downloads.ts";
-export { type ClassData, type Gap, readClass } from "./exports/class-data.ts";
+export { type AutograderOptions, autograderFiles } from "./autograder/archive.ts";
+export type { Platform } from "./autograder/run/platforms.ts";
+export { changeSettings, type Forgetting, forgetStudent, lockClass, type SettingsChange } from "./change-class.ts";
 export {
+  collectDownloads,
+  type Download,
+  downloadsOf,
+  type Taken,
+  takeTables,
+  takeWorks,
+  type Unused,
+} from "./downloads.ts";
+export type { Change, FilledColumn, ReturnedTable, ReturnOptions } from "./exports/fill-table.ts";
+export {
+  type CsvForm,
   type EmptyGrade,
   type Exported,
   type ExportFormat,
   exportClass,
   exportFormats,
-} from "./exports/export-class.ts";
-export type { Change, FilledColumn, ReturnOptions } from "./exports/fill-table.ts";
+} from "./exports/tables.ts";
 export {
   type Feedback,
-  type ReturnedTable,
+  fillTables,
   returnFeedback,
   returnToCanvas,
   returnToGradebook,
   returnToMoodle,
-} from "./exports/return-grades.ts";
-export type { CsvForm } from "./exports/tables.ts";
-export { fillTables, type Upload } from "./fill-tables.ts";
-export { type Forgetting, forgetStudent } from "./forget.ts";
-export { type Graders, gradeAll, serveQueue } from "./grade/grade-all.ts";
-export { ClassToGrade } from "./grade/grade-class.ts";
+  type Upload,
+  writeZip as writeAutograder,
+} from "./exports/uploads.ts";
+export { ClassToGrade, type Graders, gradeAll, serveQueue } from "./grade/grade-class.ts";
+export * from "./grade/gradebook.ts";
 export { type Difference, differences, withOverride } from "./grade/make-gradebook.ts";
-export type { Job, Manner } from "./grade/pool.ts";
-export { type ChosenLevel, chooseLevel } from "./grade/pool.ts";
+export { type ChosenLevel, chooseLevel, type Job, type Manner } from "./grade/pool.ts";
 export { gradersOn, requireQueue } from "./grade/queue.ts";
-export { lockClass, Results } from "./grade/results.ts";
-export * from "./gradebook.ts";
-export * from "./grader-bundle.ts";
-export { type Look, lookAt } from "./look-at.ts";
-export * from "./overrides.ts";
+export {
+  type GraderBundle,
+  graderBundleSchema,
+  levelSchema,
+  lockGrader,
+  type Result,
+  Results,
+  requireLockedGrader,
+  resultSchema,
+} from "./grade/results.ts";
+export { type ClassData, type Gap, readClass } from "./graded-class.ts";
 export type { CsvManner } from "./released.ts";
 export { commentOn } from "./report/clusters.ts";
-export { handInText } from "./report/grade-text.ts";
 export { instructorSite } from "./report/page.ts";
-export { writeReport } from "./report/write-report.ts";
-export * from "./result.ts";
-export { collectDownloads, takeWorks } from "./submissions.ts";
-export { writeZip as writeAutograder } from "./write-zip.ts";
+export { handInText } from "./report/student-page.ts";
+export { type Look, lookAt, writeReport } from "./report/write-report.ts";

@@ -10,7 +10,7 @@ import { dirname, join } from "node:path";
 import { probeLevels } from "@workbook/grading";
 import { describe, expect, test } from "vitest";
 import { newClass, writeFiles } from "../../intake/test/fixtures.ts";
-import type { Platform } from "../src/autograder/class-rules.ts";
+import type { Platform } from "../src/autograder/run/platforms.ts";
 import { autograderFiles } from "../src/index.ts";
 
 const root = join(import.meta.dirname, "../../..");

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { rulesFor } from "../src/autograder/class-rules.ts";
-import type { Graded } from "../src/autograder/run/grade-submission.ts";
-import { siteOf } from "../src/autograder/run/platforms.ts";
-import { githubFiles, gradescopeFile, prairieLearnFile } from "../src/autograder/run/results.ts";
+import { rulesFor } from "../src/autograder/archive.ts";
+import { sites } from "../src/autograder/run/platforms.ts";
+import type { Graded } from "../src/exports/results-files.ts";
+import { githubFiles, gradescopeFile, prairieLearnFile } from "../src/exports/results-files.ts";
 import type { ClassSettings } from "../src/index.ts";
 import { gradeOf, record, task } from "./graded-class.ts";
 
@@ -58,7 +58,7 @@ test("results hold no character that a database refuses", () => {
   const rules = rulesFor(root, task, undefined);
   for (const platform of ["gradescope", "prairielearn"] as const) {
     const home = mkdtempSync(join(tmpdir(), "texts-"));
-    siteOf(platform, rules, [home]).write(failing("half a sign: \ud83d, nothing: \0, a whole one: 😀"));
+    sites[platform](rules, home).write(failing("half a sign: \ud83d, nothing: \0, a whole one: 😀"));
     const text = readFileSync(join(home, "results", "results.json"), "utf8");
     expect(text).toContain("half a sign: \ufffd, nothing: \ufffd, a whole one: 😀");
   }

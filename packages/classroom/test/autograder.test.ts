@@ -6,12 +6,11 @@ import { join } from "node:path";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { newClass, writeFiles } from "../../intake/test/fixtures.ts";
-import type { Platform } from "../src/autograder/class-rules.ts";
-import { rulesFor } from "../src/autograder/class-rules.ts";
-import type { Graded } from "../src/autograder/run/grade-submission.ts";
-import { closeFolders, siteOf } from "../src/autograder/run/platforms.ts";
-import { githubFiles, gradescopeFile, prairieLearnFile } from "../src/autograder/run/results.ts";
-import { identifierOf } from "../src/autograder/write-autograder.ts";
+import { identifierOf, rulesFor } from "../src/autograder/archive.ts";
+import type { Platform } from "../src/autograder/run/platforms.ts";
+import { closeFolders, sites } from "../src/autograder/run/platforms.ts";
+import type { Graded } from "../src/exports/results-files.ts";
+import { githubFiles, gradescopeFile, prairieLearnFile } from "../src/exports/results-files.ts";
 import { autograderFiles, type ClassSettings, writeAutograder } from "../src/index.ts";
 import { record, task } from "./graded-class.ts";
 
@@ -218,10 +217,10 @@ test("a class's extension counts on Gradescope, for the whole group", () => {
   const dueFor = (...names: string[]) => {
     const users = names.map((id) => ({ id: 1, name: `Student ${id}`, email: `${id}@example.com` }));
     writeFileSync(join(home, "submission_metadata.json"), JSON.stringify({ created_at: "2026-12-02T10:00Z", users }));
-    return siteOf("gradescope", rules, [home]).settings.tasks[task]?.due;
+    return sites.gradescope(rules, home).settings.tasks[task]?.due;
   };
   writeFileSync(join(home, "submission_metadata.json"), "{");
-  expect(siteOf("gradescope", rules, [home]).receivedAt).toBeUndefined();
+  expect(sites.gradescope(rules, home).receivedAt).toBeUndefined();
   expect([dueFor("ann"), dueFor("ann", "bob"), dueFor("eve")]).toEqual([due, later, due].map(placed));
 });
 

@@ -6,8 +6,8 @@ import { afterEach, expect, test } from "vitest";
 import { unwritten } from "../../intake/src/write-whole.ts";
 import type { Manner } from "../src/grade/pool.ts";
 import { Worker } from "../src/grade/pool.ts";
+import type { Result } from "../src/grade/results.ts";
 import { Results } from "../src/grade/results.ts";
-import type { Result } from "../src/result.ts";
 
 const node = process.execPath;
 afterEach(() => {

@@ -1,6 +1,6 @@
 /** Comments from the first release, which today's sentences still find. */
 import { expect, it } from "vitest";
-import { firstWords } from "../src/report/first-words.ts";
+import { firstWords } from "../src/report/clusters.ts";
 
 const keep = "keep all state of a node in its fields and its log, not in module variables";
 const kept = "keep all that a node knows in its fields and its log, nothing in module variables";

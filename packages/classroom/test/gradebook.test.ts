@@ -2,8 +2,9 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { lockClass } from "../src/change-class.ts";
 import { differences, makeGradebook } from "../src/grade/make-gradebook.ts";
-import { lockClass, Results } from "../src/grade/results.ts";
+import { Results } from "../src/grade/results.ts";
 import {
   addOverride,
   type CollectedSubmission,

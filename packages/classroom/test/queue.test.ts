@@ -13,7 +13,7 @@ import { setTimeout } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { afterEach, describe, expect, test } from "vitest";
 import { AskingSide, GradingSide, requireQueue, type SentJob } from "../src/grade/queue.ts";
-import type { Result } from "../src/result.ts";
+import type { Result } from "../src/grade/results.ts";
 
 const hasRedis = spawnSync("redis-server", ["--version"]).status === 0;
 const sent: SentJob = { key: "one", task: "00-warm-up", grader: "g", files: {} };

@@ -1,5 +1,22 @@
-/** Tables that were downloaded from a learning platform, and go back there with grades. All else stays as it was, to the byte. */
-import { encoded, platforms, readMarkedText, readText, roleOf, separatorLine, type Tell } from "@workbook/intake";
+/**
+ * Tables that were downloaded from a learning platform, and go back there with grades: their cells, their platform, the column of each task, and
+ * the row of each student. All else stays as it was, to the byte.
+ */
+import {
+  encoded,
+  type GradebookForm,
+  monthsNamed,
+  People,
+  type Person,
+  platforms,
+  readMarkedText,
+  readText,
+  roleOf,
+  type Student,
+  separatorLine,
+  type Tell,
+  taskWithin,
+} from "@workbook/intake";
 
 /** Platforms whose gradebooks take grades, as the options of the commands name them. */
 export const gradebookKinds = ["canvas", "blackboard", "brightspace", "moodle"] as const;
@@ -7,23 +24,8 @@ export const gradebookKinds = ["canvas", "blackboard", "brightspace", "moodle"] 
 export type GradebookKind = (typeof gradebookKinds)[number];
 
 /** A table whose cells can change. */
-export interface DownloadedTable {
-  readonly file: string;
-  /** The contents of the cells, including their spaces, because the platform compares them with its own. */
-  readonly rows: string[][];
-  readonly separator: string;
-  /**
-   * Writes the table with the contents that `rows` have now.
-   * @param reads the separators of a platform that reads UTF-8 alone: a spreadsheet may have saved the table in another form
-   */
-  readonly bytes: (reads?: readonly string[]) => Buffer;
-}
-
-/** A row as it stands in the file: its cells with their quotes, and the end of its line. */
-interface WrittenRow {
-  readonly cells: readonly string[];
-  readonly end: string;
-}
+export type DownloadedTable = ReturnType<typeof readDownloaded>;
+type Row = readonly string[];
 
 /**
  * Reads a table, without the empty rows and the title that spreadsheets add.
@@ -31,36 +33,53 @@ interface WrittenRow {
  * @param tell receives a sentence if the encoding is a guess
  * @throws Error when the file is missing or is no table
  */
-export function readDownloaded(file: string, tell: Tell): DownloadedTable {
+export function readDownloaded(file: string, tell: Tell = () => {}) {
   const text = readText(file, tell).replace(separatorLine, "");
+  const [widest] = [",", ";", "\t"].map((separator) => split(text, separator)).sort((a, b) => b.width - a.width);
   // Moodle also offers colons, which the names of assignments have, too, so they count last.
-  const tables = [",", ";", "\t", ":"].map((separator) => ({ separator, written: rowsOf(text, separator) }));
-  const widthOf = ({ written }: (typeof tables)[0]) => written.find(isHeader)?.cells.length ?? 0;
-  const [colons, ...others] = tables.reverse();
-  const widest = others.reduce((best, one) => (widthOf(one) >= widthOf(best) ? one : best));
-  const { separator, written } = widthOf(widest) > 0 ? widest : colons!;
-  const broken = written.findIndex(({ cells }) => cells.some((cell) => /^"(?:[^"]|"")*$/.test(cell) && cell !== '""'));
-  if (broken >= 0)
-    throw new Error(`${file} is no table: the quotes in row ${broken + 1} do not match; download it again`);
-  const own = written.slice(Math.max(0, written.findIndex(isHeader))).filter(isFilled);
-  const rows = own.map(({ cells }) => cells.map(contentOf));
+  const { separator, lines, broken } = widest?.width ? widest : split(text, ":");
+  if (broken > 0) throw new Error(`${file} is no table: the quotes in row ${broken} do not match; download it again`);
+  /** The contents of the cells, including their spaces, because the platform compares them with its own. */
+  const rows = lines.map(({ cells }) => cells.map(contentOf));
   const { encoding, text: marked } = readMarkedText(file);
-  const mark = marked.startsWith("\ufeff") ? "\ufeff" : "";
-  return {
-    file,
-    rows,
-    separator,
-    bytes(reads) {
-      const to = reads && !reads.includes(separator) ? reads[0]! : separator;
-      const lines = own.map(({ cells, end }, place) => {
-        // A spreadsheet can leave out the last cells of a row.
-        const contents = Array.from(rows[place]!, (content) => content ?? "");
-        return contents.map((content, index) => cellWith(content, cells[index] ?? "", to)).join(to) + end;
-      });
-      if (!reads || encoding === "utf-8") return encoded({ encoding, text: mark + lines.join("") });
-      return Buffer.from(lines.join(""));
-    },
+  /**
+   * Writes the table with the contents that `rows` have now.
+   * @param reads the separators of a platform that reads UTF-8 alone: a spreadsheet may have saved the table in another form
+   */
+  const bytes = (reads?: readonly string[]): Buffer => {
+    const to = reads && !reads.includes(separator) ? reads[0]! : separator;
+    const written = lines.map(({ cells, end }, place) => {
+      // A spreadsheet can leave out the last cells of a row.
+      return (
+        Array.from(rows[place]!, (content, index) => cellWith(content ?? "", cells[index] ?? "", to)).join(to) + end
+      );
+    });
+    if (reads && encoding !== "utf-8") return Buffer.from(written.join(""));
+    return encoded({ encoding, text: (marked.startsWith("\ufeff") ? "\ufeff" : "") + written.join("") });
   };
+  return { file, rows, header: rows[0] ?? [], kind: kindOf(rows), separator, bytes };
+}
+
+/** Splits a text into rows as they stand in the file: the cells with their quotes, and the end of the line. */
+function split(text: string, separator: string) {
+  const plain = `[^${separator}\\r\\n]*`;
+  const quoted = `"[^"]*(?:""[^"]*)*"(?=[${separator}\\r\\n]|$)`;
+  const all = [{ cells: [] as string[], end: "" }];
+  for (const [, cell = "", end = ""] of text.matchAll(
+    new RegExp(`(${quoted}|${plain})(${separator}|\\r\\n?|\\n|$)`, "gy"),
+  )) {
+    const line = all.at(-1)!;
+    line.cells.push(cell);
+    if (end === separator) continue;
+    line.end = end;
+    all.push({ cells: [], end: "" });
+  }
+  const filledIn = ({ cells }: (typeof all)[0]) => cells.filter((cell) => contentOf(cell).trim() !== "").length;
+  // A title, which some spreadsheets write above the table, has only one cell.
+  const header = all.findIndex((line) => filledIn(line) > 1);
+  const lines = all.slice(Math.max(0, header)).filter((line) => filledIn(line) > 0);
+  const broken = all.findIndex(({ cells }) => cells.some((cell) => /^"(?:[^"]|"")*$/.test(cell) && cell !== '""')) + 1;
+  return { separator, lines, width: all[header]?.cells.length ?? 0, broken };
 }
 
 function cellWith(content: string, before: string, separator: string): string {
@@ -74,47 +93,18 @@ function contentOf(cell: string): string {
   return cell.startsWith('"') ? cell.slice(1, -1).replaceAll('""', '"') : cell;
 }
 
-function isFilled({ cells }: WrittenRow): boolean {
-  return cells.some((cell) => contentOf(cell).trim() !== "");
-}
-
-/** Tells a header from a title, which some spreadsheets write above the table. */
-function isHeader({ cells }: WrittenRow): boolean {
-  return cells.filter((cell) => contentOf(cell).trim() !== "").length > 1;
-}
-
-function rowsOf(text: string, separator: string): WrittenRow[] {
-  const cell = new RegExp(
-    `("[^"]*(?:""[^"]*)*"(?=[${separator}\\r\\n]|$)|[^${separator}\\r\\n]*)(${separator}|\\r\\n?|\\n|$)`,
-    "gy",
-  );
-  const rows: WrittenRow[] = [];
-  let cells: string[] = [];
-  for (const [, written = "", end = ""] of text.matchAll(cell)) {
-    // Behind the last line end, there is no further row.
-    if (end === "" && written === "" && cells.length === 0) break;
-    cells.push(written);
-    if (end === separator) continue;
-    rows.push({ cells, end });
-    cells = [];
-    if (end === "") break;
-  }
-  return rows;
-}
-
-type Rows = readonly (readonly string[])[];
-
 /** Tells which platform's gradebook a table is, or that it is a worksheet of Moodle; `undefined` for other tables. */
-export function kindOf(rows: Rows): GradebookKind | "worksheet" | undefined {
-  if (isWorksheet(rows)) return "worksheet";
-  return gradebookKinds.find((name) => isGradebookOf(name, rows));
+function kindOf([header = [], ...others]: readonly Row[]): GradebookKind | "worksheet" | undefined {
+  // Each line of a worksheet begins with an identifier, and not with a name such as `Student 7`.
+  if (others.length > 0 && !isName(header[0]) && others.every(participantIn)) return "worksheet";
+  return gradebookKinds.find((kind) => isGradebookOf(kind, header));
 }
 
 /** Tells a platform's gradebook from other tables. The names of Canvas's first columns do not depend on the language. */
-export function isGradebookOf(name: GradebookKind, [header = []]: Rows): boolean {
+export function isGradebookOf(kind: GradebookKind, header: Row): boolean {
   const isCanvas = header.includes("ID") && ["Student", "LastName", "FirstName"].some((own) => header.includes(own));
-  if (isCanvas || name === "canvas") return isCanvas && name === "canvas";
-  return header.some((column) => platforms[name].gradebook.assignment.test(column));
+  if (isCanvas || kind === "canvas") return isCanvas && kind === "canvas";
+  return header.some((column) => platforms[kind].gradebook.assignment.test(column));
 }
 
 /** The number behind an identifier, such as `Participant 1234567`; an empty text without one. The word depends on the language. */
@@ -122,17 +112,137 @@ export function participantIn([cell = ""]: readonly string[] = []): string {
   return /^\p{L}.*?(\d+)$/u.exec(cell)?.[1] ?? "";
 }
 
-/** Tells a worksheet from other tables: each line begins with an identifier, and not with a name such as `Student 7`. */
-function isWorksheet([header = [], ...others]: Rows): boolean {
-  const isName = ["name", "first", "last"].includes(roleOf(header[0] ?? "") ?? "");
-  return others.length > 0 && !isName && others.every((row) => participantIn(row) !== "");
+function isName(column = ""): boolean {
+  return ["name", "first", "last"].includes(roleOf(column) ?? "");
 }
 
-/** Says that a table is not the gradebook of a platform, and which option takes it. */
-export function otherTableText(name: GradebookKind, { file, rows }: DownloadedTable): string {
-  const why =
-    name === "canvas" ? "its first line does not begin with Student, ID" : "no column is one of its assignments";
-  const kind = kindOf(rows);
-  const other = kind && kind !== "worksheet" ? `, or, if it is from ${platforms[kind].name}, give it to --${kind}` : "";
-  return `${file} is no gradebook of ${platforms[name].name}: ${why}; export it again${other}`;
+/** Reads who a row of a gradebook is about, by the names of the columns. */
+export function personIn(row: Row, header: Row, { ownNumber }: GradebookForm): Person {
+  const cells = (isMeant: (column: string) => boolean) => row.filter((_, index) => isMeant(header[index] ?? ""));
+  const isMark = (column: string) =>
+    column === "Integration ID" || ["id", "number", "login", "email"].includes(roleOf(column) ?? "");
+  return {
+    name: cells(isName).join(" "),
+    marks: cells((column) => column !== ownNumber && isMark(column)),
+    numbers: cells((column) => column === ownNumber),
+  };
+}
+
+/**
+ * Finds the rows of students, by the rule for all work. Of several rows for one student, none counts, unless an id tells one of them.
+ * @returns the ids of students by their rows
+ */
+export function studentsIn(table: DownloadedTable, students: readonly Student[], personOf: (row: Row) => Person) {
+  const people = new People(students);
+  const found = table.rows.slice(1).flatMap((row) => {
+    const one = people.find(personOf(row));
+    return "student" in one ? { row, ...one } : [];
+  });
+  const only = found.filter((one) =>
+    found.every(
+      (other) => other === one || other.student !== one.student || (other.by === "name" && one.by !== "name"),
+    ),
+  );
+  return new Map(only.map(({ row, student }) => [row, student]));
+}
+
+/** A column that can take grades. */
+export interface Column {
+  readonly index: number;
+  readonly name: string;
+  /** The most points that the platform gives for the assignment. Without a number, the class's own scale counts. */
+  readonly limit: string | undefined;
+  /** The decimal sign of the table. */
+  readonly decimal: string;
+  /** Tells that the platform skips empty cells, so that none can remove a grade. */
+  readonly skipsEmpty?: boolean;
+}
+
+/** Finds the columns of assignments. Moodle can write one several times: its points come first, then other forms and comments. */
+export function assignmentsIn({ rows, header, separator }: DownloadedTable, form: GradebookForm) {
+  const limits = form.limits && rows.find(([name = ""]) => name.includes(form.limits!));
+  const itemOf = (name: string) => name.replace(/\([^()\d]*\)\s*$/, "");
+  return header.flatMap((name, index) => {
+    const { title, outOf, shown = "" } = form.assignment.exec(name)?.groups ?? {};
+    const limit = limits ? (limits[index] ?? "").trim() : outOf;
+    const isFirst = header.find((other) => itemOf(other) === itemOf(name)) === name;
+    // In place of the points, Canvas writes that a column is read-only.
+    if (title === undefined || !isFirst || /^\D*\p{L}\D*$/u.test(limit ?? "")) return [];
+    const cells = rows.map((row) => row[index] ?? "");
+    // The platform would take points in this column for percentages or letters.
+    const isOtherForm = otherForms.test(shown) || cells.some((cell) => /^[\d.,]+\s*%$/.test(cell));
+    // Without any decimals, the separator tells their sign: semicolons leave the comma to numbers.
+    const [decimal = separator === ";" ? "," : "."] = cells.flatMap(
+      (cell) => /^\d[\d.,]*([.,])\d\d?$/.exec(cell.trim())?.[1] ?? [],
+    );
+    return { index, name, title, limit, isOtherForm, decimal };
+  });
+}
+
+/** Words for grades in other forms than points. */
+const otherForms = /%|p[eo]r[cz]ent|pro[cz]ent|pourcent|letter|buchstabe|lettre|letra/i;
+
+/**
+ * Chooses an assignment for each task that has one. The instructor's choice counts before the names of the assignments.
+ *
+ * @param named columns that an instructor has named, by task: the whole name, the name without its number, or the number alone
+ * @throws Error when a task could have several columns, or no task has any; the message lists the columns, and explains `--column`
+ */
+export function chooseColumns<Assignment extends Column & { readonly title: string }>(
+  file: string,
+  tasks: readonly string[],
+  columns: readonly Assignment[],
+  named: ReadonlyMap<string, string>,
+): ReadonlyMap<string, Assignment> {
+  const called = (word: string) =>
+    columns.filter(({ name, title }) => {
+      const [, inBrackets, behindLine] = /(?:\((\d+)\)|\|(\d+))\s*$/.exec(name) ?? [];
+      const bareName = name.replace(/\s*\([^()]*\)\s*$/, "");
+      return [name.trim(), bareName.trim(), title.trim(), inBrackets, behindLine].includes(word.trim());
+    });
+  const taken = [...named.values()].flatMap(called);
+  const chosen = new Map<string, Assignment>();
+  for (const task of tasks) {
+    const word = named.get(task);
+    const meant = columns.filter((one) => !taken.includes(one) && taskWithin(one.title, tasks)?.task === task);
+    const whole = meant.filter(({ title }) => taskWithin(title)?.isWhole);
+    const [column, other] = word !== undefined ? called(word) : whole.length > 0 ? whole : meant;
+    if (column && column.name === other?.name)
+      throw new Error(`${file} has two columns ${column.name}; rename one of them on the platform, and export again`);
+    if (other || (word !== undefined && !column)) throw unclear(file, task, columns);
+    if (column) chosen.set(task, column);
+  }
+  if (chosen.size === 0) throw unclear(file, tasks[0] ?? "", columns);
+  return chosen;
+}
+
+function unclear(file: string, task: string, columns: readonly Column[]): Error {
+  if (columns.length === 0) return new Error(`${file} has no column that takes grades; create the assignment first`);
+  const list = columns.map(({ name }) => `  ${name}`).join("\n");
+  // A shell would carry out some signs between double quotes.
+  const example = `--column '${`${task}=${columns[0]?.name}`.replaceAll("'", "'\\''")}'`;
+  return new Error(
+    `${file}: no name tells which column is for ${task}. Name it, as in ${example}. There are:\n${list}`,
+  );
+}
+
+/** A day with a month's name, or a month's name with a year. */
+const date = /^\d{1,2}[-. ]+(?<month>\p{L}+)\.?$|^(?<first>\p{L}+)\.?[-. ]+\d{1,4}$/u;
+
+/**
+ * Refuses a table in which a spreadsheet took grades for dates: in many countries, it reads 8.50 as August 1950, and writes `Aug 50`. The upload
+ * would change these grades, in whichever column they stand.
+ */
+export function refuseDates({ file, rows }: DownloadedTable, columns: readonly Pick<Column, "index" | "name">[]): void {
+  const isDate = (cell = "") => {
+    const { month, first = month } = date.exec(cell)?.groups ?? {};
+    return first !== undefined && monthsNamed(first).length > 0;
+  };
+  for (const { index, name } of columns) {
+    const cell = rows.find((row) => isDate(row[index]?.trim()))?.[index];
+    if (cell !== undefined)
+      throw new Error(
+        `${file} has "${cell}" as a grade in the column ${name}, because a spreadsheet took a number for a date; download it again, and use it as it is`,
+      );
+  }
 }

@@ -1,24 +1,22 @@
-/** Grades written into a copy of a table that was downloaded from a learning platform. */
+/**
+ * Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment in Moodle. An assignment knows
+ * students by numbers of its own: the participants [mod/assign/feedback/offline of github.com/moodle/moodle].
+ */
+import { type GradebookForm, platforms, type Tell, taskCalled, tellOnTerminal } from "@workbook/intake";
+import { type ClassData, pointsOf, standingOf, worthOf } from "../graded-class.ts";
 import {
-  type GradebookForm,
-  monthsNamed,
-  People,
-  type Person,
-  platforms,
-  roleOf,
-  type Student,
-  type Tell,
-  tellOnTerminal,
-} from "@workbook/intake";
-import { type ClassData, pointsOf, worthOf } from "./class-data.ts";
-import {
+  assignmentsIn,
+  type Column,
+  chooseColumns,
   type DownloadedTable,
   type GradebookKind,
   isGradebookOf,
-  otherTableText,
+  participantIn,
+  personIn,
   readDownloaded,
+  refuseDates,
+  studentsIn,
 } from "./downloaded-table.ts";
-import { type Column, chooseColumns, taskWords } from "./task-columns.ts";
 
 /** A column after the grades were written into it. */
 export interface FilledColumn {
@@ -49,51 +47,52 @@ export interface ReturnOptions {
   readonly tell?: Tell;
 }
 
-/** A table with grades. */
-export interface FilledTable {
-  /** The file's name below the folder of exports. */
+/** A table that is ready for upload. */
+export interface ReturnedTable {
+  /** The path of the written file. */
   readonly file: string;
-  readonly bytes: Buffer;
   readonly columns: readonly FilledColumn[];
   /** Tasks of the class without a column. */
   readonly withoutColumn: readonly string[];
   /** Students of the class who are not in the table. */
   readonly absent: readonly string[];
+  /** For a worksheet of Moodle: the number and the name by which the assignment knows each student. */
+  readonly participants?: ReadonlyMap<string, { readonly number: string; readonly name: string }>;
 }
+
+/** A table before it is written. Its `file` is a name below the folder of exports. */
+export type FilledTable = ReturnedTable & { readonly bytes: Buffer };
 
 /**
  * Writes a class's grades into a platform's gradebook.
  * @throws Error when the file is another table, or the column for a task is not clear or has no points
  */
-export function gradebookWith(
-  data: ClassData,
-  kind: GradebookKind,
-  file: string,
-  { columns = [], tell = tellOnTerminal }: ReturnOptions,
-): FilledTable {
-  const { name: platform, gradebook }: { name: string; gradebook: GradebookForm } = platforms[kind];
+export function gradebookWith(data: ClassData, kind: GradebookKind, file: string, options: ReturnOptions): FilledTable {
+  const { columns = [], tell = tellOnTerminal } = options;
+  const { name: platform, gradebook: form }: { name: string; gradebook: GradebookForm } = platforms[kind];
   const table = readDownloaded(file, tell);
-  if (!isGradebookOf(kind, table.rows)) throw new Error(otherTableText(kind, table));
-  const assignments = assignmentsIn(gradebook, table);
+  if (!isGradebookOf(kind, table.header)) {
+    const why =
+      kind === "canvas" ? "its first line does not begin with Student, ID" : "no column is one of its assignments";
+    const other = table.kind === "worksheet" ? undefined : table.kind;
+    const option = other ? `, or, if it is from ${platforms[other].name}, give it to --${other}` : "";
+    throw new Error(`${file} is no gradebook of ${platform}: ${why}; export it again${option}`);
+  }
+  const assignments = assignmentsIn(table, form);
   refuseDates(table, assignments);
   const named = new Map([...namedColumns(data), ...taskWords(data.tasks, columns)]);
   const chosen = chooseColumns(file, data.tasks, assignments, named);
-  for (const { name, isOtherForm } of chosen.values())
-    if (isOtherForm)
-      throw new Error(
-        `${file}: ${name} has no points; choose "${gradebook.points}" for it in ${platform}, and export the gradebook again`,
-      );
+  const other = [...chosen.values()].find(({ isOtherForm }) => isOtherForm);
+  if (other)
+    throw new Error(
+      `${file}: ${other.name} has no points; choose "${form.points}" for it in ${platform}, and export the gradebook again`,
+    );
   if ([...chosen.values()].some(({ limit }) => limit === undefined))
     tell(
       `${file} does not say how many points an assignment has in ${platform}, so points are written as the class counts them.`,
     );
-  const filled = fillColumns(
-    data,
-    table,
-    chosen,
-    studentsIn(table.rows, personsOf(gradebook, table.rows[0]), data.students),
-  );
-  return { file: `${kind}-gradebook.csv`, ...filled, bytes: table.bytes(gradebook.reads) };
+  const students = studentsIn(table, data.students, (row) => personIn(row, table.header, form));
+  return { file: `${kind}-gradebook.csv`, ...fill(data, table, chosen, students), bytes: table.bytes(form.reads) };
 }
 
 /** Lists the assignments that the settings of the class name, by task. */
@@ -101,123 +100,94 @@ export function namedColumns({ settings }: ClassData): [task: string, column: st
   return Object.entries(settings.tasks).flatMap(([task, { column }]) => (column === undefined ? [] : [[task, column]]));
 }
 
-/** Finds the columns of assignments. Moodle can write one several times: its points come first, then other forms and comments. */
-function assignmentsIn(form: GradebookForm, table: DownloadedTable): Column[] {
-  const { rows } = table;
-  const [header = []] = rows;
-  const limits = form.limits && rows.find(([name = ""]) => name.includes(form.limits!));
-  const itemOf = (name: string) => name.replace(/\([^()\d]*\)\s*$/, "");
-  return header.flatMap((name, index) => {
-    const { title, outOf, shown = "" } = form.assignment.exec(name)?.groups ?? {};
-    const limit = limits ? (limits[index] ?? "").trim() : outOf;
-    const isFirst = header.find((other) => itemOf(other) === itemOf(name)) === name;
-    // In place of the points, Canvas writes that a column is read-only.
-    if (title === undefined || !isFirst || /^\D*\p{L}\D*$/u.test(limit ?? "")) return [];
-    const isOtherForm = otherForms.test(shown) || rows.some((row) => /^[\d.,]+\s*%$/.test(row[index] ?? ""));
-    return [{ index, name, title, limit, isOtherForm, decimal: decimalIn(table, index) }];
-  });
-}
-
-/** Words for grades in other forms than points. */
-const otherForms = /%|p[eo]r[cz]ent|pro[cz]ent|pourcent|letter|buchstabe|lettre|letra/i;
-
-/** Finds the decimal sign of a column. Without any decimals, the separator tells it: semicolons leave the comma to numbers. */
-function decimalIn({ rows, separator }: DownloadedTable, column: number): "." | "," {
-  const signs = rows.map((row) => /^\d[\d.,]*([.,])\d\d?$/.exec((row[column] ?? "").trim())?.[1]);
-  return (signs.find((sign) => sign !== undefined) ?? (separator === ";" ? "," : ".")) as "." | ",";
-}
-
-/** A day with a month's name, or a month's name with a year. */
-const date = /^\d{1,2}[-. ]+(?<month>\p{L}+)\.?$|^(?<first>\p{L}+)\.?[-. ]+\d{1,4}$/u;
-
 /**
- * Refuses a table in which a spreadsheet took grades for dates: in many countries, it reads 8.50 as August 1950, and writes `Aug 50`. The upload
- * would change these grades, in whichever column they stand.
+ * Reads the instructor's choices for single tasks, such as `01=Homework 1 (4711)`.
+ *
+ * @param tasks the tasks of the class
+ * @param texts each begins with a task and `=`; a class with one task needs neither
+ * @throws Error for a text that names no task of the class
  */
-export function refuseDates({ file, rows }: DownloadedTable, columns: readonly Pick<Column, "index" | "name">[]): void {
-  const isDate = (cell = "") => {
-    const { month, first = month } = date.exec(cell)?.groups ?? {};
-    return first !== undefined && monthsNamed(first).length > 0;
-  };
-  for (const { index, name } of columns) {
-    const cell = rows.find((row) => isDate(row[index]?.trim()))?.[index];
-    if (cell !== undefined)
-      throw new Error(
-        `${file} has "${cell}" as a grade in the column ${name}, because a spreadsheet took a number for a date; download it again, and use it as it is`,
-      );
-  }
-}
-
-type Row = readonly string[];
-
-/** Reads who a row is about, by the names of the columns. */
-function personsOf({ ownNumber }: GradebookForm, header: Row = []): (row: Row) => Person {
-  const cellsOf = (row: Row, isMeant: (name: string, role: string) => boolean) =>
-    row.filter((_, index) => isMeant(header[index] ?? "", roleOf(header[index] ?? "") ?? ""));
-  const isMark = (name: string, role: string) =>
-    name !== ownNumber && (name === "Integration ID" || ["id", "number", "login", "email"].includes(role));
-  return (row) => ({
-    name: cellsOf(row, (_, role) => ["name", "first", "last"].includes(role)).join(" "),
-    marks: cellsOf(row, isMark),
-    numbers: cellsOf(row, (name) => name === ownNumber),
+export function taskWords(tasks: readonly string[], texts: readonly string[]): [task: string, rest: string][] {
+  return texts.map((text) => {
+    const [, name = "", rest = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+    // The name of a file or a column can contain `=`, too.
+    const task = taskCalled(name);
+    if (task !== undefined && tasks.includes(task)) return [task, rest.trim()];
+    if (tasks.length === 1) return [tasks[0]!, text];
+    throw new Error(`"${text}" names no task of the class; write ${tasks[0]}=${text}, or another task`);
   });
 }
 
 /**
- * Finds the rows of students, by the rule for all work. Of several rows for one student, none counts, unless an id tells one of them.
- * @returns students by the index of their row
+ * Writes a class's grades for one task into a worksheet.
+ * @throws Error when the file is no worksheet, or its assignment takes no points
  */
-export function studentsIn(
-  rows: readonly Row[],
-  personOf: (row: Row) => Person,
-  students: readonly Student[],
-): ReadonlyMap<number, Student> {
-  const people = new People(students);
-  const found = rows.flatMap((row, index) => {
-    const one = index === 0 ? undefined : people.find(personOf(row));
-    return one && "student" in one ? [{ index, ...one }] : [];
-  });
-  const isOnly = (one: (typeof found)[0]) =>
-    !found.some(
-      (other) => other !== one && other.student === one.student && (other.by !== "name" || one.by === "name"),
+export function worksheetWith(data: ClassData, task: string, file: string, tell: Tell = tellOnTerminal): FilledTable {
+  const table = readDownloaded(file, tell);
+  if (table.kind !== "worksheet")
+    throw new Error(
+      `${file} is no grading worksheet of Moodle, which names a participant on each line; download it again`,
     );
-  const known = new Map(students.map((student) => [student.id, student]));
-  return new Map(found.filter(isOnly).map(({ index, student }) => [index, known.get(student)!]));
+  const column = gradeColumnIn(table);
+  const named = studentsIn(table, data.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, column.index) }));
+  // In an anonymous assignment, only the names of the submissions identify the students.
+  const students = named.size > 0 ? named : studentsByNumber(data, task, table);
+  if (students.size === 0)
+    tell(
+      `${file} names no student of the class. If Moodle hides the names, collect its own download of the submissions, which has the same numbers.`,
+    );
+  const participants = new Map(
+    [...students].map(([row, id]) => [id, { number: participantIn(row), name: named.has(row) ? row[1]! : "" }]),
+  );
+  const filled = fill(data, table, new Map([[task, column]]), students);
+  const bytes = table.bytes(platforms.moodle.gradebook.reads);
+  return { ...filled, file: `moodle/${task}.csv`, bytes, withoutColumn: [], participants };
 }
 
-/** Writes the points of each task into its column. */
-export function fillColumns(
-  data: ClassData,
-  { file, rows }: DownloadedTable,
-  chosen: ReadonlyMap<string, Column>,
-  students: ReadonlyMap<number, Student>,
-): Pick<FilledTable, "columns" | "withoutColumn" | "absent"> {
-  const present = new Set(students.values());
-  return {
-    columns: [...chosen].map(([task, column]) => {
-      const { name, limit = "" } = column;
-      if (limit !== "" && numberIn(limit) === undefined)
-        throw new Error(`${file}: ${name} is out of "${limit}", which is no number; export the gradebook again`);
-      const worth = worthOf(data, task);
-      // Out of 0, an assignment accepts any number of points.
-      const outOf = numberIn(limit) || worth;
-      const changes = [...students].map(([place, { id }]) => {
-        return changeCell(rows[place]!, column, id, pointsOf(data, id, task, outOf));
-      });
-      const isChanged = ({ before, after }: Change) => !nothing.test(before) && numberIn(before) !== numberIn(after);
-      const isKept = ({ before, after }: Change) => !nothing.test(before) && before === after;
-      return {
-        task,
-        column: name,
-        written: changes.filter(({ isGiven }) => isGiven).length,
-        scale: outOf === worth ? undefined : { from: worth, to: outOf },
-        replaced: changes.map(({ change }) => change).filter(isChanged),
-        kept: changes.flatMap(({ isGiven, change }) => (!isGiven && isKept(change) ? [change] : [])),
-      };
+/**
+ * Finds the grades, which stand before the highest one: the same number on each line, in every language. Moodle writes behind it whether
+ * a grade can be changed. Other columns with equal numbers, such as those of markers and comments, have no word behind them.
+ */
+function gradeColumnIn(table: DownloadedTable): Column {
+  const rows = table.rows.slice(1);
+  const [first = []] = rows;
+  const isGrade = (cell = "") => nothing.test(cell) || numberIn(cell) !== undefined;
+  const limits = [...first.keys()].filter((index) => {
+    const isLimit = index > 1 && (numberIn(first[index]!) ?? 0) > 0;
+    return isLimit && rows.every((row) => row[index] === first[index] && isGrade(row[index - 1]));
+  });
+  const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];
+  // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades.
+  if (limit)
+    return {
+      index: limit - 1,
+      name: table.header[limit - 1] ?? "",
+      limit: first[limit],
+      decimal: ".",
+      skipsEmpty: true,
+    };
+  const all = table.header.map((name, index) => ({ index, name }));
+  refuseDates(table, all);
+  throw new Error(
+    `${table.file} has no column for points; in Moodle, let the assignment be graded by points, and not by a scale`,
+  );
+}
+
+/** Finds the participants of a task in Moodle's names for the folders, or the files, in a download of all submissions. */
+export function participantsIn({ collection }: ClassData, task: string): NonNullable<ReturnedTable["participants"]> {
+  return new Map(
+    collection.submissions.flatMap((one) => {
+      const [, name, number] = /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(one.source) ?? [];
+      return one.task === task && name && number ? [[one.student, { number, name }] as const] : [];
     }),
-    withoutColumn: data.tasks.filter((task) => !chosen.has(task)),
-    absent: data.students.filter((student) => !present.has(student)).map(({ id }) => id),
-  };
+  );
+}
+
+function studentsByNumber(data: ClassData, task: string, { rows }: DownloadedTable): Map<string[], string> {
+  const handed = participantsIn(data, task);
+  const ids = new Map(data.students.map(({ id }) => [handed.get(id)?.number, id]));
+  const known = rows.slice(1).filter((row) => ids.has(participantIn(row)));
+  return new Map(known.map((row) => [row, ids.get(participantIn(row))!]));
 }
 
 /** An empty grade. Moodle writes a dash for it. */
@@ -225,24 +195,45 @@ const nothing = /^\s*-?\s*$/;
 /** Marks that a grade would remove: `EX` for a student whom Canvas excuses, `N/A` for one who does not have the assignment. */
 const fixed = /^(ex|n\/a)$/i;
 
-function changeCell(
-  row: string[],
-  { index, decimal, skipsEmpty }: Column,
-  student: string,
-  points: number | undefined,
+/** Writes the points of each task into its column, in the rows of these students. */
+function fill(
+  data: ClassData,
+  table: DownloadedTable,
+  chosen: ReadonlyMap<string, Column>,
+  students: ReadonlyMap<string[], string>,
 ) {
-  const before = row[index] ?? "";
-  const isGiven = points !== undefined && !fixed.test(before.trim());
-  const number = numberIn(before);
-  // The same number in another form, as in `17.00`, stays.
-  if (isGiven) row[index] = number === points ? before : `${points}`.replace(".", decimal);
-  // A zero goes, because the student has not missed anything yet. Another grade may come from the platform itself.
-  else row[index] = number === 0 && !skipsEmpty ? "" : before;
-  return { isGiven, change: { student, before, after: row[index] } };
+  const columns = [...chosen].map(([task, { index, name, limit = "", decimal, skipsEmpty }]): FilledColumn => {
+    if (limit !== "" && numberIn(limit) === undefined)
+      throw new Error(`${table.file}: ${name} is out of "${limit}", which is no number; export the gradebook again`);
+    const worth = worthOf(data, task);
+    // Out of 0, an assignment accepts any number of points.
+    const outOf = numberIn(limit) || worth;
+    const [replaced, kept]: [Change[], Change[]] = [[], []];
+    let written = 0;
+    for (const [row, student] of students) {
+      const before = row[index] ?? "";
+      const points = fixed.test(before.trim()) ? undefined : pointsOf(standingOf(data, student, task), outOf);
+      // A zero goes, because the student has not missed anything yet. Another grade may come from the platform itself.
+      const without = numberIn(before) === 0 && !skipsEmpty ? "" : before;
+      // The same number in another form, as in `17.00`, stays.
+      const after =
+        points === undefined ? without : numberIn(before) === points ? before : `${points}`.replace(".", decimal);
+      row[index] = after;
+      if (points !== undefined) written++;
+      if (nothing.test(before)) continue;
+      if (after !== before) replaced.push({ student, before, after });
+      else if (points === undefined) kept.push({ student, before, after });
+    }
+    const scale = outOf === worth ? undefined : { from: worth, to: outOf };
+    return { task, column: name, written, scale, replaced, kept };
+  });
+  const present = new Set(students.values());
+  const absent = data.students.map(({ id }) => id).filter((id) => !present.has(id));
+  return { columns, withoutColumn: data.tasks.filter((task) => !chosen.has(task)), absent };
 }
 
 /** Reads a number in any language. As in Canvas, the last sign stands before the decimals. */
-export function numberIn(cell: string): number | undefined {
+function numberIn(cell: string): number | undefined {
   const text = cell.trim();
   if (!/^\d[\d.,]*$/.test(text)) return undefined;
   const parts = text.split(/[.,]/);

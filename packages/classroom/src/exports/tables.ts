@@ -1,9 +1,93 @@
-/** Grades as CSV tables: for people, for programs, and for the imports of learning platforms. */
-import type { Student } from "@workbook/intake";
+/** A class's grades as files for people, for programs, and for the imports of learning platforms. A format is one entry, and so is each column of a table. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { classFolder, filesBelow, type Student, writeWhole } from "@workbook/intake";
 import { stringify } from "csv-stringify/sync";
-import type { Grade } from "../gradebook.ts";
-import { type ClassData, pointsOf, whyEmpty, worthOf } from "./class-data.ts";
-import type { ToldRecord } from "./results-files.ts";
+import { create } from "xmlbuilder2";
+import {
+  type ClassData,
+  type Gap,
+  pointsOf,
+  readClass,
+  type Standing,
+  standingOf,
+  standingsOfGrades,
+  worthOf,
+} from "../graded-class.ts";
+import { gradescopeResults, prairieLearnResults, type ToldRecord } from "./results-files.ts";
+
+/** Makes the files of a format, by their paths below the exports' folder. */
+type Format = (data: ClassData, form?: CsvForm) => [path: string, text: string][];
+
+const formats = {
+  requirements: (data, form) => [["requirements.csv", requirementTable(data, form)]],
+  grades: (data, form) => [["grades.csv", gradeTable(data, form)]],
+  canvas: (data, form) => [["canvas.csv", canvasTable(data, form)]],
+  moodle: (data, form) => [["moodle.csv", moodleTable(data, form)]],
+  junit: (data) => [["junit.xml", junitXml(data)]],
+  gradescope: (data) => resultsFiles(data, "gradescope"),
+  prairielearn: (data) => resultsFiles(data, "prairielearn"),
+} satisfies Record<string, Format>;
+
+/** The formats of the exported files. */
+export type ExportFormat = keyof typeof formats;
+/** The names of all formats. */
+export const exportFormats = Object.keys(formats) as ExportFormat[];
+
+/** A student and a task with an empty grade. */
+export interface EmptyGrade {
+  readonly student: string;
+  readonly task: string;
+  readonly why: Gap;
+}
+
+/** The written files, and the grades that they lack. */
+export interface Exported {
+  readonly files: readonly string[];
+  /** Students and tasks without a verdict. Their grades are empty or absent, never zero. */
+  readonly without: readonly { readonly student: string; readonly task: string }[];
+  /** All grades that are empty or absent, including those without a verdict. */
+  readonly empty: readonly EmptyGrade[];
+  /** Grades for work that is older than the last collected work. */
+  readonly outdated: readonly { readonly student: string; readonly task: string }[];
+}
+
+/**
+ * Writes files for other systems.
+ *
+ * @param dir the class's folder
+ * @throws Error when the class has no grades yet
+ */
+export function exportClass(dir: string, wanted: readonly ExportFormat[] = exportFormats, form?: CsvForm): Exported {
+  const data = readClass(dir);
+  const folder = classFolder(dir).exports;
+
+  const written = wanted.flatMap((format) => formats[format](data, form));
+  // A grade that no longer holds must not remain in the results of an earlier export.
+  for (const path of wanted.flatMap((format) => filesBelow(folder, format)))
+    if (/^([^/]+\/){3}results\.json$/.test(path)) rmSync(join(folder, path));
+  for (const [path, text] of written) writeWhole(join(folder, path), text);
+  const judged = standingsOfGrades(data).filter(({ grade }) => !grade.override);
+  return {
+    files: written.map(([path]) => join(folder, path)),
+    without: judged.flatMap(({ grade }) => (grade.status === "fault" ? grade : [])),
+    empty: entriesIn(data).flatMap(({ student, task, gap }) => (gap ? { student, task, why: gap } : [])),
+    outdated: judged.flatMap(({ grade, isOld }) => (grade.status === "graded" && isOld ? grade : [])),
+  };
+}
+
+/** Makes a file for each submission with points. */
+function resultsFiles(data: ClassData, format: "gradescope" | "prairielearn"): [string, string][] {
+  const made = { gradescope: gradescopeResults, prairielearn: prairieLearnResults }[format];
+  // For PrairieLearn, a refused submission gets a file that says so. It then neither gives nor takes points.
+  const told = standingsOfGrades(data).filter(
+    ({ grade, gap }) => !gap || (format === "prairielearn" && grade.status === "refused"),
+  );
+  return told.map(({ student, task, grade, result }) => [
+    `${format}/${task}/${student}/results.json`,
+    `${JSON.stringify(made(grade, result, data.settings), null, 2)}\n`,
+  ]);
+}
 
 /** A cell. `undefined` leaves it empty, as for points without a verdict. */
 type Cell = string | number | undefined;
@@ -41,38 +125,26 @@ function table<Row>(columns: Columns<Row>, rows: readonly Row[], form?: CsvForm)
 }
 
 /** A student's standing in a task, or in one requirement of it. */
-interface Entry {
-  readonly student: Student;
-  readonly task: string;
-  readonly grade: Partial<Grade>;
-  readonly record?: Partial<ToldRecord>;
-}
+type Entry = Standing & { readonly name: string; readonly record?: ToldRecord };
 
-const whose: Columns<Entry> = {
-  student: ({ student }) => student.id,
-  name: ({ student }) => student.name,
-  task: ({ task }) => task,
-};
+const whose: Columns<Entry> = { student: (one) => one.student, name: (one) => one.name, task: (one) => one.task };
 
 function entriesIn(data: ClassData): Entry[] {
-  return data.students.flatMap((student) =>
-    data.tasks.map((task) => ({ student, task, grade: data.gradeOf(student.id, task) ?? {} })),
-  );
+  return data.students.flatMap(({ id, name }) => data.tasks.map((task) => ({ ...standingOf(data, id, task), name })));
 }
 
 /** Writes a row for each student, task and requirement. */
-export function requirementTable(data: ClassData, form?: CsvForm): string {
-  const rows = entriesIn(data).flatMap((entry): Entry[] => {
-    const { key, status } = entry.grade;
-    const records = (key && status !== "fault" && data.resultOf(entry.grade as Grade)?.records) || [];
-    return records.length === 0 ? [entry] : records.map((record) => ({ ...entry, record }));
+function requirementTable(data: ClassData, form?: CsvForm): string {
+  const rows = entriesIn(data).flatMap((entry) => {
+    const hasRecords = entry.records.length > 0 && entry.grade?.status !== "fault";
+    return hasRecords ? entry.records.map((record) => ({ ...entry, record })) : entry;
   });
   const columns: Columns<Entry> = {
     ...whose,
     requirement: ({ record }) => record?.id,
     title: ({ record }) => record?.title,
     visibility: ({ record }) => record?.visibility,
-    status: ({ record, grade }) => record?.status ?? grade.status,
+    status: ({ record, grade }) => (record ?? grade)?.status,
     points: ({ record }) => record?.points,
     "out of": ({ record }) => record?.outOf,
   };
@@ -80,26 +152,24 @@ export function requirementTable(data: ClassData, form?: CsvForm): string {
 }
 
 /** Writes a row for each student and task, with the parts of the points that count. People read it, so Excel must find its accents. */
-export function gradeTable(data: ClassData, form?: CsvForm): string {
+function gradeTable(data: ClassData, form?: CsvForm): string {
   const columns: Columns<Entry> = {
     ...whose,
-    status: ({ student, task, grade }) => whyEmpty(data, student.id, task) ?? grade.status,
-    "points of 100": ({ grade }) => (grade.status === "graded" ? grade.points : undefined),
-    "days late": ({ grade }) =>
-      grade.status === "missing" ? undefined : grade.isTimeUnknown ? "unknown" : grade.lateDays,
+    status: ({ gap, grade }) => gap ?? grade?.status,
+    "points of 100": ({ grade }) => (grade?.status === "graded" ? grade.points : ""),
+    "days late": ({ grade }) => (grade?.status === "missing" ? "" : grade?.isTimeUnknown ? "unknown" : grade?.lateDays),
     // Lateness does not reduce points by hand.
-    "points off for lateness": ({ grade }) =>
-      grade.status === "graded" && !grade.override ? grade.penalty : undefined,
-    "points by hand": ({ grade }) => grade.override?.points ?? undefined,
-    reason: ({ grade }) => grade.override?.reason,
-    counts: ({ student, task }) => pointsOf(data, student.id, task),
+    "points off for lateness": ({ grade }) => (grade?.status === "graded" && !grade.override ? grade.penalty : ""),
+    "points by hand": ({ grade }) => grade?.override?.points ?? "",
+    reason: ({ grade }) => grade?.override?.reason,
+    counts: (entry) => pointsOf(entry),
     "out of": ({ task }) => worthOf(data, task),
   };
   return table(columns, entriesIn(data), { ...form, marked: true });
 }
 
 /** Writes a table for Moodle's gradebook import. The instructor maps its columns there. */
-export function moodleTable(data: ClassData, form?: CsvForm): string {
+function moodleTable(data: ClassData, form?: CsvForm): string {
   const people: Columns<Student> = {
     "Full name": ({ name }) => name,
     "ID number": ({ id }) => id,
@@ -123,8 +193,42 @@ export function canvasTable(data: ClassData, form?: CsvForm): string {
 
 /** A column for each task. A row without a student has the full points. */
 function taskColumns(data: ClassData): Columns<Student> {
-  const cellOf = (task: string) => (row: Student) => {
-    return row.id === "" ? worthOf(data, task) : pointsOf(data, row.id, task);
-  };
-  return Object.fromEntries(data.tasks.map((task) => [task, cellOf(task)]));
+  const cellOf = (id: string, task: string) => (id === "" ? worthOf(data, task) : pointsOf(standingOf(data, id, task)));
+  return Object.fromEntries(data.tasks.map((task) => [task, ({ id }) => cellOf(id, task)]));
+}
+
+/** JUnit's names for the outcomes of a requirement that has not passed. */
+const outcomes = { failed: "failure", error: "error", "not-started": "skipped" } as const;
+
+/** Writes the whole class as one document of JUnit's: a suite for each student and task, a case for each requirement. */
+function junitXml({ gradebook, resultOf }: ClassData): string {
+  const root = create({ version: "1.0", encoding: "UTF-8" }).ele("testsuites", { name: printable(gradebook.name) });
+  for (const grade of gradebook.grades) {
+    const { records = [], verdict, sentence = "", elapsedMs = 0 } = resultOf(grade) ?? {};
+    const name = `${grade.student}.${grade.task}`;
+    const count = (wanted: keyof typeof outcomes) => records.filter(({ status }) => status === wanted).length;
+    const suite = root.ele("testsuite", {
+      name,
+      tests: records.length,
+      failures: count("failed"),
+      errors: count("error") + (verdict === "fault" ? 1 : 0),
+      skipped: count("not-started"),
+      time: (elapsedMs / 1000).toFixed(3),
+    });
+    if (verdict === "fault") suite.ele("system-err").txt(printable(sentence));
+    for (const { id, title, status, message, elapsedMs } of records) {
+      const time = (elapsedMs / 1000).toFixed(3);
+      const test = suite.ele("testcase", { classname: name, name: `${id}: ${title}`, time });
+      if (status !== "passed") test.ele(outcomes[status], { message: printable(message) });
+    }
+  }
+  return root.end({ prettyPrint: true });
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is taken out.
+const unheard = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g;
+
+/** Replaces the characters that XML cannot hold. */
+function printable(text: string): string {
+  return Buffer.from(text).toString().replace(unheard, "\ufffd");
 }

@@ -7,12 +7,6 @@ import { judgeHandedInTests, runRequirements, testsSentence } from "@workbook/gr
 import { contentsOf, exerciseOf, isTests } from "@workbook/intake";
 import type { Job, Manner, Outcome } from "./pool.ts";
 
-/** A grader's order. */
-export interface JobOrder {
-  readonly job: Job;
-  readonly manner: Manner;
-}
-
 // The grader ends this process. A grader that has ended itself, killed for example, cannot; then all that was started goes too.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => {
@@ -20,7 +14,8 @@ process.on("disconnect", () => {
   process.exit();
 });
 
-process.on("message", async ({ job, manner }: JobOrder) => {
+process.on("message", async ({ job, manner }: { job: Job; manner: Manner }) => {
+  const broken = (error: Error | undefined): Outcome => ({ kind: "broken", sentence: error?.message ?? String(error) });
   process.send?.(await (isTests(job.task) ? gradedTests : graded)(job, manner).catch(broken));
 });
 process.send?.("ready");
@@ -67,8 +62,4 @@ async function gradedTests({ task, dir }: Job, { root, version }: Manner): Promi
     ...{ complete: true, partial: false, sampled: false },
   };
   return { kind: "graded", records: [record] };
-}
-
-function broken(error: unknown): Outcome {
-  return { kind: "broken", sentence: error instanceof Error ? error.message : String(error) };
 }

@@ -1,5 +1,4 @@
 /** From results to grades: the attempt that counts, lateness, and points given by hand. */
-import type { Level } from "@workbook/grading";
 import {
   type Attempt,
   type ClassSettings,
@@ -10,28 +9,51 @@ import {
   lastOnTime,
   settingsFor,
 } from "@workbook/intake";
-import type { Grade, Gradebook, Override } from "../gradebook.ts";
-import { overrideFor } from "../overrides.ts";
-import type { Result } from "../result.ts";
+import { type Grade, type Gradebook, type Override, overrideFor } from "./gradebook.ts";
+import type { Result } from "./results.ts";
 
-/** Input for a gradebook. */
-export interface Graded {
+/** All that a grade depends on, besides its submission. */
+interface Grounds {
   readonly settings: ClassSettings;
-  /** By student id, in the roster's order. */
-  readonly names: ReadonlyMap<string, string>;
-  readonly submissions: readonly CollectedSubmission[];
-  /** The result of a submission, and its key. */
-  readonly resultOf: (submission: CollectedSubmission) => Result | undefined;
-  readonly overrides: readonly Override[];
-  readonly grader: string;
-  readonly level: Level;
+  readonly resultOf: (attempt: CollectedSubmission) => Result | undefined;
+  /** Names by student id. */
+  readonly names?: ReadonlyMap<string, string>;
+  readonly overrides?: readonly Override[];
 }
 
 /** The table of grades. A submission without a result has no row: it is not graded yet. */
-export function makeGradebook(graded: Graded): Gradebook {
-  const { settings, submissions, grader, level } = graded;
-  const grades = submissions.flatMap((submission) => gradeOf(submission, graded) ?? []);
-  return { schema: "workbook.gradebook/1", name: settings.name, grader, level, grades };
+export function makeGradebook(
+  all: Grounds & Pick<Gradebook, "grader" | "level"> & { readonly submissions: readonly CollectedSubmission[] },
+): Gradebook {
+  const grades = all.submissions.flatMap((submission) => gradeOf(submission, all) ?? []);
+  return { schema: "workbook.gradebook/1", name: all.settings.name, grader: all.grader, level: all.level, grades };
+}
+
+/** Grades each attempt that can count, and takes the best; `undefined` while one of them has no result. */
+export function gradeOf(submission: CollectedSubmission, grounds: Grounds): Grade | undefined {
+  const { student, task, status } = submission;
+  const settings = settingsFor(grounds.settings, student);
+  const grades: Omit<Grade, "final">[] = [];
+  for (const attempt of eligibleAttempts(submission, settings)) {
+    const result = status === "collected" ? grounds.resultOf(attempt) : undefined;
+    if (status === "collected" && !result) return undefined;
+    const points = result?.verdict === "graded" ? result.records.reduce((sum, record) => sum + record.points, 0) : 0;
+    grades.push({
+      student,
+      name: grounds.names?.get(student) ?? student,
+      task,
+      status: result?.verdict ?? (status as "missing" | "refused"),
+      key: result?.key ?? "",
+      points,
+      ...(result ? latenessOf(task, attempt, points, settings) : { lateDays: 0, penalty: 0 }),
+      worth: settings.tasks[task]!.worth,
+      ...choiceOf(submission, attempt, settings),
+    });
+  }
+  // No verdict is worse than no points.
+  const rankOf = ({ status, points, penalty }: (typeof grades)[0]) => (status === "graded" ? points - penalty : -1);
+  const best = grades.reduce((best, one) => (rankOf(one) >= rankOf(best) ? one : best));
+  return counted(best, overrideFor(grounds.overrides ?? [], student, task));
 }
 
 /** A table of grades after points were given by hand: one student's task has changed, and nothing else. */
@@ -41,42 +63,6 @@ export function withOverride(gradebook: Gradebook, given: Override): Gradebook {
     grade.student === student && grade.task === task ? counted(grade, overrideFor([given], student, task)) : grade,
   );
   return { ...gradebook, grades };
-}
-
-function gradeOf(submission: CollectedSubmission, graded: Graded): Grade | undefined {
-  const { student, task } = submission;
-  const settings = settingsFor(graded.settings, student);
-  const attempts = eligibleAttempts(submission, settings);
-  const known = attempts.flatMap((attempt) => {
-    const grade = judgedOf(attempt, settings, graded);
-    return grade ? [{ attempt, grade }] : [];
-  });
-  if (known.length < attempts.length) return undefined;
-  // No verdict is worse than no points.
-  const rankOf = ({ status, points, penalty }: Judged) => (status === "graded" ? points - penalty : -1);
-  const chosen = known.reduce((best, one) => (rankOf(one.grade) >= rankOf(best.grade) ? one : best));
-  const choice = choiceOf(submission, chosen.attempt, settings.attempt);
-  const grade = { ...chosen.grade, ...(choice ? { attempt: choice } : {}) };
-  return counted(grade, overrideFor(graded.overrides, student, task));
-}
-
-type Judged = Omit<Grade, "final" | "override">;
-
-function judgedOf(attempt: CollectedSubmission, settings: ClassSettings, graded: Graded): Judged | undefined {
-  const { student, task, status } = attempt;
-  const result = status === "collected" ? graded.resultOf(attempt) : undefined;
-  if (status === "collected" && !result) return undefined;
-  const points = result?.verdict === "graded" ? result.records.reduce((sum, record) => sum + record.points, 0) : 0;
-  return {
-    student,
-    name: graded.names.get(student) ?? student,
-    task,
-    status: result?.verdict ?? (status as "missing" | "refused"),
-    key: result?.key ?? "",
-    points,
-    ...(status === "collected" ? latenessOf(task, attempt, points, settings) : { lateDays: 0, penalty: 0 }),
-    worth: settings.tasks[task]!.worth,
-  };
 }
 
 /** Counts points given by hand, or else those of the grader. */
@@ -103,17 +89,12 @@ export function eligibleAttempts(submission: CollectedSubmission, settings: Clas
   return [onTime ?? attempts.at(-1)!];
 }
 
-/** Describes the choice among several attempts; `undefined` if the student has handed in only one work. */
-function choiceOf(
-  submission: CollectedSubmission,
-  { hash, handedIn }: CollectedSubmission,
-  counts: ClassSettings["attempt"] = "latest",
-): Grade["attempt"] {
-  const hashes = attemptsAt(submission).map((one) => one.hash);
+/** Describes the choice among several attempts; nothing if the student has handed in only one work. */
+function choiceOf(latest: CollectedSubmission, { hash, handedIn }: Attempt, settings: ClassSettings) {
   // The same work can be there twice, with the times of two collections.
-  const of = hashes.filter((one, place) => one !== hashes[place - 1]).length;
-  if (of === 1) return undefined;
-  return { counts, of, hash, ...(handedIn === undefined ? {} : { handedIn }), latest: submission.hash };
+  const of = attemptsAt(latest).filter((one, place, all) => one.hash !== all[place - 1]?.hash).length;
+  const counts = settings.attempt ?? "latest";
+  return of === 1 ? {} : { attempt: { counts, of, hash, ...(handedIn && { handedIn }), latest: latest.hash } };
 }
 
 /**
@@ -156,15 +137,15 @@ export interface Difference {
 }
 
 /** Lists grades whose points or status differ from those that were published last. */
-export function differences(before: Gradebook | undefined, after: Gradebook): Difference[] {
-  const idOf = ({ student, task }: Grade) => `${student} ${task}`;
-  const [old, now] = [before?.grades ?? [], after.grades].map(
-    (grades) => new Map(grades.map((one) => [idOf(one), one])),
-  );
-  return [...new Set([...now!.keys(), ...old!.keys()])].flatMap((id): Difference[] => {
-    const [earlier, later] = [old!.get(id), now!.get(id)];
-    if (earlier?.final === later?.final && earlier?.status === later?.status) return [];
-    const { student, task } = (later ?? earlier)!;
-    return [{ student, task, before: earlier, after: later }];
+export function differences(published: Gradebook | undefined, now: Gradebook): Difference[] {
+  const [old, fresh] = [byWork(published?.grades ?? []), byWork(now.grades)];
+  return [...new Map([...fresh, ...old])].flatMap(([id, { student, task }]) => {
+    const [before, after] = [old.get(id), fresh.get(id)];
+    return before?.final === after?.final && before?.status === after?.status ? [] : { student, task, before, after };
   });
+}
+
+/** Indexes grades or submissions by the student and the task, with a space between them. */
+export function byWork<Work extends Pick<Grade, "student" | "task">>(works: readonly Work[]): Map<string, Work> {
+  return new Map(works.map((one) => [`${one.student} ${one.task}`, one]));
 }

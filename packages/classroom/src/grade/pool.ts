@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { type Level, levelSentences, type Probe, probeLevels, type RequirementRecord } from "@workbook/grading";
 import { runSource } from "@workbook/launcher";
 import { Patience, starvedMs } from "@workbook/sandbox";
-import type { Result } from "../result.ts";
+import type { Result } from "./results.ts";
 
 /** A submission to grade for one task. */
 export interface Job {
@@ -50,158 +50,139 @@ const silence = "it said nothing, as when the machine is short of memory; grade 
 
 /** Grades one job at a time, in a process that is watched and renewed. */
 export class Worker {
-  private process: ChildProcess | undefined;
+  private child: ChildProcess | undefined;
   private jobs = 0;
   private complaint = "";
 
   /** Grades a job. Never throws: what goes wrong is an outcome. */
   async grade(job: Job, manner: Manner): Promise<Outcome> {
-    if (this.jobs++ % jobsEach === 0) this.end();
-    const process = await this.ready();
-    const unanswered = (sentence: string): Outcome => ({ kind: "unanswered", sentence, records: [] });
+    const isDue = this.jobs++ % jobsEach === 0;
+    const child = this.child && isRunning(this.child) && !isDue ? this.child : await this.renew();
+    const unanswered = (sentence: string): Outcome => ({ kind: "unanswered", sentence });
     const lastWords = () => this.complaint.trim() || silence;
-    if (hasEnded(process)) return unanswered(`the machine did not start a grading process: ${lastWords()}`);
+    if (!isRunning(child)) return unanswered(`the machine did not start a grading process: ${lastWords()}`);
     return new Promise((resolve) => {
       const finish = (outcome: Outcome) => {
         patience.stop();
-        process.off("message", finish).off("exit", died);
+        child.off("message", finish).off("exit", died);
         resolve(outcome);
       };
-      const patience = new Patience(() => starvedMs(process.pid));
+      const patience = new Patience(() => starvedMs(child.pid));
       patience.wait(manner.jobMs, () => {
         this.end();
         finish(unanswered(`was not graded within ${Math.round(manner.jobMs / 60_000)} min`));
       });
       const died = () => finish(unanswered(`the grading process ended: ${lastWords()}`));
-      process.once("exit", died).once("message", finish).send?.({ job, manner });
+      child.once("exit", died).once("message", finish).send?.({ job, manner });
     });
   }
 
   /** Ends the process and all that it has started. */
   end(): void {
-    const pid = this.process?.pid;
-    this.process = undefined;
+    const pid = this.child?.pid;
+    this.child = undefined;
     if (pid === undefined) return;
-    if (globalThis.process.platform === "win32") spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"]);
-    else
-      try {
-        globalThis.process.kill(-pid, "SIGKILL");
-      } catch {
-        // It has ended.
-      }
+    try {
+      if (process.platform === "win32") spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"]);
+      else process.kill(-pid, "SIGKILL");
+    } catch {
+      // It has ended.
+    }
   }
 
-  /** The process, once it listens or has ended. This worker may have been ended in the meantime. */
-  private async ready(): Promise<ChildProcess> {
-    if (this.process && !hasEnded(this.process)) return this.process;
+  /** Starts a new process, and waits until it listens or has ended. This worker may be ended in the meantime. */
+  private renew(): Promise<ChildProcess> {
     this.end();
     // A group of its own: Ctrl-C is the grader's to hear, and the whole group can be ended.
-    const process: ChildProcess = spawn(globalThis.process.execPath, [runSource, main], {
+    const child: ChildProcess = spawn(process.execPath, [runSource, main], {
       stdio: ["ignore", "ignore", "pipe", "ipc"],
       detached: true,
       windowsHide: true,
     });
-    this.process = process;
+    this.child = child;
     this.complaint = "";
-    const complain = (text: string) => {
-      this.complaint = (this.complaint + text).slice(-complaintLimit);
-    };
-    process.stderr?.setEncoding("utf8").on("data", complain);
-    await new Promise<unknown>((resolve) => {
-      process.once("message", resolve).once("exit", resolve);
-      process.on("error", ({ message }) => resolve(complain(message)));
+    const complain = (text: string) => (this.complaint = (this.complaint + text).slice(-complaintLimit));
+    child.stderr?.setEncoding("utf8").on("data", complain);
+    child.on("error", ({ message }) => complain(message));
+    return new Promise((resolve) => {
+      for (const event of ["message", "exit", "error"]) child.once(event, () => resolve(child));
     });
-    return process;
   }
 }
 
-/** True for a process that has ended, or never began. */
-function hasEnded({ pid, exitCode, signalCode }: ChildProcess): boolean {
-  return pid === undefined || exitCode !== null || signalCode !== null;
-}
-
-/** A job that waits for its turn, and its asker. */
-interface Turn {
-  readonly job: Job;
-  readonly attempt: 1 | 2;
-  readonly spentMs: number;
-  readonly resolve: (result: Result | undefined) => void;
+function isRunning({ pid, exitCode, signalCode }: ChildProcess): boolean {
+  return pid !== undefined && exitCode === null && signalCode === null;
 }
 
 /** A worker as the pool uses it. */
 export type Grader = Pick<Worker, "grade" | "end">;
 
-/** Grades jobs. */
+/** Grades jobs, as many at a time as it has workers. */
 export class Pool {
   private readonly manner: Manner;
   private readonly workers: readonly Grader[];
   private readonly free: Grader[];
-  private readonly turns: Turn[] = [];
-  private readonly again: Turn[] = [];
+  /** Jobs that wait for a worker: for their first try, and for their second. */
+  private readonly waiting: Record<"first" | "again", ((worker?: Grader) => void)[]> = { first: [], again: [] };
   private alone = false;
   private ended = false;
 
-  /** @param workers as many jobs are graded at a time */
-  constructor(manner: Manner, workers: readonly Grader[]) {
+  /** @param workers the workers, or the number of processes to start */
+  constructor(manner: Manner, workers: number | readonly Grader[]) {
     this.manner = manner;
-    this.workers = workers;
-    this.free = [...workers];
-  }
-
-  /** A pool with processes of its own. */
-  static of(jobs: number, manner: Manner): Pool {
-    const workers = Array.from({ length: jobs }, () => new Worker());
-    return new Pool(manner, workers);
+    this.workers = typeof workers === "number" ? Array.from({ length: workers }, () => new Worker()) : workers;
+    this.free = [...this.workers];
   }
 
   /** Grades a job when its turn comes. Nothing when the pool was ended before there was a result. */
-  grade(job: Job): Promise<Result | undefined> {
-    return new Promise((resolve) => {
-      this.turns.push({ job, attempt: 1, spentMs: 0, resolve });
+  async grade(job: Job): Promise<Result | undefined> {
+    for (let attempts = 1, elapsedMs = 0; !this.ended; attempts++) {
+      const worker = await new Promise<Grader | undefined>((start) => {
+        this.waiting[attempts === 1 ? "first" : "again"].push(start);
+        this.go();
+      });
+      if (!worker || this.ended) break;
+      const began = performance.now();
+      const outcome = await worker.grade(job, this.manner);
+      elapsedMs += performance.now() - began;
+      this.free.push(worker);
+      this.alone = false;
       this.go();
-    });
+      if (!this.ended && (outcome.kind === "graded" || attempts === 2))
+        return resultOf(job, outcome, { level: this.manner.level, attempts, elapsedMs });
+    }
+    return undefined;
   }
 
   /** Ends all processes. What was being graded, and what waits, has no result. */
   end(): void {
     this.ended = true;
     for (const worker of this.workers) worker.end();
-    for (const { resolve } of [...this.turns.splice(0), ...this.again.splice(0)]) resolve(undefined);
+    for (const start of Object.values(this.waiting).flatMap((line) => line.splice(0))) start();
   }
 
   private go(): void {
-    while (!this.alone && this.free.length > 0 && this.turns.length > 0) void this.take(this.turns.shift()!);
-    if (this.free.length < this.workers.length || this.again.length === 0) return;
+    const { first, again } = this.waiting;
+    while (!this.alone && this.free.length > 0 && first.length > 0) first.shift()!(this.free.pop());
+    if (this.free.length < this.workers.length || again.length === 0) return;
     this.alone = true;
-    void this.take(this.again.shift()!);
-  }
-
-  private async take(turn: Turn): Promise<void> {
-    const worker = this.free.pop()!;
-    const began = performance.now();
-    const outcome = await worker.grade(turn.job, this.manner);
-    this.free.push(worker);
-    if (turn.attempt === 2) this.alone = false;
-    const spentMs = turn.spentMs + performance.now() - began;
-    if (this.ended) turn.resolve(undefined);
-    else if (outcome.kind !== "graded" && turn.attempt === 1) this.again.push({ ...turn, attempt: 2, spentMs });
-    else
-      turn.resolve(
-        resultOf(turn.job, outcome, { level: this.manner.level, attempts: turn.attempt, elapsedMs: spentMs }),
-      );
-    this.go();
+    again.shift()!(this.free.pop());
   }
 }
 
 /** Makes the result of a job's last try. */
-export function resultOf(
-  { key, task }: Job,
-  outcome: Outcome,
-  tried: Pick<Result, "level" | "attempts" | "elapsedMs">,
-): Result {
+export function resultOf(job: Job, outcome: Outcome, tried: Pick<Result, "level" | "attempts" | "elapsedMs">): Result {
   const { kind, sentence = "", records = [] } = outcome;
   const verdict = kind === "graded" ? kind : "fault";
-  return { schema: "workbook.result/1", key, task, ...tried, verdict, sentence, records: [...records] };
+  return {
+    schema: "workbook.result/1",
+    key: job.key,
+    task: job.task,
+    ...tried,
+    verdict,
+    sentence,
+    records: [...records],
+  };
 }
 
 /** The level to use, and why not a stronger one. */
@@ -234,12 +215,11 @@ export async function chooseLevel(
     levels
       .filter(({ level, available }) => !available || level === "D")
       .map(({ level, available, missing }) => `level ${level}: ${available ? consent : missing}`);
-  if (found)
-    return {
-      level: found.level,
-      sentence: levelSentences[found.level],
-      missing: reasons(all.slice(0, all.indexOf(found))),
-    };
-  const heading = asked === undefined ? "no level holds other people's code here:" : `level ${asked} is not to be had:`;
-  throw new Error([heading, ...reasons(wanted)].join("\n  "));
+
+  if (!found) {
+    const heading = asked ? `level ${asked} is not to be had:` : "no level holds other people's code here:";
+    throw new Error([heading, ...reasons(wanted)].join("\n  "));
+  }
+  const missing = reasons(all.slice(0, all.indexOf(found)));
+  return { level: found.level, sentence: levelSentences[found.level], missing };
 }

@@ -1,13 +1,45 @@
-/** Results as files, each named by the hash of its submission, its grader and its task, so that nothing is graded twice. */
+/**
+ * Results, and the grader that gives them. A result is a file that is named by the hash of its submission, its grader and its task, so nothing is
+ * graded twice. A handout locks its grader: a class with that file is graded by this grader or not at all.
+ */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { exerciseOf, filesBelow, isTests, readData, unwritten, writeWhole } from "@workbook/intake";
-import { type Result, resultSchema } from "../result.ts";
+import { exerciseIds, type RequirementRecord } from "@workbook/grading";
+import { exerciseOf, filesBelow, isTests, namesAt, readData, writeWhole } from "@workbook/intake";
+import { z } from "zod";
+
+/** Levels of isolation, the strongest first. */
+export const levelSchema = z.enum(["A", "B", "C", "D"]);
+
+/** The schema of a file below `results/`. */
+export const resultSchema = z.strictObject({
+  schema: z.literal("workbook.result/1"),
+  /** The key of submission, grader and task. A known key saves a second grading. */
+  key: z.string(),
+  task: z.string(),
+  /** The outcome. `fault` means no verdict: the machine or the workbook failed, or a time limit was met twice; `sentence` says which. */
+  verdict: z.enum(["graded", "fault"]),
+  /** The reason for the outcome in one line, or an empty text. */
+  sentence: z.string(),
+  level: levelSchema,
+  /** The number of attempts: more than 1 if a time limit was met. */
+  attempts: z.number().int().positive(),
+  elapsedMs: z.number(),
+  /** Records from the trusted process. `run` holds the counterexample of a failure. */
+  records: z.array(z.custom<RequirementRecord>((value) => typeof (value as RequirementRecord | null)?.id === "string")),
+});
+/** The result of grading one submission for one task. */
+export type Result = z.infer<typeof resultSchema>;
+
+/** The SHA-256 of a text, or its first digits. */
+export function hashOf(text: string, digits: number): string {
+  return createHash("sha256").update(text).digest("hex").slice(0, digits);
+}
 
 /** The key of a submission's result. A submission with a known key need not be graded again. */
 export function keyOf(task: string, submissionHash: string, grader: string): string {
-  return createHash("sha256").update(`${task}\n${submissionHash}\n${grader}`).digest("hex").slice(0, 32);
+  return hashOf(`${task}\n${submissionHash}\n${grader}`, 32);
 }
 
 /** The results of a class. Each is there whole or not at all, whatever ends the grader. */
@@ -18,7 +50,7 @@ export class Results {
   constructor(folder: string) {
     this.folder = folder;
     mkdirSync(folder, { recursive: true });
-    for (const name of readdirSync(folder).filter((name) => name.endsWith(".part"))) rmSync(join(folder, name));
+    for (const name of namesAt(folder).filter((name) => name.endsWith(".part"))) rmSync(join(folder, name));
   }
 
   /** True if this key has a result. */
@@ -52,56 +84,68 @@ const apart = ["adversary", "classroom", "intake", "postgres", "runtime", "tools
 /** A hash of all code that judges a task: when it differs, what was graded before is to be graded again. */
 export function graderHash(root: string, task: string): string {
   const hash = createHash("sha256");
-  const shared = ["packages", "solutions"].flatMap((folder) => {
-    const names = readdirSync(join(root, folder)).filter((name) => !(folder === "packages" && apart.includes(name)));
-    return names.sort().map((name) => `${folder}/${name}/src`);
-  });
-  const own = ["given", "test", "grading", "exercise.json"].map((name) => `exercises/${exerciseOf(task)}/${name}`);
-  // Tests are judged by the right and the wrong protocols.
-  const protocols = isTests(task) ? ["mutants.diff", "variants.diff", "variants"] : [];
-  own.push(...protocols.map((name) => `solutions/${exerciseOf(task)}/${name}`));
-  for (const path of [...shared, ...own].flatMap((folder) => filesBelow(root, folder))) {
-    const text = withUnixLineEnds(readFileSync(join(root, path)));
-    hash.update(`${path}\n${text.length}\n`).update(text);
+  const exercise = exerciseOf(task);
+  const packages = namesAt(join(root, "packages")).filter((name) => !apart.includes(name));
+  const folders = [
+    ...packages.map((name) => `packages/${name}/src`),
+    ...namesAt(join(root, "solutions")).map((name) => `solutions/${name}/src`),
+    ...["given", "test", "grading", "exercise.json"].map((name) => `exercises/${exercise}/${name}`),
+    // Tests are judged by the right and the wrong protocols.
+    ...(isTests(task) ? ["mutants.diff", "variants.diff", "variants"] : []).map(
+      (one) => `solutions/${exercise}/${one}`,
+    ),
+  ];
+  for (const path of folders.flatMap((folder) => filesBelow(root, folder))) {
+    // Git may write other line ends on another machine. Latin-1 leaves all other bytes as they are.
+    const text = readFileSync(join(root, path), "latin1").replaceAll("\r\n", "\n");
+    hash.update(`${path}\n${text.length}\n`).update(text, "latin1");
   }
   return hash.digest("hex").slice(0, 16);
 }
 
-/** Git may write other line ends on another machine. Byte by byte, so that all other bytes of a file stay. */
-function withUnixLineEnds(text: Buffer): Buffer {
-  return text.includes("\r\n") ? Buffer.from(text.toString("latin1").replaceAll("\r\n", "\n"), "latin1") : text;
+const requirementSchema = z.strictObject({
+  id: z.string().min(1),
+  title: z.string().min(1),
+  points: z.number().nonnegative(),
+  visibility: z.enum(["public", "hidden"]),
+});
+
+/** The schema of `grader.json`. */
+export const graderBundleSchema = z.strictObject({
+  schema: z.literal("workbook.grader/1"),
+  /** The course's version. */
+  version: z.string().min(1),
+  /** Locked graders by exercise id. */
+  tasks: z.record(z.string(), z.strictObject({ hash: z.string().min(1), requirements: z.array(requirementSchema) })),
+});
+
+/** The locked grader of all tasks. */
+export type GraderBundle = z.infer<typeof graderBundleSchema>;
+
+/** Locks the present grader: every requirement with its points, and the hash of each task's grader. */
+export async function lockGrader(root: string, version: string): Promise<GraderBundle> {
+  const { runRequirements } = await import("@workbook/grading/run");
+  const ids = exerciseIds(root);
+  // No search has the empty setting, and a requirement describes itself before it runs.
+  const targets = Object.fromEntries(ids.map((id) => [id, [{ target: { kind: "starter" }, setting: "" }]] as const));
+  const { records, errors } = await runRequirements({ root, version, executor: "in-process", targets });
+  if (errors.length > 0) throw new Error(`the requirements cannot be listed: ${errors[0]}`);
+  const tasks = ids.map((id) => {
+    const own = records.filter(({ exercise }) => exercise === id);
+    const requirements = own.map(({ id, title, outOf, visibility }) => ({ id, title, points: outOf, visibility }));
+    return [id, { hash: graderHash(root, id), requirements }] as const;
+  });
+  return { schema: "workbook.grader/1", version, tasks: Object.fromEntries(tasks) };
 }
 
 /**
- * Takes a class for this process: two would write the same files, or one what the other reads.
- *
- * @returns gives it free again
- * @throws Error when another process has it that still runs, or when nothing can be written there; a killed one's claim is void
+ * Checks that the code that judges these tasks is the code of the handout.
+ * @throws Error when the code has changed; the message names the tasks
  */
-export function lockClass(dir: string): () => void {
-  const file = join(dir, "grading.lock");
-  const claim = () => writeFileSync(file, String(process.pid), { flag: "wx" });
-  try {
-    claim();
-  } catch (error) {
-    if (!existsSync(dir)) throw new Error(`there is no folder ${dir}; give the class's folder`);
-    if ((error as NodeJS.ErrnoException).code !== "EEXIST") {
-      // A full disk takes the file's name, and not what it holds.
-      if (existsSync(file)) rmSync(file);
-      throw unwritten(dir, error as NodeJS.ErrnoException);
-    }
-    const holder = Number(readFileSync(file, "utf8"));
-    if (isRunning(holder)) throw new Error(`process ${holder} is at work on ${dir}; wait for it, or end it`);
-    rmSync(file);
-    claim();
-  }
-  return () => rmSync(file, { force: true });
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return pid > 0 && process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
-  }
+export function requireLockedGrader(file: string, root: string, tasks: readonly string[]): void {
+  const locked = readData(file, graderBundleSchema).tasks;
+  const changed = [...new Set(tasks.map(exerciseOf))].filter((task) => locked[task]?.hash !== graderHash(root, task));
+  if (changed.length === 0) return;
+  const mend = "grade with the version that was handed out, or remove the file to grade with this one";
+  throw new Error(`the requirements of ${changed.join(", ")} differ from those that ${file} has locked; ${mend}`);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { runData, runScript, toSvg } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
-import type { ClassData } from "../exports/class-data.ts";
+import type { ClassData } from "../graded-class.ts";
 import type { Cluster } from "./clusters.ts";
 
 /** The contents of a report. */
@@ -25,15 +25,15 @@ export class Html {
   }
 }
 
-type Piece = string | number | Html | undefined | readonly Piece[];
+type Piece = string | number | Html | undefined | false | readonly Piece[];
 
-/** Builds HTML from a template, and escapes all inserted values except `Html`. */
+/** Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing. */
 export function html(parts: TemplateStringsArray, ...pieces: readonly Piece[]): Html {
-  return new Html(parts.map((part, index) => part + (index < pieces.length ? spelled(pieces[index]) : "")).join(""));
+  return new Html(parts.map((part, index) => part + spelled(pieces[index])).join(""));
 }
 
 function spelled(piece: Piece): string {
-  if (piece === undefined) return "";
+  if (piece === undefined || piece === false) return "";
   if (piece instanceof Html) return piece.text;
   if (typeof piece === "object") return piece.map(spelled).join("");
   return String(piece).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -64,7 +64,7 @@ const policy = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; sc
 /** Writes a whole document. */
 export function page(title: string, body: Html): string {
   const hasRuns = body.text.includes("<template>");
-  const document = html`<!doctype html>
+  return html`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -81,8 +81,7 @@ ${body}
 ${hasRuns ? new Html(`<script type="module">${runScript.text}</script>`) : undefined}
 </body>
 </html>
-`;
-  return document.text;
+`.text;
 }
 
 /** Writes a table with a caption. The first cell of each row is a header. */
@@ -107,11 +106,8 @@ export function picture(run: Trace | undefined, message: string): Html | undefin
 
 /** Links to the instructor's pages of students, by their names: an instructor seldom knows their ids. */
 export function studentLinks({ students }: ClassData, ids: readonly string[]): Html {
-  const links = ids.map((id, index) => {
-    const name = students.find((student) => student.id === id)?.name ?? id;
-    return html`${index > 0 ? "; " : ""}<a href="instructor/${id}.html">${name}</a>`;
-  });
-  return html`${links}`;
+  const nameOf = (id: string) => students.find((student) => student.id === id)?.name ?? id;
+  return html`${ids.map((id, index) => html`${index > 0 && "; "}<a href="instructor/${id}.html">${nameOf(id)}</a>`)}`;
 }
 
 /** The folder into which `npm run docs -- --instructor` builds the site. */
@@ -120,19 +116,12 @@ export function instructorSite(root: string): string {
 }
 
 /**
- * Finds the known mistakes against a requirement in the instructors' edition of the course site: at the address in the class's settings, or on
- * this machine if it was built here.
+ * Links to the known mistakes against a requirement in the instructors' edition of the course site: at the address in the class's settings, or on
+ * this machine if it was built here. Without such a page, there is no link.
  */
-export function reviewAddress({ root, data }: Report, task: string, requirement: string): string | undefined {
-  const { instructorSite: address } = data.settings;
+export function reviewLink({ root, data }: Report, task: string, id: string, words = id): Html | undefined {
   const page = `review/${task}.html`;
-  const place = `#${encodeURIComponent(requirement)}`;
-  if (address !== undefined) return `${address.replace(/\/+$/, "")}/${page}${place}`;
-  const file = join(instructorSite(root), page);
-  return existsSync(file) ? `${pathToFileURL(file)}${place}` : undefined;
-}
-
-/** Writes words as a link, or as they are if there is no page. */
-export function linked(words: string, address: string | undefined): Html {
-  return address === undefined ? html`${words}` : html`<a href="${address}">${words}</a>`;
+  const [site, file] = [data.settings.instructorSite?.replace(/\/+$/, ""), join(instructorSite(root), page)];
+  if (site === undefined && !existsSync(file)) return undefined;
+  return html`<a href="${site === undefined ? pathToFileURL(file).href : `${site}/${page}`}#${encodeURIComponent(id)}">${words}</a>`;
 }

@@ -7,7 +7,7 @@ import { classFolder, grouped, starterFolder } from "@workbook/intake";
 import { parse } from "acorn";
 import { full } from "acorn-walk";
 import { transformSync } from "esbuild";
-import type { ClassData } from "../exports/class-data.ts";
+import type { ClassData } from "../graded-class.ts";
 import { type Html, html, page, studentLinks, table } from "./page.ts";
 import { type Files, textsIn } from "./sources.ts";
 
@@ -41,20 +41,7 @@ function similarIn(root: string, data: ClassData, task: string): Html {
   const copies = groups.filter((students) => students.length > 1 && isOwn(students[0]!));
   if (rows.length === 0 && copies.length === 0) return html`<p>No two submissions have much in common.</p>`;
   return html`${copies.map((students) => html`<p>The same files: ${studentLinks(data, students)}</p>`)}
-${rows.length === 0 ? undefined : table("Pairs, most alike first", ["student", "and", "share"], rows)}`;
-}
-
-/** Two submissions, and the share of the smaller one's fingerprints that the other also has, from 0 to 1. */
-interface Similar {
-  readonly one: string;
-  readonly other: string;
-  readonly share: number;
-}
-
-/** The smallest share in the list, and the length of the list. */
-interface Limits {
-  readonly least: number;
-  readonly most: number;
+${rows.length > 0 && table("Pairs, most alike first", ["student", "and", "share"], rows)}`;
 }
 
 /**
@@ -63,23 +50,20 @@ interface Limits {
  * @param works sources of each submission, by student
  * @param starter sources that all students received; fingerprints from them do not count
  */
-export function similarPairs(
-  works: Iterable<readonly [student: string, sources: Files]>,
-  starter: Files,
-  limits: Limits = { least: 0.8, most: 200 },
-): Similar[] {
+export function similarPairs(works: Iterable<readonly [student: string, sources: Files]>, starter: Files) {
   const given = fingerprints(starter);
-  const prints = Array.from(works, ([student, sources]) => {
-    return [student, [...fingerprints(sources)].filter((print) => !given.has(print))] as const;
-  });
-  return mostAlike(new Map(prints), limits);
+  const ownOf = (sources: Files) => [...fingerprints(sources)].filter((print) => !given.has(print));
+  return mostAlike(new Map(Array.from(works, ([student, sources]) => [student, ownOf(sources)])));
 }
 
 /** The smallest set that counts: a few common fingerprints are a coincidence. */
 const fewest = 5;
 
-/** Compares all sets of fingerprints. For each set, an index of the earlier ones counts the common fingerprints in one pass. */
-export function mostAlike(prints: ReadonlyMap<string, readonly number[]>, { least, most }: Limits): Similar[] {
+/**
+ * Lists at most `most` pairs in which one set has a share of at least `least` of the smaller one. For each set of fingerprints, an index of the
+ * earlier ones counts the common fingerprints in one pass.
+ */
+export function mostAlike(prints: ReadonlyMap<string, readonly number[]>, { least = 0.8, most = 200 } = {}) {
   const sets = [...prints].filter(([, own]) => own.length >= fewest);
   const placesOf = new Map<number, number[]>();
   let found: { one: number; other: number; share: number }[] = [];
@@ -106,12 +90,18 @@ const gramLength = 12;
 /** The size of a window. Each window keeps at least one of its fingerprints. */
 const window = 6;
 
-/** Computes the fingerprints of sources. A source that cannot be parsed has none. */
+/** Computes the fingerprints of sources: the smallest hash in each window. */
 function fingerprints(sources: Files): Set<number> {
-  return new Set(Object.values(sources).flatMap((text) => winnowed(grams(kindsIn(text)))));
+  const runs = <Item>(items: readonly Item[], length: number) =>
+    items.slice(length - 1).map((_, at) => items.slice(at, at + length));
+  const prints = Object.values(sources).flatMap((text) => {
+    const hashes = runs(kindsIn(text), gramLength).map((gram) => crc32(gram.join(" ")));
+    return runs(hashes, Math.min(window, hashes.length)).map((own) => Math.min(...own));
+  });
+  return new Set(prints);
 }
 
-/** Lists the kinds of a source's syntax nodes, inner nodes first, without names and values. */
+/** Lists the kinds of a source's syntax nodes, inner nodes first, without names and values. A source that cannot be parsed has none. */
 function kindsIn(text: string): string[] {
   const kinds: string[] = [];
   try {
@@ -121,14 +111,4 @@ function kindsIn(text: string): string[] {
     return [];
   }
   return kinds;
-}
-
-function grams(kinds: readonly string[]): number[] {
-  return kinds.slice(gramLength - 1).map((_, at) => crc32(kinds.slice(at, at + gramLength).join(" ")));
-}
-
-/** Keeps the smallest fingerprint of each window. */
-function winnowed(hashes: readonly number[]): number[] {
-  if (hashes.length <= window) return hashes.length === 0 ? [] : [Math.min(...hashes)];
-  return hashes.slice(0, hashes.length - window + 1).map((_, at) => Math.min(...hashes.slice(at, at + window)));
 }

@@ -55,35 +55,27 @@ function beside(path: string, work: string | undefined, reference: string | unde
   if (work === reference) return html`<p>${path}: the same as the reference.</p>`;
   const head = (name: string, text: string | undefined) =>
     html`<th scope="col">${name}${text === undefined ? ": no such file" : ""}</th>`;
-  const rows = blocksOf(work ?? "", reference ?? "").map((block) => {
-    const cell = (text: string) => {
-      return html`<td${block.isSame ? undefined : html` class="${text === "" ? "none" : "part"}"`}><pre>\n${text}</pre></td>`;
-    };
-    return html`<tr>${cell(block.work)}${cell(block.reference)}</tr>`;
-  });
+  const cell = (text: string, isSame: boolean) =>
+    html`<td${!isSame && html` class="${text === "" ? "none" : "part"}"`}><pre>\n${text}</pre></td>`;
+  const rows = blocksOf(work ?? "", reference ?? "").map(
+    (block) => html`<tr>${cell(block.work, block.isSame)}${cell(block.reference, block.isSame)}</tr>`,
+  );
   return html`<table class="beside"><caption>${path}</caption>
 <thead><tr>${head("handed in", work)}${head("reference", reference)}</tr></thead>
 <tbody>${rows}</tbody></table>`;
 }
 
-/** Lines in the same place; one side can have none. */
-interface Block {
-  readonly work: string;
-  readonly reference: string;
-  readonly isSame: boolean;
-}
-
-/** Aligns two texts. Lines that both have stand at the same height. */
-export function blocksOf(work: string, reference: string): Block[] {
+/** Aligns two texts. Lines that both have stand at the same height, and one side of a block can be empty. */
+export function blocksOf(work: string, reference: string) {
   // Texts with more differences stand side by side as a whole: to align them would take long.
   const parts = diffLines(reference, work, { maxEditLength: 2000 });
   if (!parts) return [{ work, reference, isSame: false }];
-  const blocks: Block[] = [];
+  const blocks: { work: string; reference: string; isSame: boolean }[] = [];
   for (const { value, added, removed } of parts) {
     const last = blocks.at(-1);
     if (!added && !removed) blocks.push({ work: value, reference: value, isSame: true });
     // A removed part and an added one after it are two versions of the same place.
-    else if (added && last && !last.isSame && last.work === "") blocks.splice(-1, 1, { ...last, work: value });
+    else if (added && last && !last.isSame && last.work === "") last.work = value;
     else blocks.push({ work: added ? value : "", reference: added ? "" : value, isSame: false });
   }
   return blocks;

@@ -1,70 +1,153 @@
-/** A student's page: met and failed requirements, runs that show the mistakes, and the student's changes to the starter. */
+/** A student's page: the points and their reasons, met and failed requirements, runs that show the mistakes, and the student's changes to the starter. */
 import type { RequirementRecord } from "@workbook/grading";
 import {
+  type ClassSettings,
   type CollectedSubmission,
   classFolder,
   filesOf,
   grouped,
   isTests,
   type Student,
+  settingsFor,
   starterFolder,
+  zoneHere,
 } from "@workbook/intake";
-import { countedAttempt, isHandedInSince } from "../exports/class-data.ts";
-import { isConcealed, toldRecords } from "../exports/results-files.ts";
-import type { Grade } from "../gradebook.ts";
+import { DateTime } from "luxon";
+import { forStudent, isConcealed, joined, type ToldRecord, toldRecords } from "../exports/results-files.ts";
+import type { Grade } from "../grade/gradebook.ts";
+import { attemptsAt, latenessOf, rounded } from "../grade/make-gradebook.ts";
+import { type Gap, type Standing, standingOf } from "../graded-class.ts";
 import { clusterNameOf } from "./clusters.ts";
-import { headingOf, standingOf, timesText } from "./grade-text.ts";
-import { type Html, html, linked, page, picture, type Report, reviewAddress, table } from "./page.ts";
+import { type Html, html, page, picture, type Report, reviewLink, table } from "./page.ts";
 import { changes, listing, reference, textsIn } from "./sources.ts";
 
 /** The reader of a page. Instructors also see hidden requirements, the reference, and known mistakes. */
 type Reader = "student" | "instructor";
 
+/** Reasons for an empty grade, in words for students, who cannot collect or grade anything. */
+const reasons: Readonly<Record<Gap, string>> = {
+  "not due": "not due yet",
+  "not collected since due": "not graded yet",
+  "not graded": "not graded yet",
+  refused: "no points yet",
+  "no verdict": "no verdict yet",
+};
+
 /** Writes the page of one student, without data of any other. */
 export function studentPage({ id, name }: Student, report: Report, reader: Reader): string {
-  const { data } = report;
-  const grades = data.tasks.map((task) => data.gradeOf(id, task));
-  const sections = data.tasks.map((task, index) => {
-    const grade = grades[index];
-    return html`<h2>${headingOf(data, id, task)}</h2>${grade && taskSection(grade, report, reader)}`;
+  const { tasks, settings } = report.data;
+  const standings = tasks.map((task) => standingOf(report.data, id, task));
+  const sections = standings.map((standing) => {
+    const { task, grade, gap } = standing;
+    const points = gap ? reasons[gap] : `${grade?.final} of ${grade?.worth}`;
+    return html`<h2>${task}: ${points}</h2>${grade && taskSection(grade, standing, report, reader)}`;
   });
-  const records = grades.flatMap((grade) => (grade && data.resultOf(grade)?.records) ?? []);
-  const shown = records.filter((record) => reader === "instructor" || !isConcealed(data.settings, record));
-  return page(`${name}: ${data.settings.name}`, html`${sections}${coverageWords(shown)}`);
+  const records = standings.flatMap(({ records }) => records);
+  const shown = records.filter((record) => reader === "instructor" || !isConcealed(settings, record));
+  return page(`${name}: ${settings.name}`, html`${sections}${coverageWords(shown)}`);
 }
 
-function taskSection(grade: Grade, report: Report, reader: Reader): Html {
-  const { root, data } = report;
-  const { task } = grade;
-  const records = data.resultOf(grade)?.records ?? [];
+function taskSection(grade: Grade, standing: Standing, report: Report, reader: Reader): Html {
+  const { task, submission, records, isOld, gap } = standing;
+  const { settings, dir } = report.data;
   // The code and the times of newer work do not belong to this grade.
-  const isOld = isHandedInSince(data, grade);
-  const handed = isOld ? undefined : countedAttempt(data, grade);
-  const files =
-    handed?.status === "collected"
-      ? textsIn(filesOf(classFolder(data.dir), data.submissionOf(grade.student, task)!, handed.hash))
-      : {};
+  const handed = submission && !isOld ? countedAttempt(submission, grade) : undefined;
+  const files = handed?.status === "collected" ? textsIn(filesOf(classFolder(dir), submission!, handed.hash)) : {};
   const work = Object.keys(files).length > 0 ? files : undefined;
+  // The page says that newer work waits for its grade. The advice to hand in again would contradict that.
   return html`
-${standingOf(data, grade)}
-${handed && remarksOn(handed, timesText(handed, data.settings))}
-${isOld ? html`<p>Handed in ${grade.status === "missing" ? "" : "again "}since; not graded yet.</p>` : undefined}
-${records.length > 0 ? requirements(reader === "student" ? toldRecords(data.settings, records) : records) : undefined}
+${grade.status === "refused" && !isOld && refusal(standing)}${paragraphs(pointsText(grade, gap), attemptText(grade, settings))}
+${handed && remarksOn(handed, settings)}
+${isOld && html`<p>Handed in ${grade.status !== "missing" && "again "}since; not graded yet.</p>`}
+${records.length > 0 && requirements(reader === "student" ? toldRecords(settings, records) : records)}
 ${failureSections(records, report, reader)}
-${work && (isTests(task) ? listing(work) : changes(work, textsIn(starterFolder(root, task))))}
-${reader === "instructor" && !isTests(task) ? reference(root, task, work) : undefined}`;
+${work && (isTests(task) ? listing(work) : changes(work, textsIn(starterFolder(report.root, task))))}
+${reader === "instructor" && !isTests(task) && reference(report.root, task, work)}`;
 }
 
-function remarksOn({ leftOut, lacks = [] }: CollectedSubmission, times: string): Html[] {
-  const notTaken = leftOut.map(({ path, why }, index) => html`${index > 0 ? ", " : ""}<code>${path}</code> (${why})`);
-  return [
-    ...(times === "" ? [] : [html`<p>${times}</p>`]),
-    ...(notTaken.length === 0 ? [] : [html`<p>Not taken: ${notTaken}</p>`]),
-    ...(lacks.length === 0 ? [] : [html`<p>Missing, and part of the starter: ${lacks.join(", ")}</p>`]),
-  ];
+/** Finds the attempt that counts; the latest one if a student has handed in only one. */
+function countedAttempt(latest: CollectedSubmission, { attempt }: Grade): CollectedSubmission {
+  const same = attemptsAt(latest).filter(({ hash }) => hash === attempt?.hash);
+  return same.find(({ handedIn }) => handedIn === attempt?.handedIn) ?? same[0] ?? latest;
 }
 
-function requirements(records: ReturnType<typeof toldRecords>): Html {
+function paragraphs(...texts: readonly (Html | string | false)[]): Html[] {
+  return texts.flatMap((text) => (text ? html`<p>${text}</p>` : []));
+}
+
+/** Explains the points. */
+function pointsText(grade: Grade, gap: Gap | undefined): string {
+  const { status, points, penalty, isTimeUnknown, override } = grade;
+  const late = latenessText(grade);
+  const cost = isTimeUnknown
+    ? "It is not known when this was handed in, so it does not count as late."
+    : `${late}: ${penalty} points off. ${rounded(points - penalty)} of 100 points count.`;
+  const said = {
+    graded: [`${points} of 100 points as graded.`, late && cost],
+    missing: [gap ? "Nothing was collected yet." : "Nothing was handed in."],
+    fault: ["The grader reached no verdict.", !override && "Your instructor will look at it."],
+    refused: [],
+  };
+  return joined(" ", ...said[status], override && `Given by hand: ${override.points} of 100. ${override.reason}`);
+}
+
+/** Writes the days late, or that they are not known; an empty text if lateness does not count. */
+export function latenessText({ status, lateDays, isTimeUnknown, override }: Grade): string {
+  // Lateness does not reduce points by hand.
+  if (status !== "graded" || override) return "";
+  return isTimeUnknown ? "hand-in time unknown" : daysText(lateDays);
+}
+
+function daysText(days: number): string {
+  return days === 0 ? "" : `${days} ${days === 1 ? "day" : "days"} late`;
+}
+
+/** Says which of several attempts counts, and why; an empty text if there is only one. */
+function attemptText({ attempt, status }: Grade, settings: ClassSettings): string {
+  if (!attempt || status === "missing" || status === "refused") return "";
+  const { counts, of, hash, latest, handedIn } = attempt;
+  const time = handedIn === undefined ? "whose hand-in time is not known" : `of ${dateText(handedIn, settings)}`;
+  const why = counts === "last on time" && hash === latest ? "latest" : counts;
+  return `Of ${of} attempts, the one ${time} counts: the ${why}.`;
+}
+
+/** Explains a refusal and the next step to the student. */
+function refusal({ task, grade, refusals }: Standing): Html {
+  const next = html`
+<p>Next step: type <code>npm run pack -- ${task.split("-")[0]}</code> in the folder of the course, and hand in the archive that this command writes.
+If the task takes no more work, ask your instructor.</p>`;
+  return html`<p>The files that were handed in could not be graded${refusals.length === 0 ? "." : ":"}</p>
+${refusals.length > 0 && html`<ul>${refusals.map((problem) => html`<li>${forStudent(problem)}</li>`)}</ul>`}${!grade?.override && next}`;
+}
+
+/** Writes the time of a hand-in and the student's own deadline, as far as they are known, and the files that are not there. */
+function remarksOn(attempt: CollectedSubmission, settings: ClassSettings): Html[] {
+  const { student, task, handedIn, markedLate, leftOut, lacks = [] } = attempt;
+  const due = settingsFor(settings, student).tasks[task]?.due;
+  // A platform's mark tells only that the work is late, so its time is the earliest possible one.
+  const handed = handedIn && `Handed in ${dateText(handedIn, settings)}${markedLate ? " or later" : ""}.`;
+  const notTaken = leftOut.map(({ path, why }, index) => html`${index > 0 && ", "}<code>${path}</code> (${why})`);
+  return paragraphs(
+    joined(" ", handed, due && `Due ${dateText(due, settings)}.`),
+    notTaken.length > 0 && html`Not taken: ${notTaken}`,
+    lacks.length > 0 && `Missing, and part of the starter: ${lacks.join(", ")}`,
+  );
+}
+
+/** Writes the time of a hand-in as an instructor checks it, such as `20 Dec 2026, 10:05, 2 days late`. */
+export function handInText(submission: CollectedSubmission, settings: ClassSettings): string {
+  const { student, task, handedIn } = submission;
+  if (handedIn === undefined) return "hand-in time unknown";
+  const late = daysText(latenessOf(task, submission, 0, settingsFor(settings, student)).lateDays);
+  return joined(", ", dateText(handedIn, settings), late);
+}
+
+/** Writes a moment by the clock of the class, such as `30 Nov 2026, 12:30`. */
+function dateText(moment: string, { timeZone }: ClassSettings): string {
+  return DateTime.fromISO(moment, { zone: timeZone ?? zoneHere(), locale: "en" }).toFormat("d LLL yyyy, HH:mm");
+}
+
+function requirements(records: readonly ToldRecord[]): Html {
   const rows = records.map(({ id, title, status, message, points, outOf, coverage }) => {
     // The sum of concealed requirements has a count in its message, and no status of its own.
     return [id, title, id === "hidden" ? message : status, `${points} of ${outOf}`, coverage];
@@ -86,28 +169,18 @@ function failureSections(records: readonly RequirementRecord[], report: Report, 
     const said = comment && html`<p class="comment">${comment}</p>`;
     const told = failed.filter((record) => reader === "instructor" || !isConcealed(report.data.settings, record));
     if (told.length === 0) return said ? html`<h3>A hidden requirement</h3>${said}` : html``;
-    const [{ id, title }] = told as [RequirementRecord];
+    const { id, title, exercise, message, run, trace, hint } = told[0]!;
+    const links = told.flatMap((one) => reviewLink(report, one.exercise, one.id) ?? []);
     const heading = told.length === 1 ? `${id}: ${title}` : told.map((one) => one.id).join(", ");
     const isAll = told.length > 1 && failed.length === records.length;
-    const known = reader === "instructor" ? knownMistakes(told, report) : undefined;
-    return html`<h3>${isAll ? "All requirements" : heading}</h3>${mistake(told[0]!, html`${known}\n${said}`)}`;
-  });
-}
 
-function mistake({ message, run, trace, hint, exercise }: RequirementRecord, remarks: Html): Html {
-  return html`<p>${message}</p>
-${remarks}
+    return html`<h3>${isAll ? "All requirements" : heading}</h3><p>${message}</p>
+${reader === "instructor" && links.length > 0 && html`<p>Known mistakes, and what to ask:${links.map((link) => html` ${link}`)}</p>`}
+${said}
 ${picture(run, message)}
-${hint === "" ? undefined : html`<p>For a question that helps: <code>npm run hint -- ${exercise.split("-")[0]} ${hint}</code></p>`}
-${trace === "" ? undefined : html`<details><summary>Replay this run on your computer</summary><pre>npm run replay -- ${trace}</pre></details>`}`;
-}
-
-function knownMistakes(failed: readonly RequirementRecord[], report: Report): Html | undefined {
-  const links = failed.flatMap(({ exercise, id }) => {
-    const address = reviewAddress(report, exercise, id);
-    return address === undefined ? [] : [html` ${linked(id, address)}`];
+${hint && html`<p>For a question that helps: <code>npm run hint -- ${exercise.split("-")[0]} ${hint}</code></p>`}
+${trace && html`<details><summary>Replay this run on your computer</summary><pre>npm run replay -- ${trace}</pre></details>`}`;
   });
-  return links.length === 0 ? undefined : html`<p>Known mistakes, and what to ask:${links}</p>`;
 }
 
 /** Words in which a grade says what was searched, for readers of a page without the course beside them. */

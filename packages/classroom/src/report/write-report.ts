@@ -1,13 +1,12 @@
-/** A class's report: the instructor's first page with points, the hardest requirements and misconceptions, and the files of all pages. */
+/** A class's report: the files of all pages, and the instructor's first page with points, open decisions, the hardest requirements and misconceptions. */
 import { join } from "node:path";
 import { classFolder, grouped, writeFolder } from "@workbook/intake";
-import { type ClassData, isHandedInSince, readClass, whyEmpty } from "../exports/class-data.ts";
-import { lookAt } from "../look-at.ts";
+import { joined } from "../exports/results-files.ts";
+import { type ClassData, readClass, type Standing, standingOf, standingsOfGrades } from "../graded-class.ts";
 import { type Cluster, clustersOf } from "./clusters.ts";
-import { latenessText } from "./grade-text.ts";
-import { type Html, html, linked, page, picture, type Report, reviewAddress, studentLinks, table } from "./page.ts";
+import { type Html, html, page, picture, type Report, reviewLink, studentLinks, table } from "./page.ts";
 import { similarityPage } from "./similarity.ts";
-import { studentPage } from "./student-page.ts";
+import { latenessText, studentPage } from "./student-page.ts";
 
 /**
  * Writes the report in the class's folder: `index.html` and `instructor/` for the instructor, `students/` for the students.
@@ -40,7 +39,10 @@ const shownAtOnce = 5;
 function overviewPage(report: Report): string {
   const { data, clusters } = report;
   const { students, tasks, settings, gradebook } = data;
-  const rows = students.map(({ id }) => [studentLinks(data, [id]), ...tasks.map((task) => heat(data, id, task))]);
+  const rows = students.map(({ id }) => [
+    studentLinks(data, [id]),
+    ...tasks.map((task) => heat(standingOf(data, id, task))),
+  ]);
   const header = ["student", ...tasks.map((task) => `${task}, of ${settings.tasks[task]?.worth}`)];
   return page(
     settings.name,
@@ -56,19 +58,14 @@ ${clusters.map((cluster, index) => clusterSection(cluster, index < shownAtOnce, 
 }
 
 /** A cell with the points of a student for a task, or the reason why there are none. */
-function heat(data: ClassData, student: string, task: string): Html {
-  const grade = data.gradeOf(student, task);
-  const since = grade && isHandedInSince(data, grade) ? "handed in since" : "";
-  const gap = whyEmpty(data, student, task);
-  const words = (...all: readonly (string | number)[]) => all.filter((word) => word !== "").join(", ");
-  if (!grade || gap !== undefined)
-    return html`<td class="none">${gap === "not graded" ? gap : words(gap ?? "not graded", since)}</td>`;
+function heat({ grade, gap, isOld }: Standing): Html {
+  const since = isOld && gap !== "not graded" && "handed in since";
+  if (!grade || gap) return html`<td class="none">${joined(", ", gap, since)}</td>`;
   const { status, final, worth, attempt, override } = grade;
   const share = final / worth;
   const kind = status !== "graded" ? "none" : share >= 0.995 ? "full" : share >= 0.5 ? "part" : "low";
-  const isEarlier = attempt !== undefined && attempt.hash !== attempt.latest && !override;
-  const remarks = [status === "graded" ? "" : status, latenessText(grade), override ? "by hand" : ""];
-  return html`<td class="number ${kind}">${words(final, ...remarks, isEarlier ? "an earlier attempt" : "", since)}</td>`;
+  const choice = override ? "by hand" : attempt?.hash !== attempt?.latest && "an earlier attempt";
+  return html`<td class="number ${kind}">${joined(", ", `${final}`, status !== "graded" && status, latenessText(grade), choice, since)}</td>`;
 }
 
 function hardest(report: Report): Html {
@@ -76,32 +73,28 @@ function hardest(report: Report): Html {
   const graded = gradebook.grades.filter(({ status }) => status === "graded");
   const records = graded.flatMap((grade) => resultOf(grade)?.records ?? []);
   const counts = [...grouped(records, ({ exercise, id }) => `${exercise} ${id}`)].map(([name, own]) => {
+    const { exercise, id, title } = own[0]!;
     const passed = own.filter(({ status }) => status === "passed").length;
-    return { name, ...own[0]!, passed, all: own.length };
+    return {
+      share: passed / own.length,
+      row: [reviewLink(report, exercise, id, name) ?? name, title, `${passed} of ${own.length}`],
+    };
   });
-  const sorted = counts.sort((a, b) => a.passed / a.all - b.passed / b.all);
+  const rows = counts.sort((a, b) => a.share - b.share).map(({ row }) => row);
   return table(
     "Requirements; the first are passed by the fewest submissions",
     ["requirement", "says", "passed by"],
-    sorted.map(({ name, exercise, id, title, passed, all }) => {
-      return [linked(name, reviewAddress(report, exercise, id)), title, `${passed} of ${all}`];
-    }),
+    rows,
   );
 }
 
-function clusterSection(
-  { name, students, requirements, example, comment }: Cluster,
-  open: boolean,
-  report: Report,
-): Html {
-  const { exercise, message, run } = example;
-  const failed = [...requirements].map(
-    ([id, title]) => html`<li>${linked(id, reviewAddress(report, exercise, id))}: ${title}</li>`,
-  );
-  return html`<section id="${name}"><details${open ? html` open` : undefined}><summary><h3>${students.length} × ${exercise}: ${message}</h3></summary>
+function clusterSection(cluster: Cluster, open: boolean, report: Report): Html {
+  const { name, students, requirements, comment } = cluster;
+  const { exercise, message, run } = cluster.example;
+  return html`<section id="${name}"><details${open && " open"}><summary><h3>${students.length} × ${exercise}: ${message}</h3></summary>
 ${comment && html`<p class="comment">${comment}</p>`}
 <p class="muted">cluster <code>${name}</code>: ${studentLinks(report.data, students)}</p>
-<ul>${failed}</ul>
+<ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>
 ${picture(run, message)}</details></section>`;
 }
 
@@ -114,4 +107,50 @@ function decisions(data: ClassData): Html {
   });
   return html`${table("Work that needs a decision", ["student", "task", "why", "next step"], rows)}
 <p>After each change, type the command again. It also gives points by hand: <code>npm run class -- CLASS --student ID --points N --reason TEXT</code></p>`;
+}
+
+/** Work at which an instructor has to look, with the reason and the next step. Without a student, nobody knows whose work it is. */
+export interface Look {
+  readonly student?: string;
+  readonly task?: string;
+  readonly why: string;
+  readonly next: string;
+}
+
+/** Lists the students whose grade needs a decision, and the work that was not taken. */
+export function lookAt(data: ClassData): Look[] {
+  const students = standingsOfGrades(data).flatMap((standing) => {
+    const [why, next = ""] = standing.grade.override ? [] : reasonFor(standing, data);
+    return why === undefined ? [] : { student: standing.student, task: standing.task, why, next };
+  });
+  const strangers = data.collection.strangers.map(({ source, why }) => {
+    const [reason = "", ...next] = why.split("; ");
+    return { why: `${shortened(source)}: ${reason}`, next: next.join("; ") };
+  });
+  return [...students, ...strangers];
+}
+
+function reasonFor(standing: Standing, { settings }: ClassData): [why?: string, next?: string] {
+  const { task, grade, result, records, isOld, refusals } = standing;
+  const again = `let the student type npm run pack -- ${task.slice(0, 2)}, and upload the archive`;
+  if (isOld && (grade?.status === "refused" || grade?.status === "fault"))
+    return ["handed in again since: grade the class again"];
+  if (grade?.status === "refused") {
+    // Work that was not taken is there already, and only the instructor can say whose it is.
+    const [, advice = again] =
+      /was not taken, and can be this student's: [^;]*; (.*)$/.exec(refusals.at(-1) ?? "") ?? [];
+    return [refusals.map(shortened).join("; ") || "nothing could be collected", `${advice}; or give points by hand`];
+  }
+  if (grade?.status === "fault")
+    return [`no verdict: ${result?.sentence}`, "look at the code, and give points by hand"];
+  if (grade?.status === "graded" && records.every(({ status }) => status === "not-started"))
+    return ["handed in the unchanged starter", again];
+  if (grade?.isTimeUnknown && settings.late.percentADay > 0)
+    return ["the time of the hand-in is not known, so the work is not late", "look it up on your platform"];
+  return [];
+}
+
+/** Removes the place of the class's copy from the path of a download. */
+function shortened(text: string): string {
+  return text.replace(/\S*[/\\]downloads[/\\]works[/\\]\w+[/\\]/g, "");
 }

@@ -1,14 +1,43 @@
-/** The platforms: where they put a submission, what they expect, and how long they wait. */
+/** The platforms that grade where students upload: where they put a submission, what they expect, and how long they wait. */
 import { chmodSync, existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type ClassSettings, People, settingsFor, writeWhole } from "@workbook/intake";
+import {
+  type ClassSettings,
+  classSettingsSchema,
+  People,
+  settingsFor,
+  studentSchema,
+  writeWhole,
+} from "@workbook/intake";
 import { z } from "zod";
-import type { ClassRules, Platform } from "../class-rules.ts";
-import type { Graded, Received } from "./grade-submission.ts";
-import { githubFiles, gradescopeFile, prairieLearnFile } from "./results.ts";
+import { type Graded, githubFiles, gradescopeFile, prairieLearnFile } from "../../exports/results-files.ts";
+
+/** A platform, as the command line names it. */
+export type Platform = "gradescope" | "prairielearn" | "github";
+
+/** The name of the file with the rules, in the grader's folder. */
+export const rulesFile = "autograder.json";
+
+/** The schema of the file. */
+export const classRulesSchema = z.strictObject({
+  schema: z.literal("workbook.autograder/1"),
+  task: z.string(),
+  /** The class's settings, with this task alone. */
+  settings: classSettingsSchema,
+  /** The students, if some of them have extensions: the autograder then has to know whose work it grades. */
+  students: z.array(studentSchema),
+});
+/** The rules of a class for one task. */
+export type ClassRules = z.infer<typeof classRulesSchema>;
 
 /** The place of one submission on a platform. */
-export interface Site extends Received {
+export interface Site {
+  /** The class's settings, with the deadline of this submission's students. */
+  readonly settings: ClassSettings;
+  /** The folder or the archive that was handed in. */
+  readonly from: string;
+  /** The time at which the platform received it, if that decides lateness. */
+  readonly receivedAt?: string | undefined;
   /** Folders with requirements, results, or other people's data. */
   readonly private: readonly string[];
   /** Seconds after which the platform ends the grader. */
@@ -17,49 +46,55 @@ export interface Site extends Received {
   write(graded: Graded | undefined): void;
 }
 
-/**
- * Finds the submission on a platform.
- * @param words the platform's folder where it is not the usual one; on GitHub, the archive and a folder for the results
- */
-export function siteOf(platform: Platform, rules: ClassRules, words: readonly string[]): Site {
-  if (platform === "gradescope") return gradescope(rules, words[0] ?? "/autograder");
-  if (platform === "prairielearn") return prairieLearn(rules, words[0] ?? "/grade");
-  const [from, results] = words;
-  if (from === undefined || results === undefined) throw new Error("name the archive, and a folder for the results");
-  return github(rules, from, results);
-}
+/** Finds the submission on each platform. The words name its folder where it is not the usual one. */
+export const sites: Readonly<Record<Platform, (rules: ClassRules, ...words: string[]) => Site>> = {
+  gradescope(rules, home = "/autograder") {
+    const { created_at: createdAt, users = [] } = readMetadata(join(home, "submission_metadata.json")) ?? {};
+    const settings = withExtension(rules, users);
+    return {
+      from: join(home, "submission"),
+      settings,
+      receivedAt: createdAt?.toISOString(),
+      private: ["source", "results", "submission"].map((name) => join(home, name)),
+      seconds: 600,
+      write: (graded) => writeResults(home, gradescopeFile(graded, settings)),
+    };
+  },
+  // PrairieLearn takes points for lateness by the rules of its assessments.
+  prairielearn({ settings }, home = "/grade") {
+    const write: Site["write"] = (graded) => writeResults(home, prairieLearnFile(graded, settings, Date.now()));
+    return { from: join(home, "student"), settings, private: [home], seconds: 600, write };
+  },
+  // The dates of commits can be forged, so lateness is left to `grade-class`.
+  github({ settings }, from, results) {
+    if (from === undefined || results === undefined) throw new Error("name the archive, and a folder for the results");
+    const write: Site["write"] = (graded) => {
+      for (const [name, text] of Object.entries(githubFiles(graded, settings, Date.now())))
+        writeWhole(join(results, name), `${text}\n`);
+    };
+    return { from, settings, private: [results, dirname(from)], seconds: 900, write };
+  },
+};
 
 const metadataSchema = z.object({
   created_at: z.string().pipe(z.coerce.date()),
   users: z.array(z.object({ name: z.string().nullish(), email: z.string().nullish() })).default([]),
 });
-type Metadata = z.output<typeof metadataSchema>;
 
 /** Reads what Gradescope says of a submission. Without it, work is graded and does not count as late. */
-function readMetadata(file: string): Partial<Metadata> {
+function readMetadata(file: string) {
   try {
     return metadataSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   } catch {
-    return {};
+    return undefined;
   }
 }
 
-function gradescope(rules: ClassRules, home: string): Site {
-  const { created_at: createdAt, users = [] } = readMetadata(join(home, "submission_metadata.json"));
-  const settings = withExtension(rules, users);
-  const file = join(home, "results", "results.json");
-  return {
-    from: join(home, "submission"),
-    settings,
-    receivedAt: createdAt?.toISOString(),
-    private: ["source", "results", "submission"].map((name) => join(home, name)),
-    seconds: 600,
-    write: (graded) => writeJson(file, gradescopeFile(graded, settings)),
-  };
-}
-
 /** The deadline of the submission's students. A group has the latest deadline of its members. */
-function withExtension({ settings, students, task }: ClassRules, users: Metadata["users"]): ClassSettings {
+function withExtension(
+  { settings, students, task }: ClassRules,
+  users: z.output<typeof metadataSchema>["users"],
+): ClassSettings {
   const register = new People(students);
   const own = users.flatMap(({ name, email }) => {
     const found = register.find({ name: name ?? "", marks: [email ?? ""] });
@@ -69,39 +104,13 @@ function withExtension({ settings, students, task }: ClassRules, users: Metadata
   return own.sort((a, b) => dueOf(b) - dueOf(a))[0] ?? settings;
 }
 
-/** PrairieLearn takes points for lateness by the rules of its assessments. */
-function prairieLearn({ settings }: ClassRules, home: string): Site {
-  const file = join(home, "results", "results.json");
-  return {
-    from: join(home, "student"),
-    settings,
-    private: [home],
-    seconds: 600,
-    write: (graded) => writeJson(file, prairieLearnFile(graded, settings, Date.now())),
-  };
-}
-
-/** The dates of commits can be forged, so lateness is left to `grade-class`. */
-function github({ settings }: ClassRules, from: string, results: string): Site {
-  return {
-    from,
-    settings,
-    private: [results, dirname(from)],
-    seconds: 900,
-    write(graded) {
-      for (const [name, text] of Object.entries(githubFiles(graded, settings, Date.now())))
-        writeWhole(join(results, name), `${text}\n`);
-    },
-  };
-}
-
 /** Half of a pair of code units, and characters that are none. Databases and queues refuse a result that has one. */
 const unstorable = /\p{Surrogate}|[\0\ufffe\uffff]/gu;
 
-function writeJson(file: string, results: object): void {
+function writeResults(home: string, results: object): void {
   const storable = (_: string, value: unknown) =>
     typeof value === "string" ? value.replace(unstorable, "\ufffd") : value;
-  writeWhole(file, `${JSON.stringify(results, storable, 1)}\n`);
+  writeWhole(join(home, "results", "results.json"), `${JSON.stringify(results, storable, 1)}\n`);
 }
 
 /**

@@ -1,0 +1,212 @@
+/**
+ * The archive that grades one task on a platform: the files that the platform expects, the rules of the class, and the part of the course that
+ * judges the task. It holds the hidden requirements, so students must not get it.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { exerciseIds, readExercise } from "@workbook/grading";
+import {
+  classFolder,
+  contentsOf,
+  filesBelow,
+  namesAt,
+  readClassSettings,
+  readData,
+  readRoster,
+} from "@workbook/intake";
+import { build, type Plugin } from "esbuild";
+import { z } from "zod";
+import { hashOf, requireLockedGrader } from "../grade/results.ts";
+import { type ClassRules, type Platform, rulesFile } from "./run/platforms.ts";
+
+/** The packages of a lock file, by path. */
+type LockedPackages = Readonly<Record<string, object>>;
+
+/** An autograder to write. */
+export interface AutograderOptions {
+  /** The course's folder. */
+  readonly root: string;
+  readonly platform: Platform;
+  /** The task's id. */
+  readonly task: string;
+  /** The class's folder, whose settings count; without one, no work is late. */
+  readonly classDir?: string | undefined;
+  /** Finds the packages of the lock file that the grader needs. */
+  readonly reachable: (packages: LockedPackages) => LockedPackages;
+}
+
+/** The grader's folder in the archive of each platform. */
+const graderFolder = { gradescope: "grader", prairielearn: "question/tests/grader", github: "grader" } as const;
+const home = "packages/classroom";
+/** The programs that grade on a platform, by path from the grader's folder. */
+const programs = [`${home}/src/autograder/run/main.ts`, `${home}/src/grade/job-process.ts`];
+const ofPackage = ["src", "setup", "tsconfig.json"];
+const ofTask = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
+/** Parts of every exercise: the starters and titles tell work for this task from work for others. */
+const ofOthers = ["given", "starter", "exercise.json"];
+
+/** The files of an autograder, by path in its archive. */
+export async function autograderFiles(options: AutograderOptions): Promise<ReadonlyMap<string, string | Buffer>> {
+  const { root, platform, task, classDir } = options;
+  const rules = rulesFor(root, task, classDir);
+  const files = new Map<string, string | Buffer>();
+  // The container gets the version of Node.js that runs this command.
+  const values: Readonly<Record<string, string>> = { task, number: task.slice(0, 2), node: process.versions.node };
+  const filled = (text: string) => text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => values[name]!);
+  for (const [path, text] of contentsOf(join(import.meta.dirname, "files", platform)))
+    files.set(path, filled(`${text}`));
+  if (platform === "prairielearn") {
+    files.set("question/info.json", questionOf(root, task, rules.settings.name));
+    // The image serves all tasks. Their manifests hold no requirement.
+    for (const [path, data] of manifestsOf(await workspacesOf(root, exerciseIds(root)), options))
+      files.set(`image/manifests/${path}`, json(data));
+  }
+  const [folder, workspaces] = [graderFolder[platform], await workspacesOf(root, [task])];
+  const packages = workspaces.filter(({ folder }) => !folder.startsWith("exercises/"));
+  const parts = [
+    "tsconfig.base.json",
+    ...packages.flatMap(({ folder }) => ofPackage.map((name) => `${folder}/${name}`)),
+    ...exerciseIds(root).flatMap((id) => (id === task ? ofTask : ofOthers).map((name) => `exercises/${id}/${name}`)),
+  ];
+  const sources = parts.flatMap((part) => filesBelow(root, part)).filter((path) => !path.endsWith(".md"));
+  for (const path of sources) files.set(`${folder}/${path}`, readFileSync(join(root, path)));
+  for (const [path, data] of manifestsOf(workspaces, options)) files.set(`${folder}/${path}`, json(data));
+  return files.set(`${folder}/${rulesFile}`, json(rules));
+}
+
+function json(value: unknown): string {
+  return `${JSON.stringify(value, null, 1)}\n`;
+}
+
+/**
+ * Reads the rules of a class for one task.
+ *
+ * @param dir the class's folder; without one, no work is late
+ * @throws Error when the class does not have the task, or is to be graded by another grader
+ */
+export function rulesFor(root: string, task: string, dir: string | undefined): ClassRules {
+  const folder = dir === undefined ? undefined : classFolder(dir);
+  const late = { graceMinutes: 0, percentADay: 0 };
+  const settings: ClassRules["settings"] = folder
+    ? readClassSettings(folder.settings)
+    : { schema: "workbook.class/1", name: "the course", tasks: { [task]: { worth: 100 } }, late };
+  const own = settings.tasks[task];
+  if (!own)
+    throw new Error(`${folder?.settings} does not have ${task}; it has ${Object.keys(settings.tasks).join(", ")}`);
+  if (folder && existsSync(folder.grader)) requireLockedGrader(folder.grader, root, [task]);
+  // Platforms count 100 points. In the class's own scale, a grade of a task that is worth 1 point would be rounded too far.
+  const inHundreds = { ...settings, tasks: { [task]: { ...own, worth: 100 } } };
+  const students = folder && own.extensions ? readRoster(folder.roster) : [];
+  return { schema: "workbook.autograder/1", task, settings: inHundreds, students };
+}
+
+/**
+ * The identifier of a question in PrairieLearn: always the same one for the same class and task. With another one, a new version of the
+ * question would replace the old one and its submissions.
+ */
+export function identifierOf(className: string, task: string): string {
+  // The digits 8 mark an identifier of the user's own making.
+  return hashOf(JSON.stringify([className, task]), 32).replace(/(.{8})(.{4}).(...).(...)/, "$1-$2-8$3-8$4-");
+}
+
+/** The question's description for PrairieLearn. */
+function questionOf(root: string, task: string, className: string): string {
+  const { id, title, subtrack } = readExercise(root, task);
+  const info = {
+    uuid: identifierOf(className, id),
+    title,
+    topic: subtrack,
+    type: "v3",
+    singleVariant: true,
+    gradingMethod: "External",
+    externalGradingOptions: {
+      enabled: true,
+      image: "YOUR-ACCOUNT/workbook-grader",
+      entrypoint: "/grade/tests/run.sh",
+      timeout: 600,
+    },
+  };
+  return `${JSON.stringify(info, null, 2)}\n`;
+}
+
+/** The parts of a `package.json` that a grader needs. */
+const manifestSchema = z.object({
+  name: z.string(),
+  version: z.string(),
+  type: z.string(),
+  imports: z.unknown().optional(),
+  exports: z.unknown().optional(),
+  dependencies: z.record(z.string(), z.string()).default({}),
+});
+
+/** Finds the workspaces that judge these tasks, and all that they depend on. */
+async function workspacesOf(root: string, tasks: readonly string[]) {
+  const known = ["packages", "exercises", "solutions"]
+    .flatMap((above) => namesAt(join(root, above)).map((name) => `${above}/${name}`))
+    .filter((folder) => existsSync(join(root, folder, "package.json")))
+    .map((folder) => ({ folder, manifest: readData(join(root, folder, "package.json"), manifestSchema) }));
+  const isOwn = (name: string) => name.startsWith("@workbook/");
+  const wanted = [home, ...tasks.map((task) => `exercises/${task}`)];
+  const found = new Set(known.filter(({ folder }) => wanted.includes(folder)));
+  // A set also goes through what is added on the way.
+  for (const { manifest } of found)
+    for (const name of Object.keys(manifest.dependencies).filter(isOwn)) {
+      const next = known.find((one) => one.manifest.name === name);
+      if (!next) throw new Error(`${manifest.name} depends on ${name}, which is no workspace of the course`);
+      found.add(next);
+    }
+  const imported = await importedPackages(root);
+  for (const { folder, manifest } of found)
+    if (folder === home || folder === "packages/intake")
+      for (const name of Object.keys(manifest.dependencies))
+        if (!isOwn(name) && !imported.has(name)) delete manifest.dependencies[name];
+  return [...found].sort((a, b) => (a.folder < b.folder ? -1 : 1));
+}
+
+/** Leaves the packages from outside the course out of a bundle. */
+const outside: Plugin = {
+  name: "outside",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^[^./#]/ }, ({ path, kind }) =>
+      kind === "entry-point" || path.startsWith("@workbook/") ? undefined : { path, external: true },
+    ),
+};
+
+/** Lists the packages from outside the course that the programs import. A platform installs no others, so its container is ready sooner. */
+async function importedPackages(root: string): Promise<ReadonlySet<string>> {
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: programs,
+    bundle: true,
+    write: false,
+    metafile: true,
+    outdir: "unused",
+    format: "esm",
+    platform: "node",
+    logLevel: "silent",
+    plugins: [outside],
+  });
+  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
+  // The package of `csv-parse/sync` is `csv-parse`.
+  const packageOf = (path: string) => /^(@[^/]+\/)?[^/]+/.exec(path)![0];
+  return new Set(imports.filter(({ external }) => external).map(({ path }) => packageOf(path)));
+}
+
+/** Lists the `package.json` files and the lock file of a grader, with which npm installs what it needs and no more. */
+function manifestsOf(workspaces: Awaited<ReturnType<typeof workspacesOf>>, { root, reachable }: AutograderOptions) {
+  const read = (name: string) => JSON.parse(readFileSync(join(root, name), "utf8"));
+  const { name, version, engines } = read("package.json");
+  const top = { name, version, workspaces: workspaces.map(({ folder }) => folder), engines };
+  const lock: { packages: LockedPackages } = read("package-lock.json");
+  const isOutside = ([path, locked]: [string, object]) => path.startsWith("node_modules/") && !("link" in locked);
+  const packages = Object.fromEntries([...Object.entries(lock.packages).filter(isOutside), ["", top]]);
+  for (const { folder, manifest } of workspaces) {
+    packages[folder] = { name: manifest.name, version: manifest.version, dependencies: manifest.dependencies };
+    packages[`node_modules/${manifest.name}`] = { resolved: folder, link: true };
+  }
+  return new Map<string, object>([
+    ["package.json", { ...top, private: true, type: "module" }],
+    ["package-lock.json", { ...lock, packages: reachable(packages) }],
+    ...workspaces.map(({ folder, manifest }) => [`${folder}/package.json`, manifest] as const),
+  ]);
+}

@@ -1,0 +1,164 @@
+/** Changes that commands make in a class's folder: the lock that each of them holds, a new setting, and the deletion of a student. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { findRoot } from "@workbook/grading";
+import {
+  type ClassFolder,
+  classFolder,
+  collectionSchema,
+  namesAt,
+  readClassSettings,
+  readData,
+  readRoster,
+  readText,
+  rosterWithout,
+  studentNamed,
+  taskCalled,
+  taskNamed,
+  unwritten,
+  writeData,
+  writeWhole,
+  writtenJson,
+  zoneHere,
+} from "@workbook/intake";
+import { applyEdits, getNodeValue, type JSONPath, modify } from "jsonc-parser";
+import { gradebookSchema, readOverrides } from "./grade/gradebook.ts";
+import { attemptsAt } from "./grade/make-gradebook.ts";
+import { graderHash, keyOf } from "./grade/results.ts";
+
+/**
+ * Takes a class for this process: two would write the same files, or one what the other reads.
+ *
+ * @returns gives it free again
+ * @throws Error when another process has it that still runs, or when nothing can be written there; a killed one's claim is void
+ */
+export function lockClass(dir: string): () => void {
+  const file = join(dir, "grading.lock");
+  const claim = () => writeFileSync(file, String(process.pid), { flag: "wx" });
+  try {
+    claim();
+  } catch (error) {
+    if (!existsSync(dir)) throw new Error(`there is no folder ${dir}; give the class's folder`);
+    if ((error as NodeJS.ErrnoException).code !== "EEXIST") {
+      // A full disk takes the file's name, and not what it holds.
+      if (existsSync(file)) rmSync(file);
+      throw unwritten(dir, error as NodeJS.ErrnoException);
+    }
+    const holder = Number(readFileSync(file, "utf8"));
+    if (isRunning(holder)) throw new Error(`process ${holder} is at work on ${dir}; wait for it, or end it`);
+    rmSync(file);
+    claim();
+  }
+  return () => rmSync(file, { force: true });
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return pid > 0 && process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
+  }
+}
+
+/** A change of the settings. */
+export interface SettingsChange {
+  /** The task's id, number or title. */
+  readonly task: string;
+  readonly due?: string | undefined;
+  readonly worth?: number | undefined;
+  /** The student whose deadline changes, by id, address or name; without one, it is that of all. */
+  readonly student?: string | undefined;
+  /** The assignment in the platform's gradebook. */
+  readonly column?: string | undefined;
+  /** The percentage that each day of delay costs in all tasks. */
+  readonly late?: number | undefined;
+}
+
+/**
+ * Changes a task, or adds it to the class. All else in `class.json` stays as the instructor has written it. Without settings, the class gets its first ones.
+ * @throws Error when a value is wrong; the file is then as it was
+ */
+export function changeSettings({ dir, settings, roster }: ClassFolder, change: SettingsChange): void {
+  const { task, due, worth, student, column, late } = change;
+  const isNew = !existsSync(settings);
+  const first = { schema: "workbook.class/1", name: basename(dir), timeZone: zoneHere(), tasks: {} };
+  const before = isNew ? `${JSON.stringify(first, null, 2)}\n` : readText(settings, () => {});
+  let { text, root } = writtenJson(settings, before);
+  const set = (path: JSONPath, value: unknown) => {
+    const formattingOptions = { insertSpaces: true, tabSize: 2 };
+    if (value !== undefined) text = applyEdits(text, modify(text, path, value, { formattingOptions }));
+  };
+  const tasks: Record<string, { extensions?: object } | null> = getNodeValue(root).tasks ?? {};
+  const id = taskNamed(findRoot(import.meta.dirname), task);
+  const key = Object.keys(tasks).find((name) => taskCalled(name) === id) ?? id;
+  if (!tasks[key]) set(["tasks", key], {});
+  set(["tasks", key, "worth"], worth);
+  set(["tasks", key, "column"], column);
+  set(["late", "percentADay"], late);
+  if (student === undefined) set(["tasks", key, "due"], due);
+  else if (due !== undefined) {
+    const students = existsSync(roster) ? readRoster(roster, () => {}) : [];
+    const own = studentNamed(students, student)?.id;
+    if (!own) throw new Error(`${roster} has no student ${student}; write the id, the address or the whole name`);
+    const known = Object.keys(tasks[key]?.extensions ?? {}).find((name) => studentNamed(students, name)?.id === own);
+    set(["tasks", key, "extensions", known ?? own], due);
+  }
+  writeWhole(settings, text);
+  try {
+    readClassSettings(settings, () => {});
+  } catch (error) {
+    if (isNew) rmSync(settings);
+    else writeWhole(settings, before);
+    throw error;
+  }
+}
+
+/** One deletion, with its description. */
+export interface Forgetting {
+  readonly what: string;
+  /** Deletes the data. */
+  readonly carryOut: () => void;
+}
+
+/**
+ * Lists all data that a class holds about a student.
+ *
+ * @param root the course's folder
+ * @param dir the class's folder
+ * @returns the deletions; each waits for its `carryOut`
+ */
+export function forgetStudent(root: string, dir: string, student: string): Forgetting[] {
+  const folder = classFolder(dir);
+  const isOther = (one: { readonly student: string }) => one.student !== student;
+  const book = () => readData(folder.gradebook, gradebookSchema);
+  const collection = () => readData(folder.collected, collectionSchema);
+  const otherGrades = () => (existsSync(folder.gradebook) ? book().grades.filter(isOther) : []);
+  const otherWorks = () => (existsSync(folder.collected) ? collection().submissions.filter(isOther) : []);
+  const otherOverrides = () =>
+    readOverrides(folder.overrides)
+      .filter(isOther)
+      .map((one) => `${JSON.stringify(one)}\n`);
+  // The results behind other students' published grades stay, and so do those behind their next ones.
+  const works = otherWorks().flatMap(attemptsAt);
+  const graders = new Map([...new Set(works.map(({ task }) => task))].map((task) => [task, graderHash(root, task)]));
+  const next = works.map(({ task, hash }) => keyOf(task, hash, graders.get(task)!));
+  const needed = new Set([...otherGrades().map(({ key }) => key), ...next].map((key) => `${key}.json`));
+  const results = namesAt(folder.results).filter((name) => !needed.has(name));
+  const deletion = (path: string, what: string, change = (file: string) => rmSync(file, { recursive: true })) =>
+    existsSync(path) ? { what: `${path}: ${what}`, carryOut: () => change(path) } : undefined;
+  return [
+    deletion(folder.gradebook, "grades", (file) => writeData(file, { ...book(), grades: otherGrades() })),
+    deletion(folder.collected, "what was collected", (file) =>
+      writeData(file, { ...collection(), submissions: otherWorks() }),
+    ),
+    deletion(folder.overrides, "points given by hand", (file) => writeWhole(file, otherOverrides().join(""))),
+    deletion(folder.roster, "the roster's row", (file) => writeWhole(file, rosterWithout(file, student))),
+    deletion(join(folder.submissions, student), "submissions"),
+    deletion(join(folder.attempts, student), "earlier attempts"),
+    ...results.map((name) => deletion(join(folder.results, name), "a result that belongs to no other student")),
+    // Report and exports show other students, too. New ones will not show this student.
+    deletion(folder.report, "the report of the whole class, to be made anew"),
+    deletion(folder.exports, "the exports of the whole class, to be made anew"),
+    deletion(folder.downloads, "copies of downloads, which have the whole class"),
+  ].filter((one) => one !== undefined);
+}

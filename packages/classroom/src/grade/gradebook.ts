@@ -1,0 +1,134 @@
+/** The table of grades, and the points that an instructor gives by hand. Each entry by hand has a reason, and stays for ever. */
+import { existsSync, readFileSync } from "node:fs";
+import { attemptNames, type Tell, tellOnTerminal, writeWhole } from "@workbook/intake";
+import { z } from "zod";
+import { levelSchema } from "./results.ts";
+
+/** Points that an instructor has given by hand. */
+export const overrideSchema = z.strictObject({
+  at: z.iso.datetime({ offset: true }),
+  by: z.string().min(1),
+  student: z.string(),
+  task: z.string(),
+  /** Points out of 100. `null` returns to the grader's points. */
+  points: z.number().min(0).max(100).nullable(),
+  reason: z.string().min(1),
+});
+/** Points that an instructor has given by hand. */
+export type Override = z.infer<typeof overrideSchema>;
+
+/** The grade of one student for one task. */
+export const gradeSchema = z.strictObject({
+  student: z.string(),
+  name: z.string(),
+  task: z.string(),
+  /** The kind of grade. A `fault` has no points: the instructor has to look at the work. */
+  status: z.enum(["graded", "missing", "refused", "fault"]),
+  /** The result's key; empty without one. */
+  key: z.string(),
+  /** The grader's points, out of 100. */
+  points: z.number(),
+  /** Days late by the class's clock. A day that has begun counts; 0 means in time, within the grace period, or not known. */
+  lateDays: z.number().int().nonnegative(),
+  /** Tells that the hand-in time is not known, so that `lateDays` is 0 and means nothing. */
+  isTimeUnknown: z.literal(true).optional(),
+  /** Points out of 100 that lateness costs. */
+  penalty: z.number().nonnegative(),
+  override: overrideSchema.optional(),
+  /** The choice among several attempts. */
+  attempt: z
+    .strictObject({
+      /** The setting of the class. */
+      counts: z.enum(attemptNames),
+      /** The number of attempts. */
+      of: z.number().int().positive(),
+      /** The hash of the attempt that counts. */
+      hash: z.string(),
+      /** The time at which it was handed in, if that is known. */
+      handedIn: z.iso.datetime({ offset: true }).optional(),
+      /** The hash of the latest attempt when this grade was made. */
+      latest: z.string(),
+    })
+    .optional(),
+  /** The points that count, in the class's own scale. */
+  final: z.number(),
+  /** The full points, in the scale of `final`. */
+  worth: z.number(),
+});
+/** The grade of one student for one task. */
+export type Grade = z.infer<typeof gradeSchema>;
+
+/** Points out of 100 that count: points by hand, or else the grader's points minus the penalty for lateness. */
+export function countedPoints({ points, penalty, override }: Grade): number {
+  return override?.points ?? points - penalty;
+}
+
+/** The schema of `gradebook.json`. */
+export const gradebookSchema = z.strictObject({
+  schema: z.literal("workbook.gradebook/1"),
+  name: z.string(),
+  /** Hashes of the graders that gave the results. */
+  grader: z.string(),
+  level: levelSchema,
+  /** One grade for each student and task, in the order of the roster and of the tasks. */
+  grades: z.array(gradeSchema),
+});
+/** The table of grades. */
+export type Gradebook = z.infer<typeof gradebookSchema>;
+
+/**
+ * Reads all entries by hand, the oldest first.
+ * @throws Error for a line that is no entry; the message names the line
+ */
+export function readOverrides(file: string): Override[] {
+  const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
+  return lines.flatMap((line, index) => {
+    try {
+      return line.trim() === "" ? [] : overrideSchema.parse(JSON.parse(line));
+    } catch (error) {
+      const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+      throw new Error(`${file}:${index + 1} is no override: ${why}`);
+    }
+  });
+}
+
+/** Adds an entry. The whole file is written anew: half a line at its end would make it unreadable. */
+export function addOverride(file: string, override: Override): void {
+  const earlier = existsSync(file) ? readFileSync(file, "utf8").replace(/([^\n])$/, "$1\n") : "";
+  writeWhole(file, `${earlier}${JSON.stringify(overrideSchema.parse(override))}\n`);
+}
+
+/** Finds the entry that counts for a student and task: the last one, unless it takes back the earlier ones. */
+export function overrideFor(overrides: readonly Override[], student: string, task: string): Override | undefined {
+  const last = overrides.findLast((one) => one.student === student && one.task === task);
+  return last?.points === null ? undefined : last;
+}
+
+/** A number, perhaps with the full points or a percent sign: `16`, `16/20`, `16,5 of 20`, `80%`. */
+const writtenPoints =
+  /^\s*(?<number>\d+(?:\.\d+|,\d{1,2})?)\s*(?:(?<percent>%|percent)|(?:\/|(?:out )?of)\s*(?<scale>\d+(?:\.\d+|,\d{1,2})?))?\s*$/i;
+
+/**
+ * Reads points by hand. A number alone is out of 100, or out of the points that the task is worth: the smaller one that it fits.
+ * For a task worth 20, 16 means 16 of 20, and 80 means 80%.
+ *
+ * @param worth the full points in the class's own scale
+ * @param tell receives a sentence if a number alone is read as a share, because it could be meant as points
+ * @returns points out of 100
+ * @throws Error when they are out of range
+ */
+export function pointsGiven(text: string, worth: number, tell: Tell = tellOnTerminal): number {
+  const { number = "", percent, scale } = writtenPoints.exec(text)?.groups ?? {};
+  const numberOf = (digits: string) => Number(digits.replace(",", "."));
+  const points = number === "" ? Number.NaN : numberOf(number);
+  const scales = [Math.min(worth, 100), Math.max(worth, 100)].filter((one) =>
+    percent ? one === 100 : scale === undefined || one === numberOf(scale),
+  );
+  const outOf = scales.find((one) => points <= one);
+  if (outOf === undefined)
+    throw new Error(worth === 100 ? "give 0 to 100" : `give up to ${worth}/${worth}, or up to 100%`);
+  if (outOf === 100 && worth !== 100 && !percent && scale === undefined && points > 0)
+    tell(`${number} counts as ${number}%. To give points as the task counts them, write them as in ${worth}/${worth}.`);
+  // A computer takes 7.777 of 10 for 77.77000000000001%.
+  return Number(((points / outOf) * 100).toFixed(6));
+}
