@@ -226,7 +226,6 @@ function newList(folder: ClassFolder, tables: readonly Download[]): string[] {
     return [
       `${basename(list.path)} was not taken as the class list: it has another id for ${renamed.name}, ${renamed.id}. Export the list as before`,
     ];
-
   const said = (words: string, students: readonly Student[], advice = "") =>
     students.length === 0 ? [] : [`${words} ${students.map(({ id, name }) => `${name} (${id})`).join(", ")}${advice}`];
   const isUntouched = downloadsOf(folder).some(({ at }) => Math.abs(at - statSync(folder.roster).mtimeMs) < 1000);

@@ -2,6 +2,10 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import {
+  type ClassFolder,
+  type ClassSettings,
+  type CollectedSubmission,
+  type Collection,
   classFolder,
   collectionSchema,
   lastOnTime,
@@ -11,8 +15,8 @@ import {
   settingsFor,
 } from "@workbook/intake";
 import { countedPoints, type Grade, gradebookSchema } from "./grade/gradebook.ts";
-import { attemptsAt, byWork, counted, latenessOf, rounded } from "./grade/make-gradebook.ts";
-import { keyOf, type Result, Results } from "./grade/results.ts";
+import { attemptsAt, counted, finderOf, latenessOf, rounded } from "./grade/make-gradebook.ts";
+import { keyOf, Results } from "./grade/results.ts";
 
 /** A class with its grades. */
 export type ClassData = Readonly<ReturnType<typeof readClass>>;
@@ -26,18 +30,11 @@ export function readClass(dir: string) {
   const settings = readClassSettings(folder.settings);
   const stored = readData(folder.gradebook, gradebookSchema);
   const collection = readData(folder.collected, collectionSchema);
-  const submissions = byWork(collection.submissions);
-  // Lateness is judged by the settings of today: a student may have got an extension after the grading.
-  const grades = stored.grades.map((grade) => {
-    const { isTimeUnknown: _, final: __, override, ...judged } = grade;
-    const { student, task, status, points } = grade;
-    const last = submissions.get(`${student} ${task}`);
-    const attempt = last && attemptsAt(last).findLast(({ hash }) => hash === (grade.attempt ?? last).hash);
-    if (status !== "graded" || attempt?.handedIn === undefined || !(task in settings.tasks)) return grade;
-    return counted({ ...judged, ...latenessOf(task, attempt, points, settingsFor(settings, student)) }, override);
-  });
-  const [gradesByWork, results] = [byWork(grades), new Results(folder.results)];
-  const read = new Map<string, Result | undefined>();
+  const submissionOf = finderOf(collection.submissions);
+  const grades = stored.grades.map((one) => withLateness(one, submissionOf(one.student, one.task), settings));
+  const results = new Results(folder.results);
+  const collectedAt = statSync(folder.collected).mtimeMs;
+  const resultOf = remembered((key: string) => results.get(key));
   return {
     dir,
     settings,
@@ -46,15 +43,50 @@ export function readClass(dir: string) {
     tasks: Object.keys(settings.tasks),
     collection,
     /** The collected submission of a student for a task, if there is one. */
-    submissionOf: (student: string, task: string) => submissions.get(`${student} ${task}`),
+    submissionOf,
     /** The time of the last collection, in milliseconds since 1970. */
-    collectedAt: statSync(folder.collected).mtimeMs,
+    collectedAt,
+    /** The time of the last download with work for a task, if the class keeps its downloads; or else that of the last collection. */
+    downloadedAt: remembered((task: string) => downloadedAt(folder, collection, task, collectedAt)),
     gradebook: { ...stored, grades },
     /** The grade of a student for a task, if there is one. */
-    gradeOf: (student: string, task: string) => gradesByWork.get(`${student} ${task}`),
+    gradeOf: finderOf(grades),
     /** The result behind a grade, if there is one. */
-    resultOf: ({ key }: Grade) => read.get(key) ?? read.set(key, results.get(key)).get(key),
+    resultOf: ({ key }: Grade) => resultOf(key),
+    /** Tells whether the collected work is newer than the graded work. */
+    isOld: remembered((one: Grade) => isHandedInSince(one, submissionOf(one.student, one.task), stored.grader)),
   };
+}
+
+/** Computes each value once: all tables and pages ask for the same ones. */
+function remembered<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const known = new Map<Key, Value>();
+  return (key) => (known.has(key) ? known : known.set(key, compute(key))).get(key)!;
+}
+
+/** Judges lateness by the settings of today: a student may have got an extension after the grading. */
+function withLateness(grade: Grade, last: CollectedSubmission | undefined, settings: ClassSettings): Grade {
+  const { isTimeUnknown: _, final: __, override, ...judged } = grade;
+  const { student, task, status, points } = grade;
+  const attempt = last && attemptsAt(last).findLast(({ hash }) => hash === (grade.attempt ?? last).hash);
+  if (status !== "graded" || attempt?.handedIn === undefined || !(task in settings.tasks)) return grade;
+  return counted({ ...judged, ...latenessOf(task, attempt, points, settingsFor(settings, student)) }, override);
+}
+
+function isHandedInSince({ task, key, attempt }: Grade, last: CollectedSubmission | undefined, graders: string) {
+  if (last?.status !== "collected") return false;
+  if (attempt) return attempt.latest !== last.hash;
+  // The table names the graders of all tasks, but not the task of each grader.
+  return !graders.split(" ").some((grader) => keyOf(task, last.hash, grader) === key);
+}
+
+function downloadedAt({ downloads }: ClassFolder, { submissions }: Collection, task: string, otherwise: number) {
+  if (!existsSync(join(downloads, "works"))) return otherwise;
+  const sources = submissions.filter((one) => one.task === task && one.source !== "");
+  const paths = sources.map(({ source }) => /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/.exec(source)?.[0] ?? "");
+  return Math.max(
+    ...[...new Set(paths)].map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? otherwise),
+  );
 }
 
 /** The worth of a task in the published grades. The settings may have changed since. */
@@ -72,32 +104,29 @@ export type Standing = ReturnType<typeof standingOf>;
 export function standingOf(data: ClassData, student: string, task: string) {
   const [grade, submission] = [data.gradeOf(student, task), data.submissionOf(student, task)];
   const result = grade && data.resultOf(grade);
-  const records = result?.records ?? [];
-  // The table names the graders of all tasks, but not the task of each grader.
-  const isGraded = (hash: string) =>
-    grade?.attempt
-      ? grade.attempt.latest === hash
-      : data.gradebook.grader.split(" ").some((one) => keyOf(task, hash, one) === grade?.key);
-  /** Tells whether the collected work is newer than the graded work. */
-  const isOld = grade !== undefined && submission?.status === "collected" && !isGraded(submission.hash);
-  // A repository holds the starters of all tasks from the first day on.
-  const isStarter = records.length > 0 && records.every(({ status }) => status === "not-started");
-  const whyEmpty = (): Gap | undefined => {
-    if (grade?.override || (grade?.status === "graded" && !isStarter)) return undefined;
-    if (grade?.status === "fault") return "no verdict";
-    const { tasks, late } = settingsFor(data.settings, student);
-    const due = tasks[task]?.due;
-    // A task without a deadline counts as over, because its zeros would otherwise never be exported.
-    const ends = due === undefined ? Number.NEGATIVE_INFINITY : lastOnTime(due, late.graceMinutes);
-    if (Date.now() <= ends) return "not due";
-    // The student may have handed in between the collection and the deadline.
-    if (downloadedAt(data, task) <= ends) return "not collected since due";
-    if (grade?.status === "refused") return "refused";
-    return grade === undefined || isOld ? "not graded" : undefined;
-  };
   /** The collector's reasons for a refusal; none if the student has handed in other work since. */
   const refusals = submission?.status === "refused" ? submission.problems : [];
-  return { student, task, grade, submission, result, records, isOld, refusals, gap: whyEmpty() };
+  const [isOld, gap] = [grade !== undefined && data.isOld(grade), whyEmpty(data, student, task)];
+  return { student, task, grade, submission, result, records: result?.records ?? [], refusals, isOld, gap };
+}
+
+/** Gives the reason for an empty grade; `undefined` if the grade has points, which may be zero. */
+function whyEmpty(data: ClassData, student: string, task: string): Gap | undefined {
+  const grade = data.gradeOf(student, task);
+  const records = (grade && data.resultOf(grade)?.records) ?? [];
+  // A repository holds the starters of all tasks from the first day on.
+  const isStarter = records.length > 0 && records.every(({ status }) => status === "not-started");
+  if (grade?.override || (grade?.status === "graded" && !isStarter)) return undefined;
+  if (grade?.status === "fault") return "no verdict";
+  const { tasks, late } = settingsFor(data.settings, student);
+  const due = tasks[task]?.due;
+  // A task without a deadline counts as over, because its zeros would otherwise never be exported.
+  const ends = due === undefined ? Number.NEGATIVE_INFINITY : lastOnTime(due, late.graceMinutes);
+  if (Date.now() <= ends) return "not due";
+  // The student may have handed in between the collection and the deadline.
+  if (data.downloadedAt(task) <= ends) return "not collected since due";
+  if (grade?.status === "refused") return "refused";
+  return grade === undefined || data.isOld(grade) ? "not graded" : undefined;
 }
 
 /** The standings behind all grades, also those of students and tasks that the class no longer has. */
@@ -113,15 +142,4 @@ export function pointsOf({ grade, gap }: Standing, outOf = grade?.worth ?? 0): n
   if (!grade || gap) return undefined;
   // Students compare the platform's points with those of the report.
   return outOf === grade.worth ? rounded(grade.final) : Math.round(countedPoints(grade) * outOf) / 100;
-}
-
-/** The time of the last download with work for a task, if the class keeps its downloads; or else that of the last collection. */
-function downloadedAt({ dir, collection, collectedAt }: ClassData, task: string): number {
-  if (!existsSync(join(classFolder(dir).downloads, "works"))) return collectedAt;
-  const sources = collection.submissions.filter((one) => one.task === task && one.source !== "");
-  const times = new Set(
-    sources.map(({ source }) => /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/.exec(source)?.[0] ?? ""),
-  );
-  const timeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? collectedAt;
-  return Math.max(Number.NEGATIVE_INFINITY, ...[...times].map(timeOf));
 }

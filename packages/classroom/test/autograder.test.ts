@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { build } from "esbuild";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { newClass, writeFiles } from "../../intake/test/fixtures.ts";
@@ -46,6 +47,20 @@ describe("an archive", () => {
     const { dependencies } = JSON.parse(String(files.get("image/manifests/packages/classroom/package.json")));
     expect(Object.keys(dependencies)).toContain("@workbook/intake");
     expect(Object.keys(dependencies)).not.toContain("xmlbuilder2");
+  });
+
+  test("installs each package that the grader's programs import", async () => {
+    const manifest = (await filesFor("gradescope")).get("grader/packages/classroom/package.json");
+    const installed = Object.keys(JSON.parse(String(manifest)).dependencies);
+    const { metafile } = await build({
+      absWorkingDir: join(import.meta.dirname, "../src"),
+      entryPoints: ["autograder/run/main.ts", "grade/job-process.ts"],
+      ...{ bundle: true, packages: "external", format: "esm", write: false, metafile: true, outdir: "unused" },
+    });
+    const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
+    const isInstalled = (path: string) => installed.some((name) => `${path}/`.startsWith(`${name}/`));
+    expect(imported).toContain("@workbook/intake");
+    expect(imported.filter((path) => !path.startsWith("node:") && !isInstalled(path))).toEqual([]);
   });
 
   test("for GitHub has a workflow that hands the token to one step alone", async () => {

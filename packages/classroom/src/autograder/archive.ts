@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { exerciseIds, readExercise } from "@workbook/grading";
 import {
   classFolder,
@@ -14,7 +15,6 @@ import {
   readData,
   readRoster,
 } from "@workbook/intake";
-import { build, type Plugin } from "esbuild";
 import { z } from "zod";
 import { hashOf, requireLockedGrader } from "../grade/results.ts";
 import { type ClassRules, type Platform, rulesFile } from "./run/platforms.ts";
@@ -37,9 +37,10 @@ export interface AutograderOptions {
 
 /** The grader's folder in the archive of each platform. */
 const graderFolder = { gradescope: "grader", prairielearn: "question/tests/grader", github: "grader" } as const;
+const templates = fileURLToPath(new URL("./files", import.meta.url));
 const home = "packages/classroom";
-/** The programs that grade on a platform, by path from the grader's folder. */
-const programs = [`${home}/src/autograder/run/main.ts`, `${home}/src/grade/job-process.ts`];
+/** Libraries that `run/` and the grading of a job import. A platform installs no others of this package, so its container is ready sooner. */
+const librariesOfRun = ["zod"];
 const ofPackage = ["src", "setup", "tsconfig.json"];
 const ofTask = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
 /** Parts of every exercise: the starters and titles tell work for this task from work for others. */
@@ -53,15 +54,14 @@ export async function autograderFiles(options: AutograderOptions): Promise<Reado
   // The container gets the version of Node.js that runs this command.
   const values: Readonly<Record<string, string>> = { task, number: task.slice(0, 2), node: process.versions.node };
   const filled = (text: string) => text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => values[name]!);
-  for (const [path, text] of contentsOf(join(import.meta.dirname, "files", platform)))
-    files.set(path, filled(`${text}`));
+  for (const [path, text] of contentsOf(join(templates, platform))) files.set(path, filled(`${text}`));
   if (platform === "prairielearn") {
     files.set("question/info.json", questionOf(root, task, rules.settings.name));
     // The image serves all tasks. Their manifests hold no requirement.
-    for (const [path, data] of manifestsOf(await workspacesOf(root, exerciseIds(root)), options))
+    for (const [path, data] of manifestsOf(workspacesOf(root, exerciseIds(root)), options))
       files.set(`image/manifests/${path}`, json(data));
   }
-  const [folder, workspaces] = [graderFolder[platform], await workspacesOf(root, [task])];
+  const [folder, workspaces] = [graderFolder[platform], workspacesOf(root, [task])];
   const packages = workspaces.filter(({ folder }) => !folder.startsWith("exercises/"));
   const parts = [
     "tsconfig.base.json",
@@ -140,7 +140,7 @@ const manifestSchema = z.object({
 });
 
 /** Finds the workspaces that judge these tasks, and all that they depend on. */
-async function workspacesOf(root: string, tasks: readonly string[]) {
+function workspacesOf(root: string, tasks: readonly string[]) {
   const known = ["packages", "exercises", "solutions"]
     .flatMap((above) => namesAt(join(root, above)).map((name) => `${above}/${name}`))
     .filter((folder) => existsSync(join(root, folder, "package.json")))
@@ -155,45 +155,14 @@ async function workspacesOf(root: string, tasks: readonly string[]) {
       if (!next) throw new Error(`${manifest.name} depends on ${name}, which is no workspace of the course`);
       found.add(next);
     }
-  const imported = await importedPackages(root);
-  for (const { folder, manifest } of found)
-    if (folder === home || folder === "packages/intake")
-      for (const name of Object.keys(manifest.dependencies))
-        if (!isOwn(name) && !imported.has(name)) delete manifest.dependencies[name];
+  const { dependencies } = known.find(({ folder }) => folder === home)!.manifest;
+  for (const name of Object.keys(dependencies))
+    if (!isOwn(name) && !librariesOfRun.includes(name)) delete dependencies[name];
   return [...found].sort((a, b) => (a.folder < b.folder ? -1 : 1));
 }
 
-/** Leaves the packages from outside the course out of a bundle. */
-const outside: Plugin = {
-  name: "outside",
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /^[^./#]/ }, ({ path, kind }) =>
-      kind === "entry-point" || path.startsWith("@workbook/") ? undefined : { path, external: true },
-    ),
-};
-
-/** Lists the packages from outside the course that the programs import. A platform installs no others, so its container is ready sooner. */
-async function importedPackages(root: string): Promise<ReadonlySet<string>> {
-  const { metafile } = await build({
-    absWorkingDir: root,
-    entryPoints: programs,
-    bundle: true,
-    write: false,
-    metafile: true,
-    outdir: "unused",
-    format: "esm",
-    platform: "node",
-    logLevel: "silent",
-    plugins: [outside],
-  });
-  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
-  // The package of `csv-parse/sync` is `csv-parse`.
-  const packageOf = (path: string) => /^(@[^/]+\/)?[^/]+/.exec(path)![0];
-  return new Set(imports.filter(({ external }) => external).map(({ path }) => packageOf(path)));
-}
-
 /** Lists the `package.json` files and the lock file of a grader, with which npm installs what it needs and no more. */
-function manifestsOf(workspaces: Awaited<ReturnType<typeof workspacesOf>>, { root, reachable }: AutograderOptions) {
+function manifestsOf(workspaces: ReturnType<typeof workspacesOf>, { root, reachable }: AutograderOptions) {
   const read = (name: string) => JSON.parse(readFileSync(join(root, name), "utf8"));
   const { name, version, engines } = read("package.json");
   const top = { name, version, workspaces: workspaces.map(({ folder }) => folder), engines };

@@ -50,9 +50,8 @@ export function readDownloaded(file: string, tell: Tell = () => {}) {
     const to = reads && !reads.includes(separator) ? reads[0]! : separator;
     const written = lines.map(({ cells, end }, place) => {
       // A spreadsheet can leave out the last cells of a row.
-      return (
-        Array.from(rows[place]!, (content, index) => cellWith(content ?? "", cells[index] ?? "", to)).join(to) + end
-      );
+      const now = Array.from(rows[place]!, (content, index) => cellWith(content ?? "", cells[index] ?? "", to));
+      return now.join(to) + end;
     });
     if (reads && encoding !== "utf-8") return Buffer.from(written.join(""));
     return encoded({ encoding, text: (marked.startsWith("\ufeff") ? "\ufeff" : "") + written.join("") });
@@ -62,12 +61,10 @@ export function readDownloaded(file: string, tell: Tell = () => {}) {
 
 /** Splits a text into rows as they stand in the file: the cells with their quotes, and the end of the line. */
 function split(text: string, separator: string) {
-  const plain = `[^${separator}\\r\\n]*`;
   const quoted = `"[^"]*(?:""[^"]*)*"(?=[${separator}\\r\\n]|$)`;
+  const cellAndEnd = new RegExp(`(${quoted}|[^${separator}\\r\\n]*)(${separator}|\\r\\n?|\\n|$)`, "gy");
   const all = [{ cells: [] as string[], end: "" }];
-  for (const [, cell = "", end = ""] of text.matchAll(
-    new RegExp(`(${quoted}|${plain})(${separator}|\\r\\n?|\\n|$)`, "gy"),
-  )) {
+  for (const [, cell = "", end = ""] of text.matchAll(cellAndEnd)) {
     const line = all.at(-1)!;
     line.cells.push(cell);
     if (end === separator) continue;

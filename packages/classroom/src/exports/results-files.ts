@@ -113,7 +113,6 @@ export function gradescopeFile(graded: Graded | undefined, settings: ClassSettin
   const shown = settings.showBeforeDeadline ?? "visible";
   const { tests, output, score: exact, ...results } = gradescopeResults(grade, result, settings);
   const score = rounded(exact);
-
   const isShown = (visibility: string) => shown === "all" || (shown === "visible" && visibility === "visible");
   return {
     ...results,

@@ -61,18 +61,17 @@ export interface Exported {
 export function exportClass(dir: string, wanted: readonly ExportFormat[] = exportFormats, form?: CsvForm): Exported {
   const data = readClass(dir);
   const folder = classFolder(dir).exports;
-
   const written = wanted.flatMap((format) => formats[format](data, form));
   // A grade that no longer holds must not remain in the results of an earlier export.
   for (const path of wanted.flatMap((format) => filesBelow(folder, format)))
     if (/^([^/]+\/){3}results\.json$/.test(path)) rmSync(join(folder, path));
   for (const [path, text] of written) writeWhole(join(folder, path), text);
-  const judged = standingsOfGrades(data).filter(({ grade }) => !grade.override);
+  const judged = data.gradebook.grades.filter(({ override }) => !override);
   return {
     files: written.map(([path]) => join(folder, path)),
-    without: judged.flatMap(({ grade }) => (grade.status === "fault" ? grade : [])),
+    without: judged.filter(({ status }) => status === "fault"),
     empty: entriesIn(data).flatMap(({ student, task, gap }) => (gap ? { student, task, why: gap } : [])),
-    outdated: judged.flatMap(({ grade, isOld }) => (grade.status === "graded" && isOld ? grade : [])),
+    outdated: judged.filter((grade) => grade.status === "graded" && data.isOld(grade)),
   };
 }
 

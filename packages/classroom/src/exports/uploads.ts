@@ -6,7 +6,7 @@ import { findRoot } from "@workbook/grading";
 import { type ClassFolder, classFolder, platforms, taskWithin, writeWhole } from "@workbook/intake";
 import { ZipFile } from "yazl";
 import { downloadsOf } from "../downloads.ts";
-import { readClass, standingOf } from "../graded-class.ts";
+import { readClass, type Standing, standingOf } from "../graded-class.ts";
 import { clustersOf } from "../report/clusters.ts";
 import { studentPage } from "../report/student-page.ts";
 import { type GradebookKind, gradebookKinds, readDownloaded } from "./downloaded-table.ts";
@@ -32,41 +32,45 @@ export interface Upload {
 /** Fills in all tables that the class has kept, and writes the other exports again. `problems` names the tables that could not be filled in. */
 export async function fillTables(folder: ClassFolder) {
   const { exports: place, dir } = folder;
-  // The folder `moodle` has worksheets, and not the format of this name.
-  const has = (name: string) => name !== "moodle" && existsSync(join(place, name));
-  const wanted = exportFormats.filter((name) => name === "grades" || [name, `${name}.csv`, `${name}.xml`].some(has));
+  const has = (name: string) => existsSync(join(place, name));
+  const wanted = exportFormats.filter((name) =>
+    ["gradescope", "prairielearn"].includes(name)
+      ? has(name)
+      : name === "grades" || has(`${name}.csv`) || has(`${name}.xml`),
+  );
   // A table that cannot be filled in must not stay with earlier grades.
   for (const name of [...gradebookKinds.map((kind) => `${kind}-gradebook.csv`), "moodle"])
     rmSync(join(place, name), { recursive: true, force: true });
   const [uploads, problems]: [Upload[], string[]] = [[], []];
-  const options = { tell: (sentence: string) => void problems.push(sentence) };
+  const tell = (sentence: string) => void problems.push(sentence);
+  const downloads = downloadsOf(folder);
   for (const kind of [...gradebookKinds, "worksheet"] as const) {
-    const paths = newestOf(folder, kind);
-    if (paths.length === 0) continue;
-    try {
-      const tables =
-        kind === "worksheet"
-          ? returnToMoodle(dir, paths, options)
-          : [returnToGradebook(dir, kind, paths.at(-1)!, options)];
-      const archives = kind === "worksheet" ? await returnFeedback(dir, tables) : [];
-      const how = kind === "worksheet" ? worksheetWay : platforms[kind].gradebook.import;
-      uploads.push(...tables.map((table) => ({ file: table.file, how, table })));
-      uploads.push(...archives.map(({ file }) => ({ file, how: feedbackWay })));
-    } catch (error) {
-      problems.push((error as Error).message);
-    }
+    const paths = downloads.flatMap((one) => (one.kind === kind ? one.path : []));
+    if (paths.length > 0)
+      await uploadsOf(dir, kind, paths, { tell }).then(
+        (own) => uploads.push(...own),
+        (error) => tell(error.message),
+      );
   }
   return { uploads, problems, empty: exportClass(dir, wanted).empty };
 }
 
-const worksheetWay = "in Moodle, open the assignment, and choose Upload grading worksheet";
-const feedbackWay = "then choose Upload multiple feedback files in a zip";
-
-/** Lists the tables of a kind, without those that were downloaded again. Moodle names each worksheet by its assignment, and browsers number the copies. */
-function newestOf(folder: ClassFolder, wanted: GradebookKind | "worksheet"): string[] {
-  const paths = downloadsOf(folder).flatMap(({ kind, path }) => (kind === wanted ? path : []));
+/** Fills in the newest of a platform's gradebooks, or the newest worksheet of each assignment. */
+async function uploadsOf(dir: string, kind: GradebookKind | "worksheet", paths: string[], options: ReturnOptions) {
+  if (kind !== "worksheet") {
+    const table = returnToGradebook(dir, kind, paths.at(-1)!, options);
+    return [{ file: table.file, how: platforms[kind].gradebook.import, table }];
+  }
+  // Moodle names each worksheet by its assignment, and browsers number the copies.
   const names = paths.map((path) => basename(path).replace(/([ _-]?\(\d+\))?\.\w+$/, ""));
-  return paths.filter((_, place) => !names.includes(names[place]!, place + 1));
+  const newest = paths.filter((_, place) => names.lastIndexOf(names[place]!) === place);
+  const tables = returnToMoodle(dir, newest, options);
+  const archives = await returnFeedback(dir, tables);
+  const how = "in Moodle, open the assignment, and choose Upload grading worksheet";
+  return [
+    ...tables.map((table) => ({ file: table.file, how, table })),
+    ...archives.map(({ file }) => ({ file, how: "then choose Upload multiple feedback files in a zip" })),
+  ];
 }
 
 /** Writes a class's grades into a copy of Canvas's gradebook, as `returnToGradebook` does. */
@@ -143,27 +147,18 @@ export interface Feedback {
  */
 export async function returnFeedback(dir: string, tables: readonly ReturnedTable[] = []): Promise<Feedback[]> {
   const data = readClass(dir);
+  const [root, clusters] = [findRoot(import.meta.dirname), clustersOf(data)];
   const archives: Feedback[] = [];
-
   for (const task of data.tasks) {
     const known = tables.filter(({ columns }) => columns.some((column) => column.task === task));
     const listed = new Map(known.flatMap(({ participants = [] }) => [...participants]));
     const participants = listed.size > 0 ? listed : participantsIn(data, task);
     if (participants.size === 0 || (tables.length > 0 && known.length === 0)) continue;
-    const report = {
-      root: findRoot(import.meta.dirname),
-      data: { ...data, tasks: [task] },
-      clusters: clustersOf(data),
-    };
-    const pages = data.students.flatMap((student): [string, string][] => {
-      const { grade, gap } = standingOf(data, student.id, task);
-      // Moodle sends a message for each feedback file, so a page must have news for the student.
-      const hasNews = gap ? gap === "refused" : grade?.status !== "missing" || grade.override;
-      const one = participants.get(student.id);
-      return one && hasNews
-        ? [[feedbackName(one.name, one.number, task), studentPage(student, report, "student")]]
-        : [];
-    });
+    const report = { root, clusters, data: { ...data, tasks: [task] } };
+    const told = data.students.filter(({ id }) => participants.has(id) && hasNews(standingOf(data, id, task)));
+    const pages = told.map(
+      (one) => [feedbackName(participants.get(one.id)!, task), studentPage(one, report, "student")] as const,
+    );
     const file = join(classFolder(dir).exports, `moodle/${task}-feedback.zip`);
     await writeZip(file, pages);
     archives.push({ task, file, students: pages.length });
@@ -172,11 +167,16 @@ export async function returnFeedback(dir: string, tables: readonly ReturnedTable
   throw new Error("no submission bears a participant's number of Moodle; add --moodle FILE, the grading worksheet");
 }
 
+/** Tells whether a page has news for the student, because Moodle sends a message for each feedback file. */
+function hasNews({ grade, gap }: Standing): boolean {
+  return gap ? gap === "refused" : grade?.status !== "missing" || grade.override !== undefined;
+}
+
 /**
  * Names a page for _Upload multiple feedback files in a zip_. Moodle splits each file's name at its underscores: full name, participant,
  * `assignsubmission`, `file`, and the rest, which is the name that the student sees [mod/assign/feedback/file of github.com/moodle/moodle].
  */
-function feedbackName(name: string, number: string, task: string): string {
+function feedbackName({ name, number }: { name: string; number: string }, task: string): string {
   // Moodle ignores files whose names begin with a point or a tilde.
   const plain = name.replace(/[_/\\:*?"<>|\p{Cc}]+/gu, " ").replace(/^[\s.~]+/, "");
   return `${plain.trim() || "Participant"}_${number}_assignsubmission_file_${task}.html`;

@@ -138,14 +138,15 @@ export interface Difference {
 
 /** Lists grades whose points or status differ from those that were published last. */
 export function differences(published: Gradebook | undefined, now: Gradebook): Difference[] {
-  const [old, fresh] = [byWork(published?.grades ?? []), byWork(now.grades)];
-  return [...new Map([...fresh, ...old])].flatMap(([id, { student, task }]) => {
-    const [before, after] = [old.get(id), fresh.get(id)];
-    return before?.final === after?.final && before?.status === after?.status ? [] : { student, task, before, after };
-  });
+  const [before, after] = [finderOf(published?.grades ?? []), finderOf(now.grades)];
+  const gone = published?.grades.filter(({ student, task }) => !after(student, task)) ?? [];
+  return [...now.grades, ...gone]
+    .map(({ student, task }) => ({ student, task, before: before(student, task), after: after(student, task) }))
+    .filter(({ before, after }) => before?.final !== after?.final || before?.status !== after?.status);
 }
 
-/** Indexes grades or submissions by the student and the task, with a space between them. */
-export function byWork<Work extends Pick<Grade, "student" | "task">>(works: readonly Work[]): Map<string, Work> {
-  return new Map(works.map((one) => [`${one.student} ${one.task}`, one]));
+/** Makes a function that finds the grade, or the submission, of a student for a task. */
+export function finderOf<Work extends Pick<Grade, "student" | "task">>(works: readonly Work[]) {
+  const known = new Map(works.map((one) => [`${one.student} ${one.task}`, one]));
+  return (student: string, task: string) => known.get(`${student} ${task}`);
 }

@@ -215,7 +215,6 @@ export async function chooseLevel(
     levels
       .filter(({ level, available }) => !available || level === "D")
       .map(({ level, available, missing }) => `level ${level}: ${available ? consent : missing}`);
-
   if (!found) {
     const heading = asked ? `level ${asked} is not to be had:` : "no level holds other people's code here:";
     throw new Error([heading, ...reasons(wanted)].join("\n  "));

@@ -170,12 +170,11 @@ function failureSections(records: readonly RequirementRecord[], report: Report, 
     const told = failed.filter((record) => reader === "instructor" || !isConcealed(report.data.settings, record));
     if (told.length === 0) return said ? html`<h3>A hidden requirement</h3>${said}` : html``;
     const { id, title, exercise, message, run, trace, hint } = told[0]!;
-    const links = told.flatMap((one) => reviewLink(report, one.exercise, one.id) ?? []);
+    const links = reader === "student" ? [] : told.flatMap((one) => reviewLink(report, exercise, one.id) ?? []);
     const heading = told.length === 1 ? `${id}: ${title}` : told.map((one) => one.id).join(", ");
     const isAll = told.length > 1 && failed.length === records.length;
-
     return html`<h3>${isAll ? "All requirements" : heading}</h3><p>${message}</p>
-${reader === "instructor" && links.length > 0 && html`<p>Known mistakes, and what to ask:${links.map((link) => html` ${link}`)}</p>`}
+${links.length > 0 && html`<p>Known mistakes, and what to ask:${links.map((link) => html` ${link}`)}</p>`}
 ${said}
 ${picture(run, message)}
 ${hint && html`<p>For a question that helps: <code>npm run hint -- ${exercise.split("-")[0]} ${hint}</code></p>`}
