@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { parse } from "csv-parse/sync";
 import { describe, expect, test } from "vitest";
-import { forEachFile } from "../../intake/src/collect/entries.ts";
+import { forEachFile } from "../../intake/src/collect/archive.ts";
 import { returnFeedback, returnToMoodle } from "../src/index.ts";
 import { classToExport, past } from "./class-to-export.ts";
 
