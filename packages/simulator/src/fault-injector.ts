@@ -34,6 +34,10 @@ export interface Swarm extends NodeFaultChances {
   readonly relapse?: number;
   /** The probability that the copy of a message arrives only in the middle of the healing phase, long after all others. */
   readonly straggle?: number;
+  /** Milliseconds that the whole cluster sleeps now and then. Only the clock goes on: timers and messages come that much later. */
+  readonly sleepMs?: number;
+  /** True if no node crashes in its first start. In a large cluster, such a crash would hide all later rounds. */
+  readonly sparesStarts?: boolean;
   /** The time that a crashed node stays down, and that a partition or a pause lasts. After `constant(Infinity)`, no node restarts. */
   readonly outage: Latency;
   /** The most faults of each kind in one run. Left out: any number. */

@@ -45,12 +45,18 @@ export class RandomNumbers {
 export class Dice extends RandomNumbers {
   /** True for a cluster that is as large as the task ever tries. */
   readonly isCrowd: boolean;
+  /** The least size of a crowd that outgrows a number in the graded code; 0 for all other clusters. */
+  readonly oversize: number;
   private readonly isLarge: boolean;
+  /** The number of earlier clusters of this kind. */
+  private readonly turn: number;
 
   /** @param number of this cluster, counted from 1. Beyond `clusters`, crowds and small clusters take turns. */
-  constructor(number: number, clusters: number) {
+  constructor(number: number, clusters: number, oversize = 0) {
     super(number);
-    this.isCrowd = number > clusters && number % 2 === 0;
+    this.oversize = oversize;
+    this.isCrowd = oversize > 0 || (number > clusters && number % 2 === 0);
+    this.turn = oversize === 0 && number > clusters ? Math.floor((number - clusters - 1) / 2) : number - 1;
     this.isLarge = this.isCrowd || (3 * number > clusters && number <= clusters);
   }
 
@@ -60,7 +66,7 @@ export class Dice extends RandomNumbers {
    * @param crowd the size in a crowd, beyond the limits that code tends to have, such as the 32 bits of a mask
    */
   size(most: number, crowd?: number): number {
-    if (this.isCrowd && crowd !== undefined) return crowd;
+    if (this.isCrowd && crowd !== undefined) return Math.max(crowd, this.oversize);
     const half = Math.ceil(most / 2);
     return this.isLarge ? most - this.below(half) : 1 + this.below(half);
   }
@@ -68,6 +74,11 @@ export class Dice extends RandomNumbers {
   /** One of these. */
   oneOf<T>(items: readonly T[]): T {
     return items[this.below(items.length)]!;
+  }
+
+  /** One of these, and the next one for the next cluster. Crowds are too few to leave their kinds to chance. */
+  inTurn<T>(items: readonly T[]): T {
+    return items[this.turn % items.length]!;
   }
 
   /** A list of this length. */

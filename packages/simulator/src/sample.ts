@@ -173,8 +173,8 @@ class ScriptedRun extends SimulatedRun {
     super(parts);
     this.script = script;
     const { fromMs, toMs } = spanOf(parts.config.latency);
-    const { slow, straggle } = parts.config.faults;
-    this.span = { fromMs, toMs: straggle ? Infinity : toMs * (isPossible(slow) ? slowness : 1) };
+    const { slow, straggle, sleepMs } = parts.config.faults;
+    this.span = { fromMs, toMs: straggle || sleepMs ? Infinity : toMs * (isPossible(slow) ? slowness : 1) };
     this.loses = isPossible(parts.config.faults.drop);
     this.heals = heals;
     this.injector.active = false;

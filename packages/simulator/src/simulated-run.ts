@@ -39,6 +39,9 @@ export const breath = 16_384;
 /** The kinds of events, as numbers for the digest. */
 const codes = { start: 1, deliver: 2, timer: 3, recovery: 4, heal: 5, repeat: 6 };
 
+/** A cluster that sleeps does so after 1, 4, 9, … events, up to this square. Still later times would lose their microseconds. */
+const mostSleeps = 64;
+
 /** One run of one seed. */
 export class SimulatedRun implements Driver {
   readonly cluster: SimulatedCluster;
@@ -61,6 +64,8 @@ export class SimulatedRun implements Driver {
   private readonly breathe: RunParts["breathe"];
   private entered = 0;
   private end = Infinity;
+  /** Milliseconds that the cluster has slept. The times in the queue leave them out. */
+  private slept = 0;
   /** The number of events since virtual time last advanced. */
   private atOnce = 0;
   /** Faults of nodes that follow the step which they have just taken. */
@@ -114,6 +119,7 @@ export class SimulatedRun implements Driver {
     if (this.thorough) this.effectDigest.addData(effects);
     const fault = this.injector.furtherFault(node.index);
     if (fault) this.impending.push({ node, fault });
+    if (this.held && this.config.faults.sparesStarts) return undefined;
     if (!this.injector.crashes(node.index, node === this.restarting)) return undefined;
     const points = effects.filter(isCrashPoint).length;
     const after = points === 0 || this.config.crashCuts === "handlers" ? points : 1 + this.random.below(points);
@@ -137,7 +143,7 @@ export class SimulatedRun implements Driver {
     if (!this.injector.duplicates(from.index, to.index)) return;
     const copy = this.cluster.duplicate(message);
     const { stormMs, healingMs } = this.config;
-    const delay = this.injector.straggles() ? stormMs + healingMs / 2 - this.cluster.now : 0;
+    const delay = this.injector.straggles() ? stormMs + healingMs / 2 - this.awakeMs : 0;
     this.plan("message", copy, delay + this.injector.latency(from.index, to.index));
   }
 
@@ -159,7 +165,8 @@ export class SimulatedRun implements Driver {
   /** Begins the healing phase: ends all faults, and their consequences. */
   protected beginHealing(at: number): void {
     this.onHealing?.();
-    this.cluster.now = at;
+    if (this.injector.active) this.slept += this.config.faults.sleepMs ?? 0;
+    this.cluster.now = at + this.slept;
     this.injector.active = false;
     this.end = at + this.config.healingMs;
     if (this.cluster.model.split) this.plan("heal", undefined, 0);
@@ -172,7 +179,7 @@ export class SimulatedRun implements Driver {
     for (;;) {
       const next = this.queue.first;
       if (this.injector.active && (!next || next.at >= this.config.stormMs)) {
-        this.beginHealing(next ? this.config.stormMs : this.cluster.now);
+        this.beginHealing(next ? this.config.stormMs : this.awakeMs);
       } else if (!next) return this.judgeEnd("quiet");
       else if (!isMeant(next, this.cluster)) this.queue.take();
       else if (next.at > this.end) return this.judgeEnd("time");
@@ -183,7 +190,16 @@ export class SimulatedRun implements Driver {
     }
   }
 
-  private moveTo({ at }: Entry): void {
+  /** The present time without the time that the cluster has slept. */
+  private get awakeMs(): number {
+    return this.slept === 0 ? this.cluster.now : Math.round((this.cluster.now - this.slept) * 1000) / 1000;
+  }
+
+  private moveTo(next: Entry): void {
+    const { sleepMs } = this.config.faults;
+    const maySleep = sleepMs && this.injector.active && this.events <= mostSleeps ** 2;
+    if (maySleep && Number.isInteger(Math.sqrt(this.events))) this.slept += sleepMs;
+    const at = next.at + this.slept;
     if (at > this.cluster.now) this.atOnce = 0;
     else if (++this.atOnce > mostAtOnce) this.checker.broken ??= timeStandsStill(at);
     // Events that were due during a script come after it.
@@ -275,7 +291,7 @@ export class SimulatedRun implements Driver {
   private plan<K extends Entry["kind"]>(kind: K, subject: SubjectOf<K>, ms: number): void {
     if (ms === Infinity) return;
     // Whole microseconds are readable, and do not depend on the order of additions.
-    const at = Math.round((this.cluster.now + ms) * 1000) / 1000;
+    const at = Math.round((this.awakeMs + ms) * 1000) / 1000;
     this.queue.add({ at, order: this.entered++, kind, subject } as Entry);
   }
 }
