@@ -39,7 +39,7 @@ async function load({ exercise, graded, settings }: TargetPlace): Promise<Target
   const { executor, level, patienceMs } = settings;
   const open: TargetCode["open"] = (cluster) =>
     openExecutor(executor, { ...which, cluster, bundle, level, patienceMs });
-  return { hash: bundle.hash, changes: (part) => changeOf(bundle, part), open };
+  return { hash: bundle.hash, capacities: bundle.limits?.capacities, changes: (part) => changeOf(bundle, part), open };
 }
 
 providePlatform({

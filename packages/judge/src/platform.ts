@@ -10,6 +10,8 @@ export type TargetExecutor = Required<LiveExecutor>;
 export interface TargetCode {
   /** The hash of its sources. */
   readonly hash: string;
+  /** The numbers in its sources that may limit how much it remembers or handles, from the smallest to the largest. */
+  readonly capacities?: readonly number[] | undefined;
   /** The place of the code that changes a part of a node, as in `coordinator.ts:31`. */
   changes(part: NodePart): string | undefined;
   /** Runs the nodes of one of its clusters. */

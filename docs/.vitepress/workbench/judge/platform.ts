@@ -22,6 +22,7 @@ function codeOf(submission: Bundled): TargetCode {
   const bundle = bundleOf(submission);
   return {
     hash: bundle.hash,
+    capacities: bundle.limits?.capacities,
     changes: (part) => changeOf(bundle, part),
     open: async (cluster) => workerExecutor(() => nodesOf(submission, cluster), surroundingsFor(submission)),
   };

@@ -3,12 +3,13 @@ import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { decodedMappings, encodedMap, type SourceMapSegment, TraceMap } from "@jridgewell/trace-mapping";
-import { type FieldLimits, Refusal } from "@workbook/harness";
+import { Refusal } from "@workbook/harness";
 import { type CallExpression, type Identifier, type NewExpression, type Node, type Program, parse } from "acorn";
 import { simple } from "acorn-walk";
 import { type BuildFailure, build } from "esbuild";
 import { type BundleMap, placeOf, type Segment } from "./bundle-map.ts";
 import { instrument } from "./instrument.ts";
+import type { CodeLimits } from "./limits.ts";
 import { moduleNamesOf } from "./module-state.ts";
 import { faultOf, type LoadedModule, modules, shownModule } from "./modules.ts";
 import { overlayOf } from "./overlay.ts";
@@ -37,7 +38,7 @@ export interface Bundle {
   /** The name under which the code calls its step counter. */
   readonly tick: string;
   /** The limits of the fields of the target's own classes. */
-  readonly limits?: FieldLimits;
+  readonly limits?: CodeLimits;
   /** True if the target's own code names no way to change a built-in object. */
   readonly sparesBuiltIns?: boolean;
   /** The hash of the sources, the same on every machine. */

@@ -1,5 +1,4 @@
 /** Counts steps: a call at the entry of every function and in every round of every loop. No line is added. */
-import type { FieldLimits } from "@workbook/harness";
 import type { Function as AnyFunction, AnyNode, Node, Program } from "acorn";
 import { full } from "acorn-walk";
 import { analyze } from "eslint-scope";
@@ -7,7 +6,7 @@ import { sparesBuiltIns } from "./built-ins.ts";
 import { type BundleMap, type Place, placeOf, type Segment } from "./bundle-map.ts";
 import { showCaptures } from "./captures.ts";
 import type { Insertion } from "./insertion.ts";
-import { limitsIn } from "./limits.ts";
+import { type CodeLimits, limitsIn } from "./limits.ts";
 import type { ModuleNames } from "./module-state.ts";
 import { showSuspensions } from "./suspensions.ts";
 
@@ -54,7 +53,7 @@ export interface Counted {
   readonly code: string;
   readonly map: BundleMap;
   readonly insertions: readonly Insertion[];
-  readonly limits: FieldLimits;
+  readonly limits: CodeLimits;
   readonly sparesBuiltIns: boolean;
 }
 

@@ -7,6 +7,7 @@ import type { FieldLimits } from "@workbook/harness";
 import type { AnyNode, Class, Node, Program, Property } from "acorn";
 import { full } from "acorn-walk";
 import type { ScopeManager, Variable } from "eslint-scope";
+import { capacitiesIn } from "./capacities.ts";
 import { isLocal } from "./captures.ts";
 import { Classes, nameOf, records } from "./classes.ts";
 import { type Cell, changing, collections, type Influence, Influences, pause } from "./influences.ts";
@@ -17,6 +18,11 @@ export interface Limits extends FieldLimits {
   readonly variables: ReadonlyMap<Variable, number>;
   /** The calls that read the clock only for fields that mean nothing. */
   readonly unusedTimes: ReadonlySet<Node>;
+}
+
+/** The limits of fields, and the numbers that may limit how much the code remembers or handles. */
+export interface CodeLimits extends FieldLimits {
+  readonly capacities: readonly number[];
 }
 
 /** The facts about a cell. */
@@ -42,8 +48,9 @@ const tellingOfRecords = /^(MemberExpression|Object(Expression|Pattern)|ForInSta
 const reader = /^(values|entries|keys|stringify|getOwnPropert.*|ownKeys)$/;
 
 /** Reads a program, whose scopes are known. */
-export function limitsIn(program: Program, scopes: ScopeManager, isOwn: (node: Node) => boolean): Limits {
-  return new Reader(program, new Syntax(program, scopes), isOwn).read(program);
+export function limitsIn(program: Program, scopes: ScopeManager, isOwn: (node: Node) => boolean): Limits & CodeLimits {
+  const syntax = new Syntax(program, scopes);
+  return { ...new Reader(program, syntax, isOwn).read(program), capacities: capacitiesIn(program, syntax, isOwn) };
 }
 
 class Reader {
