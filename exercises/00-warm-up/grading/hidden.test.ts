@@ -25,7 +25,7 @@ requirement(
       latency: logNormal(5, 2_000),
       faults: { ...calm, drop: 0.1, duplicate: 0.3, slow: 0.2 },
       draw: (dice) => {
-        const orders = dice.size(30, 100);
+        const orders = Math.min(dice.size(30, 100), 300); // The properties take too long for more.
         const { always, eventually } = rules(orders, none);
         return { cluster: warmUp({ orders }), always, eventually };
       },

@@ -3,12 +3,14 @@
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import {
+  allYes,
   assignmentsUpTo,
   commitNeedsEveryYes,
   drawVotes,
   everybodyUpDecides,
   fallsSilent,
   mixtures,
+  preCommitSettles,
   threeRounds,
   type YesOrNo,
 } from "@workbook/properties";
@@ -44,23 +46,25 @@ requirement(
       expect(result).toHold();
     }
     // Messages are faster than any timer.
-    const faults = { ...calm, crash: 0.5, slow: 0.3, outage: constant(Infinity) };
+    const faults = { ...calm, crash: 0.5, slow: 0.3, outage: constant(Infinity), sleepMs: 0 };
     const result = await storm({
       clusters: 60,
       latency: uniform(0, 0.01),
       crashCuts: "handlers",
       faults,
       draw: (dice) => {
-        const votes = drawVotes(dice, 12, 70);
-        const crash = dice.oneOf([0, 0, 0.1, 0.5]);
+        // In a wave, all vote Yes, and many participants crash from then on.
+        const isWave = dice.inTurn([true, false, false]);
+        const votes = isWave ? allYes(dice.size(12, 70)) : drawVotes(dice, 12, 70);
+        const crash = isWave ? Object.fromEntries(names(votes).map((id) => [id, 1])) : dice.oneOf([0, 0, 0.1, 0.5]);
         const inTime = [threeRounds("coordinator", names(votes)), ...withoutFailure(votes)];
         return {
           cluster: threePhaseCommit({ votes }),
-          faults: { ...faults, crash },
+          faults: { ...faults, crash, sparesStarts: isWave },
           always: [
             ...outcomes(votes).always,
             commitNeedsEveryYes("coordinator", names(votes)),
-            ...(crash ? [] : inTime),
+            ...(crash ? [preCommitSettles] : inTime),
           ],
           eventually: [everybodyUpDecides(eventually), toldByTheCoordinator],
         };

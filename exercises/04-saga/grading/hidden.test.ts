@@ -34,7 +34,7 @@ requirement(
       ...patiently,
       latency: uniform(0, 1_000),
       draw: (dice) => {
-        const services = dice.list(dice.size(12, 34), (nth) => `ferry-${(5 * nth + 7) % 37}`);
+        const services = dice.list(dice.size(12, 34), (nth) => `ferry-${((5 * nth + 7) % 37) + nth - (nth % 37)}`);
         const full = services.at(dice.isCrowd ? -1 : dice.below(services.length + 1)) ?? "none";
         const pattern = { services, full, stumbles: services.map(() => dice.below(dice.isCrowd ? 2 : 10)) };
         const manner = dice.oneOf(manners);

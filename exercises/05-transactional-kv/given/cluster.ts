@@ -66,8 +66,8 @@ const lastClient =
 /** A busy store: clients c1, c2, and so on, each with `each` transactions. */
 export const busyStore = defineCluster(
   "busy-store",
-  ({ clients, each, shards: count = 3, looksBack = false, readsAtMs }: BusyStore) => {
-    const shards = manyShards(count, 4);
+  ({ clients, each, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs }: BusyStore) => {
+    const shards = manyShards(count, keysEach);
     const load = { each, looksBack };
     const busy: NodeFactory = (ctx) => new BusyClient(ctx, { shards, manager, attempts: 20 }, load);
     const names = Array.from({ length: clients }, (_, index) => `c${index + 1}`);
@@ -89,6 +89,8 @@ type BusyStore = {
   readonly each: number;
   /** The number of shards: 3 when left out. */
   readonly shards?: number;
+  /** The number of keys of each shard: 4 when left out. */
+  readonly keysEach?: number;
   /** True if each client reads every key at its end. */
   readonly looksBack?: boolean;
   /** The time at which one more client begins to read every key. There is none when left out. */

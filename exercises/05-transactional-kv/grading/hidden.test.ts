@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { busyStore } from "#given/cluster.ts";
 import { allAreOver, manyCommit, strictlySerializable } from "../test/history.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
-import { crashLoops, restlessClients, weather } from "../test/weather.ts";
+import { crashLoops, restlessClients, rushHour, weather } from "../test/weather.ts";
 
 requirement(
   "no aborted read (G1a): a committed transaction has read no value of an aborted one",
@@ -60,7 +60,8 @@ requirement(
       ...weather,
       faults: { ...weather.faults, crash: 0.02, drop: 0.1 },
       draw: (dice) => {
-        if (dice.isCrowd) return crashLoops;
+        if (dice.isCrowd && dice.oversize === 0) return crashLoops;
+        if (dice.isCrowd || dice.inTurn([false, false, false, false, true])) return rushHour(dice);
         const [clients, each, shards] = [dice.size(5), dice.size(40), dice.size(3)];
         return {
           // A shard that waits in silence for a decision keeps its locks, and the last reader never commits.

@@ -1,6 +1,6 @@
 /** The busy store's network and its faults. */
 import { eventually } from "@workbook/harness";
-import { constant, exponential, logNormal, type SimulationConfig } from "@workbook/simulator";
+import { calm, constant, type Dice, exponential, logNormal, type SimulationConfig, uniform } from "@workbook/simulator";
 import { busyStore } from "#given/cluster.ts";
 import { allAreOver, strictlySerializable } from "./history.ts";
 
@@ -28,6 +28,27 @@ export const crashLoops = {
   always: [strictlySerializable],
   eventually: [allAreOver(eventually, 12)],
 };
+
+/**
+ * Twelve clients on one shard with many keys, so that many transactions are in doubt at once. In an oversized crowd, copies of
+ * old messages come when the clients have ended. At last, one more client reads every key.
+ */
+export function rushHour(dice: Dice) {
+  const each = 3 + Math.ceil(dice.oversize / 6);
+  const [stormMs, healingMs] = [each * 1_000, 300_000 + each * 20_000];
+  // A second restart, or a late copy of a decision, could make up for a shard that forgets to ask.
+  const once = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
+  const late = { crash: { [dice.inTurn(["manager", "A"])]: 0.1 / each }, duplicate: 1, straggle: 1, relapse: 0 };
+  return {
+    cluster: busyStore({ clients: 12, each, shards: 1, keysEach: 24, readsAtMs: stormMs + healingMs / 2 + 10_000 }),
+    latency: uniform(0, 2),
+    faults: { ...calm, drop: { "manager->A": 0.5 }, ...(dice.oversize > 0 ? late : once) },
+    stormMs,
+    healingMs,
+    always: [strictlySerializable],
+    eventually: [allAreOver(eventually, 13)],
+  };
+}
 
 const clientCrash = 0.05;
 

@@ -4,9 +4,9 @@ import { eventually, none } from "@workbook/harness";
 import { agreement, allYes, assignments, drawVotes, everybodyUpDecidesButForTotalFailure } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { halfway, threePhaseCommit } from "#given/cluster.ts";
+import { halfway, termination, threePhaseCommit } from "#given/cluster.ts";
 import { bound, network, promises, whoeverIsLeft } from "../test/demands.ts";
-import { electionRules, electionWithoutCoordinator } from "../test/election.ts";
+import { electionRules, electionWithoutCoordinator, uncertainArePreCommitted } from "../test/election.ts";
 
 requirement(
   "after several crashes, of leaders and of restarted nodes too, all decisions agree",
@@ -50,7 +50,8 @@ requirement(
     hint: "recovery",
   },
   async ({ storm }) => {
-    const faults = { ...calm, crash: 0.2, outage: uniform(1, 1_000), atMost: { crashes: 5 } };
+    const steady = { ...calm, sleepMs: 0 };
+    const faults = { ...steady, crash: 0.2, outage: uniform(1, 1_000), atMost: { crashes: 5 } };
     const result = await storm({
       clusters: 60,
       latency: uniform(0, 1),
@@ -58,18 +59,18 @@ requirement(
       stormMs: 2_000,
       healingMs: 8_000,
       draw: (dice) => {
-        const votes = drawVotes(dice, 6);
+        const votes = drawVotes(dice, 6, 12);
         const always = [...promises(votes).always, electionRules];
         const decides = everybodyUpDecidesButForTotalFailure(eventually);
         if (!dice.isCrowd) return { cluster: threePhaseCommit({ votes }), always, eventually: [decides] };
-        // The coordinator of a crowd has told p1 alone, and is gone. Any number of participants follow it.
-        const crowd = halfway({ participants: 12 });
-        const crash = Object.fromEntries(
-          Object.keys(crowd.nodes)
-            .slice(1)
-            .map((id) => [id, 0.3]),
-        );
-        return { cluster: crowd, always: [agreement, electionWithoutCoordinator], faults: { ...calm, crash } };
+        // The coordinator of a crowd has told p1 alone, and is gone. The others never ask, or any number of them follow it.
+        const ids = votes.map((_, index) => `p${index + 1}`);
+        const alone = termination({ own: "preCommitted", others: ids.slice(1).map(() => "uncertain") });
+        if (dice.inTurn([true, false, false, false]))
+          return { cluster: alone, always: [uncertainArePreCommitted], faults: steady };
+        const crowd = halfway({ participants: ids.length });
+        const crash = Object.fromEntries(ids.map((id) => [id, id === "p1" ? 0.02 : 0.3]));
+        return { cluster: crowd, always: [agreement, electionWithoutCoordinator], faults: { ...steady, crash } };
       },
     });
     expect(result).toHold();

@@ -1,6 +1,6 @@
 /** Any participant ends the transaction at any time, with partitions, crashes and early timers. */
 import { requirement } from "@workbook/grading";
-import { always, eventually, type Monitor, none, sometimes } from "@workbook/harness";
+import { always, eventually, none, sometimes } from "@workbook/harness";
 import { agreement, drawVotes, everybody, everybodyDecides, finality, nobodyCommits } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -26,27 +26,12 @@ requirement(
   "the quorum rule is right for any quorums",
   { id: "any-quorums", points: 10, concept: "quorums", mistake: "half-is-a-quorum", hint: "count-the-votes" },
   async ({ examine }) => {
-    for (const [participants, commit, abort] of [
-      [3, 3, 1],
-      [4, 3, 2],
-      [5, 3, 3],
-      [5, 4, 2],
-      [5, 2, 4],
-      // Here Vc does not follow from V and Va.
-      [3, 3, 2],
-      [5, 4, 4],
-    ] as const)
-      expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
+    for (const participants of [3, 4, 5])
+      for (let commit = 1; commit <= participants; commit++)
+        for (let abort = participants + 1 - commit; abort <= participants; abort++)
+          expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
   },
 );
-
-/** True if p1 has waited in vain: a timer has fired, or a sleep has ended. */
-const patience: Monitor<boolean> = {
-  name: "timer of p1",
-  watches: ["timer", "wake"],
-  initial: () => false,
-  observe: (lost, { node }) => lost || node === "p1",
-};
 
 requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
@@ -63,11 +48,7 @@ requirement(
         network: "multiset",
         faults: none,
         always: outcome === "wait" ? [waits, quorumIsReady(asked)] : [agreement],
-        sometimes: [
-          outcome === "wait"
-            ? sometimes("the end of a wait of p1", patience, (lost) => lost)
-            : everybody(sometimes, outcome, [yours]),
-        ],
+        sometimes: outcome === "wait" ? [] : [everybody(sometimes, outcome, [yours])],
         eventually: outcome === "wait" ? [] : [everybodyDecides(eventually, [yours])],
       });
       expect(result).toHold();

@@ -19,6 +19,9 @@ type Wiring = {
   readonly active?: number;
 };
 
+/** A leader of this name is gone from the start, and begins none of its ballots. */
+export const gone = "l9";
+
 /** Resource managers rm1, rm2, …, where rm1 begins the commit; acceptors a1, a2, …; and the leaders of all ballots. */
 export const paxosCommit = defineCluster("paxos-commit", ({ votes, f, ballots, active = 2 * f + 1 }: Wiring, name) => {
   const named = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => name(prefix, index + 1));
@@ -33,7 +36,7 @@ export const paxosCommit = defineCluster("paxos-commit", ({ votes, f, ballots, a
   for (const [index, id] of members.resourceManagers.entries())
     nodes[id] = (ctx) => new ResourceManager(ctx, members, votes[index]!);
   for (const id of acceptors) nodes[id] = (ctx) => new Acceptor(ctx, members);
-  for (const id of new Set(ballots)) nodes[id] = (ctx) => new Leader(ctx, members);
+  for (const id of new Set(ballots)) nodes[id] = (ctx) => (id === gone ? new LostNode() : new Leader(ctx, members));
   const everybody = Object.keys(nodes).length;
   return { nodes, inFlightCap: 6 * everybody * everybody };
 });

@@ -4,7 +4,7 @@ import { eventually, type Faults, none, sometimes } from "@workbook/harness";
 import { everybody, everybodyDecides } from "@workbook/properties";
 import { calm, logNormal } from "@workbook/simulator";
 import { expect } from "vitest";
-import { paxosCommit } from "#given/cluster.ts";
+import { gone, paxosCommit } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/demands.ts";
 
@@ -63,6 +63,8 @@ requirement(
       [["prepared"], twoLeaders, { crashes: { a1: 1 }, restarts: { a1: 1 }, timeouts: { l1: 2 } }],
       // A leader that has led twice crashes, and must not lead the second ballot again.
       [["prepared"], ["l0", "l0", "l0"], { crashes: { l0: 1 }, restarts: { l0: 1 }, timeouts: { l0: 3 } }, "handlers"],
+      // The number of one ballot, 10, begins with that of another.
+      [["prepared"], ["l0", "l0", ...Array<string>(8).fill(gone), "l0"], { timeouts: { l0: 2 } }],
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
         network: "forgetless",
@@ -118,7 +120,9 @@ requirement(
       faults: { ...calm, crash: 0.1, drop: 0.2, duplicate: 0.2, partition: 0.02, slow: 0.3 },
       healingMs: 1_000,
       draw: (dice) => {
-        const votes = dice.list(dice.size(6), () => dice.oneOf<Value>(["prepared", "prepared", "prepared", "aborted"]));
+        const votes = dice.list(dice.size(6, 6), () =>
+          dice.oneOf<Value>(["prepared", "prepared", "prepared", "aborted"]),
+        );
         const ballots = dice.list(dice.size(20), (ballot) => `l${ballot % 3}`);
         const f = dice.isCrowd ? 4 : dice.below(3);
         const cluster = paxosCommit({ votes, f, ballots, active: f + 1 });

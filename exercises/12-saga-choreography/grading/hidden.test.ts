@@ -42,15 +42,17 @@ requirement(
     for (const crashes of oneCrash)
       await askOf(tools, { fates: pair, cancels: false }, weather(crashes, 1), pair.map(endOf), truthfulNews);
     const crash = { inventory: 0.1, payment: 0.1, shipping: 0.1 };
+    const faults = { ...calm, crash, duplicate: 0.2, slow: 0.2, outage: uniform(50, 150) };
     const result = await tools.storm({
       clusters: 40,
       latency: uniform(1, 400),
-      faults: { ...calm, crash, duplicate: 0.2, slow: 0.2, outage: uniform(50, 150) },
+      faults,
       draw: (dice) => {
-        const crowd = dice.list(dice.size(12, 40), () => dice.oneOf(fates));
+        const crowd = dice.list(Math.min(dice.size(12, 40), 80), () => dice.oneOf(fates));
         const cancels = dice.oneOf([false, true, "order-1", "order-2"]);
         const always = [...safety(crowd, cancels), truthfulNews];
-        return { cluster: shop({ fates: crowd, cancels }), always, eventually: [allEnd(crowd, cancels)] };
+        const few = dice.oversize > 0 ? { faults: { ...faults, atMost: { crashes: 3 } } } : {}; // A restart repeats all events.
+        return { cluster: shop({ fates: crowd, cancels }), always, eventually: [allEnd(crowd, cancels)], ...few };
       },
     });
     expect(result).toHold();
@@ -61,19 +63,11 @@ requirement(
   "when an order has ended, the services stop publishing",
   { id: "rest", points: 5, concept: "service coordination", mistake: "hears-itself", hint: "again-and-late" },
   async (tools) => {
-    for (const cancels of [false, true])
-      for (const fate of fates) {
-        const reachable = cancels ? [] : [endOf(fate)];
-        await askOf(tools, { fates: [fate], cancels }, none, reachable, comesToRest("calm"));
-      }
-    for (const crashes of oneCrash)
-      for (const fate of ["well", "undeliverable"] as const)
-        await askOf(
-          tools,
-          { fates: [fate], cancels: false },
-          weather(crashes, 0),
-          [endOf(fate)],
-          comesToRest("restarted"),
-        );
+    for (const fate of fates) {
+      const [order, ends] = [{ fates: [fate], cancels: false }, [endOf(fate)]];
+      await askOf(tools, order, none, ends, comesToRest("calm"));
+      await askOf(tools, { ...order, cancels: true }, none, [], comesToRest("calm"));
+      for (const crashes of oneCrash) await askOf(tools, order, weather(crashes, 0), ends, comesToRest("restarted"));
+    }
   },
 );

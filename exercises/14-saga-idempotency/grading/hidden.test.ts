@@ -48,7 +48,7 @@ requirement(
         atMost: { duplicates: 2 },
       },
       draw: (dice) => {
-        const payments = dice.size(12);
+        const payments = Math.min(dice.size(12, 12), 150);
         return {
           cluster: order({ payments, bank: "idempotent", declines: dice.below(3) }),
           always: [...bothAreRight, ...senderIsRight],

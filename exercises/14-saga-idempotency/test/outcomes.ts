@@ -5,6 +5,9 @@ import { orderOf } from "#given/payments.ts";
 import { entriesOf } from "./ledger.ts";
 import { type AllTold, changedWord, chargesIn, entered, nothingTold, untrueOf, withTold } from "./told.ts";
 
+/** The steps of the longest order that a storm draws. */
+const stepsByCents = new Map(orderOf(150).map(({ cents, step }) => [cents, step]));
+
 /** The known outcome of each step. The amount of an entry tells its step, because the sender chooses its own keys. */
 const outcomes: Monitor<AllTold> = {
   name: "outcomes",
@@ -13,7 +16,7 @@ const outcomes: Monitor<AllTold> = {
   observe: (all, event) => {
     if (event.kind === "emit" && event.node === "sender") return shown(all, event.observation as unknown as Outcome);
     return entriesOf(event).reduce((now, entry) => {
-      const step = orderOf(12).find(({ cents }) => cents === entry.cents)?.step ?? "an unknown charge";
+      const step = stepsByCents.get(entry.cents) ?? "an unknown charge";
       return withTold(now, step, (told) => {
         const after = entered(told, step, entry);
         if (after.untrue || told.said !== "paid" || after.charge === "stands") return after;

@@ -8,7 +8,7 @@ import { expect } from "vitest";
 import { conversation, courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
 import { patience } from "#given/payments.ts";
 import { isAnswered, mismatchIsTold, refundIsFirst } from "./answers.ts";
-import { balanceIsKept } from "./balance.ts";
+import { balanceIsKept, begunIsKept } from "./balance.ts";
 import { duplicates, receiverCrashes } from "./demands.ts";
 import { eachIsAnsweredHisOwn, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
@@ -273,7 +273,13 @@ requirement(
           outage: exponential(outageMs),
         },
         stormMs: 30_000,
-        always: [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept, logHoldsAtMost("receiver", most)],
+        always: [
+          ...receiverIsRight,
+          eachIsAnsweredHisOwn,
+          balanceIsKept,
+          begunIsKept,
+          logHoldsAtMost("receiver", most),
+        ],
         sometimes: [isAnswered("charged")],
       });
       expect(result).toHold();

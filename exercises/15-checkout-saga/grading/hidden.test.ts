@@ -32,9 +32,9 @@ requirement(
         // If the carrier is on strike, money and stock come back all the time, while copies of refused requests are still on their way.
         const undeliverable = dice.oneOf([0.05, 0.5]);
         if (dice.happens(0.5)) {
-          const orders = dice.size(500, 60);
+          const orders = Math.min(dice.size(500, 60), 600);
           const eventually = [allAreTold(orders), allOrNothing];
-          const cluster = busyDay({ orders, perSecond: 25, undeliverable });
+          const cluster = busyDay({ orders, perSecond: 25 + dice.oversize, undeliverable });
           const earned = orders > 150 ? [] : [refusalsAreEarned(largeShop())]; // It takes the square of their number.
           return { cluster, always: [...promises(largeShop()), ...earned], sometimes, eventually };
         }

@@ -9,6 +9,7 @@ import {
   uniform,
 } from "@workbook/simulator";
 import type { Claim } from "./claim.ts";
+import { platform } from "./platform.ts";
 import { SearchLog } from "./search-log.ts";
 import type { SimulationOptions, StormOptions } from "./search-options.ts";
 import { notSimulated, simulateTarget } from "./search-target.ts";
@@ -30,10 +31,19 @@ export const everything: SimulationConfig = {
 const runsEach = 10;
 
 /**
- * The clusters after the ordinary ones, and the runs of each. Their faults go to extremes: a node crashes ten times in a row, and copies come
- * when all is over. Half of them are crowds.
+ * The clusters after the ordinary ones, and the runs of each. Their faults go to extremes: a node crashes ten times in a row, copies come
+ * when all is over, and the whole cluster sleeps for more than a year. Half of them are crowds.
  */
-const extremes = { clusters: 12, runsEach: 4, faults: { relapse: 0.9, straggle: 0.3 } };
+const extremes = { clusters: 12, runsEach: 4, faults: { relapse: 0.9, straggle: 0.3, sleepMs: 400 * 86_400_000 } };
+
+/**
+ * Oversized crowds come last, and only for code that holds a large number, as in `slice(-500)`. All other code saves their time. Their sizes
+ * are fixed, so that a recorded run finds its cluster again when the number is gone.
+ */
+const oversized = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, events: 400_000, nodes: 320 };
+
+/** The checker's own limits, which are made for ordinary sizes. Right code may exceed them in an oversized crowd. */
+const limitsOfTheChecker = ["endless-loop", "too-large", "never stops sending"];
 
 /** On a slower network, some message of a crowd is always late, and no run succeeds. */
 const networkOfCrowds = { latency: uniform(0, 0.01) };
@@ -41,36 +51,46 @@ const networkOfCrowds = { latency: uniform(0, 0.01) };
 /** Shrinking a failing run takes a few seconds at most. */
 const shrinkingEvents = 200_000;
 
-/** The clusters of a storm, each with the options to simulate it. */
-export function* drawnBy({
-  clusters,
-  draw,
-  ...config
-}: StormOptions): Generator<readonly [Cluster, SimulationOptions]> {
-  for (let number = 1; number <= clusters + extremes.clusters; number++) {
-    const dice = new Dice(number, clusters);
-    const { cluster, ...properties } = draw(dice);
-    // Real timers are short beside a slow network, so copies of one message can fill it.
-    const inFlightCap = Math.max(cluster.inFlightCap, 10_000);
-    const isExtreme = number > clusters;
-    const seeds = Array.from(
-      { length: isExtreme ? extremes.runsEach : runsEach },
-      (_, index) => number * runsEach + index,
-    );
-    const asked = {
-      ...everything,
-      ...config,
-      ...(dice.isCrowd ? networkOfCrowds : {}),
-      ...properties,
-      seeds,
-      shrinkingEvents,
-    };
-    const faults = isExtreme ? { ...extremes.faults, ...asked.faults } : asked.faults;
-    yield [
-      { ...cluster, inFlightCap },
-      { ...asked, faults },
-    ];
+/** A cluster, and the options to simulate it. */
+type Trial = readonly [Cluster, SimulationOptions];
+
+/** All clusters that a storm may simulate, whatever code it grades. */
+export function* drawnBy(options: StormOptions): Generator<Trial> {
+  yield* usualOf(options);
+  for (const size of oversized.sizes) yield* oversizedOf(options, size);
+}
+
+function* usualOf(options: StormOptions): Generator<Trial> {
+  const { clusters } = options;
+  for (let number = 1; number <= clusters + extremes.clusters; number++)
+    yield trialOf(options, number, new Dice(number, clusters));
+}
+
+function* oversizedOf(options: StormOptions, size: number): Generator<Trial> {
+  const { clusters, stormMs = 10_000, healingMs = 60_000 } = options;
+  // More work takes more time, above all for code that does it in batches.
+  const longer = { ...options, stormMs: stormMs * (1 + size / 50), healingMs: healingMs * (1 + size / 10) };
+  for (let nth = 1; nth <= oversized.clusters; nth++) {
+    const number = clusters + extremes.clusters + nth;
+    const [cluster, asked] = trialOf(longer, number, new Dice(number, clusters, size));
+    yield [cluster, { ...asked, bound: { events: oversized.events / 4 }, shrinkingEvents: shrinkingEvents / 4 }];
   }
+}
+
+function trialOf({ clusters, draw, ...config }: StormOptions, number: number, dice: Dice): Trial {
+  const { cluster, ...properties } = draw(dice);
+  // Real timers are short beside a slow network, so copies of one message can fill it.
+  const inFlightCap = Math.max(cluster.inFlightCap, dice.oversize > 0 ? 50_000 : 10_000);
+  const isExtreme = number > clusters;
+  const runs = isExtreme ? extremes.runsEach : runsEach;
+  const seeds = Array.from({ length: runs }, (_, index) => number * runsEach + index);
+  const network = dice.isCrowd ? networkOfCrowds : {};
+  const asked = { ...everything, ...config, ...network, ...properties, seeds, shrinkingEvents };
+  const faults = isExtreme ? { ...extremes.faults, ...asked.faults } : asked.faults;
+  return [
+    { ...cluster, inFlightCap },
+    { ...asked, faults },
+  ];
 }
 
 /**
@@ -95,18 +115,62 @@ export async function stormTarget(
   const each = { ...claim, graded: { ...claim.graded, setting: undefined } };
   const own = new SearchLog();
   const open = new Map<string, boolean>();
-  for (const [cluster, asked] of drawnBy(options)) {
+  for (const [cluster, asked] of usualOf(options)) {
     const result = await simulateTarget(each, own, cluster, asked, signal);
     for (const { name } of asked.sometimes ?? [])
       open.set(name, (open.get(name) ?? true) && result.unreached.includes(name));
     if (result.outcome !== "held" || result.todos.length > 0 || depth === "glance") break;
   }
+  const hasHeld = own.searches.at(-1)?.result.outcome === "held" && own.todos.length === 0;
+  if (hasHeld && depth !== "glance") await outgrow(each, own, options, signal);
   const last = own.searches.at(-1);
   if (!last) return notSimulated(setting);
   const unreached = [...open].flatMap(([name, isOpen]) => (isOpen ? [name] : []));
   const result = { ...togetherOf(own.searches.map((search) => search.result as Simulation)), setting, unreached };
   log.searches.push({ ...last, result, elapsedMs: own.searches.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) });
   return result;
+}
+
+/** Simulates crowds that are larger than the numbers in the target's code, from the smallest on, as far as the checker can go. */
+async function outgrow(claim: Claim, log: SearchLog, options: StormOptions, signal: AbortSignal): Promise<void> {
+  const { capacities = [] } = await platform().load(claim);
+  // A crowd that exceeds a number by one or two would hardly ever show it.
+  const sizeFor = (capacity: number) => oversized.sizes.find((size) => size >= 1.15 * capacity);
+  for (const size of oversized.sizes) {
+    const numbers = capacities.filter((capacity) => sizeFor(capacity) === size);
+    if (numbers.length === 0) continue;
+    const note = `this cluster is so large because your code holds the number ${numbers.join(" and ")}: look for a limit that the rules do not allow`;
+    if (!(await holdsIn(oversizedOf(options, size), note, { claim, log, signal }))) return;
+  }
+}
+
+/**
+ * Simulates the oversized crowds of one size, and notes those in the log that came to a verdict. Returns true if all of them did, and held.
+ *
+ * @param note goes with a run that fails
+ */
+async function holdsIn(
+  trials: Iterable<Trial>,
+  note: string,
+  { claim, log, signal }: { readonly claim: Claim; readonly log: SearchLog; readonly signal: AbortSignal },
+): Promise<boolean> {
+  let [events, allHeld] = [0, true];
+  for (const [cluster, asked] of trials) {
+    if (events >= oversized.events || signal.aborted) break;
+    if (Object.keys(cluster.nodes).length > oversized.nodes) return false;
+    const one = new SearchLog();
+    const result = await simulateTarget(claim, one, cluster, { ...asked, sometimes: [] }, signal);
+    const { outcome, violation, coverage, notes } = result;
+    if (violation && !limitsOfTheChecker.includes(violation.property)) {
+      log.searches.push({ ...one.searches[0]!, result: { ...result, notes: [...notes, note] } });
+      return false;
+    }
+    // A grade that was stopped must not count as passed.
+    if (outcome === "held" || signal.aborted) log.searches.push(...one.searches);
+    allHeld &&= outcome === "held";
+    events += coverage.events;
+  }
+  return allHeld && !signal.aborted;
 }
 
 /** The results of all runs as one. Only the last run can have failed. */

@@ -10,6 +10,7 @@ import {
   type Plain,
 } from "@workbook/harness";
 import { nodeSurroundings } from "@workbook/sandbox";
+import { calm, type Dice } from "@workbook/simulator";
 import { expect, it } from "vitest";
 import type { Claim, RequirementBody } from "../src/claim.ts";
 import { expect as expectIn } from "../src/expect.ts";
@@ -52,10 +53,14 @@ const poll = defineCluster("poll", ({ others }: { others: number }, name) => {
   };
 });
 
+/** The numbers that the graded code is said to hold. */
+let capacities: readonly number[] = [];
+
 providePlatform({
   surroundings: nodeSurroundings,
   load: async () => ({
     hash: "",
+    capacities,
     changes: () => undefined,
     open: async ({ params }: Pick<Cluster, "params">) => ({
       ...ownNodes(poll(params as never)),
@@ -125,9 +130,32 @@ it("a storm has so many nodes that some names begin with others", async () => {
 
 it("a storm ends with crowds and small clusters in turn, whose faults go to extremes", () => {
   const drawn = [...drawnBy({ clusters: 6, draw: (dice) => ({ cluster: poll({ others: dice.size(4, 40) }) }) })];
-  const kinds = drawn.map(
-    ([{ nodes }, { faults }]) =>
-      `${Object.keys(nodes).length > 40 ? "crowd" : "few"}${faults.relapse && faults.straggle ? "!" : ""}`,
-  );
+  const kinds = drawn
+    .slice(0, 18)
+    .map(
+      ([{ nodes }, { faults }]) =>
+        `${Object.keys(nodes).length > 40 ? "crowd" : "few"}${faults.relapse && faults.straggle ? "!" : ""}`,
+    );
   expect(kinds.join(" ")).toBe(`${"few ".repeat(6)}${"few! crowd! ".repeat(6)}`.trim());
+});
+
+it("a storm outgrows the numbers in the code, up to the most nodes that it can simulate", async () => {
+  const largest = async (numbers: readonly number[]) => {
+    capacities = numbers;
+    const sizes: number[] = [];
+    const { status } = await record("public", async ({ storm }) => {
+      const draw = (dice: Dice) => {
+        const others = dice.size(2, 4);
+        return {
+          cluster: poll({ others }),
+          always: [always("seen", ({ nodes }) => void sizes.push(nodes.length - 1))],
+        };
+      };
+      judged(await storm({ clusters: 1, faults: calm, draw })).toHold();
+    });
+    capacities = [];
+    expect(status).toBe("passed");
+    return sizes.reduce((most, size) => Math.max(most, size));
+  };
+  expect([await largest([]), await largest([32]), await largest([16, 500, 60_000])]).toEqual([4, 40, 20]);
 });

@@ -60,3 +60,26 @@ it("a node whose outage has no end does not restart, not even when all else heal
   expect((await simulateHere(counting(2), crashing(1e9))).outcome).toBe("held");
   expect((await simulateHere(counting(2), crashing(Infinity))).outcome).toBe("violated");
 });
+
+it("a cluster that sleeps takes the same steps, and its nodes see years pass", async () => {
+  const clock = clusterOf({
+    node: (ctx: Context) => ({
+      onStart: () => ctx.setTimer("look", 50),
+      onTimer: () => (ctx.now() > 1e9 ? ctx.emit("late") : undefined),
+    }),
+  });
+  const options = { seeds: 1, always: [always("in time", counted("emit"), (count) => count > 0 && "late")] };
+  expect((await simulateHere(clock, { ...options, faults: calm })).outcome).toBe("held");
+  expect((await simulateHere(clock, { ...options, faults: { ...calm, sleepMs: 1e10 } })).outcome).toBe("violated");
+  const events = async (sleepMs: number) =>
+    (await simulateHere(counting(20), { seeds: 5, faults: { ...calm, duplicate: 0.5, sleepMs } })).coverage.events;
+  expect(await events(1e10)).toBe(await events(0));
+});
+
+it("a node that takes no step after its start never crashes if starts are spared", async () => {
+  const crashes = async (sparesStarts: boolean) =>
+    (await simulateHere(clusterOf({ idle: () => ({}) }), { seeds: 20, faults: { ...calm, crash: 0.5, sparesStarts } }))
+      .coverage.faults.crashes;
+  expect(await crashes(false)).toBeGreaterThan(0);
+  expect(await crashes(true)).toBe(0);
+});

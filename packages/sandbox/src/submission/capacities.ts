@@ -20,16 +20,18 @@ export function capacitiesIn(program: Program, syntax: Syntax, isOwn: (node: Nod
   const limits: Node[] = [];
   /** The first values of fields and parameters, by their names: `this.most` and `options.most` may stand for a number, too. */
   const named = new Map<string | undefined, Node>();
+  const changing = new Set<string | undefined>([undefined]);
   full(program, (found) => {
     const node = found as AnyNode;
     const [name, value] = definedBy(node);
     if (value && syntax.numberIn(value) !== undefined && isOwn(node)) named.set(name, value);
+    if (node.type === "AssignmentExpression" && isComputed(node.right, syntax)) changing.add(name);
     const operands = limitsOf(node);
     if (operands.length > 0 && isOwn(node)) limits.push(...operands);
   });
   const numbers = limits.map((node) => {
     const name = fieldOf(node) ?? nameIn(node);
-    const value = name === undefined ? undefined : named.get(name);
+    const value = changing.has(name) ? undefined : named.get(name);
     return syntax.numberIn(node) ?? (value && syntax.numberIn(value)) ?? 0;
   });
   return [...new Set(numbers)].filter((n) => Number.isInteger(n) && n >= smallest).sort((one, other) => one - other);
@@ -51,6 +53,11 @@ function limitsOf(node: AnyNode): readonly Node[] {
   // Without a size, `Math.min` mostly limits a pause.
   if (!cutting.test(called) && !(called === "min" && node.arguments.some(isSize))) return [];
   return node.arguments.map((one) => (one.type === "UnaryExpression" ? one.argument : one));
+}
+
+/** True for a value that makes a field a variable. A name or a number may only pass a limit on, as in `this.most = most`. */
+function isComputed(value: Node, syntax: Syntax): boolean {
+  return value.type !== "Identifier" && syntax.numberIn(value) === undefined;
 }
 
 function isSize(node: Node): boolean {

@@ -9,7 +9,7 @@ function limitsOf(body: string, before = "", given = "") {
   const code = `(() => { ${before}; class Node { ${body} } ${given} return Node; })()`;
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  const { fields, inRecords, unusedTimes, pausesAtRandom, variables } = limitsIn(
+  const { fields, inRecords, unusedTimes, pausesAtRandom, variables, capacities } = limitsIn(
     program,
     scopes,
     ({ start }) => start < code.lastIndexOf(`${given} return`),
@@ -22,6 +22,7 @@ function limitsOf(body: string, before = "", given = "") {
     unusedTimes: unusedTimes.size,
     pausesAtRandom,
     variables: named,
+    capacities,
   };
 }
 
@@ -194,4 +195,15 @@ describe("in the entries of a Map, a count", () => {
     const { inRecords = {} } = limitsOf(`${others} onTimer() { this.others.get('p1').count++; ${code} }`);
     expect(inRecords).not.toHaveProperty("count");
   });
+});
+
+it.each([
+  ["onOrder() { if (this.ended.size > 500) this.forget(); }", "", [500]],
+  ["onStart() { this.ctx.log.records.slice(-most); }", "const most = 2 ** 8", [256]],
+  ["most = 64; onStart() { this.slots[this.next++ % this.most] = 1; this.list.length = 20; }", "", [20, 64]],
+  ["onStart() { Math.min(this.list.length, options.batch); }", "const options = { batch: 32 }", [32]],
+  ["lease = 1000; onRead(at) { if (at > this.lease) this.lease = at + 1000; }", "", []],
+  ["onTimer() { if (this.n < 3) this.ctx.setTimer('again', Math.min(50 * 2 ** this.n, 800)); }", "", []],
+])("the numbers that may be capacities in %s", (body, before, numbers) => {
+  expect(limitsOf(body, before, "const given = [].length > 99;").capacities).toEqual(numbers);
 });
