@@ -112,9 +112,10 @@ function accepting(state: Ballots, node: NodeId, instance: NodeId, { ballot, val
 }
 
 function withField<T>(record: Sorted<T>, name: string, value: T): Sorted<T> {
-  return Object.fromEntries(
-    Object.entries({ ...record, [name]: value }).sort(([one], [other]) => (one < other ? -1 : 1)),
-  );
+  if (Object.hasOwn(record, name)) return { ...record, [name]: value };
+  const sorted: Record<string, T> = {};
+  for (const key of [...Object.keys(record), name].sort()) sorted[key] = key === name ? value : record[key]!;
+  return sorted;
 }
 
 const monitors = new Map<number, Monitor<Ballots>>();

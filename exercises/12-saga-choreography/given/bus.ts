@@ -22,8 +22,9 @@ export class Bus implements Node<Publish | Resume> {
   }
 
   onPublish(_from: NodeId, { event }: Publish): void {
-    const others = this.events.filter((other) => nameOf(other) !== nameOf(event));
-    this.events = [...others, event].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+    const before = this.events.filter((other) => isBefore(other, event));
+    const next = this.events[before.length];
+    this.events = this.events.toSpliced(before.length, next && !isBefore(event, next) ? 1 : 0, event);
     for (const to of this.subscriptions(event.type)) this.ctx.send(to, { type: "deliver", event });
   }
 
@@ -33,6 +34,6 @@ export class Bus implements Node<Publish | Resume> {
   }
 }
 
-function nameOf({ type, saga }: ShopEvent): string {
-  return `${type} ${saga}`;
+function isBefore(one: ShopEvent, other: ShopEvent): boolean {
+  return one.type === other.type ? one.saga < other.saga : one.type < other.type;
 }

@@ -54,11 +54,13 @@ export const everyChance: Always = always("every attempt is made", chances, ({ w
 
 /** No command is sent more than `maxAttempts` times. After a restart the orchestrator may count from one again. */
 export const capped: Always = always("a cap on attempts", chances, ({ lately }) => {
-  const [name] = fieldsOf(lately).find(([, count]) => count > maxAttempts) ?? [];
+  const [name] = fieldsOf(lately, (count) => count > maxAttempts)[0] ?? [];
   return name && `${name} was sent more than ${maxAttempts} times`;
 });
 
 /** Some command was sent `maxAttempts` times. */
-export const triesAll: Goal = sometimes("every allowed attempt at a command", chances, ({ sent }) =>
-  fieldsOf(sent).some(([, count]) => count === maxAttempts),
+export const triesAll: Goal = sometimes(
+  "every allowed attempt at a command",
+  chances,
+  ({ sent }) => fieldsOf(sent, (count) => count === maxAttempts).length > 0,
 );

@@ -82,10 +82,10 @@ function whatOf({ account, cents }: Charge | Debit): string {
  * one key.
  */
 export const eachIsAnsweredHisOwn: Always = always("an answer to the right request", uses, (all) => {
-  const [putOff] = fieldsOf(all).find(([, { other }]) => other === "put off") ?? [];
+  const [putOff] = fieldsOf(all, ({ other }) => other === "put off")[0] ?? [];
   if (putOff !== undefined) return `another request under ${putOff} got conflict, and not mismatch`;
   const [key] =
-    fieldsOf(all).find(([, { begun, come, answered }]) => begun !== undefined && answered > (come[begun] ?? 0)) ?? [];
+    fieldsOf(all, ({ begun, come, answered }) => begun !== undefined && answered > (come[begun] ?? 0))[0] ?? [];
   return key !== undefined && `another request under ${key} got the answer to the first one, and not mismatch`;
 });
 

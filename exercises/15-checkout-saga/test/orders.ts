@@ -141,13 +141,13 @@ const ends: Monitor<Ends> = {
 
 /** A customer was told this end. */
 export function anOrderEnds(end: "completed" | Reason): Goal {
-  return sometimes(`an order that is ${end}`, ends, (all) => fieldsOf(all).some(([, how]) => how === end));
+  return sometimes(`an order that is ${end}`, ends, (all) => fieldsOf(all, (how) => how === end).length > 0);
 }
 
 /** Customers are told only ends that are possible here. */
 export function endsAreAmong(possible: readonly ("completed" | Reason)[]): Always {
   return always("the true reason", ends, (all) => {
-    const [order, how] = fieldsOf(all).find(([, how]) => !possible.includes(how)) ?? [];
+    const [order, how] = fieldsOf(all, (how) => !possible.includes(how))[0] ?? [];
     return order && `the customer of order ${order} was told "${how}", and that is not how it ended`;
   });
 }

@@ -85,7 +85,9 @@ function trialOf({ clusters, draw, ...config }: StormOptions, number: number, di
   const runs = isExtreme ? extremes.runsEach : runsEach;
   const seeds = Array.from({ length: runs }, (_, index) => number * runsEach + index);
   const network = dice.isCrowd ? networkOfCrowds : {};
-  const asked = { ...everything, ...config, ...network, ...properties, seeds, shrinkingEvents };
+  // An audit repeats a run. All clusters run the same code, so every fourth is enough.
+  const audits = number % 4 === 1;
+  const asked = { ...everything, ...config, ...network, ...properties, seeds, shrinkingEvents, audits };
   const faults = isExtreme ? { ...extremes.faults, ...asked.faults } : asked.faults;
   return [
     { ...cluster, inFlightCap },

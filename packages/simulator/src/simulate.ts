@@ -90,8 +90,9 @@ class Sampling {
   private async lane(): Promise<void> {
     while (this.next < this.seeds.length && this.next < this.firstFailure && !this.options.signal?.aborted) {
       const index = this.next++;
-      const { observe } = this.options;
-      const sample = await this.sampler.run(this.seeds[index]!, { observe, thorough: index === this.seeds.length - 1 });
+      const { observe, audits = true } = this.options;
+      const thorough = audits && index === this.seeds.length - 1;
+      const sample = await this.sampler.run(this.seeds[index]!, { observe, thorough });
       this.done[index] = sample;
       if (sample.broken) this.firstFailure = Math.min(this.firstFailure, index);
       this.events += sample.events;
@@ -111,7 +112,7 @@ class Sampling {
   /** Runs the last seed again with fresh modules. The run must go the same way, since only the log may outlive a crash or a run. */
   private async audit(): Promise<void> {
     const last = this.done[this.seeds.length - 1];
-    if (!last || this.failed || this.options.signal?.aborted) return;
+    if (!last || this.failed || this.options.audits === false || this.options.signal?.aborted) return;
     const again = await this.sampler.run(last.seed, { fresh: true, thorough: true });
     if (again.ending === "stopped") return;
     if (again.digest !== last.digest || again.effectDigest !== last.effectDigest) this.disagrees = last.seed;
