@@ -1,6 +1,6 @@
 /** Any participant ends the transaction at any time, with partitions, crashes and early timers. */
 import { requirement } from "@workbook/grading";
-import { always, eventually, none, sometimes } from "@workbook/harness";
+import { always, eventually, type Monitor, none, sometimes } from "@workbook/harness";
 import { agreement, drawVotes, everybody, everybodyDecides, finality, nobodyCommits } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -33,6 +33,14 @@ requirement(
   },
 );
 
+/** True if p1 has waited in vain: a timer has fired, or a sleep has ended. */
+const patience: Monitor<boolean> = {
+  name: "timer of p1",
+  watches: ["timer", "wake"],
+  initial: () => false,
+  observe: (lost, { node }) => lost || node === "p1",
+};
+
 requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
   { id: "sides", points: 10, concept: "quorums", mistake: "waits-for-everybody", hint: "count-the-votes" },
@@ -48,7 +56,11 @@ requirement(
         network: "multiset",
         faults: none,
         always: outcome === "wait" ? [waits, quorumIsReady(asked)] : [agreement],
-        sometimes: outcome === "wait" ? [] : [everybody(sometimes, outcome, [yours])],
+        sometimes: [
+          outcome === "wait"
+            ? sometimes("the end of a wait of p1", patience, (lost) => lost)
+            : everybody(sometimes, outcome, [yours]),
+        ],
         eventually: outcome === "wait" ? [] : [everybodyDecides(eventually, [yours])],
       });
       expect(result).toHold();

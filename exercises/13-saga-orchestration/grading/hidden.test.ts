@@ -1,17 +1,37 @@
 /** The hidden requirements: sagas that are given up, and many sagas at once. */
-import { requirement } from "@workbook/grading";
-import { eventually, none } from "@workbook/harness";
+import { type RequirementTools, requirement } from "@workbook/grading";
+import { eventually, none, sometimes } from "@workbook/harness";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { orders, rush } from "#given/cluster.ts";
 import { fates } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { capped, everyChance, triesAll } from "../test/chances.ts";
-import { everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
+import { deadLetters, everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
 import { crashes, early, healingMs, poisoned } from "../test/demands.ts";
 import { safety } from "../test/safety.ts";
-import { allEndAsFated, endsAsFated } from "../test/saga-effects.ts";
+import { allEndAsFated, completes, endsAsFated } from "../test/saga-effects.ts";
 import { allAreTold, isSaid } from "../test/statuses.ts";
+
+/** The orchestrator gives a saga up while the replies are on their way. They arrive after the dead letter has left. */
+async function giveUpEarly({ explore }: Pick<RequirementTools, "explore">): Promise<void> {
+  // (A refused `ship` shows no more here than a refused `charge`, and takes many states.)
+  const hasty = { ...none, ...early(maxAttempts) };
+  for (const [fate, asked] of [
+    ...fates.filter((fate) => fate !== "ship refused").map((fate) => [fate, { inquiries: 0 }] as const),
+    // All attempts may be over before the client sends its second `begin`, or asks.
+    ["reserve poisoned", { inquiries: 1, by: "begin" }],
+    ["charge refused", { inquiries: 2 }],
+  ] as const) {
+    const result = await explore(orders({ fates: [fate], ...asked }), {
+      network: "multiset",
+      faults: hasty,
+      always: safety([fate], hasty),
+      sometimes: [triesAll],
+    });
+    expect(result).toHold();
+  }
+}
 
 requirement(
   "a command without a definite reply is retried up to the limit, and then the operator receives the saga with its history",
@@ -32,10 +52,17 @@ requirement(
         expect(result).toHold();
       }
     }
-    // All attempts at the last compensation may be over before its reply comes, and the client may ask before and after.
-    const hasty = { ...none, ...early(maxAttempts) };
-    const asked = { network: "multiset", faults: hasty, always: safety(["charge refused"], hasty) } as const;
-    expect(await explore(orders({ fates: ["charge refused"], inquiries: 2 }), asked)).toHold();
+    await giveUpEarly({ explore });
+    // Here a service answers a step only once. An outcome that was not stored before the crash is then missing from the history.
+    const once = orders({ fates: ["well once"], inquiries: 0 });
+    // An orchestrator may turn back for want of an answer, and crash when everything is undone.
+    const lost = await explore(once, {
+      network: "multiset",
+      faults: crashes(2),
+      always: safety(["well once"], crashes(2)),
+      sometimes: [completes(sometimes), deadLetters(sometimes, 1)],
+    });
+    expect(lost).toHold();
   },
 );
 

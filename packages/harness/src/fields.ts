@@ -32,6 +32,8 @@ export interface FieldLimits {
   readonly inRecords?: Readonly<Record<string, number>> | undefined;
   /** True if the nodes use random numbers only for the length of pauses. A search then draws the same number each time. */
   readonly pausesAtRandom?: boolean;
+  /** True if the nodes use the clock only for the length of pauses. In a search, it then stands still for them. */
+  readonly pausesByClock?: boolean;
 }
 
 /** Tells whether any field has a limit. */

@@ -192,6 +192,7 @@ export class Incarnation {
       pending: this.pending,
       evaluation: this.evaluation,
       seed,
+      at,
       effect: (effect) => this.effect(effect),
       readClock: () => void (this.clock = this.clock !== "read" && isTimeUnused() ? "idly" : "read"),
       guard: (act) => this.guard(act),

@@ -10,7 +10,7 @@ import { copyPlain, deepFreeze, type NodeId, type Plain } from "./plain.ts";
 import { Refusal } from "./refusal.ts";
 import type { Evaluation } from "./source.ts";
 import { notePromise } from "./surroundings.ts";
-import { describePromise } from "./waiting.ts";
+import { describePromise, isTimeUnused } from "./waiting.ts";
 
 /** The parts that a context needs. */
 interface ContextBase extends LogBase {
@@ -21,6 +21,8 @@ interface ContextBase extends LogBase {
   readonly evaluation: Pick<Evaluation, "answersAtOnce" | "limits">;
   /** The seed of the run's random numbers. A search has none. */
   readonly seed: number | undefined;
+  /** The time of the start, in a run that keeps the time. A search does not. */
+  readonly at: number | undefined;
   readClock(): void;
 }
 
@@ -58,6 +60,7 @@ export function makeContext(base: ContextBase): Context {
     decide: (decision) => act(() => ({ kind: "decide", decision: sameDecision(base, decision) })),
     emit: (observation) => act(() => ({ kind: "emit", observation: copyPlain(observation, "an observation") })),
     now: () => {
+      if (base.at === undefined && base.evaluation.limits?.pausesByClock && isTimeUnused()) return 0;
       base.readClock();
       return local.clock;
     },

@@ -16,7 +16,7 @@ import { type Follows, fieldOf, nameIn, Syntax } from "./syntax.ts";
 /** The limits of fields, and those of variables, which mean the same. */
 export interface Limits extends FieldLimits {
   readonly variables: ReadonlyMap<Variable, number>;
-  /** The calls that read the clock only for fields that mean nothing. */
+  /** The calls that read the clock only for fields that mean nothing, or for the length of pauses. */
   readonly unusedTimes: ReadonlySet<Node>;
 }
 
@@ -61,6 +61,8 @@ class Reader {
   private readonly influences: Influences;
   private readonly times = new Map<Node, Influence[]>();
   private readonly lots: Influence[] = [];
+  /** The places that name the clock. If there are more than `times` has, the code also reads it in a way that is not followed. */
+  private clocks = 0;
 
   constructor(program: Program, syntax: Syntax, isOwn: (node: Node) => boolean) {
     this.syntax = syntax;
@@ -73,6 +75,7 @@ class Reader {
     full(program, (found) => {
       const node = found as AnyNode;
       if (tellingOfRecords.test(node.type)) this.readRecords(node);
+      if (namesClock(node) && this.isOwn(node)) this.clocks++;
       if (!telling.test(node.type) || !this.isOwn(node)) return;
       if (node.type === "PropertyDefinition" && !node.static) this.readDeclared(node.key, node.value, node);
       if (node.type === "ThisExpression") this.readThis(node);
@@ -242,23 +245,32 @@ class Reader {
       }
     }
     const isUnused = ({ on }: Influence) => on !== undefined && limits.get(on) === 0;
+    // All times or none: the difference between a time that stands still and one that goes on could be negative.
+    const pausesByClock = this.clocks === this.times.size && this.endInPauses([...this.times.values()].flat());
+    const unused = [...this.times].filter(([, influences]) => pausesByClock || influences.every(isUnused));
     return {
       fields,
       ...(Object.keys(inRecords).length > 0 ? { inRecords } : {}),
-      unusedTimes: new Set([...this.times].flatMap(([call, influences]) => (influences.every(isUnused) ? [call] : []))),
-      pausesAtRandom: this.endInPauses(),
+      unusedTimes: new Set(unused.map(([call]) => call)),
+      pausesAtRandom: this.endInPauses(this.lots),
+      pausesByClock,
       variables,
     };
   }
 
-  /** True if all that random numbers influence in the end is the length of pauses. */
-  private endInPauses(): boolean {
-    const reached = new Set(this.lots.map(({ on }) => on));
+  /** True if all that some values influence in the end is the length of pauses. */
+  private endInPauses(influences: readonly Influence[]): boolean {
+    const reached = new Set(influences.map(({ on }) => on));
     // A set also visits what is added meanwhile.
     for (const on of reached)
       if (on !== undefined) for (const next of this.cells.get(on)?.influences ?? []) reached.add(next.on);
     return reached.has(pause) && !reached.has(undefined);
   }
+}
+
+function namesClock(node: AnyNode): boolean {
+  if (node.type !== "ObjectPattern") return node.type === "MemberExpression" && fieldOf(node) === "now";
+  return node.properties.some((part) => part.type === "Property" && nameIn(part.key) === "now");
 }
 
 /** True for an expression such as `this.ctx.now()`, which does the same inside a function of its own. */

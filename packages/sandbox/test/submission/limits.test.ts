@@ -9,7 +9,7 @@ function limitsOf(body: string, before = "", given = "") {
   const code = `(() => { ${before}; class Node { ${body} } ${given} return Node; })()`;
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  const { fields, inRecords, unusedTimes, pausesAtRandom, variables, capacities } = limitsIn(
+  const { fields, inRecords, unusedTimes, pausesAtRandom, pausesByClock, variables, capacities } = limitsIn(
     program,
     scopes,
     ({ start }) => start < code.lastIndexOf(`${given} return`),
@@ -21,6 +21,7 @@ function limitsOf(body: string, before = "", given = "") {
     inRecords,
     unusedTimes: unusedTimes.size,
     pausesAtRandom,
+    pausesByClock,
     variables: named,
     capacities,
   };
@@ -206,4 +207,18 @@ it.each([
   ["onTimer() { if (this.n < 3) this.ctx.setTimer('again', Math.min(50 * 2 ** this.n, 800)); }", "", []],
 ])("the numbers that may be capacities in %s", (body, before, numbers) => {
   expect(limitsOf(body, before, "const given = [].length > 99;").capacities).toEqual(numbers);
+});
+
+test.each([
+  [true, "this.ctx.setTimer('t', 100 + (Math.floor(this.ctx.now()) % 16));"],
+  [true, "const began = this.ctx.now(); this.ctx.sleep(Math.max(16, 100 - (this.ctx.now() - began)));"],
+  [false, "if (this.ctx.now() < 1e6) this.ctx.setTimer('t', 100);"],
+  [
+    false,
+    "this.ctx.setTimer('t', this.due - this.ctx.now()); if (this.ctx.now() > this.due) this.ctx.decide('abort');",
+  ],
+  [false, "const { now } = this.ctx; this.ctx.setTimer('t', this.ctx.now() - now());"],
+  [false, "this.ctx.setTimer('t', 100);"],
+])("the clock decides the length of pauses alone: %s in %s", (expected, code) => {
+  expect(limitsOf(`due = 50; onTimer() { ${code} }`).pausesByClock).toBe(expected);
 });
