@@ -235,9 +235,7 @@ class Writer {
   }
 }
 
-function listed(list: string, item: string): string {
-  return list === "" ? item : `${list}, ${item}`;
-}
+const listed = (list: string, item: string) => (list === "" ? item : `${list}, ${item}`);
 
 const keyText = remembered((key) => {
   if (key.startsWith(privateMark)) return `#${key.slice(privateMark.length)}`;
@@ -281,27 +279,4 @@ export function classNameOf(value: object): string {
 
 function tooLarge(found: string): never {
   throw new Refusal("too-large", `a node's fields hold ${found}; keep less`);
-}
-
-// Printed and thrown values as one line of text. A value may be anything, and reading it may throw again.
-
-const mostValues = 1000;
-
-/** A value as a console shows it: text as it is, `{ round: 1 }`, `TypeError: x is not a function`. */
-export function inspect(value: unknown): string {
-  return typeof value === "string" ? value : inspectInside(value);
-}
-
-/** A thrown value as one line of at most 200 characters, with text in quotes. */
-export function describeThrown(thrown: unknown): string {
-  return inspectInside(thrown).replace(/\s+/g, " ").slice(0, 200);
-}
-
-function inspectInside(value: unknown): string {
-  try {
-    if (value instanceof Error) return `${value.name}: ${value.message}`;
-    return fieldsOf(value, new Set(), undefined, mostValues).text;
-  } catch {
-    return `${typeof value === "object" ? "an object" : `a ${typeof value}`} that cannot be shown`;
-  }
 }

@@ -198,9 +198,7 @@ export class Incarnation {
       guard: (act) => this.guard(act),
     });
     this.context = ctx;
-    this.handle("constructor", () => {
-      this.instance = this.evaluation.create(this.node, ctx);
-    });
+    this.handle("constructor", () => void (this.instance = this.evaluation.create(this.node, ctx)));
     const onStart = this.handler("onStart");
     if (onStart) this.handle("onStart", onStart);
   }

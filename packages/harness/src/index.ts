@@ -61,10 +61,11 @@ export type { LiveExecutor, LiveOptions, LiveRun, LiveStep } from "./executor.ts
 export { type Executor, NoAnswer, type StepRequest, type StepResult } from "./executor.ts";
 export { describeConditions } from "./faults.ts";
 export type { FieldLimits } from "./fields.ts";
-export { describeThrown, inspect, privateMark } from "./fields.ts";
+export { privateMark } from "./fields.ts";
 export { InFlight, neverStopsSending } from "./in-flight.ts";
 export { inProcessExecutor, steppingExecutor } from "./in-process-executor.ts";
 export { Incarnation } from "./incarnation.ts";
+export { describeThrown, inspect } from "./inspect.ts";
 export {
   closeIntrinsics,
   differenceIn,

@@ -3,7 +3,7 @@
 import { OnObject } from "./captures.ts";
 import type { CallResult, Context } from "./context.ts";
 import type { CallId, Effect, Input } from "./effect.ts";
-import { describeThrown } from "./fields.ts";
+import { describeThrown } from "./inspect.ts";
 import type { LocalState } from "./local-state.ts";
 import { handlerName, type Message } from "./message.ts";
 import { copyPlain, deepFreeze, type NodeId, type Plain } from "./plain.ts";

@@ -3,7 +3,7 @@
  * output. It catches mistakes of honest code; it is not a prison.
  */
 import { NoAnswer } from "./executor.ts";
-import { inspect } from "./fields.ts";
+import { inspect } from "./inspect.ts";
 import { type Failure, Refusal } from "./refusal.ts";
 
 /** The most loop rounds and function entries that one step may take. A step with more counts as endless. */

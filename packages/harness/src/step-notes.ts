@@ -1,6 +1,6 @@
 /** Notes on a step besides its effects: the first failure, and the question of the first `todo` that was reached. */
 
-import { describeThrown } from "./fields.ts";
+import { describeThrown } from "./inspect.ts";
 import { sharedBy } from "./intrinsics.ts";
 import { type Failure, NotImplemented, Refusal } from "./refusal.ts";
 import type { Sandbox } from "./sandbox.ts";

@@ -73,7 +73,8 @@ function* oversizedOf(options: StormOptions, size: number): Generator<Trial> {
   for (let nth = 1; nth <= oversized.clusters; nth++) {
     const number = clusters + extremes.clusters + nth;
     const [cluster, asked] = trialOf(longer, number, new Dice(number, clusters, size));
-    yield [cluster, { ...asked, bound: { events: oversized.events / 4 }, shrinkingEvents: shrinkingEvents / 4 }];
+    const less = { bound: { events: oversized.events / 4 }, shrinkingEvents: shrinkingEvents / 4 };
+    yield [cluster, { ...asked, ...less, excuses: limitsOfTheChecker }];
   }
 }
 
@@ -163,7 +164,7 @@ async function holdsIn(
     const one = new SearchLog();
     const result = await simulateTarget(claim, one, cluster, { ...asked, sometimes: [] }, signal);
     const { outcome, violation, coverage, notes } = result;
-    if (violation && !limitsOfTheChecker.includes(violation.property)) {
+    if (violation) {
       log.searches.push({ ...one.searches[0]!, result: { ...result, notes: [...notes, note] } });
       return false;
     }

@@ -27,7 +27,8 @@ export async function simulate(cluster: Cluster, options: SimulateOptions): Prom
   await sampling.run();
   const { samples, failed } = sampling;
   let violation: SampledViolation | undefined;
-  if (failed) violation = await counterexample(cluster, options, sampler, failed);
+  const isExcused = options.excuses?.includes(failed?.broken?.property ?? "");
+  if (failed && !isExcused) violation = await counterexample(cluster, options, sampler, failed);
   else if (sampling.disagrees !== undefined) violation = await nondeterminism(cluster, options, sampling.disagrees);
   const unfinished =
     sampling.stopped ||

@@ -45,6 +45,8 @@ export interface SimulateOptions extends SimulationConfig {
   readonly eventually?: readonly Goal[];
   /** Shrinks a failing run, which takes most of the time. Default: true. */
   readonly shrinks?: boolean;
+  /** Rules whose breach only ends the simulation, as a bound does. No counterexample is made of it. */
+  readonly excuses?: readonly string[];
   /** Runs the last seed once more in fresh modules, to find a node that is not deterministic. Default: true. */
   readonly audits?: boolean;
   /** The most events that shrinking may take. They are counted, and not timed, so that the result is the same everywhere. */

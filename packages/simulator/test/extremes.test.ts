@@ -83,3 +83,12 @@ it("a node that takes no step after its start never crashes if starts are spared
   expect(await crashes(false)).toBeGreaterThan(0);
   expect(await crashes(true)).toBe(0);
 });
+
+it("a breach that is excused ends a simulation without a verdict, and no run is played back", async () => {
+  const options = { seeds: 20, always: [always("once", counted("emit"), (count) => count > 0 && "twice")] };
+  const faults = { ...calm, duplicate: 0.5, straggle: 0.5 };
+  const excusing = (rule: string) => simulateHere(counting(20), { ...options, faults, excuses: [rule] });
+  expect((await excusing("another rule")).outcome).toBe("violated");
+  const { outcome, violation } = await excusing("once");
+  expect({ outcome, violation }).toEqual({ outcome: "bounded", violation: undefined });
+});

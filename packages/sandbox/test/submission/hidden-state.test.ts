@@ -95,3 +95,15 @@ export const pingPong = defineCluster("ping-pong", () => {
     }
   });
 });
+
+test("a clock that only sets pauses stands still in a search, and goes on in a run that keeps the time", async () => {
+  const jitter = "onTimer() { this.ctx.setTimer('t', 100 + (this.ctx.now() % 16)); }";
+  const executor = await openToy(toySubmission({ "ponger.ts": ponger(`onStart() { this.onTimer(); } ${jitter}`) }));
+  const timer = { kind: "timer", name: "t" } as const;
+  const [searched, timed] = await executor.execute([
+    { node: "ponger", history: [start], input: timer },
+    { node: "ponger", history: [{ ...start, at: 0 }], input: { ...timer, at: 100 } },
+  ]);
+  expect(searched).toMatchObject({ effects: [{ ms: 100 }], readsClock: false });
+  expect(timed).toMatchObject({ effects: [{ ms: 104 }] });
+});

@@ -209,7 +209,7 @@ it.each([
   expect(limitsOf(body, before, "const given = [].length > 99;").capacities).toEqual(numbers);
 });
 
-test.each([
+it.each([
   [true, "this.ctx.setTimer('t', 100 + (Math.floor(this.ctx.now()) % 16));"],
   [true, "const began = this.ctx.now(); this.ctx.sleep(Math.max(16, 100 - (this.ctx.now() - began)));"],
   [false, "if (this.ctx.now() < 1e6) this.ctx.setTimer('t', 100);"],
