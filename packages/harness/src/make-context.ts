@@ -59,14 +59,17 @@ export function makeContext(base: ContextBase): Context {
     },
     decide: (decision) => act(() => ({ kind: "decide", decision: sameDecision(base, decision) })),
     emit: (observation) => act(() => ({ kind: "emit", observation: copyPlain(observation, "an observation") })),
-    now: () => {
-      if (base.at === undefined && base.evaluation.limits?.pausesByClock && isTimeUnused()) return 0;
-      base.readClock();
-      return local.clock;
-    },
+    now: () => timeIn(base),
     random: () => draw(base),
   };
   return Object.freeze(ctx);
+}
+
+/** Reads the clock. In a search it stands still for code that sets only the length of pauses by it. */
+function timeIn({ at, evaluation, local, readClock }: ContextBase): number {
+  if (at === undefined && evaluation.limits?.pausesByClock && isTimeUnused()) return 0;
+  readClock();
+  return local.clock;
 }
 
 /** Draws a random number. In a search it is the same each time if it influences only the length of pauses. */
