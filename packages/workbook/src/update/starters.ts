@@ -80,8 +80,10 @@ function changesOf(root: string, id: string, wasHandedOut: WasHandedOut = () => 
   return { isBegun, files };
 }
 
+/** Leaves out the drafts of `writeWhole`: another command may be making the same folder, and renames its draft in a moment. */
 function filesIn(folder: string): Files {
-  return existsSync(folder) ? filesBelow(folder) : new Map();
+  const files = existsSync(folder) ? [...filesBelow(folder)] : [];
+  return new Map(files.filter(([path]) => !/\.\d+\.part$/.test(path)));
 }
 
 /** The mark in a `src/`; `undefined` without one. The learner may have a `.gitignore` of another kind there. */
