@@ -20,7 +20,7 @@ type Wiring = {
 };
 
 /** A leader of this name is gone from the start, and begins none of its ballots. */
-export const gone = "l9";
+export const gone = "gone";
 
 /** Resource managers rm1, rm2, …, where rm1 begins the commit; acceptors a1, a2, …; and the leaders of all ballots. */
 export const paxosCommit = defineCluster("paxos-commit", ({ votes, f, ballots, active = 2 * f + 1 }: Wiring, name) => {

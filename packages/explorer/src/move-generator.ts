@@ -12,8 +12,8 @@ import type { Guard, System } from "./system.ts";
 const { waiting, up, paused } = statuses;
 
 /**
- * Enumerates moves, in an order that depends on the state alone. Its loops count: most searches end before V8 has optimized them, and until
- * then an iterator costs more than a move.
+ * Enumerates moves, in an order that depends on the state alone. Its loops use an index: V8 allocates for an iterator until it has
+ * optimized the loop.
  */
 export class MoveGenerator {
   readonly writer: SuccessorWriter;

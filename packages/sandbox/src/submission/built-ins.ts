@@ -1,6 +1,6 @@
 /**
  * Code that has no way to change a built-in object, such as `Array.prototype` or `JSON`. The harness then checks all of these objects only
- * now and then: a check takes longer than ten steps of a node.
+ * now and then, because a check takes longer than most steps of a node.
  */
 import { isWatched } from "@workbook/harness";
 import type { AnyNode, Node, Program } from "acorn";
