@@ -34,6 +34,34 @@ export interface Cluster extends ClusterShape {
  */
 export type Naming = (prefix: string, nth: number) => NodeId;
 
+/** Longer than the 255 characters that a database often allows for a name. */
+const longBeginning = "0123456789abcdef".repeat(17);
+
+/** Spellings of a name. Each is another name, but careless code takes it for one of its neighbours. */
+const spellings: readonly ((stem: string, nth: number) => string)[] = [
+  (stem, nth) => `${stem}-${nth}`,
+  (stem, nth) => `${stem.toUpperCase()}-${nth}`,
+  (stem, nth) => `${stem}-${nth}0 b`,
+  (stem, nth) => `${stem}-0${nth}`,
+  (stem, nth) => `${stem}-${nth} `,
+  (stem, nth) => `re-${stem}-${nth}`,
+  (stem, nth) => `${stem}-${nth}:a/b,c`,
+  (stem, nth) => `${stem}-${nth}:a/b|c`,
+  (stem, nth) => `${stem}-${longBeginning}-${nth}-ä`,
+  (stem, nth) => `${stem}-${longBeginning}-${nth}-ö`,
+];
+
+/**
+ * One of a series of names that look alike: `order-1`, `ORDER-1`, `order-10 b`, `order-01`, and so on. They begin or end with each other,
+ * hold separators, or differ only in case, in a space, or in the last of many characters. No two are equal.
+ *
+ * @param stem in lower case
+ * @param index counted from 0
+ */
+export function lookalike(stem: string, index: number): string {
+  return spellings[index % spellings.length]!(stem, 1 + Math.floor(index / spellings.length));
+}
+
 /** Builds a cluster from its parameters. */
 export interface ClusterDefinition<P extends Plain = Plain> {
   (params: P): Cluster;

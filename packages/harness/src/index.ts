@@ -20,7 +20,14 @@ export { todo } from "./refusal.ts";
 
 // For authors of exercises.
 
-export { type Cluster, type ClusterDefinition, type ClusterShape, defineCluster, type Naming } from "./cluster.ts";
+export {
+  type Cluster,
+  type ClusterDefinition,
+  type ClusterShape,
+  defineCluster,
+  lookalike,
+  type Naming,
+} from "./cluster.ts";
 export type { Budget, Conditions, Faults } from "./faults.ts";
 export type { NodeFactory } from "./node.ts";
 export { canonical } from "./plain.ts";
