@@ -169,7 +169,7 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
   decide(decision: Decision): void;
   /** Shows the outside world anything else: goods that are shipped, an answer to a user. */
   emit(observation: Plain): void;
-  /** The virtual time, in milliseconds. */
+  /** The virtual time, in milliseconds. In a search, a time that only sets the length of a pause can be 0. */
   now(): number;
   /** A number from 0 up to, not including, 1; the same in every replay. */
   random(): number;

@@ -29,7 +29,9 @@ export function whatGrows({ node, steps }: LongHistory, code: Pick<TargetCode, "
   // A part that has come to rest in the first half of the history makes no search endless.
   const changing = [...parts].filter(([, values]) => 2 * values.at(-1)!.at >= steps.length);
   const grown = changing.sort((one, other) => distinct(other) - distinct(one))[0];
-  return grown && distinct(grown) >= fewestValues ? sentenceOn(grown, { node, steps }, code) : undefined;
+  // Where the clock explains a long history, a part that changes in few of its steps is not to blame.
+  const fewest = Math.max(fewestValues, clockIn({ node, steps }) ? steps.length / 10 : 0);
+  return grown && distinct(grown) >= fewest ? sentenceOn(grown, { node, steps }, code) : undefined;
 }
 
 /** One sentence on a node that goes on waiting and reads the clock; `undefined` for any other node. */

@@ -43,8 +43,11 @@ describe("a search that does not end names", () => {
     expect(whatGrows({ node: "coordinator", steps }, bundle)).toMatch(/^The log of coordinator grows without end\./);
   });
 
-  it("the clock, and not a log that has come to rest", () => {
-    const types = (count: number) => Array(Math.min(count, 5)).fill("end");
+  it.each([
+    ["has come to rest", (count: number) => Math.min(count, 5)],
+    ["gets a few records late", (count: number) => Math.max(0, count - 94)],
+  ])("the clock, and not a log that %s", (_, length) => {
+    const types = (count: number) => Array(length(count)).fill("end");
     const steps = Array.from({ length: 100 }, (_, count) => ({ ...step("n: 1", ...types(count)), readsClock: true }));
     expect(whatGrows({ node: "p1", steps }, bundle)).toBeUndefined();
     expect(clockIn({ node: "p1", steps })).toMatch(/^p1 uses the time from ctx\.now\(\)/);

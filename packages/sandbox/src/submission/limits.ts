@@ -10,6 +10,7 @@ import type { ScopeManager, Variable } from "eslint-scope";
 import { capacitiesIn } from "./capacities.ts";
 import { isLocal } from "./captures.ts";
 import { Classes, nameOf, records } from "./classes.ts";
+import { ClockReads } from "./clock-reads.ts";
 import { type Cell, changing, collections, type Influence, Influences, pause } from "./influences.ts";
 import { type Follows, fieldOf, nameIn, Syntax } from "./syntax.ts";
 
@@ -40,9 +41,10 @@ interface Facts {
 const anything: Influence = { limit: Infinity };
 const itself: Follows = (value) => value;
 
-/** Nodes of the syntax tree that tell something of a class, and those that tell something of records. */
+/** Nodes of the syntax tree that tell something of a class, of records, and of the clock. */
 const telling = /^(PropertyDefinition|ThisExpression|CallExpression)/;
 const tellingOfRecords = /^(MemberExpression|Object(Expression|Pattern)|ForInStatement|Literal)$/;
+const tellingOfClock = /^(MemberExpression|ObjectPattern|CallExpression)$/;
 
 /** Functions that read an object's fields without their names. */
 const reader = /^(values|entries|keys|stringify|getOwnPropert.*|ownKeys)$/;
@@ -59,29 +61,27 @@ class Reader {
   private readonly isOwn: (node: Node) => boolean;
   private readonly classes: Classes;
   private readonly influences: Influences;
-  private readonly times = new Map<Node, Influence[]>();
+  private readonly clock: ClockReads;
   private readonly lots: Influence[] = [];
-  /** The places that name the clock. If there are more than `times` has, the code also reads it in a way that is not followed. */
-  private clocks = 0;
 
   constructor(program: Program, syntax: Syntax, isOwn: (node: Node) => boolean) {
     this.syntax = syntax;
     this.isOwn = isOwn;
     this.classes = new Classes(program, syntax, isOwn);
     this.influences = new Influences(syntax, this.classes);
+    this.clock = new ClockReads(syntax, this.influences);
   }
 
   read(program: Program): Limits {
     full(program, (found) => {
       const node = found as AnyNode;
       if (tellingOfRecords.test(node.type)) this.readRecords(node);
-      if (namesClock(node) && this.isOwn(node)) this.clocks++;
+      if (tellingOfClock.test(node.type) && this.isOwn(node)) this.clock.read(node);
       if (!telling.test(node.type) || !this.isOwn(node)) return;
       if (node.type === "PropertyDefinition" && !node.static) this.readDeclared(node.key, node.value, node);
       if (node.type === "ThisExpression") this.readThis(node);
-      const called = node.type === "CallExpression" ? fieldOf(node.callee) : undefined;
-      if (called === "now" && isPlain(node)) this.times.set(node, this.influences.after(node));
-      if (called === "random") this.lots.push(...this.influences.after(node));
+      if (node.type === "CallExpression" && fieldOf(node.callee) === "random")
+        this.lots.push(...this.influences.after(node));
     });
     for (const variable of this.syntax.variables) if (isLocal(variable.scope)) this.readVariable(variable);
     return this.settled();
@@ -245,15 +245,14 @@ class Reader {
       }
     }
     const isUnused = ({ on }: Influence) => on !== undefined && limits.get(on) === 0;
-    // All times or none: the difference between a time that stands still and one that goes on could be negative.
-    const pausesByClock = this.clocks === this.times.size && this.endInPauses([...this.times.values()].flat());
-    const unused = [...this.times].filter(([, influences]) => pausesByClock || influences.every(isUnused));
+    const still = this.clock.still((influences) => this.endInPauses(influences));
+    const unused = [...this.clock.calls].flatMap(([call, influences]) => (influences.every(isUnused) ? [call] : []));
     return {
       fields,
       ...(Object.keys(inRecords).length > 0 ? { inRecords } : {}),
-      unusedTimes: new Set(unused.map(([call]) => call)),
+      unusedTimes: new Set([...still, ...unused]),
       pausesAtRandom: this.endInPauses(this.lots),
-      pausesByClock,
+      pausesByClock: still.length > 0,
       variables,
     };
   }
@@ -266,18 +265,6 @@ class Reader {
       if (on !== undefined) for (const next of this.cells.get(on)?.influences ?? []) reached.add(next.on);
     return reached.has(pause) && !reached.has(undefined);
   }
-}
-
-function namesClock(node: AnyNode): boolean {
-  if (node.type !== "ObjectPattern") return node.type === "MemberExpression" && fieldOf(node) === "now";
-  return node.properties.some((part) => part.type === "Property" && nameIn(part.key) === "now");
-}
-
-/** True for an expression such as `this.ctx.now()`, which does the same inside a function of its own. */
-function isPlain(node: AnyNode): boolean {
-  if (node.type === "CallExpression") return node.arguments.length === 0 && isPlain(node.callee as AnyNode);
-  if (node.type === "MemberExpression") return !node.computed && isPlain(node.object as AnyNode);
-  return node.type === "Identifier" || node.type === "ThisExpression";
 }
 
 /** The part that a sum adds to a field of this name: `1` in `(record?.attempts ?? 0) + 1`. */

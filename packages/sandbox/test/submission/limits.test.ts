@@ -219,6 +219,12 @@ it.each([
   ],
   [false, "const { now } = this.ctx; this.ctx.setTimer('t', this.ctx.now() - now());"],
   [false, "this.ctx.setTimer('t', 100);"],
-])("the clock decides the length of pauses alone: %s in %s", (expected, code) => {
+  [true, "this.ctx.log.force(this.ctx.now()); this.ctx.setTimer('t', 100 + (Math.floor(7 * this.ctx.now()) % 16));"],
+  [
+    false,
+    "this.ctx.log.force(this.ctx.now()); this.ctx.setTimer('t', (this.ctx.now() - this.ctx.log.records[0]) % 16);",
+  ],
+  [false, "this.ctx.log.force(this.ctx.now() % 16); this.ctx.setTimer('t', 100);"],
+])("some time decides the length of pauses alone: %s in %s", (expected, code) => {
   expect(limitsOf(`due = 50; onTimer() { ${code} }`).pausesByClock).toBe(expected);
 });
