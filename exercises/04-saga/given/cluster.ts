@@ -1,6 +1,7 @@
 /** The clusters of this task: a travel agency that runs your saga, and one service for each step. */
 import { type Context, defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { BookingService } from "./booking-service.ts";
+import { OddAgency, type OddPattern } from "./odd-agency.ts";
 import { Onlooker } from "./onlooker.ts";
 import { forEver, type Pattern } from "./patterns.ts";
 import { type Manner, TravelAgency } from "./travel-agency.ts";
@@ -23,6 +24,12 @@ export const trip = defineCluster("trip", ({ manner, ...pattern }: Pattern & { m
   nodes: nodesOf(pattern, manner),
   inFlightCap: 8,
   answersAtOnce: pattern.stumbles.includes(forEver),
+}));
+
+/** A trip whose steps have other names, results and failures in each run. */
+export const oddTrip = defineCluster("odd-trip", (pattern: OddPattern) => ({
+  nodes: { ...nodesOf(pattern, "says"), agency: (ctx: Context) => new OddAgency(ctx, pattern) },
+  inFlightCap: 8,
 }));
 
 /** A trip, and an onlooker that asks the first service for free places. */

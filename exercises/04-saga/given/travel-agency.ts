@@ -5,35 +5,27 @@ import type { Booking, ServiceReply, ToService } from "./messages.ts";
 import type { Pattern } from "./patterns.ts";
 import type { Attempt, Step } from "./saga.ts";
 
-/** Ways to report a step's end. */
-export const manners = [
+/** A way to report a step's end. */
+export type Manner =
   /** The step returns a value, also if it fails. */
-  "says",
+  | "says"
   /** The step throws an Error if it fails, after it has asked the service. */
-  "throws",
+  | "throws"
   /** The same, with an empty message. */
-  "throws-blank",
+  | "throws-blank"
   /** The step throws before it returns a promise. */
-  "throws-at-once",
-  "returns-null",
-  "returns-the-same",
-  "returns-a-list",
-  "returns-zero",
-  /** The step throws a subclass of Error, as `fetch` does. */
-  "throws-a-type-error",
-] as const;
-
-/** One of these ways. */
-export type Manner = (typeof manners)[number];
+  | "throws-at-once"
+  | "returns-null"
+  | "returns-the-same"
+  | "returns-a-list";
 
 /** The result of a step. */
-export type Result = Booking | readonly string[] | 0 | null;
+export type Result = Booking | readonly string[] | null;
 
 /** The result of a step that has made this booking. */
 export function resultOf(booking: Booking, manner: Manner): Result {
   if (manner === "returns-the-same") return "booked";
   if (manner === "returns-a-list") return [booking, "with breakfast"];
-  if (manner === "returns-zero") return 0;
   return manner === "returns-null" ? null : booking;
 }
 
@@ -97,7 +89,6 @@ export class TravelAgency implements Lifecycle {
   private failed(reply: ServiceReply): Attempt<never> {
     const reason = reply.type === "failed" ? reply.reason : `it answered "${reply.type}"`;
     if (this.manner === "throws") throw new Error(reason);
-    if (this.manner === "throws-a-type-error") throw new TypeError(reason);
     if (this.manner === "throws-blank") throw new Error();
     return { ok: false, reason };
   }

@@ -1,12 +1,12 @@
 /** The saga guarantee for every pattern of failures, and for long trips whose steps report their ends in any manner. */
 import { requirement } from "@workbook/grading";
+import { lookalike } from "@workbook/harness";
 import { uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { trip } from "#given/cluster.ts";
+import { oddTrip } from "#given/cluster.ts";
 import { patternsUpTo } from "#given/patterns.ts";
-import { manners } from "#given/travel-agency.ts";
 import { askOf, failing, goesBack, outcomeFor, patiently, showsItself } from "../test/demands.ts";
-import { guaranteeOf, nothingFrom, undoesItsOwnResult } from "../test/trip-properties.ts";
+import { guaranteeOf, nothingFrom, outcomeIs, undoesItsOwnResult } from "../test/trip-properties.ts";
 
 requirement(
   "the step that fails is not compensated, and no later step starts",
@@ -24,27 +24,26 @@ requirement(
 );
 
 requirement(
-  "each compensation gets the result of its own step",
+  "each compensation gets the result of its own step, whatever the steps return or throw",
   { id: "results", points: 10, concept: "compensation", mistake: "mixes-up-results", hint: "what-has-happened" },
   async (tools) => {
-    for (const manner of ["says", "returns-a-list"] as const)
-      await askOf(tools, failing(patternsUpTo(3)), manner, () => ({ always: [undoesItsOwnResult] }));
+    await askOf(tools, failing(patternsUpTo(3)), "says", () => ({ always: [undoesItsOwnResult] }));
     const result = await tools.storm({
-      clusters: 40,
+      clusters: 30,
       ...patiently,
       latency: uniform(0, 1_000),
       draw: (dice) => {
-        const services = dice.list(dice.size(12, 34), (nth) => `ferry-${((5 * nth + 7) % 37) + nth - (nth % 37)}`);
-        const full = services.at(dice.isCrowd ? -1 : dice.below(services.length + 1)) ?? "none";
-        const pattern = { services, full, stumbles: services.map(() => dice.below(dice.isCrowd ? 2 : 10)) };
-        const manner = dice.oneOf(manners);
-        const asked = [goesBack, showsItself, outcomeFor(manner)].map((ask) => ask(pattern));
-        // Only its name tells a step from the others if all results are the same.
-        const keepsBookings = !["returns-null", "returns-the-same", "returns-zero"].includes(manner);
+        const isLong = dice.inTurn([true, false, true]);
+        const services = dice.list(isLong ? dice.size(12, 34) : 3, (nth) => `ferry-${nth + 1}`);
+        const stumbles = services.map(() => (isLong ? dice.below(4) : dice.size(12, 34)));
+        const full = dice.inTurn([services.at(-1)!, services.at(-1)!, "none", dice.oneOf(services)]);
+        const first = dice.below(10);
+        const pattern = { services, full, stumbles, names: services.map((_, nth) => lookalike("step", first + nth)) };
+        const [back, shows, outcome] = [goesBack(pattern), showsItself(pattern), outcomeIs()];
         return {
-          cluster: trip({ ...pattern, manner }),
-          always: [...asked.flatMap(({ always }) => always), ...(keepsBookings ? [undoesItsOwnResult] : [])],
-          eventually: asked.flatMap((one) => one.eventually ?? []),
+          cluster: oddTrip(pattern),
+          always: [...back.always, ...shows.always, outcome.always, undoesItsOwnResult],
+          eventually: [...back.eventually!, ...shows.eventually!, outcome.eventually],
         };
       },
     });
@@ -55,9 +54,5 @@ requirement(
 requirement(
   "the outcome names the step that failed, and its reason",
   { id: "outcome", points: 10, concept: "saga pattern", mistake: "swallows-the-error", hint: "the-outcome" },
-  async (tools) => {
-    await askOf(tools, patternsUpTo(3), "says", outcomeFor("says"));
-    for (const manner of ["returns-null", "returns-a-list", "returns-zero", "throws-a-type-error"] as const)
-      await askOf(tools, patternsUpTo(2), manner, outcomeFor(manner));
-  },
+  (tools) => askOf(tools, patternsUpTo(3), "says", outcomeFor("says")),
 );

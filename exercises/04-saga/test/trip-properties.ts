@@ -139,26 +139,26 @@ export function nothingFrom(service: string, { services }: Pattern): Always {
 }
 
 interface Ending {
+  readonly due?: string;
   readonly ended?: boolean;
   readonly wrong?: string | undefined;
 }
 
-/** `runSaga` returns an outcome, and it is the expected one. */
-export function outcomeIs(expected: Fields): { always: Always; eventually: Goal } {
+/** `runSaga` returns an outcome, and it is the expected one. An agency that draws its steps shows itself which outcome is due. */
+export function outcomeIs(expected: Fields = {}): { always: Always; eventually: Goal } {
   const wanted = canonical(expected as Plain);
   const ending: Monitor<Ending> = {
     name: "ending",
     watches: ["emit"],
     initial: () => ({}),
     observe: (state, event) => {
-      const shownAs = shown(event, "ended");
+      const shownAs = shown(event, "due", "ended");
       if (!shownAs) return state;
-      const { type: _, ...outcome } = shownAs;
+      const { type, ...outcome } = shownAs;
       const said = canonical(outcome as Plain);
-      return {
-        ended: true,
-        wrong: said === wanted ? undefined : `runSaga returned ${said}, but should return ${wanted}`,
-      };
+      if (type === "due") return { due: said };
+      const { due = wanted } = state;
+      return { ended: true, wrong: said === due ? undefined : `runSaga returned ${said}, but should return ${due}` };
     },
   };
   return {

@@ -23,10 +23,29 @@ export class Client implements Node<Ended> {
   }
 }
 
-/** Asks for a second saga as well, at another coordinator. */
+/** An order among several. Each has a coordinator of its own. */
+export type Purchase = { readonly saga: string; readonly client: NodeId; readonly coordinator: NodeId };
+
+/** An order for each saga. The clients take turns. */
+export function purchasesOf(sagas: readonly string[], clients: readonly NodeId[]): Purchase[] {
+  return sagas.map((saga, nth) => ({
+    saga,
+    client: clients[nth % clients.length]!,
+    coordinator: `coordinator-${nth + 1}`,
+  }));
+}
+
+/** Asks for any number of sagas. */
 export class RegularClient extends Client {
+  readonly purchases: readonly Purchase[];
+
+  constructor(ctx: Context<Begin>, purchases: readonly Purchase[]) {
+    super(ctx, "coordinator");
+    this.purchases = purchases;
+  }
+
   override onStart(): void {
-    super.onStart();
-    this.ctx.send("coordinator-2", { type: "begin", saga: "order-2" });
+    for (const { saga, client, coordinator } of this.purchases)
+      if (client === this.ctx.id) this.ctx.send(coordinator, { type: "begin", saga });
   }
 }

@@ -1,8 +1,8 @@
 /** The cluster of this task: a client, your coordinator, and the services of one order. */
 import { type ClusterShape, defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { SagaCoordinator } from "#submission/coordinator.ts";
-import { Client, RegularClient } from "./client.ts";
-import { type PlanName, plans } from "./plan.ts";
+import { Client, type Purchase, RegularClient } from "./client.ts";
+import { type Basket, type PlanName, type Step, stepsOf } from "./plan.ts";
 import { Service } from "./service.ts";
 
 /** The number of `busy` answers of a service that is always busy. */
@@ -10,7 +10,7 @@ export const forEver = -1;
 
 /** The parameters of an order. */
 export type Environment = {
-  readonly plan: PlanName;
+  readonly plan: PlanName | Basket;
   /** The name of the step that is refused, or `none`. */
   readonly refuses: string;
   /** Each service's number of `busy` answers to retriable steps and compensations; {@link forEver} has no end. */
@@ -18,7 +18,7 @@ export type Environment = {
 };
 
 function servicesOf({ plan, refuses, busy }: Environment): Record<NodeId, NodeFactory> {
-  const steps = plans[plan];
+  const steps = stepsOf(plan);
   const service = (id: NodeId): NodeFactory => {
     const retriable = steps.some((step) => step.service === id && step.kind === "retriable");
     return (ctx) => new Service(ctx, { refuses: [refuses], busy, retriable });
@@ -29,7 +29,7 @@ function servicesOf({ plan, refuses, busy }: Environment): Record<NodeId, NodeFa
 const shapeOf = (environment: Environment): ClusterShape => ({
   nodes: {
     client: (ctx) => new Client(ctx, "coordinator", "order-1"),
-    coordinator: (ctx) => new SagaCoordinator(ctx, plans[environment.plan]),
+    coordinator: (ctx) => new SagaCoordinator(ctx, stepsOf(environment.plan)),
     ...servicesOf(environment),
   },
   inFlightCap: 12,
@@ -48,16 +48,21 @@ export const longOrder = defineCluster("long-order", (environment: Environment) 
 export const twoOrders = defineCluster("two-orders", (environment: Environment) => ({
   nodes: {
     client: (ctx) => new Client(ctx, "coordinator", "order-1"),
-    coordinator: (ctx) => new SagaCoordinator(ctx, plans[environment.plan]),
+    coordinator: (ctx) => new SagaCoordinator(ctx, stepsOf(environment.plan)),
     "client-2": (ctx) => new Client(ctx, "coordinator-2", "order-2"),
-    "coordinator-2": (ctx) => new SagaCoordinator(ctx, plans[environment.plan]),
+    "coordinator-2": (ctx) => new SagaCoordinator(ctx, stepsOf(environment.plan)),
     ...servicesOf(environment),
   },
   inFlightCap: 24,
 }));
 
-/** The same two orders, which one client has begun. */
-export const twoOrdersOfOneClient = defineCluster("two-orders-of-one-client", (environment: Environment) => {
-  const { "client-2": _, ...nodes } = twoOrders(environment).nodes;
-  return { nodes: { ...nodes, client: (ctx) => new RegularClient(ctx, "coordinator") }, inFlightCap: 24 };
+/** Any number of equal orders at the same services. A client may begin several of them. */
+export const market = defineCluster("market", (asked: Environment & { readonly purchases: readonly Purchase[] }) => {
+  const nodes: Record<NodeId, NodeFactory> = {};
+  for (const [order, { client, coordinator }] of asked.purchases.entries()) {
+    const marked = (step: Step): Step => ({ ...step, action: (key) => ({ ...step.action(key), order }) });
+    nodes[client] = (ctx) => new RegularClient(ctx, asked.purchases);
+    nodes[coordinator] = (ctx) => new SagaCoordinator(ctx, stepsOf(asked.plan).map(marked));
+  }
+  return { nodes: { ...nodes, ...servicesOf(asked) }, inFlightCap: 12 * asked.purchases.length };
 });

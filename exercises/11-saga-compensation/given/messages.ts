@@ -33,6 +33,8 @@ export interface Charge extends RequestFor<ServiceReply> {
 export interface Ship extends RequestFor<ServiceReply> {
   readonly type: "ship";
   readonly key: IdempotencyKey;
+  /** The item, if each one is shipped by itself. */
+  readonly item?: string;
 }
 
 /** Undoes the reservation that was made under this key. */
@@ -51,7 +53,10 @@ export interface Refund extends RequestFor<ServiceReply> {
 export type IdempotencyKey = string;
 
 /** A request that carries out a step. */
-export type Action = Reserve | Charge | Ship;
+export type Action = (Reserve | Charge | Ship) & {
+  /** Tells the checker whose request it is, where several orders share the services. */
+  readonly order?: number | undefined;
+};
 /** A request that undoes a step. It has the key of the action, and no key of its own. */
 export type Compensation = Release | Refund;
 

@@ -69,3 +69,15 @@ export const plans: Readonly<Record<PlanName, readonly Step[]>> = {
     { ...ship, kind: "retriable" },
   ],
 };
+
+/** A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. */
+export type Basket = { readonly reserves: readonly string[]; readonly ships: readonly string[] };
+
+/** The steps of a plan. */
+export function stepsOf(plan: PlanName | Basket): readonly Step[] {
+  if (typeof plan === "string") return plans[plan];
+  const shipments = plan.ships.map((item): Retriable => {
+    return { ...ship, kind: "retriable", name: `ship ${item}`, action: (key) => ({ type: "ship", key, item }) };
+  });
+  return [...plan.reserves.map(reserve), { ...charge, kind: "pivot" }, ...shipments];
+}

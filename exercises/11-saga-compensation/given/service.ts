@@ -12,7 +12,7 @@ export type Entry =
   /** The action is refused, and stays refused. */
   | { readonly type: "refused"; readonly key: IdempotencyKey; readonly reason: string }
   /** The action was done, and is undone. */
-  | (Compensation & { readonly item?: string | undefined })
+  | (Compensation & { readonly item?: string | undefined; readonly order?: number | undefined })
   /** The compensation came before the action. If the action arrives later, the service refuses it. */
   | { readonly type: "tombstone"; readonly key: IdempotencyKey };
 
@@ -63,8 +63,7 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
     if (known && !isAction(known)) return { type: "done" };
     if (this.putsOff()) return { type: "busy" };
     if (!known) this.ctx.log.force({ type: "tombstone", key: compensation.key });
-    else if (known.type === "reserve") this.ctx.log.force({ ...compensation, item: known.item });
-    else this.ctx.log.force(compensation);
+    else this.ctx.log.force({ ...compensation, item: "item" in known ? known.item : undefined, order: known.order });
     return { type: "done" };
   }
 
@@ -75,7 +74,7 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
 
 /** The step that an action carries out, as plans name it: `reserve book`. */
 export function nameOf(action: Action): string {
-  return action.type === "reserve" ? `reserve ${action.item}` : action.type;
+  return "item" in action ? `${action.type} ${action.item}` : action.type;
 }
 
 /** True if a request or an entry is an action that takes, or has taken, effect. */

@@ -15,12 +15,14 @@ import {
   sagasEnd,
   truthfulEnd,
 } from "@workbook/properties";
+import type { Purchase } from "#given/client.ts";
 import type { Environment } from "#given/cluster.ts";
 import type { Action } from "#given/messages.ts";
-import { type PlanName, plans, type Step } from "#given/plan.ts";
+import { type PlanName, plans, type Step, stepsOf } from "#given/plan.ts";
 import { type Entry, isAction, nameOf } from "#given/service.ts";
 
-const saga = "order-1";
+/** The order of a cluster that has only one. */
+const only: readonly Purchase[] = [{ saga: "order-1", client: "client", coordinator: "coordinator" }];
 
 /** A step with the names of its two effects, such as `reserve book` and `release book`. */
 function described(step: Step): SagaStep {
@@ -30,11 +32,12 @@ function described(step: Step): SagaStep {
 }
 
 /** Reads an effect of the plan from a forced record of a service. Refusals and tombstones are no effects. */
-function effectsOf(steps: readonly SagaStep[], services: readonly string[]) {
+function effectsOf(steps: readonly SagaStep[], services: readonly string[], purchases: readonly Purchase[]) {
   return (event: Observed): SagaEffect | undefined => {
     if (event.kind !== "stable" || !services.includes(event.node)) return undefined;
     const entry = event.record as unknown as Entry;
     if (entry.type === "refused" || entry.type === "tombstone") return undefined;
+    const { saga } = purchases[entry.order ?? 0]!;
     if (isAction(entry))
       return { saga, step: steps.findIndex((step) => step.action === nameOf(entry)), kind: "action" };
     const name = entry.item === undefined ? entry.type : `${entry.type} ${entry.item}`;
@@ -42,26 +45,32 @@ function effectsOf(steps: readonly SagaStep[], services: readonly string[]) {
   };
 }
 
-function told(event: Observed): SagaClaim | undefined {
-  if (event.kind !== "emit" || event.node !== "client") return undefined;
-  return { saga, status: (event.observation as { status: SagaStatus }).status };
+/** Reads what one of these clients is told. */
+function toldTo(purchases: readonly Purchase[]) {
+  return (event: Observed): SagaClaim | undefined => {
+    if (event.kind !== "emit" || !purchases.some(({ client }) => client === event.node)) return undefined;
+    const { saga, status } = event.observation as unknown as SagaClaim;
+    return { saga, status };
+  };
 }
 
-const strangers: Monitor<string | null> = {
-  name: "sagas that the client does not know",
-  watches: ["emit"],
-  initial: () => null,
-  observe: (found, event) => {
-    if (found !== null || event.kind !== "emit" || event.node !== "client") return found;
-    const { saga: heard } = event.observation as { saga: string };
-    return heard === saga ? null : heard;
-  },
-};
-
-/** The client hears only of the saga that it has begun. */
-const named: Always = always("the right name", strangers, (found) => {
-  return found !== null && `the client began ${saga}, but was told how "${found}" ended`;
-});
+/** A client hears only of the sagas that it has begun. */
+function namesAreRight(purchases: readonly Purchase[]): Always {
+  const told = toldTo(purchases);
+  const strangers: Monitor<string | null> = {
+    name: "sagas that the client does not know",
+    watches: ["emit"],
+    initial: () => null,
+    observe: (found, event) => {
+      const heard = told(event);
+      if (found !== null || !heard) return found;
+      const begun = purchases.filter(({ client }) => client === event.node).map(({ saga }) => saga);
+      if (begun.includes(heard.saga)) return null;
+      return `the client began "${begun.join('" and "')}", but was told how "${heard.saga}" ended`;
+    },
+  };
+  return always("the right name", strangers, (found) => found ?? undefined);
+}
 
 /** Both of two equal orders have had every effect. The ledgers do not say whose an effect is, so the effects are counted. */
 export function bothComplete(plan: PlanName): Goal {
@@ -79,13 +88,13 @@ export function bothComplete(plan: PlanName): Goal {
   return eventually("every step of both orders", counts, (all) => plans[plan].every(({ name }) => all[name] === 2));
 }
 
-/** The saga guarantee for an order. */
-export function guaranteeOf({ plan, refuses }: Environment) {
-  const steps = plans[plan].map(described);
-  const services = plans[plan].map(({ service }) => service);
-  const read = effectsOf(steps, services);
+/** The saga guarantee for an order, or for several equal ones. */
+export function guaranteeOf({ plan, refuses }: Environment, purchases = only) {
+  const steps = stepsOf(plan).map(described);
+  const services = [...new Set(stepsOf(plan).map(({ service }) => service))];
+  const read = effectsOf(steps, services, purchases);
   const sagas = followSagas(steps, read);
-  const claims = followClaims(steps, read, told);
+  const claims = followClaims(steps, read, toldTo(purchases));
   const refused = steps.findIndex(({ action }) => action === refuses);
   const endOf = (): Goal => {
     if (refused < 0) return sagaCompletes(sometimes, sagas, steps);
@@ -97,7 +106,7 @@ export function guaranteeOf({ plan, refuses }: Environment) {
     /** The end that the saga reaches in this environment when nothing fails. */
     end: endOf(),
     truthful: truthfulEnd(claims),
-    named,
+    named: namesAreRight(purchases),
     isTold: (status: SagaStatus) => sagaIsSaid(eventually, claims, status),
     wordOfEnd: sagaEndsAreSaid(eventually, claims),
     completes: sagaCompletes(eventually, sagas, steps),
@@ -105,9 +114,11 @@ export function guaranteeOf({ plan, refuses }: Environment) {
 }
 
 /** All environments of these plans: either no service refuses, or one step up to the pivot is refused. */
-export function environments(which: readonly PlanName[], busy = 0): Environment[] {
+export function environments(which: readonly Environment["plan"][], busy = 0): Environment[] {
   return which.flatMap((plan) => {
-    const refusable = plans[plan].filter(({ kind }) => kind !== "retriable").map(({ name }) => name);
+    const refusable = stepsOf(plan)
+      .filter(({ kind }) => kind !== "retriable")
+      .map(({ name }) => name);
     return ["none", ...refusable].map((refuses) => ({ plan, refuses, busy }));
   });
 }

@@ -4,7 +4,7 @@ import { Inventory } from "#submission/inventory.ts";
 import { Payment } from "#submission/payment.ts";
 import { Shipping } from "#submission/shipping.ts";
 import { Bus, type Subscriptions } from "./bus.ts";
-import { type Cancels, Customer } from "./customer.ts";
+import { type Cancels, Customer, OddCustomer, type Timing } from "./customer.ts";
 import type { Fate } from "./shop.ts";
 import { isSubscribed, type ServiceClass, subscribed } from "./subscriber.ts";
 
@@ -34,5 +34,19 @@ export const shop = defineCluster(
       // After a restart, the bus delivers all events of all orders at once.
       inFlightCap: fates.length > 2 ? 40 * fates.length : 24,
     };
+  },
+);
+
+/** The same shop, whose orders have these names, unusual contents, and times of their own. */
+export const oddShop = defineCluster(
+  "odd-shop",
+  ({
+    fates,
+    cancels,
+    names,
+    ...timing
+  }: Timing & { fates: readonly Fate[]; cancels: Cancels; names: readonly string[] }) => {
+    const { nodes, inFlightCap } = shop({ fates, cancels });
+    return { nodes: { ...nodes, customer: subscribed(OddCustomer, fates, cancels, names, timing) }, inFlightCap };
   },
 );

@@ -1,15 +1,15 @@
-/** A customer, who places orders, may cancel them, and hears how they end. An order and its cancellation leave together, so either may arrive first. */
+/** A customer, who places orders, may cancel them, and hears how they end. An order and its cancellation may arrive in either order. */
 import type { Context } from "@workbook/harness";
 import type { OrderShipped, StockRefused, StockReleased, Subscriber } from "./events.ts";
 import type { Publish } from "./messages.ts";
-import { type Fate, orderOf } from "./shop.ts";
+import { type Fate, oddOrderOf, orderOf } from "./shop.ts";
 
-/** The orders that the customer cancels: all, none, or the one of this name. */
-export type Cancels = boolean | string;
+/** The orders that the customer cancels: all, none, or those of these names. */
+export type Cancels = boolean | string | readonly string[];
 
 /** True if the customer cancels this order. */
 export function isCancelled(cancels: Cancels, saga: string): boolean {
-  return cancels === true || cancels === saga;
+  return Array.isArray(cancels) ? cancels.includes(saga) : cancels === true || cancels === saga;
 }
 
 /** Places one order for each fate, and emits what the customer hears. */
@@ -31,7 +31,7 @@ export class Customer implements Subscriber<OrderShipped | StockRefused | StockR
     for (const [index, fate] of this.fates.entries()) {
       const saga = this.orders[index]!;
       this.ctx.send("bus", { type: "publish", event: { type: "orderPlaced", saga, order: orderOf(fate) } });
-      if (isCancelled(this.cancels, `order-${index + 1}`))
+      if (isCancelled(this.cancels, saga))
         this.ctx.send("bus", { type: "publish", event: { type: "orderCancelled", saga } });
     }
   }
@@ -46,5 +46,41 @@ export class Customer implements Subscriber<OrderShipped | StockRefused | StockR
 
   onStockReleased({ saga }: StockReleased): void {
     this.ctx.emit({ type: "told", saga, status: "cancelled" });
+  }
+}
+
+/** The pause between two orders, and the time from an order to its cancellation, which may be negative. */
+export type Timing = { readonly everyMs: number; readonly cancelsAfterMs: number };
+
+/** A customer whose orders have unusual contents, and leave at different times. */
+export class OddCustomer extends Customer {
+  readonly timing: Timing;
+
+  constructor(
+    ctx: Context<Publish>,
+    fates: readonly Fate[],
+    cancels: Cancels,
+    orders: readonly string[],
+    timing: Timing,
+  ) {
+    super(ctx, fates, cancels, orders);
+    this.timing = timing;
+  }
+
+  override onStart(): void {
+    const { everyMs, cancelsAfterMs } = this.timing;
+    for (const [index, saga] of this.orders.entries()) {
+      const atMs = index * everyMs + Math.max(0, -cancelsAfterMs);
+      this.ctx.setTimer(`place ${index}`, atMs);
+      if (isCancelled(this.cancels, saga)) this.ctx.setTimer(`cancel ${index}`, atMs + cancelsAfterMs);
+    }
+  }
+
+  onTimer(timer: string): void {
+    const [wish, index] = timer.split(" ");
+    const saga = this.orders[Number(index)]!;
+    if (wish === "cancel") return this.ctx.send("bus", { type: "publish", event: { type: "orderCancelled", saga } });
+    const order = oddOrderOf(this.fates[Number(index)]!, () => this.ctx.random());
+    this.ctx.send("bus", { type: "publish", event: { type: "orderPlaced", saga, order } });
   }
 }

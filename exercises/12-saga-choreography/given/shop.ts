@@ -24,6 +24,19 @@ export function orderOf(fate: Fate): Order {
   };
 }
 
+/** An order with this fate, whose other contents are drawn. */
+export function oddOrderOf(fate: Fate, random: () => number): Order {
+  const oneOf = <T>(...items: T[]) => items[Math.floor(random() * items.length)]!;
+  const usual = orderOf(fate);
+  const long = "Flat 2/b, Märchenweg 10\n".repeat(12);
+  return {
+    item: isInStock(usual) ? oneOf(usual.item, "Unicorn", "unicorn horn", "", long) : usual.item,
+    account: canPay(usual) ? oneOf(usual.account, "Bob", "bob ", "", long) : usual.account,
+    cents: oneOf(usual.cents, 0, 1, 2 ** 40),
+    address: isDeliverable(usual) ? oneOf(usual.address, "The Moon", "the moon inn", "", long) : usual.address,
+  };
+}
+
 /** Only inventory may ask this. */
 export function isInStock({ item }: Order): boolean {
   return item !== "unicorn";

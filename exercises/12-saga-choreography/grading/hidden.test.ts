@@ -1,11 +1,11 @@
 /** The hidden requirements: crashes at every effect, events that arrive twice or late, and cancelled orders. */
 import { requirement } from "@workbook/grading";
-import { none } from "@workbook/harness";
+import { lookalike, none } from "@workbook/harness";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { shop } from "#given/cluster.ts";
+import { oddShop } from "#given/cluster.ts";
 import { fates } from "#given/shop.ts";
-import { comesToRest } from "../test/conversations.ts";
+import { comesToRest, repeatsForAReason } from "../test/conversations.ts";
 import { askOf, oneCrash, safety, weather } from "../test/demands.ts";
 import { truthfulNews } from "../test/news.ts";
 import { allEnd, endOf } from "../test/saga-effects.ts";
@@ -42,17 +42,25 @@ requirement(
     for (const crashes of oneCrash)
       await askOf(tools, { fates: pair, cancels: false }, weather(crashes, 1), pair.map(endOf), truthfulNews);
     const crash = { inventory: 0.1, payment: 0.1, shipping: 0.1 };
-    const faults = { ...calm, crash, duplicate: 0.2, slow: 0.2, outage: uniform(50, 150) };
     const result = await tools.storm({
-      clusters: 40,
+      clusters: 30,
       latency: uniform(1, 400),
-      faults,
       draw: (dice) => {
-        const crowd = dice.list(Math.min(dice.size(12, 40), 80), () => dice.oneOf(fates));
-        const cancels = dice.oneOf([false, true, "order-1", "order-2"]);
-        const always = [...safety(crowd, cancels), truthfulNews];
-        const few = dice.oversize > 0 ? { faults: { ...faults, atMost: { crashes: 3 } } } : {}; // A restart repeats all events.
-        return { cluster: shop({ fates: crowd, cancels }), always, eventually: [allEnd(crowd, cancels)], ...few };
+        const [first, kinds] = [
+          dice.below(10),
+          dice.inTurn([fates, ["well"], ["undeliverable"], fates, ["no money"], ["well"]] as const),
+        ];
+        const names = dice.list(Math.min(dice.size(12, 40), 150), (nth) => lookalike("order", first + nth));
+        const [dealt, share] = [names.map(() => dice.oneOf(kinds)), dice.inTurn([0.3, 1, 0, 0.3, 0.3, 0])];
+        const cancels = names.filter(() => dice.happens(share));
+        const timing = { everyMs: dice.oneOf([0, 200]), cancelsAfterMs: dice.inTurn([0, -8_000, 1_000, 3_000]) };
+        const atMost = { crashes: dice.oversize > 0 ? 3 : Infinity }; // A restart repeats all events.
+        return {
+          cluster: oddShop({ fates: dealt, cancels, names, ...timing }),
+          faults: { ...calm, crash, duplicate: 0.2, slow: 0.2, outage: uniform(50, 150), atMost },
+          always: [...safety(dealt, cancels, names), truthfulNews, repeatsForAReason],
+          eventually: [allEnd(dealt, cancels, names)],
+        };
       },
     });
     expect(result).toHold();

@@ -1,6 +1,7 @@
 /** Services send messages only to the bus, and do not publish the same event without end. */
 import { type Always, always, type Monitor } from "@workbook/harness";
-import type { Publish } from "#given/messages.ts";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Deliver, Publish } from "#given/messages.ts";
 
 const services = ["inventory", "payment", "shipping"];
 
@@ -43,3 +44,33 @@ export function comesToRest(after: keyof typeof most): Always {
     return name && `${service} publishes ${type} of ${saga} again and again, although ${failed}`;
   });
 }
+
+interface Causes {
+  /** The restarts of each service, its deliveries for each saga, and its publications of each event. */
+  readonly counts: PersistentRecord<number>;
+  readonly wrong?: string;
+}
+
+const causes: Monitor<Causes> = {
+  name: "publications and their causes",
+  watches: ["restart", "deliver", "send"],
+  initial: () => ({ counts: noFields }),
+  observe: (state, event) => {
+    if (!services.includes(event.node)) return state;
+    const count = (name: string) => fieldOf(state.counts, `${event.node} ${name}`) ?? 0;
+    const oneMore = (name: string) => ({ counts: withField(state.counts, `${event.node} ${name}`, count(name) + 1) });
+    if (event.kind !== "deliver" && event.kind !== "send") return oneMore("restarts");
+    const { type, saga } = (event.message as unknown as Partial<Deliver | Publish>).event ?? {};
+    if (type === undefined) return state;
+    if (event.kind === "deliver") return oneMore(`hears ${saga}`);
+    if (count(`${type} ${saga}`) < most.calm * (1 + count("restarts") + count(`hears ${saga}`)))
+      return oneMore(`${type} ${saga}`);
+    return {
+      ...state,
+      wrong: `${event.node} publishes ${type} of ${saga} again and again, without a restart or an event of this order`,
+    };
+  },
+};
+
+/** However many faults there are, a service repeats an event only a few times for each restart, and for each event of the same order. */
+export const repeatsForAReason: Always = always("no repetition without a cause", causes, ({ wrong }) => wrong);

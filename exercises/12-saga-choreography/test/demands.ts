@@ -12,8 +12,8 @@ import { allEnd, guarantee, heedsCancellation, isTold, noneWithoutNeed, truthful
 export const isToldCancelled = isTold(sometimes, "cancelled");
 
 /** Every search judges all of this, whatever fails in it. */
-export function safety(fates: readonly Fate[], cancels: Cancels): Always[] {
-  return [guarantee, truthful, heedsCancellation, onlyThroughTheBus, noneWithoutNeed(fates, cancels)];
+export function safety(fates: readonly Fate[], cancels: Cancels, names?: string[]): Always[] {
+  return [guarantee, truthful, heedsCancellation, onlyThroughTheBus, noneWithoutNeed(fates, cancels, names)];
 }
 
 /** The given crashes, each with a restart, and the given number of repeated messages. */

@@ -1,5 +1,6 @@
 /** Events that report a change leave only after the change is in a ledger. */
 import { type Always, always, type Monitor } from "@workbook/harness";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { ShopEvent } from "#given/events.ts";
 import type { EffectType, Entry } from "#given/ledger.ts";
 import type { Publish } from "#given/messages.ts";
@@ -14,15 +15,15 @@ const effects: Partial<Readonly<Record<ShopEvent["type"], EffectType>>> = {
 };
 
 interface News {
-  /** The entries of the ledgers, sorted. */
-  readonly entries: readonly string[];
+  /** The entries of the ledgers. */
+  readonly entries: PersistentRecord<true>;
   readonly untrue?: string | undefined;
 }
 
 const news: Monitor<News> = {
   name: "events and ledgers",
   watches: ["send", "stable", "compact"],
-  initial: () => ({ entries: [] }),
+  initial: () => ({ entries: noFields }),
   observe: (state, event) => {
     if (event.kind === "send") {
       const message = event.message as unknown as Publish;
@@ -30,7 +31,7 @@ const news: Monitor<News> = {
     }
     const records = event.kind === "compact" ? event.records : event.kind === "stable" ? [event.record] : [];
     const entries = records.map((record) => nameOf(record as unknown as Entry));
-    return { ...state, entries: [...new Set([...state.entries, ...entries])].sort() };
+    return { ...state, entries: entries.reduce((all, entry) => withField(all, entry, true), state.entries) };
   },
 };
 
@@ -40,7 +41,7 @@ function nameOf({ type, saga }: Entry): string {
 
 function untruth({ entries }: News, { type, saga }: ShopEvent): string | undefined {
   const effect = effects[type];
-  if (!effect || entries.includes(nameOf({ type: effect, saga }))) return undefined;
+  if (!effect || fieldOf(entries, nameOf({ type: effect, saga }))) return undefined;
   return `${type} of ${saga} was published, but no ledger has a ${effect} for it`;
 }
 

@@ -67,11 +67,13 @@ export function endOf(fate: Fate): Goal {
 /** A saga has had the effects T1 … Tj Cj … C1. */
 export const goesBack = (j: number) => sagaGoesBack(sometimes, sagas, j);
 
+const tidyNames = (fates: readonly Fate[]) => fates.map((_, index) => `order-${index + 1}`);
+
 /** Every order has ended as its fate demands: all its effects are left, or none. A cancelled order may end either way. */
-export function allEnd(fates: readonly Fate[], cancels: Cancels): Goal {
+export function allEnd(fates: readonly Fate[], cancels: Cancels, names = tidyNames(fates)): Goal {
   return eventually("the end of every order", claims, (all) =>
     fates.every((fate, index) => {
-      const saga = `order-${index + 1}`;
+      const saga = names[index]!;
       const { standing = 0, status } = all[saga] ?? {};
       if (status === "completed") return fate === "well" && standing === steps.length;
       return status === "compensated" && standing === 0 && (isCancelled(cancels, saga) || fate !== "well");
@@ -80,13 +82,11 @@ export function allEnd(fates: readonly Fate[], cancels: Cancels): Goal {
 }
 
 /** An order ends as cancelled only if the customer has cancelled it or a service refuses it. */
-export function noneWithoutNeed(fates: readonly Fate[], cancels: Cancels): Always {
+export function noneWithoutNeed(fates: readonly Fate[], cancels: Cancels, names = tidyNames(fates)): Always {
   return always("no order is cancelled without need", claims, (all) => {
-    const saga = fates
-      .map((_, index) => `order-${index + 1}`)
-      .find((name, index) => {
-        return all[name]?.status === "compensated" && fates[index] === "well" && !isCancelled(cancels, name);
-      });
+    const saga = names.find((name, index) => {
+      return all[name]?.status === "compensated" && fates[index] === "well" && !isCancelled(cancels, name);
+    });
     return saga && `the customer heard that ${saga} is cancelled, but had not cancelled it`;
   });
 }

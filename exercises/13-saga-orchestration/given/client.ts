@@ -1,4 +1,4 @@
-/** Two clients: one sends each `begin` once, the other repeats it until it is answered. */
+/** The clients: one sends each `begin` once, the others repeat it until it is answered. */
 import type { Context, NodeId } from "@workbook/harness";
 import { nameOfSaga } from "./fate.ts";
 import type { Begin, Inquire, StatusReport } from "./messages.ts";
@@ -67,11 +67,40 @@ export class Crowd {
     }
   }
 
-  private async ask(request: Begin | Inquire): Promise<StatusReport["status"]> {
+  protected async ask(request: Begin | Inquire): Promise<StatusReport["status"]> {
     const result = await this.ctx.call<StatusReport>(this.orchestrator, request, { retry: "until-reply" });
     if (!result.ok) return "unknown";
     this.ctx.emit({ ...result.reply, type: "told" });
     return result.reply.status;
+  }
+}
+
+/** A crowd whose sagas begin one after another. It asks by `inquire` or by `begin`, also before a saga begins and long after its end. */
+export class RestlessCrowd extends Crowd {
+  readonly names: readonly string[];
+  readonly everyMs: number;
+
+  constructor(ctx: Context<Begin | Inquire>, names: readonly string[], everyMs: number) {
+    super(ctx, "orchestrator", names.length);
+    this.names = names;
+    this.everyMs = everyMs;
+  }
+
+  override async onStart(): Promise<void> {
+    await Promise.all(this.names.map((saga, index) => this.pester(saga, index * this.everyMs)));
+  }
+
+  private async pester(saga: string, delayMs: number): Promise<void> {
+    const askAgain = () => this.ask({ type: this.ctx.random() < 0.5 ? "begin" : "inquire", saga });
+    if (delayMs > 0) await this.ctx.sleep(delayMs);
+    if (this.ctx.random() < 0.2) await this.ask({ type: "inquire", saga });
+    let status = await this.ask({ type: "begin", saga });
+    for (let inquiry = 1; !isTerminal(status); inquiry++) {
+      await this.ctx.sleep(1_000 * 1.2 ** inquiry);
+      status = await askAgain();
+    }
+    await this.ctx.sleep(this.ctx.random() < 0.5 ? 3_000 : 80_000_000);
+    await askAgain();
   }
 }
 

@@ -12,6 +12,7 @@ export type Fate =
   | "ship refused"
   | "reserve poisoned"
   | "charge poisoned"
+  | "ship poisoned"
   | "refund poisoned"
   | "release poisoned"
   /** Every command succeeds at its first attempt. A service stumbles over a step that it has already done, but can still undo it. */
@@ -34,9 +35,21 @@ export function nameOfSaga(index: number): string {
   return `order-${index + 1}`;
 }
 
-/** The fate of a saga, found by its name: the sagas take the given fates in turn. */
-export function fateOf(dealt: readonly Fate[], saga: string): Fate {
-  return dealt[(Number(saga.slice("order-".length)) - 1) % dealt.length]!;
+/** The fates of some sagas: a list whose fates `order-1`, `order-2`, … take in turn, or the fate of each name. */
+export type Deal = readonly Fate[] | Readonly<Record<string, Fate>>;
+
+const isList = (dealt: Deal): dealt is readonly Fate[] => Array.isArray(dealt);
+
+/** The names of the sagas of a deal. A list has `count` of them. */
+export function sagasOf(dealt: Deal, count?: number): string[] {
+  return isList(dealt)
+    ? Array.from({ length: count ?? dealt.length }, (_, index) => nameOfSaga(index))
+    : Object.keys(dealt);
+}
+
+/** The fate of a saga, found by its name. */
+export function fateOf(dealt: Deal, saga: string): Fate {
+  return isList(dealt) ? dealt[(Number(saga.slice("order-".length)) - 1) % dealt.length]! : (dealt[saga] ?? "well");
 }
 
 /** The step that a service refuses. */

@@ -5,18 +5,18 @@
 import type { Action, Compensation } from "@workbook/11-saga-compensation/given/messages.ts";
 import { type Entry, Service } from "@workbook/11-saga-compensation/given/service.ts";
 import type { Context, NodeId, SingleHandlerNode } from "@workbook/harness";
-import { type Fate, fateOf, isPoisoned, refusalOf } from "./fate.ts";
+import { type Deal, fateOf, isPoisoned, refusalOf } from "./fate.ts";
 import type { Ask, Command, Reply } from "./messages.ts";
 import { steps } from "./plan.ts";
 
 /** Replies with a message to a command that was sent, and with a return value to a command that was asked with `ctx.call`. */
 export class CommandedService implements SingleHandlerNode<Command | Ask> {
   readonly ctx: Context<Reply, Entry>;
-  readonly fates: readonly Fate[];
+  readonly fates: Deal;
   /** True if it emits an observation when it stumbles. */
   readonly watched: boolean;
 
-  constructor(ctx: Context<Reply, Entry>, fates: readonly Fate[], watched: boolean) {
+  constructor(ctx: Context<Reply, Entry>, fates: Deal, watched: boolean) {
     this.ctx = ctx;
     this.fates = fates;
     this.watched = watched;
@@ -29,7 +29,7 @@ export class CommandedService implements SingleHandlerNode<Command | Ask> {
     return reply;
   }
 
-  private carryOut({ type: command, saga }: Command): Reply {
+  protected carryOut({ type: command, saga }: Command): Reply {
     const fate = fateOf(this.fates, saga);
     const request = requestOf({ type: command, saga });
     const knowsIt = this.ctx.log.records.some(({ key }) => key === request.key);
@@ -41,9 +41,26 @@ export class CommandedService implements SingleHandlerNode<Command | Ask> {
     return { type: "done", command, saga };
   }
 
-  private stumble(saga: string, command: Command["type"]): Reply {
+  protected stumble(saga: string, command: Command["type"]): Reply {
     if (this.watched) this.ctx.emit({ type: "stumbled", command, saga, atMs: this.ctx.now() });
     return { type: "stumbled", command, saga };
+  }
+}
+
+/** A service that stumbles over the first attempts at every command. */
+export class ClumsyService extends CommandedService {
+  readonly stumbles: number;
+  readonly attempts = new Map<string, number>();
+
+  constructor(ctx: Context<Reply, Entry>, fates: Deal, stumbles: number) {
+    super(ctx, fates, false);
+    this.stumbles = stumbles;
+  }
+
+  protected override carryOut({ type, saga }: Command): Reply {
+    const attempt = (this.attempts.get(`${type} ${saga}`) ?? 0) + 1;
+    this.attempts.set(`${type} ${saga}`, attempt);
+    return attempt <= this.stumbles ? this.stumble(saga, type) : super.carryOut({ type, saga });
   }
 }
 

@@ -1,6 +1,6 @@
 /** The operator receives only poisoned sagas, and for each of them the full history. */
 import { type Always, always, eventually, type Goal, type Monitor } from "@workbook/harness";
-import { type Fate, fateOf } from "#given/fate.ts";
+import { type Deal, type Fate, fateOf } from "#given/fate.ts";
 import type { Command, CommandName, DeadLetter, HistoryEntry } from "#given/messages.ts";
 import { messageOf } from "./chances.ts";
 import { factOf } from "./saga-effects.ts";
@@ -115,7 +115,7 @@ export const wholeHistory: Always = always("whole history", sendings, (all) => {
 });
 
 /** The orchestrator gives up only poisoned sagas. */
-export function onlyThePoisonedDie(dealt: readonly Fate[]): Always {
+export function onlyThePoisonedDie(dealt: Deal): Always {
   return always("no saga is given up without need", cases, (all) => {
     const [saga] = Object.entries(all).find(([name, { letter }]) => letter && !mayDie(fateOf(dealt, name))) ?? [];
     return saga && `${saga} was given up, although no service had stumbled over its commands`;
@@ -123,7 +123,7 @@ export function onlyThePoisonedDie(dealt: readonly Fate[]): Always {
 }
 
 /** The operator has a dead letter of every poisoned saga that has begun. */
-export function everyPoisonedSagaIsLeft(dealt: readonly Fate[]): Goal {
+export function everyPoisonedSagaIsLeft(dealt: Deal): Goal {
   return eventually("a dead letter of every poisoned saga", cases, (all) =>
     Object.entries(all).every(([saga, { letter }]) => letter !== undefined || !dies(fateOf(dealt, saga))),
   );

@@ -1,51 +1,69 @@
-/** The pauses after an attempt over which a service stumbled. Each is longer than the last one, and the dead letter waits as well. */
-import { type Always, always, type Monitor } from "@workbook/harness";
+/** The pauses after an attempt without a definite reply. Each is longer than the last one, and the dead letter waits as well. */
+import { type Always, always, type Monitor, type Observed } from "@workbook/harness";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Reply } from "#given/messages.ts";
 import { maxAttempts, pauseMs } from "#given/retry.ts";
 
+/** An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's context emits it. */
+export interface Stamp {
+  readonly type: "attempt" | "stumbled" | "deadLetter";
+  readonly saga: string;
+  readonly command?: string;
+  readonly atMs: number;
+}
+
+/** The stamp in an event, if there is one. */
+export function stampOf(event: Observed): Stamp | undefined {
+  const stamp = event.kind === "emit" ? (event.observation as unknown as Stamp | null) : undefined;
+  return stamp?.atMs !== undefined && ["attempt", "stumbled", "deadLetter"].includes(stamp.type) ? stamp : undefined;
+}
+
 /** The last attempt at a command of a saga. */
-interface Attempt {
-  readonly command: string;
+interface Attempt extends Stamp {
   /** Counted from 1. */
   readonly count: number;
-  readonly atMs: number;
+}
+
+interface Attempts {
+  /** By saga, since the orchestrator started last. */
+  readonly last: PersistentRecord<Attempt>;
+  /** The commands to which a service has sent a definite reply. */
+  readonly answered: PersistentRecord<true>;
   readonly hasty?: string | undefined;
 }
 
-const attempts: Monitor<Readonly<Record<string, Attempt>>> = {
+const attempts: Monitor<Attempts> = {
   name: "attempts",
-  watches: ["emit", "restart"],
-  initial: () => ({}),
-  observe: (all, event) => {
+  watches: ["emit", "restart", "send"],
+  initial: () => ({ last: noFields, answered: noFields }),
+  observe: (state, event) => {
     // After a restart, the orchestrator may try at once, and count from one again.
-    if (event.kind !== "emit") return {};
-    const { type, saga, command, atMs } = event.observation as unknown as Shown;
-    const { [saga]: before } = all;
-    // The number of attempts is judged elsewhere.
-    if (type === "deadLetter" && before?.count !== maxAttempts) return all;
-    const hasty = before && (before.hasty ?? haste(before, saga, type, atMs));
-    if (type === "deadLetter") return { ...all, [saga]: { ...before!, hasty } };
-    const count = before?.command === command ? before.count + 1 : 1;
-    return { ...all, [saga]: { command, count, atMs, hasty } };
+    if (event.kind === "restart") return event.node === "orchestrator" ? { ...state, last: noFields } : state;
+    if (event.kind === "send") {
+      const { type, saga, command } = event.message as unknown as Reply;
+      if (type !== "done" && type !== "refused") return state;
+      return { ...state, answered: withField(state.answered, `${command} ${saga}`, true) };
+    }
+    const next = stampOf(event);
+    if (!next) return state;
+    const before = fieldOf(state.last, next.saga);
+    const count = before && before.command === next.command ? before.count + 1 : 1;
+    const last = withField(state.last, next.saga, next.type === "deadLetter" ? undefined : { ...next, count });
+    return { ...state, last, hasty: state.hasty ?? (before && haste(state, before, next)) };
   },
 };
 
-/** The observation that a watched service or the operator emits. */
-interface Shown {
-  readonly type: "stumbled" | "deadLetter";
-  readonly saga: string;
-  readonly command: string;
-  readonly atMs: number;
-}
-
-function haste(last: Attempt, saga: string, type: Shown["type"], atMs: number): string | undefined {
+function haste({ answered }: Attempts, last: Attempt, { type, saga, command, atMs }: Stamp): string | undefined {
+  const goesOn = type !== "deadLetter" && command !== last.command && fieldOf(answered, `${last.command} ${saga}`);
+  // The number of attempts is judged elsewhere.
+  if (goesOn || last.count > maxAttempts) return undefined;
   const least = pauseMs(last.count);
-  const passed = atMs - last.atMs;
+  // After years of virtual time, a difference of two times is no longer exact.
+  const passed = Math.round(10 * (atMs - last.atMs)) / 10;
   if (passed >= least) return undefined;
-  const next = type === "stumbled" ? "the next attempt" : "the dead letter";
+  const next = type === "deadLetter" ? "the dead letter" : "the next attempt";
   return `${next} came ${passed} ms after attempt ${last.count} at ${last.command} for ${saga}, but the pause must last ${least} ms`;
 }
 
 /** Each pause is at least as long as `pauseMs` says. */
-export const backsOff: Always = always("back-off", attempts, (all) => {
-  return Object.values(all).find(({ hasty }) => hasty)?.hasty;
-});
+export const backsOff: Always = always("back-off", attempts, ({ hasty }) => hasty);

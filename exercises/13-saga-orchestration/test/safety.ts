@@ -1,6 +1,6 @@
 /** All that an orchestrator must never do. Every search judges all of it, unless its faults excuse the orchestrator. */
 import { type Always, type Faults, none } from "@workbook/harness";
-import type { Fate } from "#given/fate.ts";
+import type { Deal } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { capped, everyChance } from "./chances.ts";
 import { nothingFollows, onlyThePoisonedDie, overIsOver, truthfulHistory, wholeHistory } from "./dead-letters.ts";
@@ -8,7 +8,7 @@ import { guarantee } from "./saga-effects.ts";
 import { rightStatus } from "./statuses.ts";
 
 /** The safety properties that hold for sagas with these fates under these faults. */
-export function safety(dealt: readonly Fate[], { crashes, timeouts }: Faults = none): readonly Always[] {
+export function safety(dealt: Deal, { crashes, timeouts }: Faults = none): readonly Always[] {
   // If all timers of a command are early, a saga is given up although its service is well, and the command is still on its way.
   const isPatient = atOrchestrator(timeouts) < maxAttempts;
   // After a restart the orchestrator may count the attempts from one again.

@@ -11,7 +11,7 @@ import {
   sagaGuarantee,
   untouched,
 } from "@workbook/properties";
-import { type Fate, fateOf, nameOfSaga } from "#given/fate.ts";
+import { type Deal, type Fate, fateOf, sagasOf } from "#given/fate.ts";
 import type { CommandName } from "#given/messages.ts";
 
 /** T1 … T3, with the names of their effects. */
@@ -36,7 +36,7 @@ const actions: readonly CommandName[] = ["reserve", "charge", "ship"];
 export function factOf(event: Observed): LedgerFact | undefined {
   if (event.kind !== "stable" || !["inventory", "payment", "shipping"].includes(event.node)) return undefined;
   const entry = event.record as unknown as Entry;
-  const [saga = "", step] = entry.key.split("/");
+  const [saga, step] = [entry.key.slice(0, -"/1".length), entry.key.at(-1)];
   if (entry.type === "tombstone")
     return { saga, command: step === "1" ? "release" : "refund", outcome: "done", idle: true };
   if (entry.type === "refused") return { saga, command: actions[Number(step) - 1]!, outcome: "refused" };
@@ -77,8 +77,8 @@ export function endsAsFated(dealt: readonly Fate[]): Goal {
 }
 
 /** The same, where no `begin` is lost. */
-export function allEndAsFated(dealt: readonly Fate[], count = dealt.length): Goal {
-  const names = Array.from({ length: count }, (_, index) => nameOfSaga(index));
+export function allEndAsFated(dealt: Deal, count?: number): Goal {
+  const names = sagasOf(dealt, count);
   return eventually("the end of all sagas", sagas, (all) =>
     names.every((saga) => isFated(fateOf(dealt, saga), all[saga] ?? untouched)),
   );
@@ -93,6 +93,7 @@ function standingAtEnd(fate: Fate): number {
   const standing: Partial<Record<Fate, number>> = {
     well: 3,
     "charge poisoned": 1,
+    "ship poisoned": 2,
     "refund poisoned": 2,
     "release poisoned": 1,
   };

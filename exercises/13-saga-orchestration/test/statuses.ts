@@ -33,6 +33,7 @@ const statuses: Monitor<AllKnown> = {
     if (!report) return all;
     const { [report.saga]: before = nothing } = all;
     const { status } = report;
+    if (report.saga in all && status === before.said && !untruth(before, status)) return all;
     return { ...all, [report.saga]: { ...before, said: status, untrue: before.untrue ?? untruth(before, status) } };
   },
 };
@@ -80,22 +81,25 @@ export function isSaid(status: Status): Goal {
   );
 }
 
-/** The last status of each saga that the clients of a rush received. */
-const told: Monitor<Readonly<Record<string, Status>>> = {
+/** The last status of each saga that the clients of a rush received, and the sagas of which the operator has a letter. */
+const told: Monitor<Readonly<Record<string, { readonly status?: Status; readonly hasLetter?: boolean }>>> = {
   name: "told",
   watches: ["emit"],
   initial: () => ({}),
   observe: (all, event) => {
-    if (event.kind !== "emit" || event.node !== "crowd") return all;
+    if (event.kind !== "emit" || (event.node !== "crowd" && event.node !== "operator")) return all;
     const { saga, status } = event.observation as unknown as StatusReport;
-    return { ...all, [saga]: status };
+    if (event.node === "operator") return { ...all, [saga]: { ...all[saga], hasLetter: true } };
+    return all[saga]?.status === status ? all : { ...all, [saga]: { ...all[saga], status } };
   },
 };
 
-/** The client has received a final status of this many sagas. */
+/** The client has received a final status of this many sagas. A saga is dead if, and only if, the operator has a letter. */
 export function allAreTold(kind: typeof sometimes, sagas: number): Goal {
-  return kind("a final status for every saga", told, (all) => {
-    const ended = Object.values(all).filter((status) => ["completed", "compensated", "dead"].includes(status));
+  return kind("a final status for every saga, and a letter for every dead one", told, (all) => {
+    const ended = Object.values(all).filter(({ status, hasLetter }) =>
+      hasLetter ? status === "dead" : status === "completed" || status === "compensated",
+    );
     return ended.length === sagas;
   });
 }

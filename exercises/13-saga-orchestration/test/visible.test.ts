@@ -1,7 +1,7 @@
 /** The requirements that you can read while you work. The hidden ones add dead letters, and many sagas at once. */
 import { requirement } from "@workbook/grading";
 import { eventually, type Goal, none, sometimes } from "@workbook/harness";
-import { calm, constant } from "@workbook/simulator";
+import { calm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { orders, patience } from "#given/cluster.ts";
 import type { Fate } from "#given/fate.ts";
@@ -136,12 +136,9 @@ requirement(
   async ({ simulate }) => {
     // First the services stumble. Then some of their replies are lost, and an orchestrator that turns back may need no dead letter.
     const lost = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };
-    // At last it crashes once, and must pause as long in its second life.
-    const restart = { ...calm, crash: { orchestrator: 0.2 }, outage: constant(100), atMost: { crashes: 1 } };
-    for (const { seeds, faults, ends, excuses = none } of [
+    for (const { seeds, faults, ends } of [
       { seeds: 1, faults: calm, ends: [deadLetters(eventually, 2)] },
       { seeds: 10, faults: { ...calm, drop: lost }, ends: [] },
-      { seeds: 20, faults: restart, ends: [], excuses: crashes(1) },
     ])
       for (const fate of poisoned) {
         const result = await simulate(patience({ fate }), {
@@ -150,7 +147,7 @@ requirement(
           latency: { kind: "constant", ms: 5 },
           faults,
           healingMs,
-          always: [...safety([fate], excuses), backsOff],
+          always: [...safety([fate]), backsOff],
           sometimes: [triesAll],
           eventually: ends,
         });

@@ -1,0 +1,136 @@
+/** A travel agency whose steps use all the freedom that the rules give them. Each run draws their names, results and failures anew. */
+import type { Context, Lifecycle, NodeId, Plain } from "@workbook/harness";
+import { runSaga } from "#submission/run-saga.ts";
+import type { ServiceReply, ToService } from "./messages.ts";
+import type { Pattern } from "./patterns.ts";
+import type { Attempt, SagaOutcome, Step } from "./saga.ts";
+
+/** Results, each with its name in a run. */
+const results: readonly (readonly [shown: string, make: () => unknown])[] = [
+  ...[undefined, null, false, 0, -1, Number.NaN].map((value) => [String(value), () => value] as const),
+  ["an empty text", () => ""],
+  ["a text", () => " Booked,\nwith breakfast "],
+  ["a bigint", () => 2n ** 64n],
+  ["an empty list", () => []],
+  ["a list", () => [["room"], "breakfast"]],
+  ["an empty object", () => ({})],
+  ["an object like a failure", () => ({ ok: false, reason: "none", status: "compensated" })],
+  ["an object like a success", () => ({ ok: true, result: 1, name: "room", step: 0 })],
+  ["an Error", () => new Error("a warning")],
+  ["a Map", () => new Map([["room", 1]])],
+  ["a function", () => () => "a voucher"],
+];
+
+const reasons = [
+  "",
+  " full ",
+  "Error: 503: Try again",
+  "no place\nnot today",
+  "not found",
+  "0",
+  "sold out, ".repeat(120),
+];
+
+class BookingError extends Error {
+  override readonly name = "BookingError";
+  readonly reason = "a field that is not the message";
+}
+
+/** The classes of the errors that an attempt throws. Without a class, it returns its failure. */
+const errors = [undefined, undefined, Error, TypeError, RangeError, SyntaxError, ReferenceError, BookingError];
+
+/** A pattern, and a name for each of its steps. */
+export type OddPattern = Pattern & { readonly names: readonly string[] };
+
+/** The habits of one step. */
+interface Habits {
+  readonly name: string;
+  readonly result: unknown;
+  readonly shown: string;
+  readonly reason: string;
+  readonly error: (typeof errors)[number];
+  /** True if it throws before it returns a promise. */
+  readonly isSudden: boolean;
+}
+
+/** Runs one saga. It shows the outcome that is due, and then the outcome of `runSaga`. */
+export class OddAgency implements Lifecycle {
+  readonly ctx: Context;
+  readonly pattern: OddPattern;
+
+  constructor(ctx: Context, pattern: OddPattern) {
+    this.ctx = ctx;
+    this.pattern = pattern;
+  }
+
+  async onStart(): Promise<void> {
+    const habits = this.drawHabits();
+    const steps = habits.map((own, index) => this.stepOf(own, index));
+    const outcome = await runSaga(steps, this.ctx);
+    const failed = habits[this.pattern.services.indexOf(this.pattern.full)];
+    const due: SagaOutcome<unknown> = failed
+      ? { status: "compensated", failed: failed.name, reason: failed.reason }
+      : { status: "completed", results: habits.map(({ result }) => result) };
+    this.ctx.emit({ ...plain(due, habits), type: "due" } as Plain);
+    this.ctx.emit({ ...plain(outcome, habits), type: "ended" } as Plain);
+  }
+
+  /** In half of the runs, all steps have the same habits. */
+  private drawHabits(): Habits[] {
+    const oneOf = <T>(items: readonly T[]) => items[Math.floor(this.ctx.random() * items.length)]!;
+    const draw = () => {
+      const [shown, make] = oneOf(results);
+      return { shown, result: make(), reason: oneOf(reasons), error: oneOf(errors), isSudden: oneOf([false, true]) };
+    };
+    const { names } = this.pattern;
+    const shared = oneOf([undefined, draw()]);
+    const numbers = names.map((_, index) => String(index));
+    const words = names.map((name, index) => ["", "constructor", "length"][index] ?? name);
+    const chosen = oneOf([names, names.toReversed(), numbers.toReversed(), words]);
+    return chosen.map((name) => ({ ...(shared ?? draw()), name }));
+  }
+
+  private stepOf(habits: Habits, index: number): Step<unknown> {
+    const { services, full, stumbles } = this.pattern;
+    const service = services[index]!;
+    const isSudden = habits.isSudden && habits.error !== undefined;
+    let suddenFailures = isSudden ? (stumbles[index] ?? 0) : 0;
+    const attempt = async <Result>(request: ToService, result: Result): Promise<Attempt<Result>> => {
+      const failed = await this.fails(service, request);
+      return failed ? failure(habits) : { ok: true, result };
+    };
+    return {
+      name: habits.name,
+      action: () => {
+        if (isSudden && service === full) failure(habits);
+        return attempt({ type: "book" }, habits.result);
+      },
+      compensation: (result) => {
+        if (suddenFailures-- > 0) failure(habits);
+        const booking = Object.is(result, habits.result) ? `${service}-1` : `another value than ${habits.shown}`;
+        return attempt({ type: "cancel", booking }, null);
+      },
+    };
+  }
+
+  private async fails(service: NodeId, request: ToService): Promise<boolean> {
+    const answered = await this.ctx.call<ServiceReply>(service, request);
+    return !answered.ok || answered.reply.type === "failed";
+  }
+}
+
+/** Throws the failure of a step, or returns it. */
+function failure({ error, reason }: Habits): Attempt<never> {
+  if (error) throw new error(reason, { cause: new Error("a deeper cause") });
+  return { ok: false, reason };
+}
+
+/** An outcome with names in place of its results, which an observation could not hold. */
+function plain(outcome: SagaOutcome<unknown>, habits: readonly Habits[]): object {
+  if (outcome?.status !== "completed" || !Array.isArray(outcome.results)) return outcome;
+  const shown = (result: unknown, index: number) => {
+    const own = habits[index];
+    return own && Object.is(result, own.result) ? own.shown : "another value";
+  };
+  return { ...outcome, results: Array.from(outcome.results, shown) };
+}
