@@ -46,14 +46,14 @@ const insisting = [
 /** Adds properties to the guarantee. */
 type Ask = (environment: Environment) => readonly Always[];
 
-/** Checks the guarantee while any number of requests and answers are lost. */
+/** Checks the guarantee while any number of requests and answers are lost, before and after a restart. */
 export async function askThroughLosses({ explore }: RequirementTools, ask: Ask = () => []): Promise<void> {
   for (const some of insisting) {
     const environment = { ...some, busy: 0 };
     const { guarantee, truthful, named, ends } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",
-      faults: { ...none, drops: Infinity },
+      faults: { ...coordinatorFaults(1, 0), drops: Infinity },
       always: [guarantee, truthful, named, ...ask(environment)],
       eventually: [ends],
     });
@@ -61,14 +61,14 @@ export async function askThroughLosses({ explore }: RequirementTools, ask: Ask =
   }
 }
 
-/** Checks that the coordinator never gives up a service that is busy. */
+/** Checks that the coordinator never gives up a service that is busy, before or after a restart. */
 export async function askTheBusy({ explore }: RequirementTools, ask: Ask = () => []): Promise<void> {
   for (const some of insisting) {
     const environment = { ...some, busy: forEver };
     const { guarantee, truthful, named } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",
-      faults: none,
+      faults: coordinatorFaults(1, 0),
       always: [guarantee, truthful, named, ...ask(environment)],
       ...asksAgain("coordinator", "busy"),
     });

@@ -1,11 +1,11 @@
 /** The clusters of this task: clients, your orchestrator, three services, and an operator. */
-import { type Context, defineCluster, type Message, type NodeFactory, type NodeId } from "@workbook/harness";
+import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Orchestrator } from "#submission/orchestrator.ts";
 import { Client, Crowd, RestlessCrowd, type Wishes } from "./client.ts";
 import { type Deal, type Fate, sagasOf } from "./fate.ts";
-import type { Ask, Command, DeadLetter, StatusReport } from "./messages.ts";
 import { Operator } from "./operator.ts";
 import { ClumsyService, CommandedService } from "./service.ts";
+import { timed } from "./stopwatch.ts";
 
 /** Your orchestrator, and the nodes to which it sends messages. */
 function company(fates: readonly Fate[], watched: boolean): Record<NodeId, NodeFactory> {
@@ -52,37 +52,6 @@ export const rush = defineCluster(
   }),
 );
 
-/** A context that emits the time at which each command or dead letter leaves. It changes nothing else. */
-function timed(ctx: Context): Context {
-  const stamp = (message: Message) => {
-    const sent = message as Command | Ask | DeadLetter | StatusReport;
-    if (sent.type === "status") return;
-    const { type, saga } = sent.type === "ask" ? sent.command : sent;
-    const what = type === "deadLetter" ? { type } : { type: "attempt", command: type };
-    ctx.emit({ ...what, saga, atMs: ctx.now() });
-  };
-  return {
-    id: ctx.id,
-    restarted: ctx.restarted,
-    log: ctx.log,
-    send: (to, message) => {
-      ctx.send(to, message);
-      stamp(message);
-    },
-    call: (to, request, options) => {
-      stamp(request);
-      return ctx.call(to, request, options);
-    },
-    setTimer: (name, ms) => ctx.setTimer(name, ms),
-    cancelTimer: (name) => ctx.cancelTimer(name),
-    sleep: (ms) => ctx.sleep(ms),
-    decide: (decision) => ctx.decide(decision),
-    emit: (observation) => ctx.emit(observation),
-    now: () => ctx.now(),
-    random: () => ctx.random(),
-  };
-}
-
 /** A rush in which a saga begins `everyMs`, and the services stumble over the first `stumbles` attempts at every command. */
 export const restlessRush = defineCluster(
   "restless-rush",
@@ -91,7 +60,7 @@ export const restlessRush = defineCluster(
     return {
       nodes: {
         crowd: (ctx) => new RestlessCrowd(ctx, sagasOf(fates), everyMs),
-        orchestrator: (ctx) => new Orchestrator(timed(ctx), "operator"),
+        orchestrator: timed((ctx) => new Orchestrator(ctx, "operator")),
         inventory: service,
         payment: service,
         shipping: service,

@@ -52,7 +52,7 @@ function draw(dice: Dice) {
     cluster: restlessRush({ fates: dealt, stumbles, everyMs: dice.oneOf([0, 0, 8_000 / sagas]) }),
     latency: uniform(1, isFair ? 40 : 400),
     faults: { ...calm, crash, duplicate: 0.05, outage: uniform(50, 150), ...(isFair ? fair : rough) },
-    always: [...safety(dealt, excuses), capped, everyChance, backsOff, ...(isFair ? [noneIsStopped] : [])],
+    always: [...safety(dealt, excuses), capped, everyChance, backsOff, noneIsStopped],
     sometimes: (["completed", "compensated", "dead"] as const).map(isSaid),
     eventually: [
       allAreTold(eventually, sagas),
@@ -64,5 +64,7 @@ function draw(dice: Dice) {
 requirement(
   "fifty sagas at once all end while nodes crash, and the client learns how each has ended",
   { id: "rush", points: 10, concept: "saga orchestration", mistake: "shares-a-counter", hint: "many-sagas" },
-  async ({ storm }) => expect(await storm({ clusters: 40, healingMs, draw })).toHold(),
+  async ({ storm }) => {
+    expect(await storm({ clusters: 40, healingMs, draw })).toHold();
+  },
 );

@@ -4,7 +4,7 @@ import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/p
 import type { Reply } from "#given/messages.ts";
 import { maxAttempts, pauseMs } from "#given/retry.ts";
 
-/** An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's context emits it. */
+/** An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's stopwatch emits it. */
 export interface Stamp {
   readonly type: "attempt" | "stumbled" | "deadLetter";
   readonly saga: string;

@@ -2,7 +2,7 @@
 import { type Always, always, type Goal, type Monitor, sometimes } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import { nameOfSaga } from "#given/fate.ts";
-import type { Reply, StatusReport } from "#given/messages.ts";
+import type { Command, DeadLetter, Reply, StatusReport } from "#given/messages.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { messageOf } from "./chances.ts";
 
@@ -29,13 +29,20 @@ export const resumesTogether: Goal = sometimes(
   (state) => state === "both",
 );
 
+/** The command of a saga since the orchestrator started last. */
+interface Turn {
+  readonly command: string;
+  /** The moment of its first attempt. */
+  readonly since: number;
+  readonly count: number;
+}
+
 /** Moments are counted in commands that the orchestrator has sent. */
 interface Turns {
   readonly now: number;
-  /** The moment from which a saga has waited for its next command: it was accepted, or its command was answered. */
-  readonly ready: PersistentRecord<number>;
-  /** The command of each saga since the orchestrator started last, and the moment of its first attempt. */
-  readonly busy: PersistentRecord<{ readonly command: string; readonly since: number; readonly count: number }>;
+  /** The moment from which a saga could go on: it was accepted, or its reply arrived. `null` while a command is outstanding. */
+  readonly ready: PersistentRecord<number | null>;
+  readonly busy: PersistentRecord<Turn>;
   /** The latest first attempt at a command that has been given up since the orchestrator started last. */
   readonly spent: number;
   readonly stopped?: string | undefined;
@@ -43,44 +50,41 @@ interface Turns {
 
 const turns: Monitor<Turns> = {
   name: "turns of sagas",
-  watches: ["restart", "send"],
+  watches: ["restart", "send", "deliver"],
   initial: () => ({ now: 0, ready: noFields, busy: noFields, spent: -1 }),
   observe: (state, event) => {
-    if (event.kind !== "send") return event.node === "orchestrator" ? { ...state, busy: noFields, spent: -1 } : state;
-    const { now, ready, busy, spent } = state;
+    if (event.node !== "orchestrator") return state;
+    if (event.kind !== "send" && event.kind !== "deliver") return { ...state, busy: noFields, spent: -1 };
     const message = messageOf(event);
-    if (!message) return afterReply(state, event.message as unknown as Reply | StatusReport);
-    const { type, saga } = message;
-    const before = fieldOf(busy, saga);
-    if (type === "deadLetter")
-      return before?.count === maxAttempts ? { ...state, spent: Math.max(spent, before.since) } : state;
-    if (before?.command === type) {
-      const again = withField(busy, saga, { ...before, count: before.count + 1 });
-      return { ...state, busy: again, ready: withField(ready, saga, now) };
-    }
-    // After the last attempt at a command, the saga may have waited in a pause of its own.
-    const hasWaited = before?.count !== maxAttempts && (fieldOf(ready, saga) ?? now) <= spent;
-    const stopped = hasWaited
-      ? `${type} for ${saga} had to wait until another saga had used all its attempts`
-      : undefined;
-    return {
-      ...state,
-      now: now + 1,
-      ready: withField(ready, saga, now + 1),
-      busy: withField(busy, saga, { command: type, since: now, count: 1 }),
-      stopped,
-    };
+    if (message) return afterSending(state, message);
+    const reply = event.message as unknown as Reply | StatusReport;
+    return makesReady(state, reply) ? { ...state, ready: withField(state.ready, reply.saga, state.now) } : state;
   },
 };
 
-/** Notes that a saga is ready for its next command. */
-function afterReply(state: Turns, reply: Reply | StatusReport): Turns {
-  const isReady =
-    reply.type === "status"
-      ? reply.status !== "unknown" && fieldOf(state.ready, reply.saga) === undefined
-      : reply.type === "done" || reply.type === "refused";
-  return isReady ? { ...state, ready: withField(state.ready, reply.saga, state.now) } : state;
+function makesReady({ ready, busy }: Turns, reply: Reply | StatusReport): boolean {
+  if (reply.type === "status") return reply.status !== "unknown" && fieldOf(ready, reply.saga) === undefined;
+  return (reply.type === "done" || reply.type === "refused") && fieldOf(busy, reply.saga)?.command === reply.command;
 }
 
-/** No saga waits while another one goes through all attempts at a command. This holds only where replies are quick. */
+function afterSending(state: Turns, { type, saga }: Command | DeadLetter): Turns {
+  const { now, ready, busy, spent } = state;
+  const before = fieldOf(busy, saga);
+  if (type === "deadLetter")
+    return before?.count === maxAttempts ? { ...state, spent: Math.max(spent, before.since) } : state;
+  if (before?.command === type)
+    return { ...state, busy: withField(busy, saga, { ...before, count: before.count + 1 }) };
+  // A command that was outstanding at a crash is ready at the restart.
+  const readyAt = fieldOf(ready, saga) === null && !before ? 0 : (fieldOf(ready, saga) ?? now);
+  return {
+    now: now + 1,
+    ready: withField(ready, saga, null),
+    busy: withField(busy, saga, { command: type, since: now, count: 1 }),
+    spent,
+    stopped:
+      readyAt <= spent ? `${type} for ${saga} had to wait until another saga had used all its attempts` : undefined,
+  };
+}
+
+/** No saga that could go on waits while another one goes through all attempts at a command. */
 export const noneIsStopped: Always = always("no saga stops another one", turns, ({ stopped }) => stopped);
