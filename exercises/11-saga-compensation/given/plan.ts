@@ -32,7 +32,7 @@ export interface Retriable extends Doing {
 export type Step = Compensatable | Pivot | Retriable;
 
 /** The name of a plan. */
-export type PlanName = "ship-decides" | "charge-decides" | "two-items" | "many-items";
+export type PlanName = "ship-decides" | "charge-decides" | "two-items";
 
 const reserve = (item: string): Compensatable => ({
   kind: "compensatable",
@@ -63,11 +63,6 @@ export const plans: Readonly<Record<PlanName, readonly Step[]>> = {
   ],
   "charge-decides": [reserve("book"), { ...charge, kind: "pivot" }, { ...ship, kind: "retriable" }],
   "two-items": [reserve("book"), reserve("lamp"), { ...charge, kind: "pivot" }],
-  "many-items": [
-    ...[10, 9, 1, 2, 11, 8].map((number) => reserve(`volume-${number}`)),
-    { ...charge, kind: "pivot" },
-    { ...ship, kind: "retriable" },
-  ],
 };
 
 /** A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. */

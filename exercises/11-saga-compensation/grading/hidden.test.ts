@@ -16,8 +16,11 @@ const isShort = (environment: Environment) => [logHoldsAtMost("coordinator", rec
 /** Orders with a long way to the pivot, with a long way after it, or many orders at once. */
 function draw(dice: Dice) {
   const many = dice.inTurn(["book", "order", "parcel"]);
-  const names = (stem: string, least: number, first = dice.below(10)) =>
-    dice.list(stem === many ? dice.size(8, 20) : least + dice.below(2), (nth) => lookalike(stem, first + nth));
+  const names = (stem: string, least: number, first = dice.below(10)) => {
+    const count = stem === many ? dice.size(8, 20) : least + dice.below(2);
+    const rising = dice.list(count, (nth) => lookalike(stem, first + nth));
+    return dice.oneOf([rising, rising.toReversed()]);
+  };
   const basket = { reserves: names("book", 0), ships: names("parcel", 0) };
   const all = environments([many === "order" && dice.happens(0.5) ? "ship-decides" : basket], dice.below(20));
   const environment = dice.oneOf(many === "parcel" ? [all[0]!] : [all.at(-1)!, dice.oneOf(all)]);
