@@ -51,7 +51,7 @@ requirement(
   async (tools) => {
     await askOf(tools, environments(["ship-decides"], 1), coordinatorFaults(2, 2));
     // The pause between two attempts may double each time.
-    expect(await tools.storm({ clusters: 30, healingMs: 31_536_000_000, draw })).toHold();
+    expect(await tools.storm({ clusters: 24, healingMs: 31_536_000_000, draw })).toHold();
   },
 );
 

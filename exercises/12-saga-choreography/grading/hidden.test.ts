@@ -46,10 +46,8 @@ requirement(
       clusters: 30,
       latency: uniform(1, 400),
       draw: (dice) => {
-        const [first, kinds] = [
-          dice.below(10),
-          dice.inTurn([fates, ["well"], ["undeliverable"], fates, ["no money"], ["well"]] as const),
-        ];
+        const first = dice.below(10);
+        const kinds = dice.inTurn([fates, ["well"], ["undeliverable"], fates, ["no money"], ["well"]] as const);
         const names = dice.list(Math.min(dice.size(12, 40), 150), (nth) => lookalike("order", first + nth));
         const [dealt, share] = [names.map(() => dice.oneOf(kinds)), dice.inTurn([0.3, 1, 0, 0.3, 0.3, 0])];
         const cancels = names.filter(() => dice.happens(share));
