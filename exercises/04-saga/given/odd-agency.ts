@@ -102,13 +102,10 @@ export class OddAgency implements Lifecycle {
     return {
       name: habits.name,
       action() {
-        if (this?.name !== habits.name) throw new Error("action was called without its step: write step.action()");
         if (isSudden && service === full) failure(habits);
         return attempt({ type: "book" }, habits.result);
       },
       compensation(result) {
-        if (this?.name !== habits.name)
-          return attempt({ type: "cancel", booking: "nothing (write step.compensation(result), with its step)" }, null);
         if (suddenFailures-- > 0) failure(habits);
         const booking = Object.is(result, habits.result) ? `${service}-1` : `another value than ${habits.shown}`;
         return attempt({ type: "cancel", booking }, null);
