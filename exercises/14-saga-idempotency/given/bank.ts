@@ -1,5 +1,5 @@
 /** The bank: moves money on request. It does not crash. */
-import type { Context, Node, NodeId } from "@workbook/harness";
+import { type Context, lookalike, type Node, type NodeId } from "@workbook/harness";
 import type { BankReply, Credit, Debit, IdempotencyKey } from "./messages.ts";
 
 /** The bank's behaviour. */
@@ -8,6 +8,8 @@ export interface BankManners {
   readonly idempotent: boolean;
   /** The number of debits declined before the account has money. */
   readonly declines: number;
+  /** True: the bank also declines some later debits, and gives another reason for each. */
+  readonly varied?: boolean;
 }
 
 /** A record of the bank's ledger: money moved, or a debit declined. */
@@ -17,11 +19,13 @@ export type Movement = Debit | Credit | { readonly type: "declined"; readonly ke
 export class Bank implements Node<Debit | Credit> {
   readonly ctx: Context<never, Movement>;
   readonly idempotent: boolean;
+  readonly varied: boolean;
   declines: number;
 
-  constructor(ctx: Context<never, Movement>, { idempotent, declines }: BankManners) {
+  constructor(ctx: Context<never, Movement>, { idempotent, declines, varied = false }: BankManners) {
     this.ctx = ctx;
     this.idempotent = idempotent;
+    this.varied = varied;
     this.declines = declines;
   }
 
@@ -44,12 +48,17 @@ export class Bank implements Node<Debit | Credit> {
   }
 
   private replyOf(index: number): BankReply {
-    if (this.ctx.log.records[index]?.type === "declined") return { type: "declined", reason: "insufficient funds" };
-    return { type: "moved", receipt: index + 1 };
+    if (this.ctx.log.records[index]?.type !== "declined") return { type: "moved", receipt: index + 1 };
+    return {
+      type: "declined",
+      reason: this.varied ? `declined:\n${lookalike("reason", index)}` : "insufficient funds",
+    };
   }
 
   private isInFunds(): boolean {
-    return this.declines === 0 || this.declines-- === 0;
+    if (this.declines === 0) return !this.varied || this.ctx.random() < 0.75;
+    this.declines--;
+    return false;
   }
 }
 

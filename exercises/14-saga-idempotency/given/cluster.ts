@@ -7,15 +7,19 @@ import { BusyReceiver } from "./busy-receiver.ts";
 import { Client, roundsOf } from "./client.ts";
 import { Crowd, type Payments } from "./crowd.ts";
 import { type Deafness, DeafReceiver } from "./deaf-receiver.ts";
+import { lookalikeOrders, lookalikeRounds, type Passes } from "./lookalikes.ts";
 import { alike, orderOf, type Timing } from "./payments.ts";
 
 /** The kind of bank, and how many debits it declines at first. */
-type Banking = { readonly bank: "idempotent" | "forgetful"; readonly declines: number };
+type Banking = { readonly bank: "idempotent" | "forgetful"; readonly declines: number; readonly varied?: boolean };
+
+/** For large clusters: a node may look through its whole log for each of its keys. */
+const stepLimit = 5_000_000;
 
 const receiver: NodeFactory = (ctx) => new IdempotentReceiver(ctx, "bank", undefined);
 
-function bank({ bank, declines }: Banking): NodeFactory {
-  const manners: BankManners = { idempotent: bank === "idempotent", declines };
+function bank({ bank, declines, varied = false }: Banking): NodeFactory {
+  const manners: BankManners = { idempotent: bank === "idempotent", declines, varied };
   return (ctx) => new Bank(ctx, manners);
 }
 
@@ -109,12 +113,46 @@ export const longSilence = defineCluster("long-silence", (deafness: { readonly [
 /** Your receiver over a long time, and senders that repeat their requests until the last moment. */
 export const courseOfTime = defineCluster(
   "course-of-time",
-  ({ payments, spacingMs, retryForMs, maxDelayMs, ...banking }: Banking & Timing & Payments) => ({
+  ({ retryForMs, maxDelayMs, ...day }: Banking & Timing & Payments) => ({
     nodes: {
-      crowd: (ctx) => new Crowd(ctx, "receiver", { payments, spacingMs }, retryForMs),
+      crowd: (ctx) => new Crowd(ctx, "receiver", day, retryForMs),
       receiver: (ctx) => new IdempotentReceiver(ctx, "bank", { retryForMs, maxDelayMs }),
-      bank: bank(banking),
+      bank: bank(day),
     },
     inFlightCap: 1_000,
+    stepLimit,
   }),
 );
+
+/** Your receiver, and one of your senders for each saga. All names look alike. */
+export const manyOrders = defineCluster(
+  "many-orders",
+  ({ sagas, payments }: { readonly sagas: number; readonly payments: number }) => {
+    const lists = Object.entries(lookalikeOrders(sagas, payments));
+    const senders = lists.map(([id, list]): [string, NodeFactory] => [id, (ctx) => new Sender(ctx, "receiver", list)]);
+    const banking = { bank: "idempotent", declines: 0, varied: true } as const;
+    return { nodes: { ...Object.fromEntries(senders), receiver, bank: bank(banking) }, inFlightCap: 1_000, stepLimit };
+  },
+);
+
+/** Your receiver, and two clients that use the same keys. With `years`, requests may be repeated for so long. */
+export const twoClients = defineCluster("two-clients", (params: Banking & Passes & { readonly years?: number }) => {
+  const client: NodeFactory = (ctx) =>
+    new Client(
+      ctx,
+      "receiver",
+      lookalikeRounds(params, () => ctx.random()),
+    );
+  const ms = (params.years ?? 0) * 365 * 86_400_000;
+  const timing = ms > 0 ? { retryForMs: ms, maxDelayMs: ms } : undefined;
+  return {
+    nodes: {
+      client,
+      "other-client": client,
+      receiver: (ctx) => new IdempotentReceiver(ctx, "bank", timing),
+      bank: bank({ varied: true, ...params }),
+    },
+    inFlightCap: 1_000,
+    stepLimit,
+  };
+});

@@ -1,9 +1,16 @@
 /** Many senders that receive no answers. Each repeats its request until the last moment that `timing` allows, and some give up. */
-import type { Context, NodeId, SingleHandlerNode } from "@workbook/harness";
+import { type Context, lookalike, type NodeId, type SingleHandlerNode } from "@workbook/harness";
 import type { Answer, Request } from "./messages.ts";
 
 /** The number of payments, and the time from one to the next, in milliseconds. */
-export type Payments = { readonly payments: number; readonly spacingMs: number };
+export type Payments = {
+  readonly payments: number;
+  readonly spacingMs: number;
+  /** True: keys and accounts look alike, and the refund of every second payment overtakes its charge. */
+  readonly varied?: boolean;
+  /** A time, long after the last request, at which each refund is asked for once more. */
+  readonly lateMs?: number;
+};
 
 /**
  * The requests for one payment. Each key is a part of `retryForMs`: 0.5 means that half of that time has passed. A `mistake` is a charge
@@ -19,6 +26,7 @@ const givesUp: typeof insists = { 0: "charge", 0.1: "refund", 1: "refund" };
 /** The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep. */
 const givesUpLate: typeof insists = { 0: "charge", 0.9: "charge", 1: "refund" };
 const senders = [givesUpLate, insists, givesUp];
+const overtaken: typeof insists = { 0: "refund", 1: "charge" };
 
 /** Some senders ask for a refund, soon after their charge or at the last moment. Each payment has another amount. */
 export class Crowd implements SingleHandlerNode<Answer> {
@@ -35,18 +43,21 @@ export class Crowd implements SingleHandlerNode<Answer> {
   }
 
   onStart(): void {
-    const { payments, spacingMs } = this.payments;
+    const { payments, spacingMs, varied, lateMs } = this.payments;
     for (let payment = 1; payment <= payments; payment++) {
-      for (const [part, type] of Object.entries(senders[payment % senders.length]!))
+      const sender = varied && payment % 2 === 0 ? overtaken : senders[payment % senders.length]!;
+      for (const [part, type] of Object.entries(sender))
         this.ctx.setTimer(`${type}/${payment}/${part}`, payment * spacingMs + Number(part) * this.retryForMs);
+      if (lateMs !== undefined) this.ctx.setTimer(`refund/${payment}/late`, lateMs);
     }
   }
 
   onTimer(name: string): void {
     const [type, payment] = name.split("/");
-    const key = `order-${payment}/goods`;
+    const named = (stem: string, tidy: string) => (this.payments.varied ? lookalike(stem, Number(payment) - 1) : tidy);
+    const [key, account] = [named("key", `order-${payment}/goods`), named("account", "ann")];
     const cents = (type === "mistake" ? 1_000 : 100) + Number(payment);
-    this.ctx.send(this.receiver, type === "refund" ? { type, key } : { type: "charge", key, account: "ann", cents });
+    this.ctx.send(this.receiver, type === "refund" ? { type, key } : { type: "charge", key, account, cents });
   }
 
   onMessage(_from: NodeId, _answer: Answer): void {

@@ -2,7 +2,6 @@
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import { conserved } from "@workbook/properties";
-import { calm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { conversation, order, patienceTest } from "#given/cluster.ts";
 import { isAnswered } from "../test/answers.ts";
@@ -10,6 +9,7 @@ import { duplicates, receiverCrashes } from "../test/demands.ts";
 import { money } from "../test/ledger.ts";
 import { allComeOut, comesOut } from "../test/outcomes.ts";
 import { allIsSettled, bothAreRight, receiverIsRight, senderIsRight } from "../test/promises.ts";
+import { day, faultsOfOrders, obstacles, orders, rush, talk } from "../test/settings.ts";
 
 /** Two crashes: of one node, or one of each. */
 const crashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
@@ -39,22 +39,21 @@ requirement(
     }
     const result = await storm({
       clusters: 40,
-      faults: {
-        ...calm,
-        crash: { sender: 0.1, receiver: 0.1 },
-        drop: Object.fromEntries(losses.map((link) => [link, 0.5])),
-        duplicate: Object.fromEntries(losses.map((link) => [link, 0.3])),
-        // A sender may ask again for each conflict, so that many copies would become ever more.
-        atMost: { duplicates: 2 },
-      },
+      faults: faultsOfOrders,
       draw: (dice) => {
-        const payments = Math.min(dice.size(12, 12), 150);
-        return {
-          cluster: order({ payments, bank: "idempotent", declines: dice.below(3) }),
-          always: [...bothAreRight, ...senderIsRight],
-          sometimes: [comesOut("paid"), comesOut("refused"), comesOut("withdrawn")],
-          eventually: [allComeOut(payments), conserved(eventually, money)],
-        };
+        const many = dice.size(12, 24);
+        const [capped, keys] = [Math.min(many, 150), { keys: many, atOnce: 3, declines: dice.oneOf([0, 0, many]) }];
+        const years = dice.oneOf([0, 100]);
+        return dice.inTurn([
+          () => orders(1, capped),
+          () => rush(capped),
+          () => talk({ ...keys, passes: ["charge", "any", "any"], bank: "idempotent", years }),
+          () => day(capped, dice.oneOf([8_000, 2_000, 100]), dice.oneOf([50, 3_000])),
+          () => orders(capped, 2),
+          () => talk({ ...keys, passes: ["refund", "any"], bank: "idempotent", years }),
+          () => talk({ ...keys, passes: ["any", "any", "charge"], bank: "forgetful" }),
+          () => obstacles(dice.oneOf(["conflict", "silence"]), many),
+        ])();
       },
     });
     expect(result).toHold();

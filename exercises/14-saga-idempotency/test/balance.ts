@@ -1,6 +1,6 @@
 /** When a shorter log replaces a longer one, it accounts for the same money: that in the ledger, and that which is still to be entered. */
-import { type Always, always, type Monitor } from "@workbook/harness";
-import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import { type Always, always, eventually, type Goal, type Monitor } from "@workbook/harness";
+import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
 import { centsIn, entriesOf, recordsOf } from "./ledger.ts";
 
@@ -28,35 +28,22 @@ const balance: Monitor<Kept> = {
 /** The balance stays the same when keys are forgotten. */
 export const balanceIsKept: Always = always("the ledger's balance", balance, ({ lost }) => lost);
 
-interface Open {
-  /** The keys under which the bank has taken money that the receiver has not entered yet. */
-  readonly keys: readonly string[];
-  readonly forgotten?: string;
-}
-
-const open: Monitor<Open> = {
+/** The keys under which the bank has taken money that the receiver has not entered yet. */
+const open: Monitor<PersistentRecord<true>> = {
   name: "debits without an entry",
   watches: ["stable", "compact"],
-  initial: () => ({ keys: [] }),
-  observe: (state, event) => {
-    if (event.node === "bank" && event.kind === "stable") {
-      const movement = event.record as unknown as Movement;
-      return movement.type === "debit" ? { ...state, keys: [...state.keys, movement.key] } : state;
-    }
-    const entries = entriesOf(event);
-    const keys = state.keys.filter((key) => !entries.some((entry) => entry.key === key));
-    if (event.node !== "receiver" || event.kind !== "compact" || keys.length === 0) return { ...state, keys };
-    // The record of a begun charge may have any shape, but it holds the key: the bank has to be asked under that key again.
-    const log = JSON.stringify(event.records);
-    const forgotten = keys.find((key) => !log.includes(key));
-    return { ...state, keys, ...(forgotten === undefined ? {} : { forgotten }) };
+  initial: () => noFields,
+  observe: (keys, event) => {
+    const movement = event.node === "bank" && event.kind === "stable" && (event.record as unknown as Movement);
+    if (movement) return movement.type === "debit" ? withField(keys, movement.key, true) : keys;
+    return entriesOf(event).reduce((now, { key }) => withField(now, key, undefined), keys);
   },
 };
 
-/** A charge that the bank has made stays in the log at least until it is entered. */
-export const begunIsKept: Always = always("begun charges", open, ({ forgotten }) => {
-  return (
-    forgotten &&
-    `the receiver forgot the key ${forgotten}, but the bank has taken money under it that the ledger does not show`
-  );
-});
+/** Each charge that the bank has made is entered in the end. A receiver may wait for the next request under its key, so one has to come. */
+export const debitsAreEntered: Goal = eventually(
+  "an entry for each debit of the bank",
+  open,
+  (keys) => keys === noFields,
+  (keys) => `the bank has taken money under ${fieldsOf(keys)[0]?.[0]}, and the receiver has forgotten that charge`,
+);

@@ -1,13 +1,13 @@
 /** Keys that come with more than one request, and keys that come at the same time. */
-import { type Always, always, type Goal, type Monitor, type Observed, sometimes } from "@workbook/harness";
+import { type Always, always, eventually, type Goal, type Monitor, type Observed, sometimes } from "@workbook/harness";
 import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
-import type { Answer, Charge, Debit, Request } from "#given/messages.ts";
+import type { Answer, Charge, Credit, Debit, Request } from "#given/messages.ts";
 import { entriesOf } from "./ledger.ts";
 
 interface Mismatches {
-  /** The charges that have come, each by its key, its account and its cents. */
-  readonly come: readonly string[];
+  /** The account and cents of the charges under each key, or `several` once they differ. */
+  readonly come: PersistentRecord<string>;
   /** The key of a mismatch that no second request has earned. */
   readonly unearned?: string;
 }
@@ -15,16 +15,17 @@ interface Mismatches {
 const mismatches: Monitor<Mismatches> = {
   name: "mismatches",
   watches: ["deliver", "send"],
-  initial: () => ({ come: [] }),
+  initial: () => ({ come: noFields }),
   observe: (before, event) => {
     const message = event.node === "receiver" ? messageOf(event) : undefined;
     if (message?.type === "charge") {
-      const request = `${message.key} ${whatOf(message)}`;
-      return before.come.includes(request) ? before : { ...before, come: [...before.come, request].sort() };
+      const what = whatOf(message);
+      const known = fieldOf(before.come, message.key) ?? what;
+      return { ...before, come: withField(before.come, message.key, known === what ? what : "several") };
     }
     if (message?.type !== "mismatch" || before.unearned !== undefined) return before;
     const { key } = message;
-    return before.come.filter((it) => it.startsWith(`${key} `)).length < 2 ? { ...before, unearned: key } : before;
+    return fieldOf(before.come, key) === "several" ? before : { ...before, unearned: key };
   },
 };
 
@@ -40,33 +41,64 @@ interface Use {
   readonly begun?: string;
   /** The number of the receiver's `charged` and `refused` answers. */
   readonly answered: number;
+  /** The number of its `mismatch` answers. */
+  readonly mismatched: number;
   /** True while the last request is another charge than the begun one; `put off` once it has got `conflict`. */
   readonly other?: true | "put off";
 }
 
-const unused: Use = { come: {}, answered: 0 };
+const unused: Use = { come: {}, answered: 0, mismatched: 0 };
 
-const uses: Monitor<PersistentRecord<Use>> = {
+interface Uses {
+  readonly all: PersistentRecord<Use>;
+  /** Counts the requests under each key that still have to get their `mismatch`. A crash ends the work on all of them. */
+  readonly owed: PersistentRecord<number>;
+  readonly wrong: string | undefined;
+}
+
+const uses: Monitor<Uses> = {
   name: "uses of keys",
-  watches: ["deliver", "send"],
-  initial: () => noFields,
-  observe: (all, event) => {
-    const message = event.node === "receiver" ? messageOf(event) : undefined;
-    if (message?.key === undefined) return all; // A reply of the bank.
-    return withField(all, message.key, used(fieldOf(all, message.key) ?? unused, message));
+  watches: ["deliver", "send", "crash"],
+  initial: () => ({ all: noFields, owed: noFields, wrong: undefined }),
+  observe: (before, event) => {
+    if (event.node !== "receiver") return before;
+    if (event.kind === "crash") return { ...before, owed: noFields };
+    const message = messageOf(event);
+    if (message?.key === undefined) return before; // A reply of the bank.
+    const { type, key } = message;
+    const use = used(fieldOf(before.all, key) ?? unused, message);
+    const owed =
+      (fieldOf(before.owed, key) ?? 0) + Number(type === "charge" && !!use.other) - Number(type === "mismatch");
+    return {
+      all: withField(before.all, key, use),
+      owed: withField(before.owed, key, owed > 0 ? owed : undefined),
+      wrong: before.wrong ?? misuse(key, use),
+    };
   },
 };
 
-function messageOf(event: Observed): Request | Answer | Debit | undefined {
-  return event.kind === "deliver" || event.kind === "send" ? (event.message as unknown as Request | Answer) : undefined;
+function misuse(key: string, { come, begun, answered, mismatched, other }: Use): string | undefined {
+  if (begun === undefined) return undefined;
+  if (other === "put off") return `another request under ${key} got conflict, and not mismatch`;
+  const same = come[begun] ?? 0;
+  if (answered > same) return `another request under ${key} got the answer to the first one, and not mismatch`;
+  const others = Object.values(come).reduce((sum, count) => sum + count, -same);
+  return mismatched > others ? `the first request under ${key} came again, and got mismatch` : undefined;
 }
 
-function used(use: Use, message: Request | Answer | Debit): Use {
+type Message = Request | Answer | Debit | Credit;
+
+function messageOf(event: Observed): Message | undefined {
+  return event.kind === "deliver" || event.kind === "send" ? (event.message as unknown as Message) : undefined;
+}
+
+function used(use: Use, message: Message): Use {
   if (message.type === "charged" || message.type === "refused") return { ...use, answered: use.answered + 1 };
   if (message.type === "debit") return { ...use, begun: whatOf(message) };
   if (message.type === "conflict") return use.other ? { ...use, other: "put off" } : use;
   const { other: _, ...rest } = use;
-  if (message.type !== "charge") return message.type === "refund" || message.type === "mismatch" ? rest : use;
+  if (message.type === "mismatch") return { ...rest, mismatched: use.mismatched + 1 };
+  if (message.type !== "charge") return message.type === "refund" ? rest : use;
   const what = whatOf(message);
   const come = { ...use.come, [what]: (use.come[what] ?? 0) + 1 };
   return { ...rest, come, ...(use.begun !== undefined && use.begun !== what && { other: true }) };
@@ -81,39 +113,51 @@ function whatOf({ account, cents }: Charge | Debit): string {
  * mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only where different requests come under
  * one key.
  */
-export const eachIsAnsweredHisOwn: Always = always("an answer to the right request", uses, (all) => {
-  const [putOff] = fieldsOf(all, ({ other }) => other === "put off")[0] ?? [];
-  if (putOff !== undefined) return `another request under ${putOff} got conflict, and not mismatch`;
-  const [key] =
-    fieldsOf(all, ({ begun, come, answered }) => begun !== undefined && answered > (come[begun] ?? 0))[0] ?? [];
-  return key !== undefined && `another request under ${key} got the answer to the first one, and not mismatch`;
-});
+export const eachIsAnsweredHisOwn: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
+
+/** Each request for another charge than the begun one gets its `mismatch`, unless the receiver crashes. */
+export const mismatchesAreTold: Goal = eventually(
+  "a mismatch for each other request under a known key",
+  uses,
+  ({ owed }) => owed === noFields,
+  ({ owed }) => `one under ${fieldsOf(owed)[0]?.[0]} has got none`,
+);
+
+/** The work under a key. A `conflict` is possible only while it is `charging` or `refunding`. */
+type Work = "first request" | "charging" | "answered" | "refunding" | "refunded";
 
 interface Conflicts {
-  /** The number of requests under each key, up to 2. */
-  readonly come: PersistentRecord<1 | 2>;
-  /** The key of a conflict with no other request. */
+  readonly work: PersistentRecord<Work>;
   readonly unearned?: string;
 }
 
 const conflicts: Monitor<Conflicts> = {
   name: "conflicts",
   watches: ["deliver", "send"],
-  initial: () => ({ come: noFields }),
+  initial: () => ({ work: noFields }),
   observe: (before, event) => {
     const message = event.node === "receiver" ? messageOf(event) : undefined;
     if (message?.key === undefined || before.unearned !== undefined) return before;
     const { type, key } = message;
-    const known = fieldOf(before.come, key);
-    if (event.kind === "deliver") return { come: withField(before.come, key, known ? 2 : 1) };
-    return type === "conflict" && known !== 2 ? { ...before, unearned: key } : before;
+    const work = fieldOf(before.work, key);
+    if (type !== "conflict") return { work: withField(before.work, key, workAfter(work, type)) };
+    if (work === "charging" || work === "refunding") return before;
+    const why = work === "answered" || work === "refunded" ? "the bank had replied" : "that key had not come before";
+    return { ...before, unearned: `the receiver answered conflict for ${key}, and ${why}` };
   },
 };
 
-/** The first request under a key never gets `conflict`, whatever the receiver does for other keys. */
-export const nobodyHasToWait: Always = always("no conflict", conflicts, ({ unearned: key }) => {
-  return key !== undefined && `the receiver answered conflict for ${key}, and that key had not come before`;
-});
+function workAfter(work: Work | undefined, type: Message["type"]): Work {
+  if (work === undefined) return "first request";
+  if (type === "refunded") return "refunded";
+  if (type === "credit" || (type === "refund" && work !== "refunded")) return "refunding";
+  if (work === "refunding" || work === "refunded") return work;
+  if (type === "charged" || type === "refused") return "answered";
+  return (work === "first request" ? type === "charge" : type === "debit") ? "charging" : work;
+}
+
+/** A request gets no `conflict` if it is the first under its key, or if the work under its key is done. */
+export const nobodyHasToWait: Always = always("no conflict", conflicts, ({ unearned }) => unearned);
 
 interface AtTheBank {
   readonly debits: number;
@@ -135,3 +179,20 @@ const atTheBank: Monitor<AtTheBank> = {
 export const twoAreAtTheBank: Goal = sometimes("two charges at the bank at once", atTheBank, ({ debits, entries }) => {
   return debits === 2 && entries === 0;
 });
+
+/** The receiver asks the bank for so many charges before the first reply comes, unless it crashes. */
+export function allAreAtTheBank(charges: number): Goal {
+  const monitor: Monitor<{ readonly asked: number; readonly hasWaited?: true }> = {
+    name: "charges before the first reply",
+    watches: ["send", "deliver", "crash"],
+    initial: () => ({ asked: 0 }),
+    observe: (before, event) => {
+      if (event.node !== "receiver" || before.hasWaited || before.asked === charges) return before;
+      if (event.kind === "send") return event.to === "bank" ? { asked: before.asked + 1 } : before;
+      if (event.kind === "deliver") return event.from === "bank" ? { ...before, hasWaited: true } : before;
+      return { asked: charges };
+    },
+  };
+  const missing = ({ asked }: { readonly asked: number }) => `all but ${asked} had to wait for other keys`;
+  return eventually(`${charges} charges at the bank at once`, monitor, ({ asked }) => asked === charges, missing);
+}

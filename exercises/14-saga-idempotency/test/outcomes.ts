@@ -5,7 +5,7 @@ import { orderOf } from "#given/payments.ts";
 import { entriesOf } from "./ledger.ts";
 import { type AllTold, changedWord, chargesIn, entered, nothingTold, untrueOf, withTold } from "./told.ts";
 
-/** The steps of the longest order that a storm draws. */
+/** The steps of an order, by their amounts. */
 const stepsByCents = new Map(orderOf(150).map(({ cents, step }) => [cents, step]));
 
 /** The known outcome of each step. The amount of an entry tells its step, because the sender chooses its own keys. */

@@ -1,20 +1,28 @@
 /** The receiver's politeness: it answers each request, even if it has answered the same one before. */
 import { eventually, type Goal, type Monitor } from "@workbook/harness";
+import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Answer, Request } from "#given/messages.ts";
 
-/** Counts the requests that have come to the receiver and have no answer. A crash ends the work on all of them. */
-const unanswered: Monitor<number> = {
+/** Counts the requests that have come to the receiver and have no answer, by sender and key. A crash ends the work on all of them. */
+const unanswered: Monitor<PersistentRecord<number>> = {
   name: "unanswered requests",
   watches: ["deliver", "send", "crash"],
-  initial: () => 0,
+  initial: () => noFields,
   observe: (before, event) => {
     if (event.node !== "receiver") return before;
-    if (event.kind === "crash") return 0;
-    if (event.kind === "deliver") return event.from === "bank" ? before : before + 1;
-    return event.kind === "send" && event.to !== "bank" ? Math.max(0, before - 1) : before;
+    if (event.kind !== "deliver" && event.kind !== "send") return noFields;
+    const [sender, change] = event.kind === "deliver" ? [event.from, 1] : [event.to, -1];
+    if (sender === "bank") return before;
+    const name = `${sender} under ${(event.message as unknown as Request | Answer).key}`;
+    const open = (fieldOf(before, name) ?? 0) + change;
+    return withField(before, name, open > 0 ? open : undefined);
   },
 };
 
 /** Every request that arrives gets an answer of its own, unless the receiver crashes. */
-export const eachRequestIsAnswered: Goal = eventually("an answer to each request that arrived", unanswered, (open) => {
-  return open === 0;
-});
+export const eachRequestIsAnswered: Goal = eventually(
+  "an answer to each request that arrived",
+  unanswered,
+  (open) => open === noFields,
+  (open) => `a request of ${fieldsOf(open)[0]?.[0]} has none`,
+);

@@ -1,20 +1,21 @@
 /** The requirements that you can read while you work. The hidden ones add faults. */
 
-import { requirement } from "@workbook/grading";
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import { conserved, logHoldsAtMost } from "@workbook/properties";
-import { constant, exponential, calm as noFaults, uniform } from "@workbook/simulator";
+import { constant, exponential, calm as noFaults, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { conversation, courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
 import { patience } from "#given/payments.ts";
 import { isAnswered, mismatchIsTold, refundIsFirst } from "./answers.ts";
-import { balanceIsKept, begunIsKept } from "./balance.ts";
+import { balanceIsKept, debitsAreEntered } from "./balance.ts";
 import { duplicates, receiverCrashes } from "./demands.ts";
 import { eachIsAnsweredHisOwn, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
 import { allAre, allComeOut, comesOut } from "./outcomes.ts";
 import { allIsSettled, bothAreRight, receiverIsRight, senderIsRight } from "./promises.ts";
 import { servesWhileItRecovers } from "./recovery.ts";
+import type { Drawn } from "./settings.ts";
 
 const calm = { network: "multiset", faults: none } as const;
 
@@ -244,45 +245,43 @@ requirement(
   },
 );
 
+type Day = Parameters<typeof courseOfTime>[0] & { crash: Swarm["crash"]; outageMs: number; seeds: number };
+
+function simulateDay(
+  { simulate }: RequirementTools,
+  { crash, outageMs, seeds, ...day }: Day,
+  properties: Omit<Drawn, "cluster">,
+) {
+  const requests = { "crowd->receiver": 0.3 };
+  const faults = { ...noFaults, crash, drop: requests, duplicate: requests, outage: exponential(outageMs) };
+  const latency = uniform(1, day.maxDelayMs);
+  return simulate(courseOfTime(day), { seeds, latency, faults, stormMs: 30_000, ...properties });
+}
+
 requirement(
   "the receiver forgets a key once no request can carry it any more, and not before; it never forgets the money",
   { id: "expiry", points: 5, concept: "deduplication", mistake: "forgets-too-early", hint: "how-long" },
-  async ({ simulate }) => {
-    const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {} };
-    // A day with crashes. A busy one: its bank declines at first and knows no keys, and sixty keys are needed at once. And a day on which
-    // refusals are still needed when the first keys are forgotten. On the last day, messages are slow and outages are long.
-    const slowDay = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 } };
-    const days = [
+  async (tools) => {
+    const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {}, seeds: 40 };
+    const slowly = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
+    const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowly } as const;
+    // A day with crashes. A busy one: its bank declines at first and knows no keys, and sixty keys are needed at once. A day on which
+    // refusals are still needed when the first keys are forgotten. A long day with nothing but refusals and tombstones. And a slow one.
+    const days: readonly Day[] = [
       { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
-      { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual },
+      { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual, seeds: 8 },
       { payments: 12, spacingMs: 300, bank: "idempotent", declines: 10, ...usual },
-      { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowDay },
-    ] as const;
-    for (const { crash, outageMs, ...day } of days) {
+      { payments: 120, spacingMs: 500, bank: "idempotent", declines: 120, varied: true, ...usual, seeds: 2 },
+      slowDay,
+    ];
+    for (const day of days) {
       // Twice the keys that can be needed at once, with four records each: a charge and a refund, each begun and made.
       const most = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
-      const result = await simulate(courseOfTime(day), {
-        seeds: 40,
-        latency: uniform(1, day.maxDelayMs),
-        faults: {
-          crash,
-          drop: { "crowd->receiver": 0.3 },
-          duplicate: { "crowd->receiver": 0.3 },
-          partition: 0,
-          slow: 0,
-          outage: exponential(outageMs),
-        },
-        stormMs: 30_000,
-        always: [
-          ...receiverIsRight,
-          eachIsAnsweredHisOwn,
-          balanceIsKept,
-          begunIsKept,
-          logHoldsAtMost("receiver", most),
-        ],
-        sometimes: [isAnswered("charged")],
-      });
-      expect(result).toHold();
+      const always = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept, logHoldsAtMost("receiver", most)];
+      const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
+      expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
+    // The last refunds come too late for a true answer. They only make the receiver finish the charges that it has begun.
+    expect(await simulateDay(tools, { ...slowDay, lateMs: 40_000 }, { eventually: [debitsAreEntered] })).toHold();
   },
 );

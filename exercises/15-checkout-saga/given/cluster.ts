@@ -5,6 +5,7 @@ import { Orchestrator } from "#submission/orchestrator.ts";
 import { Payment } from "#submission/payment.ts";
 import { Shipping } from "#submission/shipping.ts";
 import { Customers, ManyCustomers, ordersOf } from "./customers.ts";
+import { type Market, MarketCustomers, shopOf } from "./market.ts";
 import type { Command } from "./messages.ts";
 import { ScriptedOrchestrator } from "./scripted-orchestrator.ts";
 import { largeShop, type Shop, smallShop } from "./shop.ts";
@@ -73,3 +74,16 @@ export const busyDay = defineCluster("busy-day", ({ orders, perSecond, undeliver
   // After a restart, an orchestrator may look through its whole log for each of its orders.
   stepLimit: 5_000_000,
 }));
+
+/** A market. Its nodes of customers are called `customers`, `customers-2`, and so on. */
+export const market = defineCluster("market", (sizes: Market) => {
+  const customers = Array.from({ length: sizes.customers }, (_, node): [string, NodeFactory] => [
+    node === 0 ? "customers" : `customers-${node + 1}`,
+    (ctx) => new MarketCustomers(ctx, "orchestrator", sizes, node),
+  ]);
+  return {
+    nodes: { ...Object.fromEntries(customers), ...yours(shopOf(sizes)) },
+    inFlightCap: 5_000,
+    stepLimit: 5_000_000,
+  };
+});

@@ -1,13 +1,12 @@
 /** The same with this task's faults: crashes, lost and repeated messages, early timeouts. Also races, and a busy day. */
 import { requirement } from "@workbook/grading";
 import { expect } from "vitest";
-import { busyDay, checkout } from "#given/cluster.ts";
-import { largeShop, smallShop } from "#given/shop.ts";
-import { asOrdered, reasonsAreGiven } from "../test/as-ordered.ts";
-import { keeps, kinds, promises } from "../test/demands.ts";
-import { allAreTold, allOrNothing, anOrderEnds } from "../test/orders.ts";
-import { refusalsAreEarned } from "../test/refusals.ts";
-import { weatherOfTheDay } from "../test/weather.ts";
+import { busyDay, market } from "#given/cluster.ts";
+import { shopOf } from "#given/market.ts";
+import { largeShop } from "#given/shop.ts";
+import { allPromises, keeps, kinds } from "../test/demands.ts";
+import { allAreSatisfied, allAreTold, allOrNothing, anOrderEnds, begunOrdersEnd } from "../test/orders.ts";
+import { weatherOfTheDay, weatherOfTheMarket } from "../test/weather.ts";
 
 requirement(
   "each order happens as a whole or not at all, even if any nodes crash twice",
@@ -26,31 +25,32 @@ requirement(
       clusters: 24,
       ...weatherOfTheDay,
       draw: (dice) => {
-        const sometimes = (["completed", "out of stock", "insufficient funds", "undeliverable"] as const).map(
-          anOrderEnds,
-        );
-        // If the carrier is on strike, money and stock come back all the time, while copies of refused requests are still on their way.
-        const undeliverable = dice.oneOf([0.05, 0.5]);
-        if (dice.happens(0.5)) {
-          const orders = Math.min(dice.size(500, 60), 600);
-          const eventually = [allAreTold(orders), allOrNothing];
+        const [many, undeliverable] = [Math.min(dice.size(16, 40), 600), dice.oneOf([0.05, 0.5])];
+        const kind = dice.inTurn([
+          { names: 1, supply: many, orders: many + 3, withinMs: 2_000 },
+          { names: 2, supply: many, withinMs: 0, leave: true },
+          "busy day" as const,
+          { names: many, supply: 1, orders: 2 * many, withinMs: 5_000, customers: Math.min(many, 12) },
+          // If the carrier is on strike, money and stock come back all the time, while copies of refused requests are on their way.
+          { names: 1, supply: dice.oneOf([2, many]), undeliverable: 0.95, withinMs: 0, leave: dice.happens(0.5) },
+          { names: 10, supply: 2, withinMs: 200 },
+        ]);
+        if (kind === "busy day") {
+          const orders = Math.min(dice.size(150, 500), 600);
           const cluster = busyDay({ orders, perSecond: 25 + dice.oversize, undeliverable });
-          const earned = orders > 150 ? [] : [refusalsAreEarned(largeShop())]; // It takes the square of their number.
-          return { cluster, always: [...promises(largeShop()), ...earned], sometimes, eventually };
+          const sometimes = kinds.map(({ ends }) => anOrderEnds(ends[0]));
+          return {
+            cluster,
+            always: allPromises(largeShop()),
+            sometimes,
+            eventually: [allAreTold(orders), allOrNothing],
+          };
         }
-        const [books, pens] = [dice.below(3), dice.size(12)];
-        const shop = smallShop(books, pens);
-        const [accounts, items] = [Object.keys(shop.accounts), Object.keys(shop.catalogue)];
-        const orders = dice.list(pens + 3, (index) => {
-          const address = dice.happens(undeliverable) ? "nowhere" : "home";
-          return index < pens ? `kim pen ${address}` : `${dice.oneOf(accounts)} ${dice.oneOf(items)} ${address}`;
-        });
-        return {
-          cluster: checkout({ orders: orders.join(", "), books, pens }),
-          always: [...promises(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven],
-          sometimes,
-          eventually: [allAreTold(orders.length), allOrNothing],
-        };
+        const sizes = { orders: many, customers: 1, undeliverable, leave: false, ...kind };
+        const heard = sizes.leave ? [] : [allAreTold(sizes.orders), allAreSatisfied(sizes.customers)];
+        const eventually = [...heard, begunOrdersEnd, allOrNothing];
+        const always = allPromises(shopOf(sizes));
+        return { cluster: market(sizes), ...weatherOfTheMarket(sizes.orders), always, eventually };
       },
     });
     expect(result).toHold();

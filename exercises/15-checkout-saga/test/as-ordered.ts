@@ -38,7 +38,16 @@ export function asOrdered(shop: Shop): Always {
   return always("as ordered", monitor, ({ broken }) => broken);
 }
 
-function needless(shop: Shop, place: Place | undefined, { order, command }: Refused): string | undefined {
+/** The only reason for which a service may refuse a command. Commands that undo have none. */
+const reasons: Partial<Record<Command["type"], Reason>> = {
+  reserve: "out of stock",
+  charge: "insufficient funds",
+  ship: "undeliverable",
+};
+
+function needless(shop: Shop, place: Place | undefined, { order, command, reason }: Refused): string | undefined {
+  if (reason !== reasons[command])
+    return `the ${command} of order ${order} was refused as "${reason}", which is no reason to refuse it`;
   if (command !== "ship" || !place || !shop.addresses.includes(place.address)) return undefined;
   return `shipping refused order ${order}, although the carrier delivers to ${place.address}`;
 }

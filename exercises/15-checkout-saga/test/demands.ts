@@ -8,7 +8,7 @@ import { checkout } from "#given/cluster.ts";
 import type { Reason } from "#given/messages.ts";
 import { type Shop, smallShop } from "#given/shop.ts";
 import { asOrdered, reasonsAreGiven } from "./as-ordered.ts";
-import { effects, moneyOf, stockOf } from "./ledgers.ts";
+import { effects, effectsAreKept, moneyOf, stockOf } from "./ledgers.ts";
 import {
   allAreTold,
   allOrNothing,
@@ -18,12 +18,17 @@ import {
   oneTruth,
   trueWords,
 } from "./orders.ts";
-import { refusalsAreEarned } from "./refusals.ts";
+import { answersStand, refusalsAreEarned } from "./refusals.ts";
 
 /** The properties that hold in every run. */
 export function promises(shop: Shop) {
   const counted = [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), exactlyOnce(effects)];
   return [...counted, nothingShipsUnpaid, oneTruth, trueWords];
+}
+
+/** These, and the properties that only runs with customers and all services can keep. For simulations: a search would have more states. */
+export function allPromises(shop: Shop) {
+  return [...promises(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven, answersStand, effectsAreKept];
 }
 
 export interface Asked {

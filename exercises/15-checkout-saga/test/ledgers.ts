@@ -1,6 +1,14 @@
 /** The services' ledgers, as their stable storage shows them: money, stock, shipments. */
-import type { NodeId, Observed, Plain } from "@workbook/harness";
-import { followAmounts, followEffects, type Movement } from "@workbook/properties";
+import { type Always, always, type Monitor, type NodeId, type Observed, type Plain } from "@workbook/harness";
+import {
+  fieldsOf,
+  followAmounts,
+  followEffects,
+  type Movement,
+  noFields,
+  type PersistentRecord,
+  withField,
+} from "@workbook/properties";
 import { services } from "#given/cluster.ts";
 import type { Command } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
@@ -26,10 +34,31 @@ export function effectsOf(event: Observed): readonly Command[] {
 }
 
 /** Reservations, charges, shipments, releases and refunds, by order. */
-export const effects = followEffects((node, record) => {
+export const effects = followEffects(nameOf);
+
+function nameOf(node: NodeId, record: Plain): string | undefined {
   const command = commandOf(node, record);
   return command && `the ${command.type} of order ${command.order}`;
-});
+}
+
+/** The service that has stored each effect, and the first effect that a new log has lost. */
+const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: string }> = {
+  name: "stored effects",
+  watches: ["stable", "compact"],
+  initial: () => ({ all: noFields }),
+  observe: (before, event) => {
+    const { node } = event;
+    const name = event.kind === "stable" ? nameOf(node, event.record) : undefined;
+    if (name) return { ...before, all: withField(before.all, name, node) };
+    if (event.kind !== "compact" || node === "orchestrator") return before;
+    const kept = new Set(event.records.map((record) => nameOf(node, record)));
+    const lost = fieldsOf(before.all, (keeper) => keeper === node).find(([name]) => !kept.has(name));
+    return lost ? { ...before, lost: `${node} replaced its log, and the new log lacks ${lost[0]}` } : before;
+  },
+};
+
+/** A service that replaces its log keeps all effects. */
+export const effectsAreKept: Always = always("effects are kept", stored, ({ lost }) => lost);
 
 /** Items in stock, items set aside for an order, and items on their way. */
 export function stockOf({ catalogue }: Shop) {

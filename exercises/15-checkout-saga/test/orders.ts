@@ -9,7 +9,7 @@ import {
   type PersistentRecord,
   withField,
 } from "@workbook/properties";
-import type { Command, OrderStatus, Reason } from "#given/messages.ts";
+import type { Command, OrderStatus, Reason, Reply } from "#given/messages.ts";
 import { effectsOf } from "./ledgers.ts";
 
 /** An order in the ledgers: its reservations and shipments that were not undone, and the cents paid for it. */
@@ -133,9 +133,9 @@ const ends: Monitor<Ends> = {
   watches: ["emit"],
   initial: () => noFields,
   observe: (all, event) => {
-    if (event.kind !== "emit" || event.node !== "customers") return all;
-    const { order, status, reason } = event.observation as { order: string; status: string; reason?: Reason };
-    return withField(all, order, status === "completed" ? status : reason);
+    if (event.kind !== "emit" || !event.node.startsWith("customers")) return all;
+    const { order, status, reason } = event.observation as { order?: string; status?: string; reason?: Reason };
+    return order === undefined ? all : withField(all, order, status === "completed" ? status : reason);
   },
 };
 
@@ -163,3 +163,40 @@ export function ordersEnd(...expected: ("completed" | Reason)[]): Goal {
 export function allAreTold(orders: number): Goal {
   return eventually("a final status for every order", ends, (all) => fieldsOf(all).length === orders);
 }
+
+const satisfied: Monitor<number> = {
+  name: "satisfied customers",
+  watches: ["emit"],
+  initial: () => 0,
+  observe: (count, event) => {
+    const isCustomer = event.kind === "emit" && event.node.startsWith("customers");
+    return isCustomer && (event.observation as { type: string }).type === "satisfied" ? count + 1 : count;
+  },
+};
+
+/** So many nodes of customers have heard the end of each of their orders, and have heard it again when they asked later. */
+export function allAreSatisfied(nodes: number): Goal {
+  return eventually("an answer to each question about an order that has ended", satisfied, (count) => count === nodes);
+}
+
+const decisions: Monitor<PersistentRecord<"begun" | "decided">> = {
+  name: "begun orders",
+  watches: ["send"],
+  initial: () => noFields,
+  observe: (all, event) => {
+    if (event.kind !== "send" || event.node.startsWith("customers")) return all;
+    const message = event.message as unknown as Command | OrderStatus | Reply;
+    const decides = message.type === "refused" || (message.type === "done" && message.command === "ship");
+    return withField(all, message.order, decides ? "decided" : (fieldOf(all, message.order) ?? "begun"));
+  },
+};
+
+const undecided = (all: PersistentRecord<string>) => fieldsOf(all, (it) => it === "begun")[0]?.[0];
+
+/** Each order that the orchestrator has begun is shipped or refused, whether its customer asks or not. */
+export const begunOrdersEnd: Goal = eventually(
+  "an end of every order that has begun",
+  decisions,
+  (all) => undecided(all) === undefined,
+  (all) => `order ${undecided(all)} is neither shipped nor refused`,
+);

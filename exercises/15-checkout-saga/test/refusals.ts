@@ -1,18 +1,20 @@
 /** Refusals: a service refuses only if there was not enough, and never takes an answer back. */
-import { type Always, always, eventually, type Goal, type Monitor, type Observed } from "@workbook/harness";
+import { type Always, always, eventually, type Goal, type Monitor } from "@workbook/harness";
 import { type Amounts, fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Charge, Reply, Reserve } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
 import { moneyOf, stockOf } from "./ledgers.ts";
 
-/** A request that has come: its need, or `earned` once there was not enough for it, or `answered`. */
-type Need = { readonly place: string; readonly amount: number } | "earned" | "answered";
+/** The need of a request. */
+type Need = { readonly place: string; readonly amount: number };
 
 interface Needs {
   readonly stock: Amounts;
   readonly money: Amounts;
-  /** By command and order. */
-  readonly all: PersistentRecord<Need>;
+  /** The requests that have come, by command and order. */
+  readonly come: PersistentRecord<true>;
+  /** Those without an answer, for which there was enough all the time. */
+  readonly open: PersistentRecord<Need>;
   readonly unearned?: string;
 }
 
@@ -22,42 +24,44 @@ export function refusalsAreEarned(shop: Shop): Always {
   const needs: Monitor<Needs> = {
     name: "unmet needs",
     watches: ["deliver", "stable", "send"],
-    initial: (nodes) => ({ stock: stock.initial(nodes), money: money.initial(nodes), all: noFields }),
+    initial: (nodes) => ({ stock: stock.initial(nodes), money: money.initial(nodes), come: noFields, open: noFields }),
     observe: (before, event) => {
       if (event.kind === "send") return answered(before, event.message as unknown as Reply);
-      const now = { ...before, stock: stock.observe(before.stock, event), money: money.observe(before.money, event) };
       // Only a new request or a changed ledger can earn a refusal.
-      const all = asked(before.all, event);
-      if (all === before.all && now.stock === before.stock && now.money === before.money) return before;
-      return fieldsOf(all).reduce(withNeed, { ...now, all });
+      const now =
+        event.kind === "deliver"
+          ? asked(before, event.message as unknown as Reserve | Charge)
+          : { ...before, stock: stock.observe(before.stock, event), money: money.observe(before.money, event) };
+      return fieldsOf(now.open).reduce(withNeed, now);
     },
   };
   return always("earned refusals", needs, ({ unearned }) => unearned);
 }
 
-function asked(all: Needs["all"], event: Observed): Needs["all"] {
-  const request = event.kind === "deliver" ? (event.message as unknown as Reserve | Charge) : undefined;
-  if (request?.type !== "reserve" && request?.type !== "charge") return all;
+function asked(before: Needs, request: Reserve | Charge): Needs {
+  if (request.type !== "reserve" && request.type !== "charge") return before;
   const name = `${request.type} ${request.order}`;
-  if (fieldOf(all, name)) return all;
-  if (request.type === "reserve") return withField(all, name, { place: `the stock of ${request.item}`, amount: 1 });
-  return withField(all, name, { place: `the account of ${request.account}`, amount: request.cents });
+  if (fieldOf(before.come, name)) return before;
+  const need =
+    request.type === "reserve"
+      ? { place: `the stock of ${request.item}`, amount: 1 }
+      : { place: `the account of ${request.account}`, amount: request.cents };
+  return { ...before, come: withField(before.come, name, true), open: withField(before.open, name, need) };
 }
 
 function withNeed(now: Needs, [name, need]: [string, Need]): Needs {
-  if (typeof need === "string") return now;
   const held = fieldOf(now.stock.held, need.place) ?? fieldOf(now.money.held, need.place) ?? 0;
-  return held < need.amount ? { ...now, all: withField(now.all, name, "earned") } : now;
+  return held < need.amount ? { ...now, open: withField(now.open, name, undefined) } : now;
 }
 
 function answered(before: Needs, { type, command, order }: Reply): Needs {
+  if (type !== "done" && type !== "refused") return before;
   const name = `${command} ${order}`;
-  const need = type === "done" || type === "refused" ? fieldOf(before.all, name) : undefined;
+  const need = fieldOf(before.open, name);
   if (need === undefined) return before;
-  const after: Needs = { ...before, all: withField(before.all, name, "answered") };
-  if (type === "done" || typeof need === "string") return after;
+  if (type === "done") return { ...before, open: withField(before.open, name, undefined) };
   return {
-    ...after,
+    ...before,
     unearned: `the ${command} of order ${order} was refused, although ${need.place} had enough for it`,
   };
 }

@@ -16,3 +16,13 @@ export const weatherOfTheDay: SimulationConfig = {
   },
   stormMs: 20_000,
 };
+
+/** A market has few orders, and so it can bear far more faults. */
+export function weatherOfTheMarket(orders: number): SimulationConfig {
+  const crash = Math.min(0.05, 0.5 / orders);
+  const crashes = { orchestrator: crash, inventory: crash, payment: crash, shipping: crash };
+  return {
+    ...weatherOfTheDay,
+    faults: { ...weatherOfTheDay.faults, crash: crashes, drop: 0.15, duplicate: 0.1, partition: crash / 10 },
+  };
+}

@@ -1,0 +1,120 @@
+/** Each sender works through its list of payments. Its first key belongs to its first payment, its second key to the second, and so on. */
+import { type Always, always, eventually, type Goal, type Monitor, type NodeId } from "@workbook/harness";
+import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Answer, Outcome, Request } from "#given/messages.ts";
+import { type Payment, patience } from "#given/payments.ts";
+
+/** A payment for which its sender has asked. */
+interface Begun {
+  readonly key: string;
+  readonly heard: readonly Answer["type"][];
+  /** The requests for its charge since the sender started. */
+  readonly charges: number;
+  readonly gaveUp?: true;
+  readonly shown?: Outcome["outcome"];
+}
+
+interface Progress {
+  readonly begun: readonly Begun[];
+  /** The conflicts since the sender started. Each of them may start its count anew. */
+  readonly conflicts: number;
+}
+
+interface Senders {
+  readonly all: PersistentRecord<Progress>;
+  /** The sender of each key. */
+  readonly owners: PersistentRecord<NodeId>;
+  readonly broken?: string;
+}
+
+const atStart: Progress = { begun: [], conflicts: 0 };
+
+/** The senders keep rules 7 and 8, and each shows an outcome of every payment in its list. */
+export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment[]>>): [Always, Goal] {
+  const senders: Monitor<Senders> = {
+    name: "lists of payments",
+    watches: ["send", "deliver", "emit", "crash"],
+    initial: () => ({ all: noFields, owners: noFields }),
+    observe: (before, event) => {
+      const { node } = event;
+      const list = lists[node];
+      if (!list || before.broken) return before;
+      const progress = fieldOf(before.all, node) ?? atStart;
+      const next = (now: Progress | string, owners = before.owners): Senders =>
+        typeof now === "string"
+          ? { ...before, broken: `${node} ${now}` }
+          : { all: withField(before.all, node, now), owners };
+      if (event.kind === "deliver") return next(heard(progress, event.message as unknown as Answer));
+      if (event.kind === "emit") return next(shown(progress, list, event.observation as unknown as Outcome));
+      if (event.kind !== "send")
+        return next({ begun: progress.begun.map((it) => ({ ...it, charges: 0 })), conflicts: 0 });
+      const request = event.message as unknown as Request;
+      const owner = fieldOf(before.owners, request.key) ?? node;
+      if (owner !== node) return next(`used the key ${request.key}, which ${owner} has used for another saga`);
+      return next(asked(progress, list, request), withField(before.owners, request.key, node));
+    },
+  };
+  const outcomes = ({ all }: Senders) => fieldsOf(all).flatMap(([, { begun }]) => begun.filter((it) => it.shown));
+  const payments = Object.values(lists).flat().length;
+  return [
+    always("the list of payments", senders, ({ broken }) => broken),
+    eventually("an outcome of every payment", senders, (state) => outcomes(state).length === payments),
+  ];
+}
+
+function heard(progress: Progress, { type, key }: Answer): Progress {
+  if (type === "conflict") return { ...progress, conflicts: progress.conflicts + 1 };
+  return {
+    ...progress,
+    begun: progress.begun.map((it) => (it.key === key ? { ...it, heard: [...it.heard, type] } : it)),
+  };
+}
+
+/** Returns a sentence without its subject if the request breaks a rule. */
+function asked(progress: Progress, list: readonly Payment[], request: Request): Progress | string {
+  const { key } = request;
+  const index = progress.begun.findIndex((it) => it.key === key);
+  if (index < 0) {
+    if (progress.begun.at(-1)?.heard.length === 0)
+      return `used the new key ${key}, and had no answer under the last one`;
+    if (progress.begun.length === list.length) return `used more keys than it has payments: ${key}`;
+    return asked({ ...progress, begun: [...progress.begun, { key, heard: [], charges: 0 }] }, list, request);
+  }
+  const { step, account, cents } = list[index]!;
+  const { charges, gaveUp, shown } = progress.begun[index]!;
+  if (request.type === "refund")
+    return shown === "paid"
+      ? `reported ${step} as paid, and asked for its refund`
+      : changed(progress, index, { gaveUp: true });
+  if (request.account !== account || request.cents !== cents)
+    return `asked for ${request.cents} cents of ${request.account} under the key of ${step}, which is ${cents} cents of ${account}`;
+  if (gaveUp) return `asked for the charge of ${step} after it had given up`;
+  if (charges >= patience * (1 + progress.conflicts))
+    return `asked ${charges + 1} times under the key of ${step}: it did not give up, or two payments have this key`;
+  return changed(progress, index, { charges: charges + 1 });
+}
+
+/** Returns a sentence without its subject if the outcome is not the one that the sender has heard. */
+function shown(progress: Progress, list: readonly Payment[], { type, step, outcome }: Outcome): Progress | string {
+  if (type !== "outcome") return progress;
+  const index = list.findIndex((it) => it.step === step);
+  const begun = progress.begun[index];
+  if (!begun) return `reported ${step} as ${outcome}, and had not asked for it under a key of its own`;
+  if (begun.shown && begun.shown !== outcome) return `reported ${step} as ${begun.shown}, and then as ${outcome}`;
+  const { heard, gaveUp } = begun;
+  if (outcome === "paid" && gaveUp) return `reported ${step} as paid, and had asked for its refund`;
+  // A refusal is final, so it may also end a payment that the sender has given up.
+  const isRefused = heard.includes("refused");
+  const isHeard = {
+    paid: heard.includes("charged"),
+    refused: isRefused,
+    withdrawn: heard.includes("refunded") || (gaveUp && isRefused),
+  };
+  return isHeard[outcome]
+    ? changed(progress, index, { shown: outcome })
+    : `reported ${step} as ${outcome}, and had no such answer`;
+}
+
+function changed(progress: Progress, index: number, change: Partial<Begun>): Progress {
+  return { ...progress, begun: progress.begun.with(index, { ...progress.begun[index]!, ...change }) };
+}

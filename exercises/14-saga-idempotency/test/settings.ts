@@ -1,0 +1,97 @@
+/** Clusters for random runs, each with the faults that the rules allow in it, and with all promises that hold for it. */
+import type { RequirementTools } from "@workbook/grading";
+import { eventually } from "@workbook/harness";
+import { conserved } from "@workbook/properties";
+import { calm, exponential, type Swarm, uniform } from "@workbook/simulator";
+import { courseOfTime, longSilence, manyOrders, patienceTest, twoClients } from "#given/cluster.ts";
+import { lookalikeOrders } from "#given/lookalikes.ts";
+import { orderOf, type Payment } from "#given/payments.ts";
+import { isAnswered } from "./answers.ts";
+import { balanceIsKept } from "./balance.ts";
+import { allAreAtTheBank, eachIsAnsweredHisOwn, mismatchesAreTold } from "./keys.ts";
+import { money } from "./ledger.ts";
+import { listsAreFollowed } from "./lists.ts";
+import { givesUpAtPatience } from "./patience.ts";
+import { pausesAfterConflict } from "./pauses.ts";
+import { allIsSettled, receiverIsRight } from "./promises.ts";
+import { eachRequestIsAnswered } from "./replies.ts";
+
+/** A cluster with its faults and its promises. */
+export type Drawn = ReturnType<Parameters<RequirementTools["storm"]>[0]["draw"]>;
+
+/** Crashes, and messages between these nodes and the receiver that are lost or repeated. Nothing happens to the bank. */
+function faultsOf(nodes: readonly string[], crash: Swarm["crash"], loss: number): Swarm {
+  const links = nodes.flatMap((node) => [`${node}->receiver`, `receiver->${node}`]);
+  const each = (chance: number) => Object.fromEntries(links.map((link) => [link, chance]));
+  return { ...calm, crash, drop: each(loss), duplicate: each(0.3) };
+}
+
+/** The faults of a sender and your receiver. A sender may ask again for each conflict, so that many copies would become ever more. */
+export const faultsOfOrders: Swarm = {
+  ...faultsOf(["sender"], { sender: 0.1, receiver: 0.1 }, 0.5),
+  atMost: { duplicates: 2 },
+};
+
+const receiving = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept];
+const answering = [eachRequestIsAnswered, mismatchesAreTold];
+
+function sending(lists: Readonly<Record<string, readonly Payment[]>>) {
+  const [isFollowed, hasEnded] = listsAreFollowed(lists);
+  return { always: [isFollowed, pausesAfterConflict, givesUpAtPatience], eventually: [hasEnded] };
+}
+
+/** Your senders and your receiver. */
+export function orders(sagas: number, payments: number): Drawn {
+  const senders = sending(lookalikeOrders(sagas, payments));
+  return {
+    cluster: manyOrders({ sagas, payments }),
+    always: [...receiverIsRight, ...senders.always],
+    sometimes: [isAnswered("charged"), isAnswered("refused")],
+    eventually: [...senders.eventually, eachRequestIsAnswered, conserved(eventually, money)],
+  };
+}
+
+/** Your sender, and a receiver that answers so many requests with `conflict`, or not at all. */
+export function obstacles(kind: "conflict" | "silence", requests: number): Drawn {
+  const isBusy = kind === "conflict";
+  return {
+    cluster: isBusy ? patienceTest({ busy: requests }) : longSilence({ unheard: requests, unheardRefunds: requests }),
+    faults: { ...faultsOfOrders, crash: { sender: 0.2 } },
+    // The sender chooses how long it pauses.
+    healingMs: 120_000 * (1 + requests),
+    ...sending({ sender: orderOf(isBusy ? 1 : 2) }),
+  };
+}
+
+/** Your receiver and two clients. It crashes only if the bank knows keys. */
+export function talk(params: Parameters<typeof twoClients>[0]): Drawn {
+  const crash = params.bank === "idempotent" ? { receiver: Math.min(0.1, 1 / params.keys) } : 0;
+  return {
+    cluster: twoClients(params),
+    faults: faultsOf(["client", "other-client"], crash, 0.2),
+    always: receiving,
+    eventually: [...allIsSettled, mismatchesAreTold],
+  };
+}
+
+/** All charges come before the bank's first reply, and then all refunds. */
+export function rush(keys: number): Drawn {
+  const drawn = talk({ keys, atOnce: keys, passes: ["charge", "refund"], bank: "idempotent", declines: 0 });
+  const eventually = [...drawn.eventually!, allAreAtTheBank(keys)];
+  return { ...drawn, latency: uniform(70, 75), faults: { ...drawn.faults!, drop: 0 }, eventually };
+}
+
+/** A day on which your receiver needs so many keys at once, and may forget as many. No message is later than `timing` says. */
+export function day(keys: number, retryForMs: number, maxDelayMs: number): Drawn {
+  const spacingMs = Math.ceil((retryForMs + maxDelayMs) / keys);
+  const times = { spacingMs, retryForMs, maxDelayMs };
+  const faults = faultsOf(["crowd"], { receiver: Math.min(0.1, 0.5 / keys) }, 0.3);
+  return {
+    cluster: courseOfTime({ payments: 2 * keys, ...times, bank: "idempotent", declines: 0, varied: true }),
+    latency: uniform(1, maxDelayMs),
+    faults: { ...faults, outage: exponential(maxDelayMs), straggle: 0, sleepMs: 0 },
+    stormMs: 3 * keys * spacingMs,
+    always: receiving,
+    eventually: answering,
+  };
+}

@@ -1,0 +1,91 @@
+/** A market: a shop in which the names of orders, items, accounts and addresses look alike, and its customers. */
+import { type Context, lookalike, type NodeId } from "@workbook/harness";
+import { Customers } from "./customers.ts";
+import type { OrderStatus, Place, Query } from "./messages.ts";
+import type { Shop } from "./shop.ts";
+
+/** The sizes of a market. */
+export type Market = {
+  readonly orders: number;
+  /** The number of items, of accounts, and of addresses to which the carrier delivers. */
+  readonly names: number;
+  /** The stock of most items. An account can pay for so many of one item, to the cent or but for one cent. */
+  readonly supply: number;
+  /** The number of nodes from which the orders come. */
+  readonly customers: number;
+  /** The time within which all orders are placed. */
+  readonly withinMs: number;
+  /** The share of orders to an address without delivery. */
+  readonly undeliverable: number;
+  /** True: each customer sends the order once, and never asks again. */
+  readonly leave: boolean;
+};
+
+const prices = [10, 1999, 2 ** 32 + 7, 1, 29];
+
+/** The shop of a market. The carrier delivers to every second address. */
+export function shopOf({ names, supply }: Market): Shop {
+  const indexes = Array.from({ length: names }, (_, index) => index);
+  const priceOf = (index: number) => prices[index % prices.length]!;
+  const itemOf = (index: number) => ({ cents: priceOf(index), stock: index % 4 === 3 ? 0 : supply + (index % 2) });
+  return {
+    catalogue: Object.fromEntries(indexes.map((index) => [lookalike("item", index), itemOf(index)])),
+    accounts: Object.fromEntries(indexes.map((it) => [lookalike("account", it), supply * priceOf(it) - (it % 2)])),
+    addresses: indexes.map((index) => lookalike("street", 2 * index)),
+  };
+}
+
+/** The orders of one node of customers, which is counted from 0. Most accounts pay for the item with the same number. */
+function ordersIn({ orders, names, customers, undeliverable }: Market, node: number, random: () => number): Place[] {
+  const anyName = () => Math.floor(random() * names);
+  const own = Array.from({ length: orders }, (_, index) => index).filter((index) => index % customers === node);
+  return own.map((index) => {
+    const item = anyName();
+    return {
+      type: "place",
+      order: lookalike("order", index),
+      item: lookalike("item", item),
+      account: lookalike("account", random() < 0.7 ? item : anyName()),
+      address: lookalike("street", 2 * anyName() + Number(random() < undeliverable)),
+    };
+  });
+}
+
+/** The time after which customers ask once more about orders that have ended. */
+const laterMs = 3_000;
+
+/** When all their orders have ended, these customers ask about each of them once more. Then they show that they are satisfied. */
+export class MarketCustomers extends Customers {
+  readonly market: Market;
+  /** The number of ends that they have heard. */
+  ends = 0;
+
+  constructor(ctx: Context<Place | Query>, orchestrator: NodeId, market: Market, node: number) {
+    const random = () => ctx.random();
+    super(ctx, orchestrator, ordersIn(market, node, random));
+    this.market = market;
+  }
+
+  override onStart(): void {
+    for (const { order } of this.orders) this.ctx.setTimer(order, this.ctx.random() * this.market.withinMs);
+  }
+
+  override onOrderStatus(from: NodeId, status: OrderStatus): void {
+    const isOpen = (this.told.get(status.order) ?? "pending") === "pending";
+    if (this.market.leave || !isOpen || !this.orders.some(({ order }) => order === status.order)) return;
+    super.onOrderStatus(from, status);
+    if (status.status === "pending") return;
+    this.ends++;
+    if (this.ends === 2 * this.orders.length) this.ctx.emit({ type: "satisfied" });
+    if (this.ends !== this.orders.length) return;
+    for (const { order } of this.orders) {
+      this.told.set(order, "pending");
+      this.ctx.setTimer(order, laterMs);
+    }
+  }
+
+  protected override ask(order: Place): void {
+    if (this.market.leave) this.ctx.send(this.orchestrator, order);
+    else super.ask(order);
+  }
+}
