@@ -50,6 +50,14 @@ export class Client implements SingleHandlerNode<Answer> {
   }
 }
 
+/** Sends its first round between the first two requests of a client that begins at once. */
+export class LateClient extends Client {
+  override onStart(): void {
+    this.open = this.rounds[++this.round]!;
+    this.ctx.setTimer("retry", retryAfterMs / 2);
+  }
+}
+
 /** Reads `charge k 4200 + refund k, charge k 4200 ben`. Commas separate rounds, and a plus separates the requests of one round. */
 export function roundsOf(says: string): Request[][] {
   return says.split(", ").map((round) => round.split(" + ").map(requestOf));

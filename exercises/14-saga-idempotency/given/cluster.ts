@@ -4,7 +4,7 @@ import { IdempotentReceiver } from "#submission/receiver.ts";
 import { Sender } from "#submission/sender.ts";
 import { Bank, type BankManners } from "./bank.ts";
 import { BusyReceiver } from "./busy-receiver.ts";
-import { Client, roundsOf } from "./client.ts";
+import { Client, LateClient, roundsOf } from "./client.ts";
 import { Crowd, type Payments } from "./crowd.ts";
 import { type Deafness, DeafReceiver } from "./deaf-receiver.ts";
 import { lookalikeOrders, lookalikeRounds, type Passes } from "./lookalikes.ts";
@@ -135,20 +135,33 @@ export const manyOrders = defineCluster(
   },
 );
 
-/** Your receiver, and two clients that use the same keys. With `years`, requests may be repeated for so long. */
-export const twoClients = defineCluster("two-clients", (params: Banking & Passes & { readonly years?: number }) => {
+type Clients = Passes & {
+  /** For so long, requests may be repeated. Without it, the receiver gets no `timing`. */
+  readonly years?: number;
+  /** True: the other client comes a little later, and asks only for the refunds. */
+  readonly withdraws?: boolean;
+};
+
+/** Your receiver, and two clients that use the same keys. */
+export const twoClients = defineCluster("two-clients", (params: Banking & Clients) => {
   const client: NodeFactory = (ctx) =>
     new Client(
       ctx,
       "receiver",
       lookalikeRounds(params, () => ctx.random()),
     );
+  const late: NodeFactory = (ctx) =>
+    new LateClient(
+      ctx,
+      "receiver",
+      lookalikeRounds({ ...params, passes: [] }, () => 0),
+    );
   const ms = (params.years ?? 0) * 365 * 86_400_000;
   const timing = ms > 0 ? { retryForMs: ms, maxDelayMs: ms } : undefined;
   return {
     nodes: {
       client,
-      "other-client": client,
+      "other-client": params.withdraws ? late : client,
       receiver: (ctx) => new IdempotentReceiver(ctx, "bank", timing),
       bank: bank({ varied: true, ...params }),
     },

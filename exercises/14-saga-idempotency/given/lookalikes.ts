@@ -8,10 +8,10 @@ const amounts = [500, 0, 2 ** 32 + 1, 1, 1999];
 /** The payments of each sender. All sagas have the same steps, and two neighbouring steps differ only in their names. */
 export function lookalikeOrders(sagas: number, payments: number): Record<string, Payment[]> {
   const listOf = (saga: number) =>
-    // The eleventh saga has nothing to pay.
+    // The eleventh saga has nothing to pay. The twelfth has the names of the first, divided at another hyphen.
     Array.from({ length: saga === 10 ? 0 : payments }, (_, step) => ({
-      saga: lookalike("order", saga),
-      step: lookalike("step", step),
+      saga: saga === 11 ? "order" : lookalike("order", saga),
+      step: `${saga === 11 ? "1-" : ""}${lookalike("step", step)}`,
       account: lookalike("account", step >> 1),
       cents: amounts[(step >> 1) % amounts.length]!,
     }));

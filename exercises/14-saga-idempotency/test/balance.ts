@@ -1,7 +1,8 @@
 /** When a shorter log replaces a longer one, it accounts for the same money: that in the ledger, and that which is still to be entered. */
-import { type Always, always, eventually, type Goal, type Monitor } from "@workbook/harness";
-import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import { type Always, always, type Monitor } from "@workbook/harness";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
+import type { Answer } from "#given/messages.ts";
 import { centsIn, entriesOf, recordsOf } from "./ledger.ts";
 
 interface Kept {
@@ -28,22 +29,34 @@ const balance: Monitor<Kept> = {
 /** The balance stays the same when keys are forgotten. */
 export const balanceIsKept: Always = always("the ledger's balance", balance, ({ lost }) => lost);
 
-/** The keys under which the bank has taken money that the receiver has not entered yet. */
-const open: Monitor<PersistentRecord<true>> = {
+interface Open {
+  /** The keys under which the bank has taken money that the receiver has not entered yet. */
+  readonly keys: PersistentRecord<true>;
+  readonly forgotten?: string;
+}
+
+const open: Monitor<Open> = {
   name: "debits without an entry",
-  watches: ["stable", "compact"],
-  initial: () => noFields,
-  observe: (keys, event) => {
+  watches: ["stable", "compact", "send"],
+  initial: () => ({ keys: noFields }),
+  observe: (before, event) => {
+    if (event.kind === "send") {
+      const { type, key } = event.message as unknown as Answer;
+      return type === "refunded" && fieldOf(before.keys, key) ? { ...before, forgotten: key } : before;
+    }
     const movement = event.node === "bank" && event.kind === "stable" && (event.record as unknown as Movement);
-    if (movement) return movement.type === "debit" ? withField(keys, movement.key, true) : keys;
-    return entriesOf(event).reduce((now, { key }) => withField(now, key, undefined), keys);
+    if (movement && movement.type === "debit") return { ...before, keys: withField(before.keys, movement.key, true) };
+    return {
+      ...before,
+      keys: entriesOf(event).reduce((keys, { key }) => withField(keys, key, undefined), before.keys),
+    };
   },
 };
 
-/** Each charge that the bank has made is entered in the end. A receiver may wait for the next request under its key, so one has to come. */
-export const debitsAreEntered: Goal = eventually(
-  "an entry for each debit of the bank",
-  open,
-  (keys) => keys === noFields,
-  (keys) => `the bank has taken money under ${fieldsOf(keys)[0]?.[0]}, and the receiver has forgotten that charge`,
-);
+/** However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show. */
+export const begunIsKept: Always = always("begun charges", open, ({ forgotten }) => {
+  return (
+    forgotten &&
+    `the receiver forgot the key ${forgotten}, but the bank has taken money under it that the ledger does not show`
+  );
+});

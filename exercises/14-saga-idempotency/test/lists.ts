@@ -102,17 +102,10 @@ function shown(progress: Progress, list: readonly Payment[], { type, step, outco
   if (!begun) return `reported ${step} as ${outcome}, and had not asked for it under a key of its own`;
   if (begun.shown && begun.shown !== outcome) return `reported ${step} as ${begun.shown}, and then as ${outcome}`;
   const { heard, gaveUp } = begun;
-  if (outcome === "paid" && gaveUp) return `reported ${step} as paid, and had asked for its refund`;
-  // A refusal is final, so it may also end a payment that the sender has given up.
-  const isRefused = heard.includes("refused");
-  const isHeard = {
-    paid: heard.includes("charged"),
-    refused: isRefused,
-    withdrawn: heard.includes("refunded") || (gaveUp && isRefused),
-  };
-  return isHeard[outcome]
-    ? changed(progress, index, { shown: outcome })
-    : `reported ${step} as ${outcome}, and had no such answer`;
+  if (outcome !== "withdrawn" && gaveUp) return `reported ${step} as ${outcome}, and had given it up`;
+  const answer = ({ paid: "charged", refused: "refused", withdrawn: "refunded" } as const)[outcome];
+  if (!heard.includes(answer)) return `reported ${step} as ${outcome}, and had not heard ${answer}`;
+  return changed(progress, index, { shown: outcome });
 }
 
 function changed(progress: Progress, index: number, change: Partial<Begun>): Progress {

@@ -74,9 +74,9 @@ export function talk(params: Parameters<typeof twoClients>[0]): Drawn {
   };
 }
 
-/** All charges come before the bank's first reply, and then all refunds. */
+/** All charges come before the bank's first reply, and then all refunds. After a crash, either can be the next request under a key. */
 export function rush(keys: number): Drawn {
-  const drawn = talk({ keys, atOnce: keys, passes: ["charge", "refund"], bank: "idempotent", declines: 0 });
+  const drawn = talk({ keys, atOnce: keys, passes: ["charge"], withdraws: true, bank: "idempotent", declines: 0 });
   const eventually = [...drawn.eventually!, allAreAtTheBank(keys)];
   return { ...drawn, latency: uniform(70, 75), faults: { ...drawn.faults!, drop: 0 }, eventually };
 }

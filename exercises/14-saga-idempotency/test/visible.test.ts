@@ -8,7 +8,7 @@ import { expect } from "vitest";
 import { conversation, courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
 import { patience } from "#given/payments.ts";
 import { isAnswered, mismatchIsTold, refundIsFirst } from "./answers.ts";
-import { balanceIsKept, debitsAreEntered } from "./balance.ts";
+import { balanceIsKept, begunIsKept } from "./balance.ts";
 import { duplicates, receiverCrashes } from "./demands.ts";
 import { eachIsAnsweredHisOwn, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
@@ -281,7 +281,13 @@ requirement(
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
-    // The last refunds come too late for a true answer. They only make the receiver finish the charges that it has begun.
-    expect(await simulateDay(tools, { ...slowDay, lateMs: 40_000 }, { eventually: [debitsAreEntered] })).toHold();
+    // The last refunds come too late for a true answer. They only show whether the receiver still knows the charges that it has begun.
+    expect(
+      await simulateDay(
+        tools,
+        { ...slowDay, lateMs: 40_000 },
+        { always: [begunIsKept], sometimes: [isAnswered("charged")] },
+      ),
+    ).toHold();
   },
 );

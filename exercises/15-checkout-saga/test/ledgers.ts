@@ -1,6 +1,7 @@
 /** The services' ledgers, as their stable storage shows them: money, stock, shipments. */
 import { type Always, always, type Monitor, type NodeId, type Observed, type Plain } from "@workbook/harness";
 import {
+  fieldOf,
   fieldsOf,
   followAmounts,
   followEffects,
@@ -10,7 +11,7 @@ import {
   withField,
 } from "@workbook/properties";
 import { services } from "#given/cluster.ts";
-import type { Command } from "#given/messages.ts";
+import type { Command, Reply } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
 
 const keepers: Readonly<Record<Command["type"], NodeId>> = {
@@ -41,13 +42,22 @@ function nameOf(node: NodeId, record: Plain): string | undefined {
   return command && `the ${command.type} of order ${command.order}`;
 }
 
-/** The service that has stored each effect, and the first effect that a new log has lost. */
+/** The service that has stored each effect, and the first effect that is missing from a log. */
 const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: string }> = {
   name: "stored effects",
-  watches: ["stable", "compact"],
+  watches: ["stable", "compact", "send"],
   initial: () => ({ all: noFields }),
   observe: (before, event) => {
     const { node } = event;
+    if (event.kind === "send") {
+      const { type, command, order } = event.message as unknown as Reply;
+      // A command that undoes may find nothing to undo.
+      if (type !== "done" || command === "release" || command === "refund") return before;
+      const name = nameOf(node, { type: command, order });
+      return name && !fieldOf(before.all, name)
+        ? { ...before, lost: `${node} answered done, and its log lacks ${name}` }
+        : before;
+    }
     const name = event.kind === "stable" ? nameOf(node, event.record) : undefined;
     if (name) return { ...before, all: withField(before.all, name, node) };
     if (event.kind !== "compact" || node === "orchestrator") return before;
@@ -57,7 +67,7 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
   },
 };
 
-/** A service that replaces its log keeps all effects. */
+/** A service stores an effect before it answers `done`, and keeps the effect when it replaces its log. */
 export const effectsAreKept: Always = always("effects are kept", stored, ({ lost }) => lost);
 
 /** Items in stock, items set aside for an order, and items on their way. */

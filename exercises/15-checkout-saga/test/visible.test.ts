@@ -121,7 +121,7 @@ requirement(
     // The customer leaves and never asks again.
     const result = await tools.explore(checkout({ orders: "ann book nowhere", books: 1 }), {
       network: "multiset",
-      faults: { ...none, crashes: { customers: 1, orchestrator: 1 }, restarts: { orchestrator: 1 }, drops: 1 },
+      faults: { ...none, crashes: { customers: 1, orchestrator: 1 }, restarts: { orchestrator: 1 }, drops: Infinity },
       always: promises(smallShop(1)),
       eventually: [allOrNothing],
     });
