@@ -2,6 +2,7 @@
 import { type Always, always, type Monitor } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
+import type { Answer } from "#given/messages.ts";
 import { centsIn, entriesOf, recordsOf } from "./ledger.ts";
 
 interface Kept {
@@ -30,30 +31,29 @@ export const balanceIsKept: Always = always("the ledger's balance", balance, ({ 
 
 interface Open {
   /** The keys under which the bank has taken money that the receiver has not entered yet. */
-  readonly keys: readonly string[];
+  readonly keys: PersistentRecord<true>;
   readonly forgotten?: string;
 }
 
 const open: Monitor<Open> = {
   name: "debits without an entry",
-  watches: ["stable", "compact"],
-  initial: () => ({ keys: [] }),
-  observe: (state, event) => {
-    if (event.node === "bank" && event.kind === "stable") {
-      const movement = event.record as unknown as Movement;
-      return movement.type === "debit" ? { ...state, keys: [...state.keys, movement.key] } : state;
+  watches: ["stable", "compact", "send"],
+  initial: () => ({ keys: noFields }),
+  observe: (before, event) => {
+    if (event.kind === "send") {
+      const { type, key } = event.message as unknown as Answer;
+      return type === "refunded" && fieldOf(before.keys, key) ? { ...before, forgotten: key } : before;
     }
-    const entries = entriesOf(event);
-    const keys = state.keys.filter((key) => !entries.some((entry) => entry.key === key));
-    if (event.node !== "receiver" || event.kind !== "compact" || keys.length === 0) return { ...state, keys };
-    // The record of a begun charge may have any shape, but it holds the key: the bank has to be asked under that key again.
-    const log = JSON.stringify(event.records);
-    const forgotten = keys.find((key) => !log.includes(key));
-    return { ...state, keys, ...(forgotten === undefined ? {} : { forgotten }) };
+    const movement = event.node === "bank" && event.kind === "stable" && (event.record as unknown as Movement);
+    if (movement && movement.type === "debit") return { ...before, keys: withField(before.keys, movement.key, true) };
+    return {
+      ...before,
+      keys: entriesOf(event).reduce((keys, { key }) => withField(keys, key, undefined), before.keys),
+    };
   },
 };
 
-/** A charge that the bank has made stays in the log at least until it is entered. */
+/** However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show. */
 export const begunIsKept: Always = always("begun charges", open, ({ forgotten }) => {
   return (
     forgotten &&
