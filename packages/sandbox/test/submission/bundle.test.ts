@@ -81,7 +81,7 @@ export class Ponger { name = name; constructor(readonly ctx: Context) {} other: 
     ],
     [
       `import { explore } from "@workbook/harness"; explore();`,
-      `ponger.ts:1 imports explore from "@workbook/harness", which offers protocols only its types and NotImplemented, canonical, defineCluster, todo`,
+      `ponger.ts:1 imports explore from "@workbook/harness", which offers protocols only its types and NotImplemented, canonical, defineCluster, lookalike, todo`,
     ],
   ])("is refused when it reaches elsewhere: %s", async (text, sentence) => {
     const refusal = await sentenceFor({ "ponger.ts": `${text} export class Ponger {}` });
