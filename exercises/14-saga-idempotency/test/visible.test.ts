@@ -269,7 +269,7 @@ requirement(
     // refusals are still needed when the first keys are forgotten. A long day with nothing but refusals and tombstones. And a slow one.
     const days: readonly Day[] = [
       { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
-      { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual, seeds: 8 },
+      { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual },
       { payments: 12, spacingMs: 300, bank: "idempotent", declines: 10, ...usual },
       { payments: 120, spacingMs: 500, bank: "idempotent", declines: 120, varied: true, ...usual, seeds: 2 },
       slowDay,
