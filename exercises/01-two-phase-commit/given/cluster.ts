@@ -3,7 +3,7 @@ import { type Context, defineCluster, type NodeFactory, type NodeId } from "@wor
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
 import type { ToCoordinator, ToParticipant, Vote } from "./messages.ts";
-import { EagerVoter, FickleVoter, TwoFacedCoordinator } from "./rogues.ts";
+import { EagerVoter, FickleVoter, MuteVoter, TwoFacedCoordinator } from "./rogues.ts";
 
 const coordinator =
   (participants: readonly NodeId[]): NodeFactory =>
@@ -15,10 +15,20 @@ const participant =
   (ctx: Context<ToCoordinator>) =>
     new Participant(ctx, vote);
 
-/** Your coordinator, and for each vote one of your participants that casts it: p1, p2, … */
-export const twoPhaseCommit = defineCluster("two-phase-commit", ({ votes }: { votes: Vote["vote"][] }, name) => {
-  const participants = votes.map((_, index) => name("p", index + 1));
-  const voters = participants.map((id, index) => [id, participant(votes[index]!)] as const);
+type Voters = {
+  votes: Vote["vote"][];
+  /** The names of the participants; p1, p2, … if left out. */
+  names?: NodeId[];
+  /** True if a participant that never votes takes the place of each one that would vote No. */
+  mute?: boolean;
+};
+
+/** Your coordinator, and for each vote one of your participants that casts it. */
+export const twoPhaseCommit = defineCluster("two-phase-commit", ({ votes, names, mute }: Voters, name) => {
+  const participants = names ?? votes.map((_, index) => name("p", index + 1));
+  const voter = (vote: Vote["vote"]): NodeFactory =>
+    mute && vote === "no" ? (ctx: Context<ToCoordinator>) => new MuteVoter(ctx) : participant(vote);
+  const voters = participants.map((id, index) => [id, voter(votes[index]!)] as const);
   return {
     nodes: { coordinator: coordinator(participants), ...Object.fromEntries(voters) },
     inFlightCap: 8 * votes.length,

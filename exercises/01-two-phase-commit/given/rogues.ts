@@ -42,6 +42,22 @@ export class EagerVoter implements Node<Prepare | Decided> {
   }
 }
 
+/** A participant that never votes, however often it is asked. */
+export class MuteVoter implements Node<Prepare | Decided> {
+  readonly ctx: Context<ToCoordinator>;
+
+  constructor(ctx: Context<ToCoordinator>) {
+    this.ctx = ctx;
+  }
+
+  onPrepare(): void {}
+
+  onDecision(from: NodeId, { decision }: Decided): void {
+    this.ctx.decide(decision);
+    this.ctx.send(from, { type: "ack" });
+  }
+}
+
 /** A coordinator that asks for a vote and then tells commit and abort. */
 export class TwoFacedCoordinator implements Node<Vote | Ack> {
   readonly ctx: Context<ToParticipant>;

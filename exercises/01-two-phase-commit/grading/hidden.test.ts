@@ -1,19 +1,11 @@
 /** The same promises, with every fault of this task. */
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { eventually, type Faults, none } from "@workbook/harness";
-import {
-  allYes,
-  assignmentsUpTo,
-  drawVotes,
-  everybodyDecides,
-  everyDecisionAcknowledged,
-  fallsSilent,
-  silentOnceAcknowledged,
-} from "@workbook/properties";
-import { calm } from "@workbook/simulator";
+import { type Faults, none } from "@workbook/harness";
+import { allYes, assignmentsUpTo, drawVoters, nobodyAborts } from "@workbook/properties";
+import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { twoPhaseCommit } from "#given/cluster.ts";
-import { acks, alike, anyLosses, pairsOfFaults, promises } from "../test/promises.ts";
+import { alike, anyLosses, everyRule, pairsOfFaults, promises } from "../test/promises.ts";
 
 /** Searches all votes of up to `most` participants. */
 async function keepsPromises(
@@ -33,13 +25,20 @@ requirement(
   async ({ explore, storm }) => {
     await keepsPromises(explore, 4, "multiset", { drops: 1 });
     await keepsPromises(explore, 3, "multiset", { timeouts: 1 });
+    const faults = { ...calm, drop: 0.3, duplicate: 0.3, partition: 0.01, slow: 0.3 };
     const result = await storm({
       clusters: 40,
-      faults: { ...calm, drop: 0.3, duplicate: 0.3, partition: 0.01, slow: 0.3 },
+      faults,
       draw: (dice) => {
-        const votes = drawVotes(dice, 12, 70);
-        const { always } = promises(votes);
-        return { cluster: twoPhaseCommit({ votes }), always, eventually: [everybodyDecides(eventually)] };
+        const kind = dice.inTurn(["calm", "rare losses", "wild"]);
+        const { votes, names } = drawVoters(dice, kind === "calm" ? 40 : 12, 70);
+        const cluster = twoPhaseCommit({ votes, names, mute: dice.happens(0.4) });
+        const { always, eventually } = everyRule(votes, names);
+        if (kind === "wild") return { cluster, always, eventually };
+        // Many participants commit only if messages are faster than any timer, and few of them are lost.
+        const some = kind === "calm" ? { ...calm, sleepMs: 0 } : { ...faults, partition: 0, drop: 1 / votes.length };
+        if (kind === "calm" && !votes.includes("no")) always.push(nobodyAborts);
+        return { cluster, always, eventually, latency: uniform(0, 0.01), faults: some };
       },
     });
     expect(result).toHold();
@@ -62,15 +61,8 @@ requirement(
       [allYes(1), anyLosses] as const,
     ];
     for (const [votes, faults] of searches) {
-      const { always, sometimes: outcomes } = promises(votes);
-      const result = await explore(twoPhaseCommit({ votes }), {
-        network: "multiset",
-        faults,
-        always: [silentOnceAcknowledged("coordinator"), fallsSilent(acks(votes)), ...always],
-        sometimes: outcomes,
-        eventually: [everyDecisionAcknowledged("coordinator")],
-      });
-      expect(result).toHold();
+      const asked = { network: "multiset", faults, ...promises(votes), ...everyRule(votes) } as const;
+      expect(await explore(twoPhaseCommit({ votes }), asked)).toHold();
     }
   },
 );

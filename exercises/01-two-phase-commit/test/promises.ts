@@ -1,11 +1,15 @@
 /** The promises that every search of this task demands, and the faults that it adds. */
-import { none, sometimes } from "@workbook/harness";
+import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
   commitNeedsEveryYes,
   everybody,
+  everybodyDecides,
+  everyDecisionAcknowledged,
+  fallsSilent,
   finality,
   nobodyCommits,
+  silentOnceAcknowledged,
   tellsOneStory,
 } from "@workbook/properties";
 import type { Vote } from "#given/messages.ts";
@@ -17,17 +21,26 @@ const names = (votes: readonly Vote["vote"][]) => votes.map((_, index) => `p${in
 export const acks = (votes: readonly Vote["vote"][]) => ({ teller: "coordinator", by: names(votes) });
 
 /** Demands of every search: no two nodes decide differently, every vote and decision stands, and the outcome that the votes allow is reached. */
-export function promises(votes: readonly Vote["vote"][]) {
+export function promises(votes: readonly Vote["vote"][], participants = names(votes)) {
   const unanimous = !votes.includes("no");
   return {
     always: [
       agreement,
       finality,
-      unanimous ? commitNeedsEveryYes("coordinator", names(votes)) : nobodyCommits,
+      unanimous ? commitNeedsEveryYes("coordinator", participants) : nobodyCommits,
       tellsOneStory("coordinator"),
       keepsItsPromise,
     ],
     sometimes: [everybody(sometimes, unanimous ? "commit" : "abort")],
+  };
+}
+
+/** The same demands, and those on the end of a run: every node decides, every decision is acknowledged, and then all are silent. */
+export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {
+  const silence = [silentOnceAcknowledged("coordinator"), fallsSilent({ ...acks(votes), by: participants })];
+  return {
+    always: [...silence, ...promises(votes, participants).always],
+    eventually: [everyDecisionAcknowledged("coordinator"), everybodyDecides(eventually)],
   };
 }
 

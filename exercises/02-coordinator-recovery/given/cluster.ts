@@ -15,11 +15,11 @@ const participant =
   (ctx) =>
     new Participant(ctx, vote, "coordinator", others);
 
-/** Your coordinator, and for each vote one of your participants that casts it: p1, p2, … Each knows all others. */
+/** Your coordinator, and for each vote one of your participants that casts it. Each knows all others. Their names are p1, p2, … or `names`. */
 export const coordinatorRecovery = defineCluster(
   "coordinator-recovery",
-  ({ votes }: { votes: Vote["vote"][] }, name) => {
-    const participants = votes.map((_, index) => name("p", index + 1));
+  ({ votes, names }: { votes: Vote["vote"][]; names?: NodeId[] }, name) => {
+    const participants = names ?? votes.map((_, index) => name("p", index + 1));
     const voters = participants.map((id, index) => {
       const others = participants.filter((other) => other !== id);
       return [id, participant(votes[index]!, others)] as const;

@@ -4,9 +4,8 @@ import { eventually, none, sometimes } from "@workbook/harness";
 import {
   allYes,
   constantVote,
-  drawVotes,
+  drawVoters,
   everybodyDecides,
-  everybodyLearnsIfOneCanAnswer,
   nobodyCanAnswer,
   noDecisionInDoubt,
 } from "@workbook/properties";
@@ -14,13 +13,15 @@ import { expect } from "vitest";
 import { coordinatorRecovery } from "#given/cluster.ts";
 import {
   anyLosses,
-  coordinatorIsGone,
   crash,
   crashAndLoss,
   everyRule,
+  faultless,
+  goneForGood,
   names,
   oneOrTwo,
   promises,
+  rareFaults,
   toldByAPeer,
   twoCrashes,
 } from "../test/demands.ts";
@@ -101,25 +102,20 @@ requirement(
       ...oneOrTwo.flatMap((mixture) => [crashAndLoss, twoCrashes].map((some) => [mixture, some] as const)),
       ...[1, 2].map((participants) => [allYes(participants), anyLosses] as const),
     ]) {
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "multiset",
-        faults,
-        ...promises(votes),
-        eventually: [everybodyDecides(eventually)],
-      });
-      expect(result).toHold();
+      const asked = { faults, ...promises(votes), eventually: [everybodyDecides(eventually)] };
+      expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", ...asked })).toHold();
     }
     const result = await storm({
-      clusters: 40,
+      clusters: 36,
       draw: (dice) => {
-        const votes = drawVotes(dice, 12, 18);
-        const asked = { cluster: coordinatorRecovery({ votes }), always: [...promises(votes).always, ...everyRule] };
-        if (dice.happens(0.7)) return { ...asked, eventually: [everybodyDecides(eventually)] };
-        return {
-          ...asked,
-          ...coordinatorIsGone,
-          eventually: [everybodyLearnsIfOneCanAnswer(eventually, names(votes))],
-        };
+        const kind = dice.inTurn(["calm", "rare", "gone", "gone", "wild", "rare"]);
+        const voters = kind === "calm" ? drawVoters(dice, 40, 70) : drawVoters(dice, 12, 18);
+        const cluster = coordinatorRecovery(voters);
+        if (kind === "calm") return { cluster, ...faultless, ...everyRule(voters, "none") };
+        const faults = kind === "rare" ? rareFaults(voters.votes.length) : {};
+        if (kind !== "gone") return { cluster, ...faults, ...everyRule(voters, "repaired") };
+        const frail = Object.fromEntries(voters.names.map((id) => [id, dice.oneOf([0, 0, 0.2])]));
+        return { cluster, ...goneForGood({ ...frail, coordinator: 0.5 }), ...everyRule(voters, "lasting") };
       },
     });
     expect(result).toHold();

@@ -1,18 +1,30 @@
 /** The demands that several requirements of this task share, and the faults that they add. */
 
-import { none, sometimes } from "@workbook/harness";
+import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
+  commitNeedsEveryYes,
+  commitPoint,
   constantVote,
   everybody,
+  everybodyDecides,
+  everybodyLearnsIfOneCanAnswer,
+  everyDecisionAcknowledged,
+  everyInquiryAnswered,
+  fallsSilent,
   finality,
+  forcedWritesAtMost,
   mixtures,
+  nobodyAborts,
   nobodyCommits,
   noDecisionInDoubt,
   promisesAreStable,
+  staysForgotten,
+  type Voters,
   type YesOrNo,
 } from "@workbook/properties";
-import { calm, constant } from "@workbook/simulator";
+import { calm, constant, uniform } from "@workbook/simulator";
+import { endOfEveryCommit } from "./end-of-every-commit.ts";
 
 /** Demands of every search: no two nodes decide differently, and the outcomes that the votes allow are reached. */
 export function promises(votes: readonly YesOrNo[]) {
@@ -23,8 +35,24 @@ export function promises(votes: readonly YesOrNo[]) {
   };
 }
 
-/** Demands that searches judge one by one, and a storm all at once. */
-export const everyRule = [constantVote, noDecisionInDoubt, promisesAreStable];
+/**
+ * Demands that searches judge one by one, and a storm all at once.
+ *
+ * @param failures the failures of the run: none, only those that are repaired, or also those that last
+ */
+export function everyRule({ votes, names: by }: Voters, failures: "none" | "repaired" | "lasting") {
+  const ofParticipants = [constantVote, noDecisionInDoubt, promisesAreStable];
+  const ofACommit = [commitNeedsEveryYes("coordinator", by), commitPoint("coordinator", by)];
+  const atTheEnd = [staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
+  const always = [...promises(votes).always, ...ofParticipants, ...ofACommit, ...atTheEnd];
+  if (failures === "none" && !votes.includes("no"))
+    always.push(nobodyAborts, forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }));
+  const ends =
+    failures === "lasting"
+      ? [everybodyLearnsIfOneCanAnswer(eventually, by)]
+      : [everybodyDecides(eventually), endOfEveryCommit];
+  return { always, eventually: [...ends, everyDecisionAcknowledged("coordinator"), everyInquiryAnswered] };
+}
 
 /** Every mixture of votes for one or two participants; their names make no difference. */
 export const oneOrTwo = [...mixtures(1), ...mixtures(2)];
@@ -53,9 +81,16 @@ export const anyLosses = { ...none, drops: Infinity };
 /** Only the coordinator crashes. */
 export const restarting = { ...none, crashes: { coordinator: 1 }, restarts: { coordinator: 1 } };
 
-/** In a simulation, the coordinator crashes and never restarts. Participants in doubt then ask for ever, so the run ends soon. */
-export const coordinatorIsGone = {
-  faults: { ...calm, crash: { coordinator: 0.5 }, outage: constant(Infinity) },
-  stormMs: 500,
-  healingMs: 10_000,
-};
+/** In a simulation, nothing fails, and messages are faster than any timer. */
+export const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs: 0 } };
+
+/** In a simulation, faults are so rare that this many participants can still commit. A node that crashes often does so again. */
+export function rareFaults(participants: number) {
+  const rare = 0.5 / participants;
+  return { ...faultless, faults: { ...calm, crash: rare, drop: rare, duplicate: 0.2, relapse: 0.6 } };
+}
+
+/** In a simulation, nodes crash with these probabilities, and never restart. The others may then ask for ever, so the run ends soon. */
+export function goneForGood(crash: Readonly<Record<string, number>>) {
+  return { faults: { ...calm, crash, outage: constant(Infinity) }, stormMs: 500, healingMs: 10_000 };
+}

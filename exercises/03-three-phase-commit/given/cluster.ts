@@ -10,10 +10,11 @@ const participant =
   (ctx) =>
     new Participant(ctx, vote, "coordinator");
 
-type Votes = { votes: Vote["vote"][] };
+/** The votes of the participants, and their names: p1, p2, … if left out. */
+type Votes = { votes: Vote["vote"][]; names?: NodeId[] };
 
-function around(coordinator: (participants: readonly NodeId[]) => NodeFactory, { votes }: Votes, name: Naming) {
-  const participants = votes.map((_, index) => name("p", index + 1));
+function around(coordinator: (participants: readonly NodeId[]) => NodeFactory, { votes, names }: Votes, name: Naming) {
+  const participants = names ?? votes.map((_, index) => name("p", index + 1));
   const voters = participants.map((id, index) => [id, participant(votes[index]!)] as const);
   return {
     nodes: { coordinator: coordinator(participants), ...Object.fromEntries(voters) },
@@ -22,7 +23,7 @@ function around(coordinator: (participants: readonly NodeId[]) => NodeFactory, {
   };
 }
 
-/** Your coordinator, and for each vote one of your participants that casts it: p1, p2, … */
+/** Your coordinator, and for each vote one of your participants that casts it. */
 export const threePhaseCommit = defineCluster("three-phase-commit", (votes: Votes, name) =>
   around((participants) => (ctx) => new Coordinator(ctx, participants), votes, name),
 );

@@ -3,13 +3,13 @@
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import {
-  allYes,
   assignmentsUpTo,
   commitNeedsEveryYes,
-  drawVotes,
+  drawVoters,
   everybodyUpDecides,
   fallsSilent,
   mixtures,
+  nobodyAborts,
   preCommitSettles,
   threeRounds,
   type YesOrNo,
@@ -17,14 +17,11 @@ import {
 import { calm, constant, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { threePhaseCommit } from "#given/cluster.ts";
-import { names, outcomes, synchronous, withoutFailure } from "../test/demands.ts";
+import { outcomes, synchronous, withoutFailure } from "../test/demands.ts";
 import { toldByTheCoordinator } from "../test/told-by-the-coordinator.ts";
 
 /** Crashes all nodes, but only one in the largest cluster. */
 const withCrashes = (votes: YesOrNo[]) => ({ votes, crashes: votes.length < 4 ? votes.length + 1 : 1 });
-
-/** Every mixture of votes, with its crashes. */
-const settings = [1, 2, 3, 4].flatMap(mixtures).map(withCrashes);
 
 requirement(
   "no two nodes decide differently, whichever nodes crash",
@@ -38,12 +35,8 @@ requirement(
   async ({ explore, storm }) => {
     // Every order of the votes, because a coordinator may treat its first participant like no other.
     for (const { votes, crashes } of [...assignmentsUpTo(3), ...mixtures(4)].map(withCrashes)) {
-      const result = await explore(threePhaseCommit({ votes }), {
-        ...synchronous,
-        faults: { ...none, crashes },
-        ...outcomes(votes),
-      });
-      expect(result).toHold();
+      const asked = { ...synchronous, faults: { ...none, crashes }, ...outcomes(votes) };
+      expect(await explore(threePhaseCommit({ votes }), asked)).toHold();
     }
     // Messages are faster than any timer.
     const faults = { ...calm, crash: 0.5, slow: 0.3, outage: constant(Infinity), sleepMs: 0 };
@@ -53,19 +46,19 @@ requirement(
       crashCuts: "handlers",
       faults,
       draw: (dice) => {
-        // In a wave, all vote Yes, and many participants crash from then on.
-        const isWave = dice.inTurn([true, false, false]);
-        const votes = isWave ? allYes(dice.size(12, 70)) : drawVotes(dice, 12, 70);
-        const crash = isWave ? Object.fromEntries(names(votes).map((id) => [id, 1])) : dice.oneOf([0, 0, 0.1, 0.5]);
-        const inTime = [threeRounds("coordinator", names(votes)), ...withoutFailure(votes)];
+        const kind = dice.inTurn(["calm", "wave", "few", "calm", "wave", "any"] as const);
+        const { votes, names } = drawVoters(dice, dice.oneOf([12, 12, 24]), 70);
+        // In a wave, the coordinator stays up, and many participants crash after their start.
+        const wave = Object.fromEntries(names.map((id) => [id, 1]));
+        const few = { [dice.oneOf(names)]: 0.7, coordinator: 1 / names.length };
+        const crash = { calm: 0, wave, few, any: dice.oneOf([0.1, 0.5]) }[kind];
+        const inTime = [threeRounds("coordinator", names), ...withoutFailure(votes)];
+        if (!votes.includes("no")) inTime.push(nobodyAborts);
+        const inAnyCase = [commitNeedsEveryYes("coordinator", names), preCommitSettles, fallsSilent()];
         return {
-          cluster: threePhaseCommit({ votes }),
-          faults: { ...faults, crash, sparesStarts: isWave },
-          always: [
-            ...outcomes(votes).always,
-            commitNeedsEveryYes("coordinator", names(votes)),
-            ...(crash ? [preCommitSettles] : inTime),
-          ],
+          cluster: threePhaseCommit({ votes, names }),
+          faults: { ...faults, crash, sparesStarts: kind === "wave" },
+          always: [...outcomes(votes).always, ...inAnyCase, ...(crash ? [] : inTime)],
           eventually: [everybodyUpDecides(eventually), toldByTheCoordinator],
         };
       },
@@ -84,7 +77,7 @@ requirement(
     hint: "from-the-start",
   },
   async ({ explore }) => {
-    for (const { votes, crashes } of settings) {
+    for (const { votes, crashes } of [1, 2, 3, 4].flatMap(mixtures).map(withCrashes)) {
       const { always, sometimes: seen } = outcomes(votes);
       const result = await explore(threePhaseCommit({ votes }), {
         ...synchronous,

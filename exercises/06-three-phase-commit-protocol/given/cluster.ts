@@ -18,14 +18,17 @@ const participant =
 
 const namesOf = (list: readonly unknown[], name: Naming) => list.map((_, index) => name("p", index + 1));
 
+/** Other names for the participants p1, p2, …, in the order of the election. */
+type Named = { names?: NodeId[] };
+
 /**
  * One coordinator, and one participant for each vote: p1, p2, … In the order of the election the coordinator is the
  * lowest.
  */
 export const threePhaseCommit = defineCluster(
   "three-phase-commit-protocol",
-  ({ votes }: { votes: Vote["vote"][] }, name) => {
-    const participants = namesOf(votes, name);
+  ({ votes, names }: { votes: Vote["vote"][] } & Named, name) => {
+    const participants = names ?? namesOf(votes, name);
     const voters = participants.map((id, index) => [id, participant(votes[index]!, participants)] as const);
     return {
       nodes: { coordinator: (ctx) => new Coordinator(ctx, participants), ...Object.fromEntries(voters) },
@@ -40,8 +43,8 @@ export const threePhaseCommit = defineCluster(
  */
 export const termination = defineCluster(
   "termination",
-  ({ own, others }: { own: "uncertain" | "preCommitted"; others: State[] }, name) => {
-    const participants = namesOf([own, ...others], name);
+  ({ own, others, names }: { own: "uncertain" | "preCommitted"; others: State[] } & Named, name) => {
+    const participants = names ?? namesOf([own, ...others], name);
     const rest = participants.slice(1).map((id, index): readonly [NodeId, NodeFactory] => {
       return [id, (ctx) => new ScriptedParticipant(ctx, others[index]!)];
     });
@@ -80,8 +83,8 @@ export const oneAfterAnother = defineCluster("one-after-another", (_: Record<str
  * Your participants, which vote Yes. The scripted coordinator sends the pre-commit to p1 alone, and never answers again:
  * to the participants it has crashed.
  */
-export const halfway = defineCluster("halfway", ({ participants }: { participants: number }, name) => {
-  const ids = namesOf(Array.from({ length: participants }), name);
+export const halfway = defineCluster("halfway", ({ participants, names }: { participants: number } & Named, name) => {
+  const ids = names ?? namesOf(Array.from({ length: participants }), name);
   return {
     nodes: {
       coordinator: (ctx) => new HalfwayCoordinator(ctx, ids),

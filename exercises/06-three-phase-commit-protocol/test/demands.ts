@@ -1,7 +1,28 @@
 /** Demands of the searches of this task, and their bounds. */
 
 import { eventually, type Monitor, type NodeId, sometimes } from "@workbook/harness";
-import { agreement, everybody, finality, nobodyCommits, somebody, type YesOrNo } from "@workbook/properties";
+import {
+  agreement,
+  commitNeedsEveryYes,
+  everybody,
+  everybodyDecides,
+  everybodyUpDecidesButForTotalFailure,
+  everyRequestAnswered,
+  finality,
+  messagesAtMost,
+  messagesSent,
+  nobodyAborts,
+  nobodyCommits,
+  preCommitsFirst,
+  somebody,
+  threeRounds,
+  type Voters,
+  type YesOrNo,
+} from "@workbook/properties";
+import type { State } from "#given/messages.ts";
+import { abortsAtOnce } from "./aborts-at-once.ts";
+import { asksNoMore } from "./asks-no-more.ts";
+import { electionRules } from "./election.ts";
 import { stableInTime } from "./stable-in-time.ts";
 
 export const network = "multiset";
@@ -15,6 +36,55 @@ export function promises(votes: readonly YesOrNo[]) {
   return {
     always: [agreement, finality, stableInTime, ...(unanimous ? [] : [nobodyCommits])],
     sometimes: [everybody(sometimes, "abort"), ...(unanimous ? [everybody(sometimes, "commit")] : [])],
+  };
+}
+
+/**
+ * Demands that searches judge one by one, and a storm all at once.
+ *
+ * @param crashing the nodes that may crash in the run
+ */
+export function everyRule({ votes, names }: Voters, crashing: "none" | "coordinator" | "any") {
+  const always = [...promises(votes).always, commitNeedsEveryYes("coordinator", names), electionRules, asksNoMore];
+  const goals = [everybodyUpDecidesButForTotalFailure(eventually)];
+  if (crashing === "coordinator") goals.push(...names.map(answersEveryQuestion));
+  if (crashing !== "none") return { always, eventually: goals };
+  if (votes.includes("no"))
+    return { always: [...always, abortsAtOnce, messagesAtMost(4 * votes.length)], eventually: goals };
+  return {
+    always: [...always, nobodyAborts, threeRounds("coordinator", names), messagesAtMost(6 * votes.length)],
+    eventually: [...goals, messagesSent(eventually, 6 * votes.length)],
+  };
+}
+
+/** A participant that has never crashed tells its state whenever it is asked, also when it has decided. */
+export const answersEveryQuestion = (node: NodeId) =>
+  everyRequestAnswered({ node, request: "stateRequest", answer: "stateReply" });
+
+/** The state of the first participant, the states of the others, and the outcome that the four rules demand. */
+type Situation = { own: "uncertain" | "preCommitted"; others: State[]; outcome: "commit" | "abort" };
+
+/** Situations of three participants, for each of the four rules. */
+export const situations: readonly Situation[] = [
+  { own: "uncertain", others: ["aborted", "uncertain"], outcome: "abort" },
+  { own: "uncertain", others: ["uncertain", "aborted"], outcome: "abort" },
+  { own: "preCommitted", others: ["committed", "preCommitted"], outcome: "commit" },
+  { own: "preCommitted", others: ["preCommitted", "committed"], outcome: "commit" },
+  { own: "uncertain", others: ["uncertain", "uncertain"], outcome: "abort" },
+  { own: "uncertain", others: ["preCommitted", "uncertain"], outcome: "commit" },
+  { own: "uncertain", others: ["uncertain", "preCommitted"], outcome: "commit" },
+  { own: "preCommitted", others: ["uncertain", "uncertain"], outcome: "commit" },
+  { own: "preCommitted", others: ["preCommitted", "preCommitted"], outcome: "commit" },
+];
+
+/** Demands on the first of these participants, among scripted ones. */
+export function terminationRules({ others, outcome }: Situation, names: readonly NodeId[]) {
+  const uncertain = names.slice(1).filter((_, index) => others[index] === "uncertain");
+  // A leader tells its decision. A participant that takes over a decision need not.
+  const leads = !others.includes("committed") && !others.includes("aborted");
+  return {
+    always: outcome === "abort" ? [nobodyCommits] : [nobodyAborts, preCommitsFirst(uncertain)],
+    eventually: [everybodyDecides(eventually, leads ? names : names.slice(0, 1))],
   };
 }
 

@@ -101,34 +101,3 @@ export const electionWithoutCoordinator: Always = always<Election>(
   },
   ({ broken }) => broken,
 );
-
-interface Leading {
-  /** The nodes that have answered p1 that they are uncertain, and those to which p1 has sent a pre-commit. */
-  readonly uncertain: readonly NodeId[];
-  readonly told: readonly NodeId[];
-  readonly commits?: true;
-}
-
-const leading: Monitor<Leading> = {
-  name: "uncertain answers",
-  watches: ["deliver", "send", "decide"],
-  initial: () => ({ uncertain: [], told: [] }),
-  observe: (state, event) => {
-    if (event.node !== "p1" || state.commits) return state;
-    if (event.kind === "deliver" && is(event.message, { type: "stateReply", state: "uncertain" }))
-      return { ...state, uncertain: [...state.uncertain, event.from] };
-    if (event.kind === "send" && is(event.message, { type: "preCommit" }))
-      return { ...state, told: [...state.told, event.to] };
-    return outcomeOf(event) === "commit" ? { ...state, commits: true } : state;
-  },
-};
-
-/** TR4 for a leader p1 among scripted nodes, which never crash and never ask. */
-export const uncertainArePreCommitted: Always = always(
-  "TR4 pre-commits first",
-  leading,
-  ({ uncertain, told, commits }) => {
-    const behind = commits && uncertain.find((id) => !told.includes(id));
-    return behind && `p1 commits, although ${behind} has answered uncertain and was sent no pre-commit`;
-  },
-);

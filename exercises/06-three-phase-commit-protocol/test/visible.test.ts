@@ -10,23 +10,30 @@ import {
   everybodyDecides,
   everybodyUpDecides,
   everybodyUpDecidesButForTotalFailure,
-  everyRequestAnswered,
   finality,
   is,
   messagesAtMost,
   messagesSent,
   nobodyAborts,
   nobodyCommits,
-  preCommitsFirst,
   threeRounds,
   totalFailure,
 } from "@workbook/properties";
 import { expect } from "vitest";
 import { follower, oneAfterAnother, termination, threePhaseCommit } from "#given/cluster.ts";
-import type { State } from "#given/messages.ts";
 import { abortsAtOnce } from "./aborts-at-once.ts";
 import { asksNoMore } from "./asks-no-more.ts";
-import { bound, network, promises, stillKnows, whoeverIsLeft, whoIsFreeAborts } from "./demands.ts";
+import {
+  answersEveryQuestion,
+  bound,
+  network,
+  promises,
+  situations,
+  stillKnows,
+  terminationRules,
+  whoeverIsLeft,
+  whoIsFreeAborts,
+} from "./demands.ts";
 import { electionRules } from "./election.ts";
 import { stableInTime } from "./stable-in-time.ts";
 
@@ -96,10 +103,6 @@ requirement(
   },
 );
 
-/** A participant that has never crashed tells its state whenever it is asked, also when it has decided. */
-const answersEveryQuestion = (node: string) =>
-  everyRequestAnswered({ node, request: "stateRequest", answer: "stateReply" });
-
 /** The coordinator is down and has not decided, and all participants have decided this outcome. */
 function withoutIt(outcome: "commit" | "abort") {
   return sometimes(`every participant's ${outcome} without the coordinator`, ({ nodes }) =>
@@ -108,19 +111,6 @@ function withoutIt(outcome: "commit" | "abort") {
     ),
   );
 }
-
-/** The state of p1, the states of the others, and the outcome that the four rules demand. */
-const rules: { own: "uncertain" | "preCommitted"; others: State[]; outcome: "commit" | "abort" }[] = [
-  { own: "uncertain", others: ["aborted", "uncertain"], outcome: "abort" },
-  { own: "uncertain", others: ["uncertain", "aborted"], outcome: "abort" },
-  { own: "preCommitted", others: ["committed", "preCommitted"], outcome: "commit" },
-  { own: "preCommitted", others: ["preCommitted", "committed"], outcome: "commit" },
-  { own: "uncertain", others: ["uncertain", "uncertain"], outcome: "abort" },
-  { own: "uncertain", others: ["preCommitted", "uncertain"], outcome: "commit" },
-  { own: "uncertain", others: ["uncertain", "preCommitted"], outcome: "commit" },
-  { own: "preCommitted", others: ["uncertain", "uncertain"], outcome: "commit" },
-  { own: "preCommitted", others: ["preCommitted", "preCommitted"], outcome: "commit" },
-];
 
 requirement(
   "the leader decides by the four termination rules",
@@ -132,17 +122,13 @@ requirement(
     hint: "termination",
   },
   async ({ explore }) => {
-    for (const { own, others, outcome } of rules) {
-      const uncertain = ["p2", "p3"].filter((_, index) => others[index] === "uncertain");
-      // A leader tells its decision. A participant that takes over a decision need not.
-      const leads = !others.includes("committed") && !others.includes("aborted");
-      const told = leads ? ["p1", "p2", "p3"] : ["p1"];
+    for (const situation of situations) {
+      const { own, others, outcome } = situation;
       const result = await explore(termination({ own, others }), {
         network,
         faults: none,
-        always: outcome === "abort" ? [nobodyCommits] : [nobodyAborts, preCommitsFirst(uncertain)],
+        ...terminationRules(situation, ["p1", "p2", "p3"]),
         sometimes: [everybody(sometimes, outcome, ["p1"])],
-        eventually: [everybodyDecides(eventually, told)],
       });
       expect(result).toHold();
     }

@@ -14,6 +14,9 @@ export { cautiousThreePhaseCommit, textbookThreePhaseCommit } from "@workbook/pr
 
 const namesOf = (list: readonly unknown[], name: Naming) => list.map((_, index) => name("p", index + 1));
 
+/** Other names for the participants p1, p2, … */
+type Named = { names?: NodeId[] };
+
 /** A node that answers questions with your functions. */
 export const analysis = defineCluster("analysis", (_: Record<string, never>) => ({
   nodes: { you: (ctx) => new Examinee(ctx) },
@@ -23,8 +26,8 @@ export const analysis = defineCluster("analysis", (_: Record<string, never>) => 
 /** Your coordinator, and one participant of yours for each vote: p1, p2, … */
 export const quorumCommit = defineCluster(
   "quorum-three-phase-commit",
-  ({ votes, ...quorums }: { votes: Vote["vote"][] } & Quorums, name) => {
-    const participants = namesOf(votes, name);
+  ({ votes, names, ...quorums }: { votes: Vote["vote"][] } & Quorums & Named, name) => {
+    const participants = names ?? namesOf(votes, name);
     const voters = participants.map((id, index): readonly [NodeId, NodeFactory] => [
       id,
       (ctx) => new Participant(ctx, votes[index]!, "coordinator", participants, quorums),
@@ -54,9 +57,9 @@ type Side = {
  */
 export const side = defineCluster(
   "side",
-  ({ own, others, yours = "p1", aborted, ...quorums }: Side & Quorums, name) => {
-    const participants = namesOf([own, ...others], name);
-    const mine = name("p", Number(yours.slice(1)));
+  ({ own, others, yours = "p1", aborted, names, ...quorums }: Side & Quorums & Named, name) => {
+    const participants = names ?? namesOf([own, ...others], name);
+    const mine = names ? yours : name("p", Number(yours.slice(1)));
     const rest = participants
       .filter((id) => id !== mine)
       .map((id, index): readonly [NodeId, NodeFactory] => {

@@ -1,16 +1,15 @@
 /** Any participant ends the transaction at any time, with partitions, crashes and early timers. */
 import { requirement } from "@workbook/grading";
-import { always, eventually, type Monitor, none, sometimes } from "@workbook/harness";
-import { agreement, drawVotes, everybody, everybodyDecides, finality, nobodyCommits } from "@workbook/properties";
+import { always, eventually, none, sometimes } from "@workbook/harness";
+import { agreement, drawVoters, everybody } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis, quorumCommit, side } from "#given/cluster.ts";
+import { everyRule } from "../test/every-rule.ts";
 import { classifyOf } from "../test/judge-classify.ts";
 import { blockedOf, splitBrainOf } from "../test/judge-witnesses.ts";
 import { quorumIsReady } from "../test/quorum-is-ready.ts";
-import { sides } from "../test/sides.ts";
-
-const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")];
+import { drawSide, type Side, sides } from "../test/sides.ts";
 
 requirement(
   "the script that splits three-phase commit is a shortest one, for two and three participants",
@@ -30,67 +29,64 @@ requirement(
       for (let commit = 1; commit <= participants; commit++)
         for (let abort = participants + 1 - commit; abort <= participants; abort++)
           expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
+    for (const commit of [12, 36])
+      expect(await examine(analysis({}), classifyOf(70, { commit, abort: 71 - commit }))).toHold();
   },
 );
 
-/** True if p1 has waited in vain: a timer has fired, or a sleep has ended. */
-const patience: Monitor<boolean> = {
-  name: "timer of p1",
-  watches: ["timer", "wake"],
-  initial: () => false,
-  observe: (lost, { node }) => lost || node === "p1",
-};
+/** Your participant reaches the outcome of its side, or it waits. */
+function rulesOn({ outcome, yours = "p1", ...quorums }: Side) {
+  if (outcome !== "wait") return { always: [agreement], eventually: [everybody(eventually, outcome, [yours])] };
+  const waits = always("a side without a quorum waits", ({ nodes }) => {
+    return nodes.some(({ id, decision }) => id === yours && decision) && `${yours} decides without a quorum`;
+  });
+  return { always: [waits, quorumIsReady(quorums)] };
+}
 
 requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
   { id: "sides", points: 10, concept: "quorums", mistake: "waits-for-everybody", hint: "count-the-votes" },
   async ({ explore }) => {
     for (const { outcome, ...asked } of sides) {
-      const { yours = "p1" } = asked;
-      const waits = always("a side without a quorum waits", ({ nodes }) => {
-        return (
-          nodes.some(({ id, decision }) => id === yours && decision) && "p1 decides, though its side has no quorum"
-        );
-      });
-      const result = await explore(side(asked), {
-        network: "multiset",
-        faults: none,
-        always: outcome === "wait" ? [waits, quorumIsReady(asked)] : [agreement],
-        sometimes: [
-          outcome === "wait"
-            ? sometimes("the end of a wait of p1", patience, (lost) => lost)
-            : everybody(sometimes, outcome, [yours]),
-        ],
-        eventually: outcome === "wait" ? [] : [everybodyDecides(eventually, [yours])],
-      });
-      expect(result).toHold();
+      const rules = rulesOn({ outcome, ...asked });
+      expect(await explore(side(asked), { network: "multiset", faults: none, ...rules })).toHold();
     }
   },
 );
 
 requirement(
-  "in a random sample of runs, up to seven participants all decide, and decide alike",
+  "in a random sample of runs, many participants all decide, and decide alike",
   { id: "sample", points: 5, concept: "network partition", mistake: "gives-up", hint: "ask-again" },
   async ({ explore, storm }) => {
-    // In this search, the name of one participant is the beginning of the other's.
-    const pair = quorumCommit({ votes: ["yes", "no"], commit: 1, abort: 2 });
-    expect(await explore(pair, { network: "multiset", faults: none, always: [agreement, nobodyCommits] })).toHold();
+    // A node that crashes again and again reads what it wrote while it recovered.
+    const single = { votes: ["yes" as const], commit: 1, abort: 1 };
+    const safe = [agreement, quorumIsReady(single)];
+    const relapses = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
+    expect(await explore(quorumCommit(single), { network: "forgetless", faults: relapses, always: safe })).toHold();
+    const faults = { ...calm, crash: 0.05, partition: 0.2, drop: 0.05, duplicate: 0.05, outage: uniform(1, 500) };
     const result = await storm({
-      clusters: 60,
+      clusters: 48,
       latency: uniform(0, 40),
-      faults: { ...calm, crash: 0.05, partition: 0.2, drop: 0.05, duplicate: 0.05, outage: uniform(1, 500) },
+      faults,
       stormMs: 2_000,
       healingMs: 20_000,
       draw: (dice) => {
-        const votes = drawVotes(dice, 7);
-        const commit = 1 + dice.below(votes.length);
-        const quorums = { commit, abort: votes.length + 1 - commit };
-        return {
-          cluster: quorumCommit({ votes, ...quorums }),
-          always: [agreement, finality, quorumIsReady(quorums), ...(votes.includes("no") ? [nobodyCommits] : [])],
-          sometimes: outcomes,
-          eventually: [everybodyDecides(eventually)],
-        };
+        const kind = dice.inTurn(["calm", "rare", "side", "wild", "side", "rare"]);
+        const { votes, names } = drawVoters(dice, 7, kind === "calm" || kind === "side" ? 36 : 12);
+        const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs: 0 } };
+        if (kind === "side") {
+          const { outcome, ...asked } = drawSide(dice, names);
+          return { cluster: side({ ...asked, names }), ...faultless, ...rulesOn({ outcome, ...asked }) };
+        }
+        const commit = dice.oneOf([1, votes.length, 1 + dice.below(votes.length), 1 + dice.below(votes.length)]);
+        const quorums = { commit, abort: votes.length + 1 - commit + (dice.happens(0.2) ? dice.below(commit) : 0) };
+        const rules = everyRule({ votes, names }, quorums, kind === "calm");
+        const cluster = quorumCommit({ votes, names, ...quorums });
+        if (kind === "calm") return { cluster, ...faultless, ...rules };
+        // Many participants reach the later rounds only if faults are rare.
+        const rare = { ...faults, crash: 0.3 / votes.length, partition: 0.3 / votes.length, drop: 0, relapse: 0.6 };
+        const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")];
+        return { cluster, faults: kind === "rare" ? rare : faults, ...rules, sometimes: outcomes };
       },
     });
     expect(result).toHold();

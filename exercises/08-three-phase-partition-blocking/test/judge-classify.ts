@@ -1,4 +1,4 @@
-/** Judges the quorum rule on every side that can occur. [Skeen82] */
+/** Judges the quorum rule on the sides that can occur. [Skeen82] */
 import { type ExamineOptions, playScript } from "@workbook/grading";
 import { states } from "#given/cluster.ts";
 import type { State } from "#given/messages.ts";
@@ -7,14 +7,25 @@ import type { Verdict } from "#given/verdict.ts";
 
 const kinds: readonly State[] = ["uncertain", "preCommitted", "preAborted", "committed", "aborted"];
 
-/** Asks about all sides of this many participants, and judges the answers. */
+/** Up to this number of participants, every side is judged. */
+const few = 5;
+
+/** The most states in one question, so that slow code can answer it in one step. */
+const statesEach = 400;
+
+/** Asks about the sides of this many participants, each in several orders, and judges the answers. */
 export function classifyOf(participants: number, quorums: Quorums): ExamineOptions {
-  const sides = sidesOf(participants, quorums);
+  const sorted = sidesOf(participants, quorums);
+  const sides = [...sorted, ...sorted.map((side) => side.toReversed()), ...sorted.map(mixed)];
+  const size = Math.ceil(statesEach / participants);
+  const parts = Array.from({ length: Math.ceil(sides.length / size) }, (_, nth) =>
+    sides.slice(nth * size, (nth + 1) * size),
+  );
   return {
-    about: `all sides of ${participants} participants, Vc=${quorums.commit}, Va=${quorums.abort}`,
-    questions: async () => [{ type: "classify", sides, quorums } as never],
-    judge: async ([answers]) => {
-      const given = Array.isArray(answers) ? answers : [];
+    about: `${participants > few ? "some" : "all"} sides of ${participants} participants, Vc=${quorums.commit}, Va=${quorums.abort}`,
+    questions: async () => parts.map((part) => ({ type: "classify", sides: part, quorums }) as never),
+    judge: async (answers) => {
+      const given = answers.flat();
       const wrong = sides.findIndex((side, index) => !allowed(side, quorums).includes(given[index] as Verdict));
       if (wrong < 0) return undefined;
       const side = sides[wrong]!;
@@ -39,10 +50,30 @@ function allowed(side: readonly State[], quorums: Quorums): Verdict[] {
   return tries.length > 0 ? tries : ["wait"];
 }
 
-/** Every side of at least one participant, except sides that occur in no run. */
+/** Sides of at least one participant, except sides that occur in no run. Of many participants, only numbers near a quorum are tried. */
 function sidesOf(participants: number, quorums: Quorums): State[][] {
-  const sides = Array.from({ length: participants }, (_, index) => combinations(index + 1)).flat();
-  return sides.filter((side) => occurs(side, participants, quorums));
+  const { commit, abort } = quorums;
+  const near = [0, 1, commit - 2, commit - 1, commit, abort - 1, abort];
+  const all = Array.from({ length: participants + 1 }, (_, index) => participants - index);
+  const countsOf = (state: State) => {
+    if (participants <= few) return all;
+    return state === "committed" || state === "aborted" ? [1, 0] : all.filter((count) => near.includes(count));
+  };
+  let sides: State[][] = [[]];
+  for (const state of kinds) {
+    const longer = sides.flatMap((side) =>
+      countsOf(state).map((count) => [...side, ...Array<State>(count).fill(state)]),
+    );
+    sides = longer.filter((side) => side.length <= participants);
+  }
+  return sides
+    .filter((side) => side.length > 0 && occurs(side, participants, quorums))
+    .sort((a, b) => a.length - b.length);
+}
+
+/** The same states in an order in which equal ones stand apart. */
+function mixed(side: readonly State[]): State[] {
+  return [...side.filter((_, index) => index % 2 === 1), ...side.filter((_, index) => index % 2 === 0)];
 }
 
 /**
@@ -56,12 +87,4 @@ function occurs(side: readonly State[], participants: number, { commit, abort }:
   if (committed && aborted) return false;
   if (committed) return has("preAborted") <= participants - commit;
   return !aborted || has("preCommitted") <= participants - abort;
-}
-
-/** All combinations of states for this many participants. The order does not matter. */
-function combinations(size: number, from = 0): State[][] {
-  if (size === 0) return [[]];
-  return kinds.slice(from).flatMap((state, index) => {
-    return combinations(size - 1, from + index).map((rest) => [state, ...rest]);
-  });
 }

@@ -1,10 +1,11 @@
 /** Sides of partitions, one participant of which is yours. [Skeen82] */
 import type { NodeId } from "@workbook/harness";
+import type { Dice } from "@workbook/simulator";
 import type { State } from "#given/messages.ts";
 import type { Quorums } from "#given/quorums.ts";
 
 /** The state of your participant, the states of the others or that they are unreachable, and the right outcome. */
-interface Side extends Quorums {
+export interface Side extends Quorums {
   readonly own: "uncertain" | "preCommitted";
   readonly others: readonly (State | "unreachable")[];
   readonly outcome: "commit" | "abort" | "wait";
@@ -58,3 +59,18 @@ export const sides: readonly Side[] = [
   // The coordinator alone knows the outcome, and its message to p1 was lost.
   { own: "uncertain", others: ["unreachable"], aborted: true, outcome: "abort", commit: 2, abort: 2 },
 ];
+
+/** Draws a side of these participants that has just enough of them for one outcome, or one too few for each. */
+export function drawSide(dice: Dice, names: readonly NodeId[]): Side {
+  const outcome = names.length < 3 ? "commit" : dice.oneOf(["commit", "abort", "wait"] as const);
+  const reached = Math.max(1, names.length - 1 - dice.below(Math.ceil(names.length / 2)));
+  const least = names.length + 1 - reached;
+  const others: Side["others"][number][] = [];
+  for (let nth = 1; nth < names.length; nth++)
+    others.splice(dice.below(nth), 0, nth < reached ? "uncertain" : "unreachable");
+  const yours = dice.oneOf(names);
+  if (outcome === "abort") return { own: "uncertain", others, yours, outcome, commit: least, abort: reached };
+  // Without your participant, which is pre-committed, the side is one too small for an abort.
+  const commit = outcome === "commit" ? reached : reached + 1;
+  return { own: "preCommitted", others, yours, outcome, commit, abort: Math.max(reached, least) };
+}

@@ -14,6 +14,7 @@ import {
 import { expect } from "vitest";
 import { analysis, quorumCommit } from "#given/cluster.ts";
 import type { Quorums } from "#given/quorums.ts";
+import { abortsAtItsNo } from "./every-rule.ts";
 import { classifyOf } from "./judge-classify.ts";
 import { blockedOf, splitBrainOf } from "./judge-witnesses.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
@@ -58,7 +59,7 @@ requirement(
       const result = await explore(quorumCommit({ votes, commit: 2, abort: 1 }), {
         network: "multiset",
         faults: none,
-        always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits],
+        always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits, abortsAtItsNo],
         sometimes: [everybody(sometimes, unanimous ? "commit" : "abort")],
         eventually: [everybodyDecides(eventually)],
       });

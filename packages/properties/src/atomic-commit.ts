@@ -77,10 +77,17 @@ export function totalFailure(kind: MakeGoal): Goal {
   return kind("a state in which every process that is up has crashed before and is in doubt", isTotalFailure);
 }
 
-/** Every process that is up has decided, or there is a total failure. No protocol can promise more if processes recover. [Skeen81] */
-export function everybodyUpDecidesButForTotalFailure(kind: MakeGoal): Goal {
+/**
+ * Every process that is up has decided, or there is a total failure. No protocol can promise more if processes recover. [Skeen81]
+ *
+ * @param among the nodes that count; all nodes when left out
+ */
+export function everybodyUpDecidesButForTotalFailure(kind: MakeGoal, among?: readonly NodeId[]): Goal {
   const { reached } = everybodyUpDecides(kind);
-  return kind("a decision by every process that is up", (view) => reached(view) || isTotalFailure(view));
+  return kind("a decision by every process that is up", (all) => {
+    const view = among ? { ...all, nodes: all.nodes.filter(({ id }) => among.includes(id)) } : all;
+    return reached(view) || isTotalFailure(view);
+  });
 }
 
 function isTotalFailure({ nodes }: ClusterView): boolean {

@@ -1,7 +1,7 @@
 /**
  * Votes: all ways in which participants can vote, and the rules for those who vote and for the coordinator that counts. [BHG87 ch. 7]
  */
-import { type Always, always, type Monitor, type NodeId } from "@workbook/harness";
+import { type Always, always, lookalike, type Monitor, type NodeId } from "@workbook/harness";
 import { is } from "./monitor-parts.ts";
 
 /** The vote of a participant. */
@@ -33,18 +33,39 @@ export function allYes(participants: number): YesOrNo[] {
   return Array.from({ length: participants }, () => "yes" as const);
 }
 
-/** The part of a storm's dice that draws votes. */
+/** The participants of a cluster: the vote and the name of each. */
+export type Voters = { votes: YesOrNo[]; names: NodeId[] };
+
+/** The part of a storm's dice that draws voters. */
 interface Dice {
   readonly isCrowd: boolean;
   size(most: number, crowd?: number): number;
   below(limit: number): number;
+  oneOf<T>(items: readonly T[]): T;
+  inTurn<T>(items: readonly T[]): T;
 }
 
-/** Votes of a storm: 1 to `most` participants, or a crowd. One or none votes No; in a crowd it is the first one or the last. */
-export function drawVotes(dice: Dice, most = 12, crowd = most): YesOrNo[] {
+/** Draws 1 to `most` participants, or a crowd. In half of the clusters, all vote Yes. */
+export function drawVoters(dice: Dice, most: number, crowd: number): Voters {
   const participants = dice.size(most, crowd);
-  const no = dice.isCrowd ? [0, participants - 1][dice.below(4)] : dice.below(2 * participants);
-  return allYes(participants).map((yes, index) => (index === no ? "no" : yes));
+  return { votes: drawVotes(dice, participants), names: drawNames(dice, participants) };
+}
+
+/** No participant votes No, or one, or all of them up to some place. */
+function drawVotes(dice: Dice, participants: number): YesOrNo[] {
+  const kinds = ["none", "none", "none", "one", "many", "one"] as const;
+  const noes = dice.isCrowd ? dice.inTurn(kinds) : dice.oneOf(kinds);
+  const place = dice.oneOf([0, participants - 1, dice.below(participants)]);
+  const refuses = (index: number) => ({ none: false, one: index === place, many: index <= place })[noes];
+  return allYes(participants).map((yes, index) => (refuses(index) ? "no" : yes));
+}
+
+/** The names are p1, p2, and so on, or names that look alike, in any order. */
+function drawNames(dice: Dice, participants: number): NodeId[] {
+  if (!dice.isCrowd && dice.oneOf([true, false])) return allYes(participants).map((_, index) => `p${index + 1}`);
+  const names: NodeId[] = [];
+  for (let index = 0; index < participants; index++) names.splice(dice.below(index + 1), 0, lookalike("p", index));
+  return names;
 }
 
 /** Nodes that have voted Yes, that have voted No, and that have been told that the transaction is aborted. */
@@ -84,11 +105,11 @@ export const constantVote: Always = always("constant vote", votesCast, ({ yes, n
 
 interface Ballot {
   readonly yes: readonly NodeId[];
-  readonly missing?: readonly NodeId[];
+  readonly hasty?: string;
 }
 
 /**
- * Commit is decided only after a Yes of every participant has arrived. A Yes that arrives twice is one Yes.
+ * Commit is decided, and a pre-commit is sent, only after a Yes of every participant has arrived. A Yes that arrives twice is one Yes.
  *
  * @param coordinator the node that decides
  * @param participants the nodes whose votes it needs
@@ -96,13 +117,16 @@ interface Ballot {
 export function commitNeedsEveryYes(coordinator: NodeId, participants: readonly NodeId[]): Always {
   const ballots: Monitor<Ballot> = {
     name: "ballots",
-    watches: ["deliver", "decide"],
+    watches: ["deliver", "send", "decide"],
     initial: () => ({ yes: [] }),
     observe: (state, event) => {
       if (event.node !== coordinator) return state;
-      if (event.kind === "decide" && event.decision === "commit") {
-        const missing = participants.filter((id) => !state.yes.includes(id));
-        return missing.length > 0 ? { ...state, missing } : state;
+      const commits = event.kind === "decide" && event.decision === "commit";
+      if (commits || (event.kind === "send" && is(event.message, { type: "preCommit" }))) {
+        const yes = new Set(state.yes);
+        const missing = participants.filter((id) => !yes.has(id)).join(" and ");
+        if (missing === "") return state;
+        return { ...state, hasty: `${commits ? "committed" : "sent a pre-commit"} without a Yes from ${missing}` };
       }
       if (event.kind !== "deliver" || state.yes.includes(event.from)) return state;
       return is(event.message, { type: "vote", vote: "yes" })
@@ -110,9 +134,7 @@ export function commitNeedsEveryYes(coordinator: NodeId, participants: readonly 
         : state;
     },
   };
-  return always("commit needs every Yes", ballots, ({ missing }) =>
-    missing ? `${coordinator} committed without a Yes from ${missing.join(" and ")}` : undefined,
-  );
+  return always("commit needs every Yes", ballots, ({ hasty }) => hasty && `${coordinator} ${hasty}`);
 }
 
 // A participant that votes both ways breaks the protocol. Its coordinator may count the first vote, or abort at the No.
