@@ -3,7 +3,7 @@ import { type Context, defineCluster, type NodeFactory, type NodeId } from "@wor
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
 import type { ToCoordinator, ToParticipant, Vote } from "./messages.ts";
-import { EagerVoter, FickleVoter, MuteVoter, TwoFacedCoordinator } from "./rogues.ts";
+import { EagerVoter, FickleVoter, StubbornVoter, TwoFacedCoordinator } from "./rogues.ts";
 
 const coordinator =
   (participants: readonly NodeId[]): NodeFactory =>
@@ -19,15 +19,15 @@ type Voters = {
   votes: Vote["vote"][];
   /** The names of the participants; p1, p2, … if left out. */
   names?: NodeId[];
-  /** True if a participant that never votes takes the place of each one that would vote No. */
-  mute?: boolean;
+  /** True if stubborn participants take the place of yours. They repeat a Yes, and keep a No to themselves. */
+  stubborn?: boolean;
 };
 
 /** Your coordinator, and for each vote one of your participants that casts it. */
-export const twoPhaseCommit = defineCluster("two-phase-commit", ({ votes, names, mute }: Voters, name) => {
+export const twoPhaseCommit = defineCluster("two-phase-commit", ({ votes, names, stubborn }: Voters, name) => {
   const participants = names ?? votes.map((_, index) => name("p", index + 1));
   const voter = (vote: Vote["vote"]): NodeFactory =>
-    mute && vote === "no" ? (ctx: Context<ToCoordinator>) => new MuteVoter(ctx) : participant(vote);
+    stubborn ? (ctx: Context<ToCoordinator>) => new StubbornVoter(ctx, vote === "yes") : participant(vote);
   const voters = participants.map((id, index) => [id, voter(votes[index]!)] as const);
   return {
     nodes: { coordinator: coordinator(participants), ...Object.fromEntries(voters) },

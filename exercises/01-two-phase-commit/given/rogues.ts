@@ -42,17 +42,28 @@ export class EagerVoter implements Node<Prepare | Decided> {
   }
 }
 
-/** A participant that never votes, however often it is asked. */
-export class MuteVoter implements Node<Prepare | Decided> {
+/** A participant that never votes, or one that repeats its Yes until it is told the decision. */
+export class StubbornVoter implements Node<Prepare | Decided> {
   readonly ctx: Context<ToCoordinator>;
+  votes: boolean;
 
-  constructor(ctx: Context<ToCoordinator>) {
+  constructor(ctx: Context<ToCoordinator>, votes: boolean) {
     this.ctx = ctx;
+    this.votes = votes;
   }
 
-  onPrepare(): void {}
+  onPrepare(): void {
+    this.onTimer();
+  }
+
+  onTimer(): void {
+    if (!this.votes) return;
+    this.ctx.send("coordinator", { type: "vote", vote: "yes" });
+    this.ctx.setTimer("repetition", 40);
+  }
 
   onDecision(from: NodeId, { decision }: Decided): void {
+    this.votes = false;
     this.ctx.decide(decision);
     this.ctx.send(from, { type: "ack" });
   }

@@ -1,5 +1,5 @@
 /** The promises that every search of this task demands, and the faults that it adds. */
-import { eventually, none, sometimes } from "@workbook/harness";
+import { eventually, type Goal, type Monitor, type NodeId, none, sometimes } from "@workbook/harness";
 import {
   agreement,
   commitNeedsEveryYes,
@@ -8,6 +8,7 @@ import {
   everyDecisionAcknowledged,
   fallsSilent,
   finality,
+  is,
   nobodyCommits,
   silentOnceAcknowledged,
   tellsOneStory,
@@ -34,6 +35,26 @@ export function promises(votes: readonly Vote["vote"][], participants = names(vo
     sometimes: [everybody(sometimes, unanimous ? "commit" : "abort")],
   };
 }
+
+/** The participants from which the coordinator needs an ack. It may leave out one that voted No. */
+const unacknowledged: Monitor<readonly NodeId[]> = {
+  name: "missing acks",
+  watches: ["deliver"],
+  initial: (nodes) => nodes.filter((id) => id !== "coordinator"),
+  observe: (ids, event) => {
+    if (event.kind !== "deliver") return ids;
+    const isDone = is(event.message, { type: "ack" }) || is(event.message, { type: "vote", vote: "no" });
+    return isDone ? ids.filter((id) => id !== event.from) : ids;
+  },
+};
+
+/** The coordinator repeats the decision until it has every ack. */
+export const hasEveryAck: Goal = eventually(
+  "an ack of every participant at the coordinator",
+  unacknowledged,
+  (ids) => ids.length === 0,
+  (ids) => `it has none of ${ids.join(" and ")}`,
+);
 
 /** The same demands, and those on the end of a run: every node decides, every decision is acknowledged, and then all are silent. */
 export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {

@@ -6,6 +6,7 @@ import {
   constantVote,
   drawVoters,
   everybodyDecides,
+  everybodyLearnsIfOneCanAnswer,
   nobodyCanAnswer,
   noDecisionInDoubt,
 } from "@workbook/properties";
@@ -47,22 +48,12 @@ requirement(
 
 requirement(
   "a participant that is asked again votes as before",
-  {
-    id: "constant-vote",
-    points: 5,
-    concept: "failure recovery",
-    mistake: "ignores-its-log",
-    hint: "the-promise",
-  },
+  { id: "constant-vote", points: 5, concept: "failure recovery", mistake: "ignores-its-log", hint: "the-promise" },
   async ({ explore }) => {
-    for (const votes of oneOrTwo) {
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "forgetless",
-        faults: { ...crash, timeouts: 1 },
-        always: [constantVote, ...promises(votes).always],
-        sometimes: promises(votes).sometimes,
-      });
-      expect(result).toHold();
+    const searches = oneOrTwo.map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } }));
+    for (const { votes, faults } of [...searches, { votes: allYes(1), faults: { ...none, crashes: 4, restarts: 4 } }]) {
+      const asked = { ...promises(votes), always: [constantVote, ...promises(votes).always] };
+      expect(await explore(coordinatorRecovery({ votes }), { network: "forgetless", faults, ...asked })).toHold();
     }
   },
 );
@@ -91,6 +82,10 @@ requirement(
       expect(result).toHold();
       expect(result).toBlock(names(votes));
     }
+    // The coordinator stays down, and a participant has to ask again and again, in whichever of its lives.
+    const faults = { ...none, crashes: { coordinator: 1, p1: 2 }, restarts: { p1: 2 }, drops: 1 };
+    const learns = { faults, eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])] };
+    expect(await explore(coordinatorRecovery({ votes: allYes(2) }), { network: "multiset", ...learns })).toHold();
   },
 );
 

@@ -3,6 +3,7 @@
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
+  asksEveryNode,
   commitNeedsEveryYes,
   commitPoint,
   constantVote,
@@ -24,7 +25,7 @@ import {
   type YesOrNo,
 } from "@workbook/properties";
 import { calm, constant, uniform } from "@workbook/simulator";
-import { endOfEveryCommit } from "./end-of-every-commit.ts";
+import { endAfterEveryAck, endOfEveryCommit } from "./end-of-every-commit.ts";
 
 /** Demands of every search: no two nodes decide differently, and the outcomes that the votes allow are reached. */
 export function promises(votes: readonly YesOrNo[]) {
@@ -41,9 +42,9 @@ export function promises(votes: readonly YesOrNo[]) {
  * @param failures the failures of the run: none, only those that are repaired, or also those that last
  */
 export function everyRule({ votes, names: by }: Voters, failures: "none" | "repaired" | "lasting") {
-  const ofParticipants = [constantVote, noDecisionInDoubt, promisesAreStable];
+  const ofParticipants = [constantVote, noDecisionInDoubt, promisesAreStable, asksEveryNode("inquiry", { askers: by })];
   const ofACommit = [commitNeedsEveryYes("coordinator", by), commitPoint("coordinator", by)];
-  const atTheEnd = [staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
+  const atTheEnd = [endAfterEveryAck, staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
   const always = [...promises(votes).always, ...ofParticipants, ...ofACommit, ...atTheEnd];
   if (failures === "none" && !votes.includes("no"))
     always.push(nobodyAborts, forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }));
@@ -87,7 +88,8 @@ export const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs
 /** In a simulation, faults are so rare that this many participants can still commit. A node that crashes often does so again. */
 export function rareFaults(participants: number) {
   const rare = 0.5 / participants;
-  return { ...faultless, faults: { ...calm, crash: rare, drop: rare, duplicate: 0.2, relapse: 0.6 } };
+  const again = { duplicate: 0.2, straggle: 0.3, relapse: 0.6 };
+  return { ...faultless, faults: { ...calm, crash: rare, drop: rare, ...again } };
 }
 
 /** In a simulation, nodes crash with these probabilities, and never restart. The others may then ask for ever, so the run ends soon. */

@@ -3,9 +3,10 @@
 import { eventually, type Monitor, type NodeId, sometimes } from "@workbook/harness";
 import {
   agreement,
+  answersOnceDecided,
+  asksEveryNode,
   commitNeedsEveryYes,
   everybody,
-  everybodyDecides,
   everybodyUpDecidesButForTotalFailure,
   everyRequestAnswered,
   finality,
@@ -13,7 +14,6 @@ import {
   messagesSent,
   nobodyAborts,
   nobodyCommits,
-  preCommitsFirst,
   somebody,
   threeRounds,
   type Voters,
@@ -46,7 +46,8 @@ export function promises(votes: readonly YesOrNo[]) {
  */
 export function everyRule({ votes, names }: Voters, crashing: "none" | "coordinator" | "any") {
   const always = [...promises(votes).always, commitNeedsEveryYes("coordinator", names), electionRules, asksNoMore];
-  const goals = [everybodyUpDecidesButForTotalFailure(eventually)];
+  always.push(asksEveryNode("stateRequest", { askers: ["coordinator", ...names] }));
+  const goals = [everybodyUpDecidesButForTotalFailure(eventually), answersOnceDecided("stateRequest", ["stateReply"])];
   if (crashing === "coordinator") goals.push(...names.map(answersEveryQuestion));
   if (crashing !== "none") return { always, eventually: goals };
   if (votes.includes("no"))
@@ -76,17 +77,6 @@ export const situations: readonly Situation[] = [
   { own: "preCommitted", others: ["uncertain", "uncertain"], outcome: "commit" },
   { own: "preCommitted", others: ["preCommitted", "preCommitted"], outcome: "commit" },
 ];
-
-/** Demands on the first of these participants, among scripted ones. */
-export function terminationRules({ others, outcome }: Situation, names: readonly NodeId[]) {
-  const uncertain = names.slice(1).filter((_, index) => others[index] === "uncertain");
-  // A leader tells its decision. A participant that takes over a decision need not.
-  const leads = !others.includes("committed") && !others.includes("aborted");
-  return {
-    always: outcome === "abort" ? [nobodyCommits] : [nobodyAborts, preCommitsFirst(uncertain)],
-    eventually: [everybodyDecides(eventually, leads ? names : names.slice(0, 1))],
-  };
-}
 
 /** At least one node reaches this outcome, even if others are down. */
 export const whoeverIsLeft = (outcome: "commit" | "abort") => somebody(sometimes, outcome);

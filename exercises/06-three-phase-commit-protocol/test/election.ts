@@ -101,3 +101,37 @@ export const electionWithoutCoordinator: Always = always<Election>(
   },
   ({ broken }) => broken,
 );
+
+interface Leading {
+  /** The nodes that have answered that they are uncertain, and have neither received a pre-commit nor crashed. */
+  readonly behind: readonly NodeId[];
+  /** The nodes to which a pre-commit was sent, or that have crashed. */
+  readonly excused: readonly NodeId[];
+  readonly hasty?: NodeId;
+}
+
+const leading: Monitor<Leading> = {
+  name: "uncertain answers",
+  watches: ["deliver", "timer", "wake", "send", "decide", "crash"],
+  initial: () => ({ behind: [], excused: [] }),
+  observe: (state, event) => {
+    const { kind, node } = event;
+    const { behind, excused } = state;
+    // When a timer fires, every pre-commit has arrived. A shortened run may leave that out.
+    if (kind === "timer" || kind === "wake") return { excused, behind: behind.filter((id) => !excused.includes(id)) };
+    if (kind === "crash" || (kind === "deliver" && is(event.message, { type: "preCommit" })))
+      return { behind: behind.filter((id) => id !== node), excused: [...excused, node] };
+    if (kind === "deliver" && is(event.message, { type: "stateReply", state: "uncertain" }))
+      return excused.includes(event.from) ? state : { excused, behind: [...behind, event.from] };
+    if (kind === "send" && is(event.message, { type: "preCommit" })) return { behind, excused: [...excused, event.to] };
+    return behind.length > 0 && outcomeOf(event) === "commit" ? { ...state, hasty: node } : state;
+  },
+};
+
+/** TR4 for a leader among scripted nodes, which never ask and never restart. */
+export const uncertainArePreCommitted: Always = always(
+  "TR4 pre-commits first",
+  leading,
+  ({ behind, hasty }) =>
+    hasty && `${hasty} commits, although ${behind[0]} has answered uncertain and has received no pre-commit`,
+);

@@ -16,6 +16,7 @@ import {
   messagesSent,
   nobodyAborts,
   nobodyCommits,
+  preCommitsFirst,
   threeRounds,
   totalFailure,
 } from "@workbook/properties";
@@ -30,7 +31,6 @@ import {
   promises,
   situations,
   stillKnows,
-  terminationRules,
   whoeverIsLeft,
   whoIsFreeAborts,
 } from "./demands.ts";
@@ -122,13 +122,17 @@ requirement(
     hint: "termination",
   },
   async ({ explore }) => {
-    for (const situation of situations) {
-      const { own, others, outcome } = situation;
+    for (const { own, others, outcome } of situations) {
+      const uncertain = ["p2", "p3"].filter((_, index) => others[index] === "uncertain");
+      // A leader tells its decision. A participant that takes over a decision need not.
+      const leads = !others.includes("committed") && !others.includes("aborted");
+      const told = leads ? ["p1", "p2", "p3"] : ["p1"];
       const result = await explore(termination({ own, others }), {
         network,
         faults: none,
-        ...terminationRules(situation, ["p1", "p2", "p3"]),
+        always: outcome === "abort" ? [nobodyCommits] : [nobodyAborts, preCommitsFirst(uncertain)],
         sometimes: [everybody(sometimes, outcome, ["p1"])],
+        eventually: [everybodyDecides(eventually, told)],
       });
       expect(result).toHold();
     }

@@ -5,11 +5,11 @@ import { agreement, drawVoters, everybody } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis, quorumCommit, side } from "#given/cluster.ts";
-import { everyRule } from "../test/every-rule.ts";
+import { asksAll, everyRule, waitsBeforeItAborts } from "../test/every-rule.ts";
 import { classifyOf } from "../test/judge-classify.ts";
 import { blockedOf, splitBrainOf } from "../test/judge-witnesses.ts";
 import { quorumIsReady } from "../test/quorum-is-ready.ts";
-import { drawSide, type Side, sides } from "../test/sides.ts";
+import { drawSide, sides } from "../test/sides.ts";
 
 requirement(
   "the script that splits three-phase commit is a shortest one, for two and three participants",
@@ -34,22 +34,18 @@ requirement(
   },
 );
 
-/** Your participant reaches the outcome of its side, or it waits. */
-function rulesOn({ outcome, yours = "p1", ...quorums }: Side) {
-  if (outcome !== "wait") return { always: [agreement], eventually: [everybody(eventually, outcome, [yours])] };
-  const waits = always("a side without a quorum waits", ({ nodes }) => {
-    return nodes.some(({ id, decision }) => id === yours && decision) && `${yours} decides without a quorum`;
-  });
-  return { always: [waits, quorumIsReady(quorums)] };
-}
-
 requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
   { id: "sides", points: 10, concept: "quorums", mistake: "waits-for-everybody", hint: "count-the-votes" },
   async ({ explore }) => {
     for (const { outcome, ...asked } of sides) {
-      const rules = rulesOn({ outcome, ...asked });
-      expect(await explore(side(asked), { network: "multiset", faults: none, ...rules })).toHold();
+      const { yours = "p1" } = asked;
+      const waits = always("a side without a quorum waits", ({ nodes }) => {
+        return nodes.some(({ id, decision }) => id === yours && decision) && `${yours} decides without a quorum`;
+      });
+      const rules = outcome === "wait" ? { always: [waits, quorumIsReady(asked)] } : { always: [agreement] };
+      const ends = { eventually: outcome === "wait" ? [] : [everybody(eventually, outcome, [yours])] };
+      expect(await explore(side(asked), { network: "multiset", faults: none, ...rules, ...ends })).toHold();
     }
   },
 );
@@ -60,7 +56,7 @@ requirement(
   async ({ explore, storm }) => {
     // A node that crashes again and again reads what it wrote while it recovered.
     const single = { votes: ["yes" as const], commit: 1, abort: 1 };
-    const safe = [agreement, quorumIsReady(single)];
+    const safe = [agreement, quorumIsReady(single), waitsBeforeItAborts];
     const relapses = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
     expect(await explore(quorumCommit(single), { network: "forgetless", faults: relapses, always: safe })).toHold();
     const faults = { ...calm, crash: 0.05, partition: 0.2, drop: 0.05, duplicate: 0.05, outage: uniform(1, 500) };
@@ -76,7 +72,9 @@ requirement(
         const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs: 0 } };
         if (kind === "side") {
           const { outcome, ...asked } = drawSide(dice, names);
-          return { cluster: side({ ...asked, names }), ...faultless, ...rulesOn({ outcome, ...asked }) };
+          const ends = outcome === "wait" ? [] : [everybody(eventually, outcome, [asked.yours])];
+          const rules = { always: [quorumIsReady(asked), asksAll(names)], eventually: ends };
+          return { cluster: side({ ...asked, names }), ...faultless, ...rules };
         }
         const commit = dice.oneOf([1, votes.length, 1 + dice.below(votes.length), 1 + dice.below(votes.length)]);
         const quorums = { commit, abort: votes.length + 1 - commit + (dice.happens(0.2) ? dice.below(commit) : 0) };

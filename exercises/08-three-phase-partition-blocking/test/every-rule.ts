@@ -2,6 +2,8 @@
 import { type Always, always, eventually, type Monitor, type NodeId } from "@workbook/harness";
 import {
   agreement,
+  answersOnceDecided,
+  asksEveryNode,
   commitNeedsEveryYes,
   everybodyDecides,
   finality,
@@ -43,11 +45,54 @@ export const abortsAtItsNo: Always = always(
   ({ refusing, waits }) => waits && `${refusing} has voted No, and still waits before it aborts`,
 );
 
+interface Patience {
+  /** Participants that have voted Yes. */
+  readonly bound: readonly NodeId[];
+  /** Nodes whose timer has fired, or that have heard of a node that is pre-aborted or has aborted. */
+  readonly free: readonly NodeId[];
+  readonly hasty?: NodeId;
+}
+
+const towardsAbort = [{ type: "preAbort" }, { type: "abort" }, { state: "preAborted" }, { state: "aborted" }] as const;
+
+const patience: Monitor<Patience> = {
+  name: "patience",
+  watches: ["deliver", "timer", "wake", "send", "decide"],
+  initial: () => ({ bound: [], free: [] }),
+  observe: (state, event) => {
+    const { kind, node } = event;
+    if (state.free.includes(node)) return state;
+    const aborts =
+      "message" in event
+        ? towardsAbort.some((fields) => is(event.message, fields))
+        : kind === "decide" && event.decision === "abort";
+    if (kind === "timer" || kind === "wake" || (kind === "deliver" && aborts))
+      return { ...state, free: [...state.free, node].sort() };
+    if (state.bound.includes(node)) return aborts ? { ...state, hasty: node } : state;
+    return kind === "send" && is(event.message, { type: "vote", vote: "yes" })
+      ? { ...state, bound: [...state.bound, node].sort() }
+      : state;
+  },
+};
+
+/** After its Yes, a participant begins to abort only when its own timer has fired, or when another node has begun. */
+export const waitsBeforeItAborts: Always = always(
+  "no abort before a timer",
+  patience,
+  ({ hasty }) => hasty && `${hasty} begins to abort, although its timer has never fired and no other node has begun`,
+);
+
+/** A participant in doubt leaves no node out when it asks. */
+export const asksAll = (askers: readonly NodeId[]) =>
+  asksEveryNode("stateRequest", { askers, orElse: ["preCommit", "preAbort"] });
+
 /** Demands of a run with these participants and quorums. */
 export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultless: boolean) {
   const outcome = votes.includes("no") ? [nobodyCommits] : isFaultless ? [nobodyAborts] : [];
   // With larger quorums, all participants can be ready while neither quorum is complete.
   const canEnd = isFaultless || quorums.commit + quorums.abort === votes.length + 1;
+  const ofParticipants = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names)];
+  const answers = answersOnceDecided("stateRequest", ["stateReply", "doCommit", "abort"]);
   return {
     always: [
       agreement,
@@ -55,8 +100,8 @@ export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultles
       quorumIsReady(quorums),
       commitNeedsEveryYes("coordinator", names),
       ...outcome,
-      abortsAtItsNo,
+      ...ofParticipants,
     ],
-    eventually: canEnd ? [everybodyDecides(eventually)] : [],
+    eventually: [answers, ...(canEnd ? [everybodyDecides(eventually)] : [])],
   };
 }

@@ -5,7 +5,7 @@ import type { State } from "#given/messages.ts";
 import type { Quorums } from "#given/quorums.ts";
 
 /** The state of your participant, the states of the others or that they are unreachable, and the right outcome. */
-export interface Side extends Quorums {
+interface Side extends Quorums {
   readonly own: "uncertain" | "preCommitted";
   readonly others: readonly (State | "unreachable")[];
   readonly outcome: "commit" | "abort" | "wait";
@@ -61,7 +61,7 @@ export const sides: readonly Side[] = [
 ];
 
 /** Draws a side of these participants that has just enough of them for one outcome, or one too few for each. */
-export function drawSide(dice: Dice, names: readonly NodeId[]): Side {
+export function drawSide(dice: Dice, names: readonly NodeId[]): Side & { readonly yours: NodeId } {
   const outcome = names.length < 3 ? "commit" : dice.oneOf(["commit", "abort", "wait"] as const);
   const reached = Math.max(1, names.length - 1 - dice.below(Math.ceil(names.length / 2)));
   const least = names.length + 1 - reached;

@@ -114,6 +114,8 @@ export {
 export { commitPoint, forcedWritesAtMost, logHoldsAtMost, promisesAreStable } from "./stable-storage.ts";
 export { decidesWithoutTimeout, preCommitSettles, preCommitsFirst, threeRounds } from "./three-phase.ts";
 export {
+  answersOnceDecided,
+  asksEveryNode,
   everybodyLearnsIfOneCanAnswer,
   everyInquiryAnswered,
   nobodyCanAnswer,

@@ -121,26 +121,79 @@ interface Inquiries {
   readonly owing: readonly string[];
 }
 
-const inquiries: Monitor<Inquiries> = {
-  name: "inquiries",
-  watches: ["crash", "decide", "deliver", "send"],
-  initial: () => ({ knowing: [], owing: [] }),
-  observe: (state, event) => {
-    const { kind, node } = event;
-    const { knowing, owing } = state;
-    if (kind === "decide") return knowing.includes(node) ? state : { ...state, knowing: joined(knowing, node) };
-    if (kind === "crash")
-      return { knowing: without(knowing, node), owing: owing.filter((one) => !one.startsWith(`${node} `)) };
-    if (kind === "deliver" && knowing.includes(node) && is(event.message, { type: "inquiry" }))
-      return { ...state, owing: joined(owing, `${node} ${event.from}`) };
-    const answers = kind === "send" && owing.length > 0 && is(event.message, { type: "decision" });
-    return answers ? { ...state, owing: without(owing, `${node} ${event.to}`) } : state;
-  },
-};
+/**
+ * A node that has decided answers every question, repeated ones too. A crash excuses it.
+ *
+ * @param question the type of message that asks for the decision
+ * @param answers the types of messages that can tell it
+ */
+export function answersOnceDecided(question: string, answers: readonly string[]): Goal {
+  const inquiries: Monitor<Inquiries> = {
+    name: "inquiries",
+    watches: ["crash", "decide", "deliver", "send"],
+    initial: () => ({ knowing: [], owing: [] }),
+    observe: (state, event) => {
+      const { kind, node } = event;
+      const { knowing, owing } = state;
+      if (kind === "decide") return knowing.includes(node) ? state : { ...state, knowing: joined(knowing, node) };
+      if (kind === "crash")
+        return { knowing: without(knowing, node), owing: owing.filter((one) => !one.startsWith(`${node} `)) };
+      if (kind === "deliver" && is(event.message, { type: question }) && knowing.includes(node))
+        return { ...state, owing: joined(owing, `${node} ${event.from}`) };
+      const tells = kind === "send" && owing.length > 0 && answers.some((type) => is(event.message, { type }));
+      return tells ? { ...state, owing: without(owing, `${node} ${event.to}`) } : state;
+    },
+  };
+  const name = `the answer to every ${question} that reached a node that knows the decision`;
+  return eventually(name, inquiries, ({ owing }) => owing.length === 0);
+}
 
-/** A node that has decided answers every inquiry, repeated ones too. A crash excuses it. */
-export const everyInquiryAnswered: Goal = eventually(
-  "the answer to every inquiry that reached a node that knows the decision",
-  inquiries,
-  ({ owing }) => owing.length === 0,
-);
+/** A node that has decided answers every `inquiry` with a `decision`. */
+export const everyInquiryAnswered: Goal = answersOnceDecided("inquiry", ["decision"]);
+
+/** The questions of one node since it last had asked every other node. */
+interface Round {
+  readonly unasked: readonly NodeId[];
+  readonly questions: number;
+}
+
+interface Rounds {
+  readonly nodes: readonly NodeId[];
+  readonly rounds: Readonly<Record<NodeId, Round | undefined>>;
+  readonly broken?: string;
+}
+
+/** A node may ask the others in any order, and some of them more often than others: up to this many times, on average. */
+const mostQuestionsEach = 8;
+
+/**
+ * A node that asks again and again leaves no other node out. That one may be the only node that is up and knows the decision.
+ *
+ * @param question the type of message that asks for the decision
+ * @param options `askers`: the nodes that are judged; `orElse`: types of messages that are answered like the question
+ */
+export function asksEveryNode(
+  question: string,
+  options: { askers: readonly NodeId[]; orElse?: readonly string[] },
+): Always {
+  const { askers, orElse = [] } = options;
+  const monitor: Monitor<Rounds> = {
+    name: "rounds of questions",
+    watches: ["crash", "send"],
+    initial: (nodes) => ({ nodes, rounds: {} }),
+    observe: (state, event) => {
+      const { node } = event;
+      const withRound = (round?: Round) => ({ ...state, rounds: { ...state.rounds, [node]: round } });
+      if (event.kind !== "send") return withRound();
+      const asks = is(event.message, { type: question });
+      if (!(asks || orElse.some((type) => is(event.message, { type }))) || !askers.includes(node)) return state;
+      const before = state.rounds[node] ?? { unasked: without(state.nodes, node), questions: 0 };
+      const round = { unasked: without(before.unasked, event.to), questions: before.questions + Number(asks) };
+      if (round.unasked.length === 0) return withRound();
+      const asked = state.nodes.length - 1 - round.unasked.length;
+      if (round.questions <= mostQuestionsEach * Math.max(1, asked)) return withRound(round);
+      return { ...state, broken: `${node} sends its ${question} again and again, but not to ${round.unasked[0]}` };
+    },
+  };
+  return always("asks every node", monitor, ({ broken }) => broken);
+}

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import {
   aFirstNoStands,
   agreement,
+  asksEveryNode,
   commitNeedsEveryYes,
   decidesWithoutTimeout,
   everybody,
@@ -81,6 +82,31 @@ describe("uncertainty", () => {
     const vote = (from: string) => deliver("coordinator", from, yes);
     expect(judged(rule, vote("p1"), vote("p1"), decide("coordinator", "commit"))).toMatch(/without a Yes from p2/);
     expect(judged(rule, vote("p1"), vote("p2"), decide("coordinator", "commit"))).toBeUndefined();
+  });
+
+  it("needs every Yes for a pre-commit, too", () => {
+    const rule = commitNeedsEveryYes("coordinator", ["p1", "p2"]);
+    const [first, second] = ["p1", "p2"].map((from) => deliver("coordinator", from, yes));
+    const preCommit = send("coordinator", "p1", { type: "preCommit" });
+    expect(judged(rule, first!, preCommit)).toMatch(/sent a pre-commit without a Yes from p2/);
+    expect(judged(rule, first!, second!, preCommit)).toBeUndefined();
+  });
+});
+
+describe("asking for the outcome", () => {
+  const nodes = ["coordinator", "p1", "p2"];
+  const rule = asksEveryNode("inquiry", { askers: ["p1"] });
+  const ask = (to: string, times = 1) => Array.from({ length: times }, () => send("p1", to, { type: "inquiry" }));
+
+  it("may favour one node, but not leave another out", () => {
+    const round = [...ask("coordinator", 8), ...ask("p2")];
+    expect(says(rule, nodes, [...round, ...round])).toBeUndefined();
+    expect(says(rule, nodes, [...round, ...ask("coordinator", 9)])).toMatch(/again and again, but not to p2/);
+  });
+
+  it("begins anew after a crash", () => {
+    const life = [...ask("coordinator", 8), { kind: "crash", node: "p1" } as const];
+    expect(says(rule, nodes, [...life, ...life])).toBeUndefined();
   });
 });
 
