@@ -42,12 +42,19 @@ export function promises(votes: readonly YesOrNo[]) {
  * @param failures the failures of the run: none, only those that are repaired, or also those that last
  */
 export function everyRule({ votes, names: by }: Voters, failures: "none" | "repaired" | "lasting") {
-  const ofParticipants = [constantVote, noDecisionInDoubt, promisesAreStable, asksEveryNode("inquiry", { askers: by })];
-  const ofACommit = [commitNeedsEveryYes("coordinator", by), commitPoint("coordinator", by)];
+  const ofParticipants = [
+    constantVote,
+    noDecisionInDoubt,
+    promisesAreStable,
+    asksEveryNode("inquiry", { askers: by, mayLeaveOut: ["coordinator"] }),
+  ];
+  const inTime = [
+    commitPoint("coordinator", by),
+    forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }),
+  ];
   const atTheEnd = [endAfterEveryAck, staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
-  const always = [...promises(votes).always, ...ofParticipants, ...ofACommit, ...atTheEnd];
-  if (failures === "none" && !votes.includes("no"))
-    always.push(nobodyAborts, forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }));
+  const always = [...promises(votes).always, ...ofParticipants, commitNeedsEveryYes("coordinator", by), ...atTheEnd];
+  if (failures === "none" && !votes.includes("no")) always.push(nobodyAborts, ...inTime);
   const ends =
     failures === "lasting"
       ? [everybodyLearnsIfOneCanAnswer(eventually, by)]

@@ -51,7 +51,7 @@ interface Knowledge {
   /** Nodes that have a record on stable storage. */
   readonly remembering: readonly NodeId[];
   readonly votedYes: readonly NodeId[];
-  /** Nodes that voted Yes, and have been told a decision that is not on stable storage yet. */
+  /** Nodes that may have voted Yes, and have been told a decision that is not on stable storage yet. */
   readonly forgetful: readonly NodeId[];
   /** Nodes that have decided, and have not forgotten it. */
   readonly decided: readonly NodeId[];
@@ -72,7 +72,9 @@ const knowledge: Monitor<Knowledge> = {
     if (kind === "send" && is(event.message, { type: "vote", vote: "yes" }))
       return { ...state, votedYes: joined(state.votedYes, node) };
     const isNews = kind === "deliver" && is(event.message, { type: "decision" }) && !state.decided.includes(node);
-    return isNews && state.votedYes.includes(node) ? { ...state, forgetful: joined(state.forgetful, node) } : state;
+    // A node that has forced its promise is bound by it, even if it crashed before its Yes left.
+    const isBound = state.votedYes.includes(node) || state.remembering.includes(node);
+    return isNews && isBound ? { ...state, forgetful: joined(state.forgetful, node) } : state;
   },
 };
 
@@ -151,6 +153,15 @@ export function answersOnceDecided(question: string, answers: readonly string[])
 /** A node that has decided answers every `inquiry` with a `decision`. */
 export const everyInquiryAnswered: Goal = answersOnceDecided("inquiry", ["decision"]);
 
+/** The nodes that ask, and their freedom. */
+interface Asking {
+  readonly askers: readonly NodeId[];
+  /** Types of messages that are answered like the question. */
+  readonly orElse?: readonly string[];
+  /** Nodes that tell the decision without being asked. */
+  readonly mayLeaveOut?: readonly NodeId[];
+}
+
 /** The questions of one node since it last had asked every other node. */
 interface Round {
   readonly unasked: readonly NodeId[];
@@ -170,17 +181,12 @@ const mostQuestionsEach = 8;
  * A node that asks again and again leaves no other node out. That one may be the only node that is up and knows the decision.
  *
  * @param question the type of message that asks for the decision
- * @param options `askers`: the nodes that are judged; `orElse`: types of messages that are answered like the question
  */
-export function asksEveryNode(
-  question: string,
-  options: { askers: readonly NodeId[]; orElse?: readonly string[] },
-): Always {
-  const { askers, orElse = [] } = options;
+export function asksEveryNode(question: string, { askers, orElse = [], mayLeaveOut = [] }: Asking): Always {
   const monitor: Monitor<Rounds> = {
     name: "rounds of questions",
     watches: ["crash", "send"],
-    initial: (nodes) => ({ nodes, rounds: {} }),
+    initial: (nodes) => ({ nodes: nodes.filter((id) => !mayLeaveOut.includes(id)), rounds: {} }),
     observe: (state, event) => {
       const { node } = event;
       const withRound = (round?: Round) => ({ ...state, rounds: { ...state.rounds, [node]: round } });
@@ -190,7 +196,7 @@ export function asksEveryNode(
       const before = state.rounds[node] ?? { unasked: without(state.nodes, node), questions: 0 };
       const round = { unasked: without(before.unasked, event.to), questions: before.questions + Number(asks) };
       if (round.unasked.length === 0) return withRound();
-      const asked = state.nodes.length - 1 - round.unasked.length;
+      const asked = state.nodes.length - 1 - round.unasked.length + mayLeaveOut.length;
       if (round.questions <= mostQuestionsEach * Math.max(1, asked)) return withRound(round);
       return { ...state, broken: `${node} sends its ${question} again and again, but not to ${round.unasked[0]}` };
     },
