@@ -69,7 +69,7 @@ requirement(
         const outage = dice.oneOf([faults.outage, faults.outage, constant(Infinity)]);
         if (kind === "halfway") {
           // The coordinator has told the first participant alone, and is gone. Any number of participants follow it.
-          const crash = Object.fromEntries(names.map((id) => [id, dice.oneOf([0.02, 0.02, 0.3])]));
+          const crash = Object.fromEntries(names.map((id) => [id, id === names[0] ? 0.02 : 0.3]));
           return {
             cluster: halfway({ participants: names.length, names }),
             faults: { ...steady, crash, outage, sparesStarts: true },
