@@ -1,45 +1,40 @@
 /** The same promises, with every fault of this task. */
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { eventually, type Faults, none } from "@workbook/harness";
-import {
-  allYes,
-  assignmentsUpTo,
-  drawVotes,
-  everybodyDecides,
-  everyDecisionAcknowledged,
-  fallsSilent,
-  silentOnceAcknowledged,
-} from "@workbook/properties";
-import { calm } from "@workbook/simulator";
+import { none } from "@workbook/harness";
+import { allYes, assignmentsUpTo, drawVoters, nobodyAborts } from "@workbook/properties";
+import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { twoPhaseCommit } from "#given/cluster.ts";
-import { acks, alike, anyLosses, pairsOfFaults, promises } from "../test/promises.ts";
+import { alike, anyLosses, everyRule, hasEveryAck, pairsOfFaults, promises } from "../test/promises.ts";
 
-/** Searches all votes of up to `most` participants. */
-async function keepsPromises(
-  explore: RequirementTools["explore"],
-  most: number,
-  network: "multiset" | "forgetless",
-  some: Partial<Faults>,
-) {
-  const conditions = { network, faults: { ...none, ...some }, ...alike };
-  for (const votes of assignmentsUpTo(most))
+/** Searches all votes of up to three participants, with this number of early timers. */
+async function keepsPromises({ explore }: RequirementTools, network: "multiset" | "forgetless", timeouts: number) {
+  const conditions = { network, faults: { ...none, timeouts }, ...alike };
+  for (const votes of assignmentsUpTo(3))
     expect(await explore(twoPhaseCommit({ votes }), { ...conditions, ...promises(votes) })).toHold();
 }
 
 requirement(
   "no two nodes decide differently, whatever message is late or lost",
   { id: "AC1", points: 15, concept: "atomic commit", mistake: "votes-yes-after-aborting", hint: "the-promise" },
-  async ({ explore, storm }) => {
-    await keepsPromises(explore, 4, "multiset", { drops: 1 });
-    await keepsPromises(explore, 3, "multiset", { timeouts: 1 });
-    const result = await storm({
+  async (tools) => {
+    await keepsPromises(tools, "multiset", 1);
+    const faults = { ...calm, drop: 0.3, duplicate: 0.3, partition: 0.01, slow: 0.3 };
+    const result = await tools.storm({
       clusters: 40,
-      faults: { ...calm, drop: 0.3, duplicate: 0.3, partition: 0.01, slow: 0.3 },
+      faults,
       draw: (dice) => {
-        const votes = drawVotes(dice, 12, 70);
-        const { always } = promises(votes);
-        return { cluster: twoPhaseCommit({ votes }), always, eventually: [everybodyDecides(eventually)] };
+        const kind = dice.inTurn(["calm", "rare losses", "cut off", "calm", "wild", "cut off"] as const);
+        const { votes, names } = drawVoters(dice, kind === "calm" ? 40 : 12, 70);
+        const { always, eventually } = everyRule(votes, names);
+        const cluster = twoPhaseCommit({ votes, names, stubborn: dice.happens(0.25) });
+        const asked = { cluster, always, eventually: [...eventually, hasEveryAck] };
+        if (kind === "wild") return asked;
+        // Many participants commit only if messages are faster than any timer, and few of them are lost.
+        const drop = kind === "cut off" ? { [`${dice.oneOf(names)}->coordinator`]: 100 } : 1 / votes.length;
+        if (kind === "calm" && !votes.includes("no")) always.push(nobodyAborts);
+        const some = kind === "calm" ? { ...calm, sleepMs: 0 } : { ...faults, partition: 0, drop };
+        return { ...asked, latency: uniform(0, 0.01), faults: some };
       },
     });
     expect(result).toHold();
@@ -49,7 +44,7 @@ requirement(
 requirement(
   "two nodes never decide differently, even if messages are lost, repeated and reordered without bound",
   { id: "forgetless", points: 5, concept: "2PC", hint: "voters" },
-  ({ explore }) => keepsPromises(explore, 3, "forgetless", { timeouts: 2 }),
+  (tools) => keepsPromises(tools, "forgetless", 2),
 );
 
 requirement(
@@ -62,15 +57,8 @@ requirement(
       [allYes(1), anyLosses] as const,
     ];
     for (const [votes, faults] of searches) {
-      const { always, sometimes: outcomes } = promises(votes);
-      const result = await explore(twoPhaseCommit({ votes }), {
-        network: "multiset",
-        faults,
-        always: [silentOnceAcknowledged("coordinator"), fallsSilent(acks(votes)), ...always],
-        sometimes: outcomes,
-        eventually: [everyDecisionAcknowledged("coordinator")],
-      });
-      expect(result).toHold();
+      const asked = { network: "multiset", faults, ...promises(votes), ...everyRule(votes) } as const;
+      expect(await explore(twoPhaseCommit({ votes }), asked)).toHold();
     }
   },
 );

@@ -1,11 +1,16 @@
 /** The promises that every search of this task demands, and the faults that it adds. */
-import { none, sometimes } from "@workbook/harness";
+import { eventually, type Goal, type Monitor, type NodeId, none, sometimes } from "@workbook/harness";
 import {
   agreement,
   commitNeedsEveryYes,
   everybody,
+  everybodyDecides,
+  everyDecisionAcknowledged,
+  fallsSilent,
   finality,
+  is,
   nobodyCommits,
+  silentOnceAcknowledged,
   tellsOneStory,
 } from "@workbook/properties";
 import type { Vote } from "#given/messages.ts";
@@ -17,17 +22,46 @@ const names = (votes: readonly Vote["vote"][]) => votes.map((_, index) => `p${in
 export const acks = (votes: readonly Vote["vote"][]) => ({ teller: "coordinator", by: names(votes) });
 
 /** Demands of every search: no two nodes decide differently, every vote and decision stands, and the outcome that the votes allow is reached. */
-export function promises(votes: readonly Vote["vote"][]) {
+export function promises(votes: readonly Vote["vote"][], participants = names(votes)) {
   const unanimous = !votes.includes("no");
   return {
     always: [
       agreement,
       finality,
-      unanimous ? commitNeedsEveryYes("coordinator", names(votes)) : nobodyCommits,
+      unanimous ? commitNeedsEveryYes("coordinator", participants) : nobodyCommits,
       tellsOneStory("coordinator"),
       keepsItsPromise,
     ],
     sometimes: [everybody(sometimes, unanimous ? "commit" : "abort")],
+  };
+}
+
+/** The participants from which the coordinator needs an ack. It may leave out one that voted No. */
+const unacknowledged: Monitor<readonly NodeId[]> = {
+  name: "missing acks",
+  watches: ["deliver"],
+  initial: (nodes) => nodes.filter((id) => id !== "coordinator"),
+  observe: (ids, event) => {
+    if (event.kind !== "deliver") return ids;
+    const isDone = is(event.message, { type: "ack" }) || is(event.message, { type: "vote", vote: "no" });
+    return isDone ? ids.filter((id) => id !== event.from) : ids;
+  },
+};
+
+/** The coordinator repeats the decision until it has every ack. */
+export const hasEveryAck: Goal = eventually(
+  "an ack of every participant at the coordinator",
+  unacknowledged,
+  (ids) => ids.length === 0,
+  (ids) => `it has none of ${ids.join(" and ")}`,
+);
+
+/** The same demands, and those on the end of a run: every node decides, every decision is acknowledged, and then all are silent. */
+export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {
+  const silence = [silentOnceAcknowledged("coordinator"), fallsSilent({ ...acks(votes), by: participants })];
+  return {
+    always: [...silence, ...promises(votes, participants).always],
+    eventually: [everyDecisionAcknowledged("coordinator"), everybodyDecides(eventually)],
   };
 }
 

@@ -4,7 +4,7 @@ import { eventually, none, sometimes } from "@workbook/harness";
 import {
   allYes,
   constantVote,
-  drawVotes,
+  drawVoters,
   everybodyDecides,
   everybodyLearnsIfOneCanAnswer,
   nobodyCanAnswer,
@@ -14,13 +14,15 @@ import { expect } from "vitest";
 import { coordinatorRecovery } from "#given/cluster.ts";
 import {
   anyLosses,
-  coordinatorIsGone,
   crash,
   crashAndLoss,
   everyRule,
+  faultless,
+  goneForGood,
   names,
   oneOrTwo,
   promises,
+  rareFaults,
   toldByAPeer,
   twoCrashes,
 } from "../test/demands.ts";
@@ -46,22 +48,12 @@ requirement(
 
 requirement(
   "a participant that is asked again votes as before",
-  {
-    id: "constant-vote",
-    points: 5,
-    concept: "failure recovery",
-    mistake: "ignores-its-log",
-    hint: "the-promise",
-  },
+  { id: "constant-vote", points: 5, concept: "failure recovery", mistake: "ignores-its-log", hint: "the-promise" },
   async ({ explore }) => {
-    for (const votes of oneOrTwo) {
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "forgetless",
-        faults: { ...crash, timeouts: 1 },
-        always: [constantVote, ...promises(votes).always],
-        sometimes: promises(votes).sometimes,
-      });
-      expect(result).toHold();
+    const searches = oneOrTwo.map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } }));
+    for (const { votes, faults } of [...searches, { votes: allYes(1), faults: { ...none, crashes: 4, restarts: 4 } }]) {
+      const asked = { ...promises(votes), always: [constantVote, ...promises(votes).always] };
+      expect(await explore(coordinatorRecovery({ votes }), { network: "forgetless", faults, ...asked })).toHold();
     }
   },
 );
@@ -90,6 +82,10 @@ requirement(
       expect(result).toHold();
       expect(result).toBlock(names(votes));
     }
+    // The coordinator stays down, and a participant has to ask again and again, in whichever of its lives.
+    const faults = { ...none, crashes: { coordinator: 1, p1: 2 }, restarts: { p1: 2 }, drops: 1 };
+    const learns = { faults, eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])] };
+    expect(await explore(coordinatorRecovery({ votes: allYes(2) }), { network: "multiset", ...learns })).toHold();
   },
 );
 
@@ -101,25 +97,20 @@ requirement(
       ...oneOrTwo.flatMap((mixture) => [crashAndLoss, twoCrashes].map((some) => [mixture, some] as const)),
       ...[1, 2].map((participants) => [allYes(participants), anyLosses] as const),
     ]) {
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "multiset",
-        faults,
-        ...promises(votes),
-        eventually: [everybodyDecides(eventually)],
-      });
-      expect(result).toHold();
+      const asked = { faults, ...promises(votes), eventually: [everybodyDecides(eventually)] };
+      expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", ...asked })).toHold();
     }
     const result = await storm({
-      clusters: 40,
+      clusters: 36,
       draw: (dice) => {
-        const votes = drawVotes(dice, 12, 18);
-        const asked = { cluster: coordinatorRecovery({ votes }), always: [...promises(votes).always, ...everyRule] };
-        if (dice.happens(0.7)) return { ...asked, eventually: [everybodyDecides(eventually)] };
-        return {
-          ...asked,
-          ...coordinatorIsGone,
-          eventually: [everybodyLearnsIfOneCanAnswer(eventually, names(votes))],
-        };
+        const kind = dice.inTurn(["calm", "rare", "gone", "gone", "wild", "rare"]);
+        const voters = kind === "calm" ? drawVoters(dice, 40, 70) : drawVoters(dice, 12, 18);
+        const cluster = coordinatorRecovery(voters);
+        if (kind === "calm") return { cluster, ...faultless, ...everyRule(voters, "none") };
+        const faults = kind === "rare" ? rareFaults(voters.votes.length) : {};
+        if (kind !== "gone") return { cluster, ...faults, ...everyRule(voters, "repaired") };
+        const frail = Object.fromEntries(voters.names.map((id) => [id, dice.oneOf([0, 0, 0.2])]));
+        return { cluster, ...goneForGood({ ...frail, coordinator: 0.5 }), ...everyRule(voters, "lasting") };
       },
     });
     expect(result).toHold();

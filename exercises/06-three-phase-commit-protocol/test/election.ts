@@ -103,32 +103,35 @@ export const electionWithoutCoordinator: Always = always<Election>(
 );
 
 interface Leading {
-  /** The nodes that have answered p1 that they are uncertain, and those to which p1 has sent a pre-commit. */
-  readonly uncertain: readonly NodeId[];
-  readonly told: readonly NodeId[];
-  readonly commits?: true;
+  /** The nodes that have answered that they are uncertain, and have neither received a pre-commit nor crashed. */
+  readonly behind: readonly NodeId[];
+  /** The nodes to which a pre-commit was sent, or that have crashed. */
+  readonly excused: readonly NodeId[];
+  readonly hasty?: NodeId;
 }
 
 const leading: Monitor<Leading> = {
   name: "uncertain answers",
-  watches: ["deliver", "send", "decide"],
-  initial: () => ({ uncertain: [], told: [] }),
+  watches: ["deliver", "timer", "wake", "send", "decide", "crash"],
+  initial: () => ({ behind: [], excused: [] }),
   observe: (state, event) => {
-    if (event.node !== "p1" || state.commits) return state;
-    if (event.kind === "deliver" && is(event.message, { type: "stateReply", state: "uncertain" }))
-      return { ...state, uncertain: [...state.uncertain, event.from] };
-    if (event.kind === "send" && is(event.message, { type: "preCommit" }))
-      return { ...state, told: [...state.told, event.to] };
-    return outcomeOf(event) === "commit" ? { ...state, commits: true } : state;
+    const { kind, node } = event;
+    const { behind, excused } = state;
+    // When a timer fires, every pre-commit has arrived. A shortened run may leave that out.
+    if (kind === "timer" || kind === "wake") return { excused, behind: behind.filter((id) => !excused.includes(id)) };
+    if (kind === "crash" || (kind === "deliver" && is(event.message, { type: "preCommit" })))
+      return { behind: behind.filter((id) => id !== node), excused: [...excused, node] };
+    if (kind === "deliver" && is(event.message, { type: "stateReply", state: "uncertain" }))
+      return excused.includes(event.from) ? state : { excused, behind: [...behind, event.from] };
+    if (kind === "send" && is(event.message, { type: "preCommit" })) return { behind, excused: [...excused, event.to] };
+    return behind.length > 0 && outcomeOf(event) === "commit" ? { ...state, hasty: node } : state;
   },
 };
 
-/** TR4 for a leader p1 among scripted nodes, which never crash and never ask. */
+/** TR4 for a leader among scripted nodes, which never ask and never restart. */
 export const uncertainArePreCommitted: Always = always(
   "TR4 pre-commits first",
   leading,
-  ({ uncertain, told, commits }) => {
-    const behind = commits && uncertain.find((id) => !told.includes(id));
-    return behind && `p1 commits, although ${behind} has answered uncertain and was sent no pre-commit`;
-  },
+  ({ behind, hasty }) =>
+    hasty && `${hasty} commits, although ${behind[0]} has answered uncertain and has received no pre-commit`,
 );

@@ -10,7 +10,6 @@ import {
   everybodyDecides,
   everybodyUpDecides,
   everybodyUpDecidesButForTotalFailure,
-  everyRequestAnswered,
   finality,
   is,
   messagesAtMost,
@@ -23,10 +22,18 @@ import {
 } from "@workbook/properties";
 import { expect } from "vitest";
 import { follower, oneAfterAnother, termination, threePhaseCommit } from "#given/cluster.ts";
-import type { State } from "#given/messages.ts";
 import { abortsAtOnce } from "./aborts-at-once.ts";
 import { asksNoMore } from "./asks-no-more.ts";
-import { bound, network, promises, stillKnows, whoeverIsLeft, whoIsFreeAborts } from "./demands.ts";
+import {
+  answersEveryQuestion,
+  bound,
+  network,
+  promises,
+  situations,
+  stillKnows,
+  whoeverIsLeft,
+  whoIsFreeAborts,
+} from "./demands.ts";
 import { electionRules } from "./election.ts";
 import { stableInTime } from "./stable-in-time.ts";
 
@@ -96,10 +103,6 @@ requirement(
   },
 );
 
-/** A participant that has never crashed tells its state whenever it is asked, also when it has decided. */
-const answersEveryQuestion = (node: string) =>
-  everyRequestAnswered({ node, request: "stateRequest", answer: "stateReply" });
-
 /** The coordinator is down and has not decided, and all participants have decided this outcome. */
 function withoutIt(outcome: "commit" | "abort") {
   return sometimes(`every participant's ${outcome} without the coordinator`, ({ nodes }) =>
@@ -108,19 +111,6 @@ function withoutIt(outcome: "commit" | "abort") {
     ),
   );
 }
-
-/** The state of p1, the states of the others, and the outcome that the four rules demand. */
-const rules: { own: "uncertain" | "preCommitted"; others: State[]; outcome: "commit" | "abort" }[] = [
-  { own: "uncertain", others: ["aborted", "uncertain"], outcome: "abort" },
-  { own: "uncertain", others: ["uncertain", "aborted"], outcome: "abort" },
-  { own: "preCommitted", others: ["committed", "preCommitted"], outcome: "commit" },
-  { own: "preCommitted", others: ["preCommitted", "committed"], outcome: "commit" },
-  { own: "uncertain", others: ["uncertain", "uncertain"], outcome: "abort" },
-  { own: "uncertain", others: ["preCommitted", "uncertain"], outcome: "commit" },
-  { own: "uncertain", others: ["uncertain", "preCommitted"], outcome: "commit" },
-  { own: "preCommitted", others: ["uncertain", "uncertain"], outcome: "commit" },
-  { own: "preCommitted", others: ["preCommitted", "preCommitted"], outcome: "commit" },
-];
 
 requirement(
   "the leader decides by the four termination rules",
@@ -132,7 +122,7 @@ requirement(
     hint: "termination",
   },
   async ({ explore }) => {
-    for (const { own, others, outcome } of rules) {
+    for (const { own, others, outcome } of situations) {
       const uncertain = ["p2", "p3"].filter((_, index) => others[index] === "uncertain");
       // A leader tells its decision. A participant that takes over a decision need not.
       const leads = !others.includes("committed") && !others.includes("aborted");

@@ -114,6 +114,8 @@ export {
 export { commitPoint, forcedWritesAtMost, logHoldsAtMost, promisesAreStable } from "./stable-storage.ts";
 export { decidesWithoutTimeout, preCommitSettles, preCommitsFirst, threeRounds } from "./three-phase.ts";
 export {
+  answersOnceDecided,
+  asksEveryNode,
   everybodyLearnsIfOneCanAnswer,
   everyInquiryAnswered,
   nobodyCanAnswer,
@@ -126,8 +128,9 @@ export {
   assignmentsUpTo,
   commitNeedsEveryYes,
   constantVote,
-  drawVotes,
+  drawVoters,
   mixtures,
+  type Voters,
   type Votes,
   votesCast,
   type YesOrNo,

@@ -51,7 +51,7 @@ interface Knowledge {
   /** Nodes that have a record on stable storage. */
   readonly remembering: readonly NodeId[];
   readonly votedYes: readonly NodeId[];
-  /** Nodes that voted Yes, and have been told a decision that is not on stable storage yet. */
+  /** Nodes that may have voted Yes, and have been told a decision that is not on stable storage yet. */
   readonly forgetful: readonly NodeId[];
   /** Nodes that have decided, and have not forgotten it. */
   readonly decided: readonly NodeId[];
@@ -72,7 +72,9 @@ const knowledge: Monitor<Knowledge> = {
     if (kind === "send" && is(event.message, { type: "vote", vote: "yes" }))
       return { ...state, votedYes: joined(state.votedYes, node) };
     const isNews = kind === "deliver" && is(event.message, { type: "decision" }) && !state.decided.includes(node);
-    return isNews && state.votedYes.includes(node) ? { ...state, forgetful: joined(state.forgetful, node) } : state;
+    // A node that has forced its promise is bound by it, even if it crashed before its Yes left.
+    const isBound = state.votedYes.includes(node) || state.remembering.includes(node);
+    return isNews && isBound ? { ...state, forgetful: joined(state.forgetful, node) } : state;
   },
 };
 
@@ -121,26 +123,83 @@ interface Inquiries {
   readonly owing: readonly string[];
 }
 
-const inquiries: Monitor<Inquiries> = {
-  name: "inquiries",
-  watches: ["crash", "decide", "deliver", "send"],
-  initial: () => ({ knowing: [], owing: [] }),
-  observe: (state, event) => {
-    const { kind, node } = event;
-    const { knowing, owing } = state;
-    if (kind === "decide") return knowing.includes(node) ? state : { ...state, knowing: joined(knowing, node) };
-    if (kind === "crash")
-      return { knowing: without(knowing, node), owing: owing.filter((one) => !one.startsWith(`${node} `)) };
-    if (kind === "deliver" && knowing.includes(node) && is(event.message, { type: "inquiry" }))
-      return { ...state, owing: joined(owing, `${node} ${event.from}`) };
-    const answers = kind === "send" && owing.length > 0 && is(event.message, { type: "decision" });
-    return answers ? { ...state, owing: without(owing, `${node} ${event.to}`) } : state;
-  },
-};
+/**
+ * A node that has decided answers every question, repeated ones too. A crash excuses it.
+ *
+ * @param question the type of message that asks for the decision
+ * @param answers the types of messages that can tell it
+ */
+export function answersOnceDecided(question: string, answers: readonly string[]): Goal {
+  const inquiries: Monitor<Inquiries> = {
+    name: "inquiries",
+    watches: ["crash", "decide", "deliver", "send"],
+    initial: () => ({ knowing: [], owing: [] }),
+    observe: (state, event) => {
+      const { kind, node } = event;
+      const { knowing, owing } = state;
+      if (kind === "decide") return knowing.includes(node) ? state : { ...state, knowing: joined(knowing, node) };
+      if (kind === "crash")
+        return { knowing: without(knowing, node), owing: owing.filter((one) => !one.startsWith(`${node} `)) };
+      if (kind === "deliver" && is(event.message, { type: question }) && knowing.includes(node))
+        return { ...state, owing: joined(owing, `${node} ${event.from}`) };
+      const tells = kind === "send" && owing.length > 0 && answers.some((type) => is(event.message, { type }));
+      return tells ? { ...state, owing: without(owing, `${node} ${event.to}`) } : state;
+    },
+  };
+  const name = `the answer to every ${question} that reached a node that knows the decision`;
+  return eventually(name, inquiries, ({ owing }) => owing.length === 0);
+}
 
-/** A node that has decided answers every inquiry, repeated ones too. A crash excuses it. */
-export const everyInquiryAnswered: Goal = eventually(
-  "the answer to every inquiry that reached a node that knows the decision",
-  inquiries,
-  ({ owing }) => owing.length === 0,
-);
+/** A node that has decided answers every `inquiry` with a `decision`. */
+export const everyInquiryAnswered: Goal = answersOnceDecided("inquiry", ["decision"]);
+
+/** The nodes that ask, and their freedom. */
+interface Asking {
+  readonly askers: readonly NodeId[];
+  /** Types of messages that are answered like the question. */
+  readonly orElse?: readonly string[];
+  /** Nodes that tell the decision without being asked. */
+  readonly mayLeaveOut?: readonly NodeId[];
+}
+
+/** The questions of one node since it last had asked every other node. */
+interface Round {
+  readonly unasked: readonly NodeId[];
+  readonly questions: number;
+}
+
+interface Rounds {
+  readonly nodes: readonly NodeId[];
+  readonly rounds: Readonly<Record<NodeId, Round | undefined>>;
+  readonly broken?: string;
+}
+
+/** A node may ask the others in any order, and some of them more often than others: up to this many times, on average. */
+const mostQuestionsEach = 8;
+
+/**
+ * A node that asks again and again leaves no other node out. That one may be the only node that is up and knows the decision.
+ *
+ * @param question the type of message that asks for the decision
+ */
+export function asksEveryNode(question: string, { askers, orElse = [], mayLeaveOut = [] }: Asking): Always {
+  const monitor: Monitor<Rounds> = {
+    name: "rounds of questions",
+    watches: ["crash", "send"],
+    initial: (nodes) => ({ nodes: nodes.filter((id) => !mayLeaveOut.includes(id)), rounds: {} }),
+    observe: (state, event) => {
+      const { node } = event;
+      const withRound = (round?: Round) => ({ ...state, rounds: { ...state.rounds, [node]: round } });
+      if (event.kind !== "send") return withRound();
+      const asks = is(event.message, { type: question });
+      if (!(asks || orElse.some((type) => is(event.message, { type }))) || !askers.includes(node)) return state;
+      const before = state.rounds[node] ?? { unasked: without(state.nodes, node), questions: 0 };
+      const round = { unasked: without(before.unasked, event.to), questions: before.questions + Number(asks) };
+      if (round.unasked.length === 0) return withRound();
+      const asked = state.nodes.length - 1 - round.unasked.length + mayLeaveOut.length;
+      if (round.questions <= mostQuestionsEach * Math.max(1, asked)) return withRound(round);
+      return { ...state, broken: `${node} sends its ${question} again and again, but not to ${round.unasked[0]}` };
+    },
+  };
+  return always("asks every node", monitor, ({ broken }) => broken);
+}
