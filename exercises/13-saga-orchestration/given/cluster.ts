@@ -60,7 +60,7 @@ export const restlessRush = defineCluster(
     return {
       nodes: {
         crowd: (ctx) => new RestlessCrowd(ctx, sagasOf(fates), everyMs),
-        orchestrator: timed((ctx) => new Orchestrator(ctx, "operator")),
+        orchestrator: (ctx) => new Orchestrator(timed(ctx), "operator"),
         inventory: service,
         payment: service,
         shipping: service,

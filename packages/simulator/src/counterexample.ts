@@ -47,7 +47,7 @@ async function shrunk(
   const script = found.moves.slice(0, brokeAtEnd ? found.beforeHealing : found.moves.length);
   const retry = async (moves: Recording["moves"]) => {
     if (spent > (options.shrinkingEvents ?? shrinkingEvents) || options.signal?.aborted) return undefined;
-    const again = await sampler.replay(seed, moves, brokeAtEnd);
+    const again = await sampler.replayInTime(seed, moves, brokeAtEnd);
     spent += again.sample.events;
     const { property = "" } = again.sample.broken ?? {};
     const alike = property === broken?.property || (claims.has(property) && claims.has(broken?.property ?? ""));

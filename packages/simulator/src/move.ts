@@ -1,5 +1,13 @@
 /** Moves: choices of a run in a form that works in another run, where messages have other numbers. */
-import { type CallId, type Choice, canonical, type Envelope, type NodeId, timerKey } from "@workbook/harness";
+import {
+  type CallId,
+  type Choice,
+  canonical,
+  type Envelope,
+  type NodeId,
+  type PendingTimer,
+  timerKey,
+} from "@workbook/harness";
 import { canHappen, isNodeEvent, type MessageInFlight, type ModelNode } from "@workbook/harness/internal";
 import type { Recorder, SimulatedCluster } from "./simulated-cluster.ts";
 
@@ -20,7 +28,7 @@ export function isPlainStart({ choice }: Move): boolean {
 }
 
 /** Tolerance for the time of a message in milliseconds, since moments are rounded sums of durations. */
-const rounding = 0.01;
+export const rounding = 0.01;
 
 /** The shortest and the longest time that a message may take, in milliseconds. */
 export interface Span {
@@ -68,10 +76,17 @@ function performOnNode(cluster: SimulatedCluster, choice: OnNode, node: ModelNod
     const call = repeatedCall(node, choice.call);
     return call === undefined ? undefined : cluster.retransmit(node, call);
   }
-  const { timers } = node.local;
-  const same = node.local.timerOf(timerKey(choice));
-  const timer = same ?? timers.find(({ input }) => input.kind === choice.kind && input.kind !== "timer");
+  const timer = timerEndedBy(cluster, choice);
   return timer && cluster.expire(node, timer);
+}
+
+/** The timer that a choice ends, if it can: this very one, or else another sleep or timeout. */
+export function timerEndedBy({ model }: SimulatedCluster, choice: Choice): PendingTimer | undefined {
+  if (choice.kind !== "timer" && choice.kind !== "wake" && choice.kind !== "expire") return undefined;
+  const { status, local } = model.node(choice.node);
+  if (status !== "up") return undefined;
+  const isAlike = ({ input }: PendingTimer) => input.kind === choice.kind && input.kind !== "timer";
+  return local.timerOf(timerKey(choice)) ?? local.timers.find(isAlike);
 }
 
 /** A pending call without a request or reply in flight: this one, or else any. */

@@ -1,8 +1,8 @@
 /** Samples: runs of single seeds, and their results. */
 import type { Cluster, Effect, NodeId, Observed } from "@workbook/harness";
-import type { ModelNode } from "@workbook/harness/internal";
+import type { MessageInFlight, ModelNode } from "@workbook/harness/internal";
 import { type FaultCounts, isPossible, slowness } from "./fault-injector.ts";
-import { type Move, perform, recorderInto, type Span } from "./move.ts";
+import { type Move, perform, recorderInto, rounding, type Span, timerEndedBy } from "./move.ts";
 import { type Broken, type Ending, type Observer, type Properties, PropertyChecker } from "./property-checker.ts";
 import { spanOf } from "./random-numbers.ts";
 import { type RunParts, SimulatedRun } from "./simulated-run.ts";
@@ -73,6 +73,11 @@ export class Sampler {
   /** Runs a script, and records the moves that were possible. */
   replay(seed: number, script: readonly Move[], heals: boolean): Promise<Recording> {
     return this.recording(seed, (parts) => new ScriptedRun(parts, script, heals));
+  }
+
+  /** Runs a script from which moves are left out. The run stops where the simulation could not have made it. */
+  replayInTime(seed: number, script: readonly Move[], heals: boolean): Promise<Recording> {
+    return this.recording(seed, (parts) => new TimelyRun(parts, script, heals));
   }
 
   private async breathe(): Promise<boolean> {
@@ -165,7 +170,7 @@ class ScriptedRun extends SimulatedRun {
   private readonly heals: boolean;
   private readonly span: Span;
   /** True if messages can be lost. */
-  private readonly loses: boolean;
+  protected readonly loses: boolean;
   private current: Move | undefined;
 
   /** @param heals continues after the script with the healing phase */
@@ -184,6 +189,7 @@ class ScriptedRun extends SimulatedRun {
   override async run(): Promise<Ending> {
     for (const move of this.script) {
       if (this.stopped) return this.stopped;
+      if (!this.prepare(move)) return "stopped";
       this.events++;
       this.current = move;
       const happening = perform(this.cluster, move, this.span);
@@ -196,13 +202,23 @@ class ScriptedRun extends SimulatedRun {
     return this.goOn();
   }
 
+  /** Returns false if no run can go on with this move. */
+  protected prepare(_move: Move): boolean {
+    return true;
+  }
+
+  /** The messages that are still in flight after the longest time that a message may take. */
+  protected get overdue(): MessageInFlight[] {
+    const { cluster } = this;
+    return [...cluster.model.flight.all()].filter((message) => cluster.ageOf(message) > this.span.toMs + rounding);
+  }
+
   /**
    * Loses the messages that are overdue because their delivery was left out of the script. Returns false if messages cannot be lost, since
    * then there is no such run.
    */
   private loseOverdue(): boolean {
-    const { cluster } = this;
-    const overdue = [...cluster.model.flight.all()].filter((message) => cluster.ageOf(message) > this.span.toMs);
+    const { overdue } = this;
     if (overdue.length > 0 && !this.loses) return false;
     for (const message of overdue) this.cluster.drop(message);
     return true;
@@ -217,5 +233,17 @@ class ScriptedRun extends SimulatedRun {
     const choice = this.current?.choice;
     const wanted = choice?.kind === "crash" ? choice.survivors : choice && "crash" in choice && choice.crash?.survivors;
     return Math.min(unforced, wanted || 0);
+  }
+}
+
+/** A run of a script in which no timer ends early, and none overtakes a message that can be neither lost nor late. */
+class TimelyRun extends ScriptedRun {
+  protected override prepare({ choice }: Move): boolean {
+    const { cluster } = this;
+    const timer = timerEndedBy(cluster, choice);
+    if (!timer) return true;
+    const at = Math.max(cluster.now, choice.at ?? 0);
+    cluster.now = timer.deadline > at + rounding ? timer.deadline : at;
+    return this.loses || this.overdue.length === 0;
   }
 }
