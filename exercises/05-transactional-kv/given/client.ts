@@ -35,10 +35,6 @@ export type Shown =
   /** The client has nothing more to do. */
   | { readonly type: "over" };
 
-function withValue(step: Step, name: string): Step {
-  return step.kind === "write" && step.value === "" ? { ...step, value: name } : step;
-}
-
 /** The settings of a client. */
 export interface ClientSettings {
   readonly shards: ShardMap;
@@ -49,6 +45,8 @@ export interface ClientSettings {
   readonly attempts: number;
   /** The node that the client tells when it has nothing more to do. */
   readonly tells?: NodeId;
+  /** The number of the client. When left out, it is the number in the client's name. */
+  readonly number?: number;
 }
 
 /** One client. */
@@ -88,7 +86,9 @@ export class Client implements Node<ToClient> {
     this.tx = this.nameOf();
     this.began = this.now() + this.fraction;
     if (this.attempt === 0) this.age = this.ageAtBirth();
-    this.steps = this.plan.steps.map((step, op) => withValue(step, `${this.tx}/${op}`));
+    this.steps = this.plan.steps.map((step, op) => {
+      return step.kind === "write" && step.value === "" ? { ...step, value: this.valueAt(op) } : step;
+    });
     this.op = 0;
     this.found = [];
     this.tickets = {};
@@ -109,6 +109,11 @@ export class Client implements Node<ToClient> {
     return `${this.ctx.id}.${this.nth + 1}.${this.attempt + 1}`;
   }
 
+  /** A value for a write of this attempt. No other write of the key has the same value. */
+  protected valueAt(op: number): string {
+    return `${this.tx}/${op}`;
+  }
+
   /** The time in milliseconds. It stands still where the checker tries every schedule: a running clock would make endless new states. */
   protected now(): number {
     return 0;
@@ -116,7 +121,7 @@ export class Client implements Node<ToClient> {
 
   /** A fraction of a millisecond that differs between clients, so that no two transactions begin at the same time. */
   private get fraction(): number {
-    return Number(this.ctx.id.replace(/\D/g, "")) / 1000;
+    return (this.settings.number ?? Number(this.ctx.id.replace(/\D/g, ""))) / 1000;
   }
 
   /** The age of a transaction whose first attempt begins. */

@@ -4,9 +4,9 @@ import { Shard } from "#submission/shard.ts";
 import { TransactionManager } from "#submission/transaction-manager.ts";
 import { Client, type ClientSettings } from "./client.ts";
 import { LastClient } from "./last-client.ts";
-import { BusyClient, LateReader } from "./load.ts";
+import { BusyClient, LateReader, type Load } from "./load.ts";
 import { plansOf } from "./plan.ts";
-import { manyShards, type ShardMap, twoShards } from "./shard-map.ts";
+import { lookalikeNode, lookalikeShards, manyShards, type ShardMap, twoShards } from "./shard-map.ts";
 
 const manager = "manager";
 
@@ -66,15 +66,17 @@ const lastClient =
 /** A busy store: clients c1, c2, and so on, each with `each` transactions. */
 export const busyStore = defineCluster(
   "busy-store",
-  ({ clients, each, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs }: BusyStore) => {
-    const shards = manyShards(count, keysEach);
-    const load = { each, looksBack };
-    const busy: NodeFactory = (ctx) => new BusyClient(ctx, { shards, manager, attempts: 20 }, load);
-    const names = Array.from({ length: clients }, (_, index) => `c${index + 1}`);
+  ({ clients, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs, ...load }: BusyStore) => {
+    const shards = (load.lookalikes ? lookalikeShards : manyShards)(count, keysEach);
+    const busy = Array.from({ length: clients }, (_, index): [NodeId, NodeFactory] => {
+      const settings = { shards, manager, attempts: 20, number: index + 1 };
+      const id = load.lookalikes ? lookalikeNode("c", index) : `c${index + 1}`;
+      return [id, (ctx) => new BusyClient(ctx, settings, { ...load, looksBack })];
+    });
     const reader = { reader: (ctx: Client["ctx"]) => new LateReader(ctx, { shards, manager }, readsAtMs ?? 0) };
     return {
       nodes: {
-        ...Object.fromEntries(names.map((id) => [id, busy])),
+        ...Object.fromEntries(busy),
         ...(readsAtMs === undefined ? {} : reader),
         ...yours(shards),
       },
@@ -84,9 +86,10 @@ export const busyStore = defineCluster(
 );
 
 /** The size of a busy store. */
-type BusyStore = {
+type BusyStore = Pick<Load, "each" | "long" | "readsOnly"> & {
   readonly clients: number;
-  readonly each: number;
+  /** True if the names of clients and shards look alike, and so do keys and values. */
+  readonly lookalikes?: boolean;
   /** The number of shards: 3 when left out. */
   readonly shards?: number;
   /** The number of keys of each shard: 4 when left out. */

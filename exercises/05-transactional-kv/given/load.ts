@@ -1,5 +1,5 @@
-/** A client with many transactions of a few operations each. Most transactions read a key before they write it. */
-import type { NodeId } from "@workbook/harness";
+/** A client with many transactions. Most transactions read a key before they write it. */
+import { lookalike, type NodeId } from "@workbook/harness";
 import { Client, type ClientSettings } from "./client.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { ShardMap } from "./shard-map.ts";
@@ -10,6 +10,12 @@ export interface Load {
   readonly each: number;
   /** True if the client reads every key at its end, after the message `quiet`. */
   readonly looksBack: boolean;
+  /** About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask for the commit. */
+  readonly long?: number;
+  /** True if no transaction writes. */
+  readonly readsOnly?: boolean;
+  /** True if the values look alike, and a few are empty. */
+  readonly lookalikes?: boolean;
 }
 
 /** No node crashes any more. The client ends its current transaction, begins no other of its load, and reads every key. */
@@ -21,13 +27,16 @@ export interface Quiet {
 export class BusyClient extends Client {
   /** The number of the last transaction, which reads every key and waits for the message `quiet`. */
   readonly lookBack: number | undefined;
+  readonly lookalikes: boolean;
   isQuiet = false;
   rests = false;
 
-  constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, { each, looksBack }: Load) {
-    const plans = anyPlans(each, settings.shards, () => ctx.random());
+  constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
+    const { each, looksBack, lookalikes = false } = load;
+    const plans = anyPlans(load, settings.shards, () => ctx.random());
     super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards)] : plans });
     this.lookBack = looksBack ? each : undefined;
+    this.lookalikes = lookalikes;
   }
 
   override begin(): void {
@@ -44,6 +53,17 @@ export class BusyClient extends Client {
   onQuiet(_from: NodeId, _message: Quiet): void {
     this.isQuiet = true;
     if (this.rests) this.begin();
+  }
+
+  /** Only the n-th transaction of the first client can empty the n-th key, so this value has one writer, too. */
+  protected override valueAt(op: number): string {
+    if (!this.lookalikes) return super.valueAt(op);
+    const { steps } = this.plan!;
+    const { key } = steps[op]!;
+    const isOwn =
+      this.settings.number === 1 && this.attempt === 0 && key === Object.values(this.settings.shards).flat()[this.nth];
+    if (isOwn && op === steps.findLastIndex((step) => step.kind === "write" && step.key === key)) return "";
+    return `${lookalike("v", this.nth + op)}\n${this.tx}`;
   }
 
   protected override now(): number {
@@ -82,9 +102,23 @@ export class LateReader extends BusyClient {
   }
 }
 
-/** Draws `count` transactions at random. */
-function anyPlans(count: number, shards: ShardMap, random: () => number): Plan[] {
-  return Array.from({ length: count }, () => anyPlan(Object.values(shards).flat(), random));
+/** Draws the transactions of a client at random. */
+function anyPlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () => number): Plan[] {
+  const keys = Object.values(shards).flat();
+  return Array.from({ length: each }, () => {
+    const plan = long && random() < 0.5 ? longPlan(long, keys, random) : anyPlan(keys, random);
+    const steps = readsOnly ? plan.steps.map(({ key }) => read(key)) : plan.steps;
+    return { steps, end: long ? "commit" : plan.end };
+  });
+}
+
+/** A transaction that goes through the keys twice: first it mostly reads or mostly writes, and then it comes back to some of them. */
+function longPlan(length: number, keys: readonly string[], random: () => number): Plan {
+  const chosen = shuffled(keys, random).slice(0, length);
+  const most = random() < 0.5 ? 0.22 : 1;
+  const first = chosen.flatMap((key) => stepsWith(key, most * random()));
+  const again = Array.from({ length }, () => chosen[Math.floor(chosen.length * random())]!);
+  return { steps: [...first, ...again.flatMap((key) => stepsWith(key, random() ** 2))], end: "commit" };
 }
 
 function anyPlan(keys: readonly string[], random: () => number): Plan {

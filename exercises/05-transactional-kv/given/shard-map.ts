@@ -1,5 +1,5 @@
 /** The placement of keys on shards. */
-import type { NodeId } from "@workbook/harness";
+import { lookalike, type NodeId } from "@workbook/harness";
 
 /** The keys of each shard. */
 export type ShardMap = Readonly<Record<NodeId, readonly string[]>>;
@@ -12,6 +12,17 @@ export function manyShards(count: number, keysEach: number): ShardMap {
   const keys = (shard: string) => Array.from({ length: keysEach }, (_, index) => `${shard.toLowerCase()}${index + 1}`);
   const names = Array.from({ length: count }, (_, index) => String.fromCharCode(65 + index));
   return Object.fromEntries(names.map((shard) => [shard, keys(shard)]));
+}
+
+/** A name for a node that looks like those of its neighbours. It has only letters, digits and dots. */
+export function lookalikeNode(stem: string, index: number): NodeId {
+  return encodeURIComponent(lookalike(stem, index)).replace(/[-%]/g, ".");
+}
+
+/** Makes `count` shards with `keysEach` keys each. The names of the shards look alike, and so do the keys. */
+export function lookalikeShards(count: number, keysEach: number): ShardMap {
+  const keys = (shard: number) => Array.from({ length: keysEach }, (_, key) => lookalike("k", shard * keysEach + key));
+  return Object.fromEntries(Array.from({ length: count }, (_, shard) => [lookalikeNode("s", shard), keys(shard)]));
 }
 
 /** The shard that holds a key. */

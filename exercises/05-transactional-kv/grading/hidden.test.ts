@@ -1,11 +1,17 @@
 /** Further anomalies, lost messages, and a busy store. */
 import { requirement } from "@workbook/grading";
-import { eventually } from "@workbook/harness";
+import type { Dice } from "@workbook/simulator";
 import { expect } from "vitest";
-import { busyStore } from "#given/cluster.ts";
-import { allAreOver, manyCommit, strictlySerializable } from "../test/history.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
-import { crashLoops, restlessClients, rushHour, weather } from "../test/weather.ts";
+import {
+  anyStore,
+  crashLoops,
+  loneClient,
+  longTransactions,
+  restlessClients,
+  rushHour,
+  weather,
+} from "../test/weather.ts";
 
 requirement(
   "no aborted read (G1a): a committed transaction has read no value of an aborted one",
@@ -34,16 +40,17 @@ requirement(
       await serializable(tools, { transactions: "w x 1, w y 1", faults });
     await serializable(tools, { transactions: "w x 1, w y 1 | w y 2, w x 2", faults: { drops: 1 } });
     await serializable(tools, { transactions: "w x 1 | w z 2", last: "r z" });
-    // In a search, a timer of the shard can end every wait. With real times, a wait for a lock that is never released does not end.
-    const result = await tools.simulate(busyStore({ clients: 6, each: 16, shards: 1 }), {
-      seeds: 40,
-      ...restlessClients(6),
-      always: [strictlySerializable],
-      eventually: [allAreOver(eventually, 6)],
-    });
-    expect(result).toHold();
   },
 );
+
+const [reader, writer] = [(dice: Dice) => loneClient(dice, true), (dice: Dice) => loneClient(dice, false)];
+const manyKeys = (dice: Dice) => longTransactions(dice, "keys");
+const manyShards = (dice: Dice) => longTransactions(dice, "shards");
+
+/** The stores that take turns: of ordinary size, as crowds, and as crowds that outgrow a number in the code. */
+const ordinary = [anyStore, restlessClients, anyStore, anyStore, rushHour, manyKeys, anyStore, reader, writer];
+const crowds = [crashLoops, manyKeys, crashLoops, manyShards];
+const oversized = [manyKeys, reader, writer, manyShards, rushHour, rushHour, rushHour, rushHour];
 
 requirement(
   "two hundred transactions of five clients on three shards, in bad weather, are strictly serializable",
@@ -55,22 +62,7 @@ requirement(
     hint: "what-has-ended",
   },
   async ({ storm }) => {
-    const result = await storm({
-      clusters: 16,
-      ...weather,
-      faults: { ...weather.faults, crash: 0.02, drop: 0.1 },
-      draw: (dice) => {
-        if (dice.isCrowd && dice.oversize === 0) return crashLoops;
-        if (dice.isCrowd || dice.inTurn([false, false, false, false, true])) return rushHour(dice);
-        const [clients, each, shards] = [dice.size(5), dice.size(40), dice.size(3)];
-        return {
-          // A shard that waits in silence for a decision keeps its locks, and the last reader never commits.
-          cluster: busyStore({ clients, each, shards, readsAtMs: weather.stormMs }),
-          always: [strictlySerializable],
-          eventually: [allAreOver(eventually, clients + 1), manyCommit(eventually, (clients * each) / 2 - 10)],
-        };
-      },
-    });
-    expect(result).toHold();
+    const draw = (dice: Dice) => dice.inTurn(dice.oversize > 0 ? oversized : dice.isCrowd ? crowds : ordinary)(dice);
+    expect(await storm({ clusters: 20, ...weather, draw })).toHold();
   },
 );

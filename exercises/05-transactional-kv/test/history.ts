@@ -1,8 +1,8 @@
 /** Properties of the history of the transactions. */
 import { type Always, always, type Goal, lasting, type Monitor } from "@workbook/harness";
-import { checkIsolation, fieldOf, fieldsOf } from "@workbook/properties";
+import { checkIsolation, fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import { historyOf, type Seen, seen } from "#given/history.ts";
-import type { Value } from "#given/messages.ts";
+import type { Decided, Outcome, Value, Write } from "#given/messages.ts";
 
 /** The gravest anomaly, as a sentence that begins with its name. */
 function anomalyIn(state: Seen): string | undefined {
@@ -15,6 +15,30 @@ function anomalyIn(state: Seen): string | undefined {
  * disappears from a history, so a long run is judged once, at its end.
  */
 export const strictlySerializable: Always = lasting(always("strict serializability", seen, anomalyIn));
+
+/** The manager's first answer about each transaction that writes, and the first transaction about which it changed its answer. */
+interface Answers {
+  readonly first: PersistentRecord<string>;
+  readonly changed?: string;
+}
+
+const answers: Monitor<Answers> = {
+  name: "the manager's answers",
+  watches: ["send"],
+  initial: () => ({ first: noFields }),
+  observe: (before, event) => {
+    if (event.kind !== "send" || before.changed) return before;
+    const message = event.message as unknown as Write | Outcome | Decided;
+    if (message.type !== "write" && message.type !== "outcome" && message.type !== "decision") return before;
+    const [first, now] = [fieldOf(before.first, message.tx), message.type === "write" ? "none" : message.decision];
+    if (now === "none" ? first !== undefined : first === undefined || first === now) return before;
+    if (first === undefined || first === "none") return { first: withField(before.first, message.tx, now) };
+    return { ...before, changed: `the manager first said ${first} about ${message.tx}, and then ${now}` };
+  },
+};
+
+/** Rule 6: the manager gives the same answer every time. It may forget only the commit of a transaction that has written nothing. */
+export const oneAnswer: Always = always("one answer", answers, ({ changed }) => changed);
 
 type MakeGoal = (name: string, monitor: Monitor<Seen>, reached: (state: Seen) => boolean) => Goal;
 

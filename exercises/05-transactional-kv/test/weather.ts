@@ -1,17 +1,17 @@
-/** The busy store's network and its faults. */
+/** Busy stores of several kinds, with their networks and faults. */
 import { eventually } from "@workbook/harness";
 import { calm, constant, type Dice, exponential, logNormal, type SimulationConfig, uniform } from "@workbook/simulator";
 import { busyStore } from "#given/cluster.ts";
-import { allAreOver, strictlySerializable } from "./history.ts";
+import { allAreOver, forcesNothing, manyCommit, oneAnswer, strictlySerializable } from "./history.ts";
 
-const crash = 0.002;
+const always = [strictlySerializable, oneAnswer];
 
 /** Most messages take some milliseconds, and a few take very long. Any node may crash, and parts of the network fail. */
 export const weather = {
   latency: logNormal(8, 120),
   faults: {
-    crash,
-    drop: 0.02,
+    crash: 0.02,
+    drop: 0.1,
     duplicate: 0.02,
     partition: 0.0002,
     slow: 0.1,
@@ -20,14 +20,52 @@ export const weather = {
   stormMs: 10_000,
 } satisfies SimulationConfig;
 
+/** A store of any size. A shard that waits in silence for a decision keeps its locks, and the last reader never commits. */
+export function anyStore(dice: Dice) {
+  const [clients, each, shards, lookalikes] = [dice.size(5), dice.size(40), dice.size(3), dice.happens(0.5)];
+  return {
+    cluster: busyStore({ clients, each, shards, lookalikes, readsAtMs: weather.stormMs }),
+    always,
+    eventually: [allAreOver(eventually, clients + 1), manyCommit(eventually, (clients * each) / 2 - 10)],
+  };
+}
+
 /** Twelve clients, whose shards restart many times between two steps of one transaction. */
-export const crashLoops = {
-  cluster: busyStore({ clients: 12, each: 6, shards: 2 }),
-  latency: weather.latency,
-  faults: { ...weather.faults, crash: { A: 0.03, B: 0.03 }, relapse: 0.7, outage: constant(2) },
-  always: [strictlySerializable],
-  eventually: [allAreOver(eventually, 12)],
-};
+export function crashLoops() {
+  return {
+    cluster: busyStore({ clients: 12, each: 6, shards: 2 }),
+    latency: weather.latency,
+    faults: { ...weather.faults, crash: { A: 0.03, B: 0.03 }, drop: 0.02, relapse: 0.7, outage: constant(2) },
+    always,
+    eventually: [allAreOver(eventually, 12)],
+  };
+}
+
+/** Long transactions, on many keys of one shard or on many shards. A copy of an operation can come many operations later. */
+export function longTransactions(dice: Dice, many: "keys" | "shards") {
+  const long = Math.min(dice.size(24, 40), many === "keys" ? 300 : 80);
+  const [shards, keysEach] = many === "keys" ? [1, long] : [long, 1];
+  return {
+    cluster: busyStore({ clients: 3, each: 4, shards, keysEach, long, lookalikes: true, readsAtMs: 2_000 }),
+    latency: logNormal(5 / long, 500 / long),
+    faults: { ...calm, crash: 0.1 / long, drop: 0.1 / long, duplicate: 1, outage: exponential(20) },
+    stormMs: 2_000,
+    always,
+    eventually: [allAreOver(eventually, 4)],
+  };
+}
+
+/** Long transactions of a single client, without a fault. All of them commit, and those that only read force nothing (rule 8). */
+export function loneClient(dice: Dice, readsOnly: boolean) {
+  const long = Math.min(Math.max(40, dice.oversize), 300);
+  return {
+    cluster: busyStore({ clients: 1, each: 4, shards: 1, keysEach: long, long, readsOnly }),
+    latency: uniform(0, 0.1),
+    faults: { ...calm, sleepMs: 0 },
+    always: readsOnly ? [...always, forcesNothing("A", "manager")] : always,
+    eventually: [manyCommit(eventually, 4)],
+  };
+}
 
 /**
  * Twelve clients on one shard with many keys, so that many transactions are in doubt at once. In an oversized crowd, copies of
@@ -38,36 +76,30 @@ export function rushHour(dice: Dice) {
   const [stormMs, healingMs] = [each * 1_000, 300_000 + each * 20_000];
   // A second restart, or a late copy of a decision, could make up for a shard that forgets to ask.
   const once = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
-  const late = { crash: { [dice.inTurn(["manager", "A"])]: 0.1 / each }, duplicate: 1, straggle: 1, relapse: 0 };
+  const crash = dice.inTurn<Record<string, number>>([{ manager: 0.5 / each }, { A: 0.1 / each }]);
+  const late = { crash, duplicate: 1, straggle: 1, relapse: 0 };
   return {
     cluster: busyStore({ clients: 12, each, shards: 1, keysEach: 24, readsAtMs: stormMs + healingMs / 2 + 10_000 }),
     latency: uniform(0, 2),
     faults: { ...calm, drop: { "manager->A": 0.5 }, ...(dice.oversize > 0 ? late : once) },
     stormMs,
     healingMs,
-    always: [strictlySerializable],
+    always,
     eventually: [allAreOver(eventually, 13)],
   };
 }
 
-const clientCrash = 0.05;
-
 /**
  * Clients crash often, also while they wait for a lock, and come back at once. Shards never crash: a restart would free a lock that
- * a shard has forgotten to release.
+ * a shard has forgotten to release. A search cannot show this mistake, because there a timer of the shard can end every wait.
  */
-export function restlessClients(count: number): SimulationConfig {
-  const names = Array.from({ length: count }, (_, index) => `c${index + 1}`);
+export function restlessClients() {
+  const crash = Object.fromEntries([1, 2, 3, 4, 5, 6].map((nth) => [`c${nth}`, 0.05]));
   return {
-    latency: logNormal(8, 120),
-    faults: {
-      crash: Object.fromEntries(names.map((id) => [id, clientCrash])),
-      drop: 0,
-      duplicate: 0,
-      partition: 0,
-      slow: 0.3,
-      outage: exponential(20),
-    },
+    cluster: busyStore({ clients: 6, each: 16, shards: 1 }),
+    faults: { ...calm, crash, slow: 0.3, outage: exponential(20) },
     stormMs: 2_000,
+    always,
+    eventually: [allAreOver(eventually, 6)],
   };
 }

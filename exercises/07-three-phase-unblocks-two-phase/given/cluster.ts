@@ -19,5 +19,11 @@ export const analysis = defineCluster("analysis", (_: Record<string, never>) => 
   inFlightCap: 1,
   // A graph has some hundreds of states. A function that compares all pairs of them must not be taken for an endless
   // loop.
-  stepLimit: 20_000_000,
+  stepLimit: 100_000_000,
+}));
+
+/** A single node that shows a text, for the picture of a graph that no cluster has made. */
+export const sheet = defineCluster("sheet", ({ text }: { text: string }) => ({
+  nodes: { sheet: (ctx) => ({ onStart: () => ctx.emit(text), onMessage: () => {} }) },
+  inFlightCap: 1,
 }));

@@ -17,6 +17,7 @@ import {
 } from "#given/small-protocols.ts";
 import { blockingPointsOf } from "../test/judge-blocking-points.ts";
 import { concurrencySetsOf, theoremOn } from "../test/judge-concurrency.ts";
+import { drawnBlockingPoints, drawnConcurrencySets, drawnTheorem } from "../test/judge-drawn-graphs.ts";
 import { witnessOf } from "../test/judge-witness.ts";
 
 requirement(
@@ -29,7 +30,7 @@ requirement(
     hint: "all-in-doubt",
   },
   async ({ examine }) => {
-    for (const participants of [2, 3, 5, 12]) expect(await examine(analysis({}), witnessOf(participants))).toHold();
+    for (const participants of [2, 3, 5, 34]) expect(await examine(analysis({}), witnessOf(participants))).toHold();
   },
 );
 
@@ -48,6 +49,7 @@ requirement(
         expect(await examine(analysis({}), blockingPointsOf(protocol, participants))).toHold();
     for (const protocol of [patientTwoPhaseCommit, forwardingTwoPhaseCommit])
       expect(await examine(analysis({}), blockingPointsOf(protocol, 2))).toHold();
+    expect(await examine(analysis({}), drawnBlockingPoints)).toHold();
   },
 );
 
@@ -67,5 +69,6 @@ requirement(
     }
     for (const protocol of [sequentialTwoPhaseCommit, delegatedThreePhaseCommit, preAbortingTwoPhaseCommit])
       expect(await examine(analysis({}), theoremOn(protocol))).toHold();
+    for (const drawn of [drawnConcurrencySets, drawnTheorem]) expect(await examine(analysis({}), drawn)).toHold();
   },
 );

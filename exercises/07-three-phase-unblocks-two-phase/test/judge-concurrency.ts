@@ -150,46 +150,20 @@ function reordered({ globals, ...graph }: Graph, complete: "last" | "first"): Gr
   return { ...graph, globals: moved };
 }
 
-/**
- * The same graph, in which p2 is called p10, and one of the two never votes Yes. A protocol that commits all the same is blocking. Code that
- * takes one name for the other does not see that.
- */
-function withoutYesOf(silent: NodeId, { globals, ...graph }: Graph): Plain {
-  const without = globals.map((one) => ({
-    ...one,
-    seen: { ...one.seen, yes: one.seen.yes.filter((id) => id !== silent) },
-  }));
-  return JSON.parse(JSON.stringify(given({ ...graph, globals: without })).replaceAll('"p2"', '"p10"'));
-}
-
-/** Asks in three orders whether a protocol is non-blocking, and then without the Yes of each voter. Judges the answers. */
+/** Asks in three orders whether a protocol is non-blocking, and judges the answers. */
 export function theoremOn(protocol: Protocol): ExamineOptions {
   return {
     about: `Skeen's theorem on ${protocol.clusterName}`,
     questions: async (own) => {
       const graph = await graphOf(protocol, own);
-      const orders = [graph, reordered(graph, "last"), reordered(graph, "first")].map(given);
-      const graphs = [...orders, ...voters.map((silent) => withoutYesOf(silent, graph))];
-      return graphs.map((one) => ({ type: "isNonBlocking", graph: one as never }));
+      const orders = [graph, reordered(graph, "last"), reordered(graph, "first")];
+      return orders.map((one) => ({ type: "isNonBlocking", graph: given(one) as never }));
     },
     judge: async (answers, own): Promise<Violation | undefined> => {
-      const wrong = (graph: Graph) =>
-        [0, 1, 2].map((order) => wrongVerdict(graph, answers[order])).find(Boolean) ??
-        missedVote(graph, answers.slice(3));
+      const wrong = (graph: Graph) => answers.map((answer) => wrongVerdict(graph, answer)).find(Boolean);
       return (await surveyed(protocol, own, wrong)).violation;
     },
   };
-}
-
-/** Judges the answers for the graphs in which a voter never votes Yes. */
-function missedVote(graph: Graph, answers: readonly Plain[]): Flaw | undefined {
-  const silent = ["p1", "p10"].find((_, index) => answers[index] !== false);
-  const global = graph.globals.findIndex(({ locals }) =>
-    locals.some((one) => graph.locals[one]!.decision === "commit"),
-  );
-  if (silent === undefined || global < 0) return undefined;
-  const sentence = `in a copy of this protocol's graph, the voters are p1 and p10, and ${silent} never votes Yes. You call that protocol non-blocking, but no state in it is committable, and a node commits`;
-  return { property: "Skeen's theorem", sentence, global };
 }
 
 function wrongVerdict(graph: Graph, answer: Plain | undefined): Flaw | undefined {

@@ -6,15 +6,14 @@ import {
   threePhaseCommit,
   twoPhaseCommit,
 } from "@workbook/protocols";
+import { Dice } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis } from "#given/cluster.ts";
-import type { Samples } from "#given/samples.ts";
-import { windowOf } from "../test/judge-blocking-window.ts";
+import { madeUpWindow, windowOf } from "../test/judge-blocking-window.ts";
 import { measureOf, refusals } from "../test/judge-measure.ts";
 import { recommendationsFor } from "../test/judge-recommendations.ts";
 import { summaryOf } from "../test/judge-sample.ts";
 import { latenciesOf } from "../test/sampled.ts";
-import { everyWindow } from "./any-window.ts";
 import { allSituations, rightRecommendations } from "./right-recommendation.ts";
 import { rightSummary } from "./right-summary.ts";
 
@@ -38,38 +37,38 @@ requirement(
       windowOf(threePhaseCommit, 2, { blocking: 0, positions: 9 }),
       windowOf(twoPhaseCommit, 3, { blocking: 7, positions: 10 }),
       // In all protocols above, the blocking positions stand side by side. They need not.
-      everyWindow(4),
+      ...[1, 2, 3, 4, 7, 12, 40, 300].map((effects) => {
+        const dice = new Dice(effects, 1);
+        return madeUpWindow(dice.list(effects, () => dice.list(dice.oneOf([1, 2, 3, 20]), () => dice.happens(0.3))));
+      }),
     ];
     for (const window of windows) expect(await examine(analysis({}), window)).toHold();
   },
 );
 
-/** Seeds of different lengths, and more values than the part of a rank divides evenly. */
-const unevenSamples: readonly Samples[] = [
-  { latenciesMs: [[7, 31, 11], [120], [9, 8, 30, 0, 64, 13, 5]], concurrency: 3 },
-  { latenciesMs: [[25]], concurrency: 1 },
-  { latenciesMs: [61, 100].map((length) => Array.from({ length }, (_, at) => 1 + ((at * 37) % 101))), concurrency: 8 },
-];
+/** Seeds of different lengths, in a crowd many or long ones. Latencies are equal, or 0, or have fractions, or take hours. */
+function anySample(dice: Dice) {
+  const [seeds, most] = dice.isCrowd
+    ? dice.inTurn([
+        [2, 3_000],
+        [300, 4],
+      ] as const)
+    : [dice.size(12), dice.size(150)];
+  const any = () => dice.oneOf([dice.below(10), 100 * dice.next(), 10 ** (8 * dice.next())]);
+  const latenciesMs = dice.list(seeds, () => dice.list(1 + dice.below(most), any));
+  return { latenciesMs, concurrency: dice.size(100, 5_000) };
+}
 
 requirement(
   "the median, the tail, the throughput and the spread of a simulated sample are right",
   { id: "latency", points: 10, concept: "latency", mistake: "averages-without-the-tail", hint: "ranks" },
   async ({ examine }) => {
-    for (const samples of unevenSamples) {
-      const about = `${samples.latenciesMs.map(({ length }) => length).join(", ")} transactions`;
-      expect(
-        await examine(
-          analysis({}),
-          summaryOf(about, async () => samples, rightSummary),
-        ),
-      ).toHold();
+    const simulated = async () => ({ latenciesMs: await latenciesOf(twoPhaseCommit, 10, 100), concurrency: 16 });
+    expect(await examine(analysis({}), summaryOf("two-phase-commit", simulated, rightSummary))).toHold();
+    for (let number = 1; number <= 16; number++) {
+      const drawn = async () => anySample(new Dice(number, 12));
+      expect(await examine(analysis({}), summaryOf(`drawn latencies, number ${number}`, drawn, rightSummary))).toHold();
     }
-    for (const protocol of [twoPhaseCommit, threePhaseCommit])
-      for (const concurrency of [1, 16]) {
-        const about = `${protocol.clusterName}, 10 seeds, 100 transactions each, ${concurrency} at a time`;
-        const sample = async () => ({ latenciesMs: await latenciesOf(protocol, 10, 100), concurrency });
-        expect(await examine(analysis({}), summaryOf(about, sample, rightSummary))).toHold();
-      }
   },
 );
 

@@ -1,8 +1,9 @@
 /** Judges the blocking window. The explorer finds for each state after a crash whether a node is blocked in it. */
 import { type ExamineOptions, type OwnSearches, playScript } from "@workbook/grading";
-import { none } from "@workbook/harness";
+import { type Cluster, none } from "@workbook/harness";
 import { allYes, blockedStates, crashPosition } from "@workbook/properties";
 import type { Protocol } from "@workbook/protocols";
+import { sheet } from "#given/cluster.ts";
 import type { BlockingWindow, CrashState } from "#given/crashes.ts";
 
 const position = crashPosition("coordinator");
@@ -14,11 +15,31 @@ const position = crashPosition("coordinator");
  * @param right the window in the lesson's table
  */
 export function windowOf(protocol: Protocol, participants: number, right: BlockingWindow): ExamineOptions {
-  const cluster = protocol({ votes: allYes(participants) });
+  const about = `${protocol.clusterName} for ${participants} participants`;
+  return inAnyOrder(about, protocol({ votes: allYes(participants) }), right, (own) =>
+    crashStatesOf(protocol, participants, own),
+  );
+}
+
+/** The same for a made-up coordinator. For each of its effects, a list says in which states after a crash a node is blocked. */
+export function madeUpWindow(verdicts: readonly (readonly boolean[])[]): ExamineOptions {
+  const states = verdicts.flatMap((here, at) => here.map((blocked) => ({ effects: at + 1, blocked })));
+  const blocking = verdicts.flatMap((here, at) => (here.includes(true) ? [at + 1] : []));
+  const text = `A crash blocks after this many effects: ${blocking.join(", ") || "none"}. There are ${verdicts.length} effects.`;
+  const right = { blocking: blocking.length, positions: verdicts.length + 1 };
+  return inAnyOrder(`${verdicts.length} effects`, sheet({ text }), right, async () => states);
+}
+
+function inAnyOrder(
+  about: string,
+  cluster: Cluster,
+  right: BlockingWindow,
+  statesOf: (own: OwnSearches) => Promise<CrashState[]>,
+): ExamineOptions {
   return {
-    about: `the blocking window of ${protocol.clusterName} for ${participants} participants`,
+    about: `the blocking window of ${about}`,
     questions: async (own) => {
-      const states = await crashStatesOf(protocol, participants, own);
+      const states = await statesOf(own);
       const blockedFirst = states.toSorted((one, other) => Number(other.blocked) - Number(one.blocked));
       const orders = [states, states.toReversed(), blockedFirst, blockedFirst.toReversed()];
       return orders.map((some) => ({ type: "window", states: some }) as never);

@@ -1,8 +1,10 @@
 /** Judges the costs of a run, by the course's own meter. */
 import { type ExamineOptions, type Played, playScript } from "@workbook/grading";
-import type { Cluster, NodeId, Violation } from "@workbook/harness";
+import { type Cluster, lookalike, type NodeId, type Observed, type Violation } from "@workbook/harness";
 import { allYes, Meter, type Cost as Metered } from "@workbook/properties";
 import type { Protocol, Vote } from "@workbook/protocols";
+import { Dice } from "@workbook/simulator";
+import { sheet } from "#given/cluster.ts";
 import type { Cost, RecordedEvent, Recording } from "#given/recording.ts";
 
 /** The machines: one for each node, or the coordinator shares one with the first participant, or with the last. */
@@ -40,8 +42,60 @@ export function costsOf(cluster: Cluster, hosts: Recording["hosts"], about: stri
   };
 }
 
+/** Asks what made-up runs cost. They are drawn from fixed seeds, the small ones first. */
+export function drawnCosts(): ExamineOptions {
+  const recordings = Array.from({ length: 36 }, (_, index) => anyRecording(new Dice(index + 1, 30)));
+  return {
+    about: "costs of drawn runs",
+    questions: async () => recordings.map((recording) => ({ type: "measure", recording }) as never),
+    judge: async (answers) => {
+      for (const [index, recording] of recordings.entries()) {
+        const right = costOf({ observed: recording.events.flatMap(observedOf) }, recording.hosts);
+        if (wrongIn(right, answers[index]) === undefined) continue;
+        return flawIn(
+          await playScript(sheet({ text: JSON.stringify(recording) }), "multiset", []),
+          right,
+          answers[index],
+        );
+      }
+      return undefined;
+    },
+  };
+}
+
+/** Any node sends to any node, and messages overtake each other. A crowd has many nodes, many messages under way, or a long chain. */
+function anyRecording(dice: Dice): Recording {
+  const many = dice.isCrowd ? dice.inTurn(["nodes", "under way", "chain"]) : "";
+  const nodes = dice.list(1 + (many === "nodes" ? 70 : dice.size(6)), (index) => lookalike("node", index));
+  const hosts = Object.fromEntries(nodes.map((id) => [id, lookalike("host", dice.below(nodes.length + 1))]));
+  const stride = dice.oneOf([1, 10, 2 ** 32]);
+  const numbers = dice.list(dice.size(20, 600), (index) => index * stride);
+  const events = nodes.map((node): RecordedEvent => ({ kind: "start", node }));
+  const [underWay, undecided] = [[] as RecordedEvent[], new Set(nodes)];
+  const room = many === "under way" ? 300 : many === "chain" ? 1 : dice.size(6, 40);
+  let node = dice.oneOf(nodes);
+  while (numbers.length + underWay.length > 0) {
+    if (numbers.length > 0 && underWay.length < room) {
+      const [to, message] = [dice.oneOf(nodes), numbers.splice(dice.below(numbers.length), 1)[0]!];
+      events.push({ kind: "send", node, to, message });
+      underWay.push({ kind: "deliver", node: to, from: node, message });
+    } else {
+      events.push(...underWay.splice(dice.below(underWay.length), 1));
+      node = events.at(-1)!.node;
+    }
+    while (dice.happens(0.3)) events.push({ kind: "force", node });
+    if (dice.below(numbers.length + 2) < 2 && undecided.delete(node)) events.push({ kind: "decide", node });
+  }
+  return { events: [...events, ...[...undecided].map((id) => ({ kind: "decide", node: id }) as const)], hosts };
+}
+
+/** Each event is a step of its own for the meter, which would count all messages of one step to one machine as one. */
+function observedOf(event: RecordedEvent): Observed[] {
+  return [{ kind: "wake", node: event.node }, event] as unknown as Observed[];
+}
+
 /** The costs of a run, by the course's meter. */
-export function costOf({ observed }: Played, hosts: Recording["hosts"]): Cost {
+export function costOf({ observed }: Pick<Played, "observed">, hosts: Recording["hosts"]): Cost {
   const meter = new Meter((node) => hosts[node]!);
   for (const event of observed) meter.observe(event);
   const { messages, forcedWrites, delaysToDecide, delaysInAll }: Metered = meter.cost;
@@ -54,9 +108,15 @@ export function hostsOf(nodes: readonly NodeId[], placement: Placement): Recordi
   return Object.fromEntries(nodes.map((id) => [id, id === "coordinator" ? beside : id]));
 }
 
+function wrongIn(right: Cost, answer: unknown): keyof Cost | undefined {
+  return (Object.keys(names) as (keyof Cost)[]).find(
+    (what) => (answer as Partial<Cost> | null)?.[what] !== right[what],
+  );
+}
+
 function flawIn({ flaw }: Played, right: Cost, answer: unknown): Violation | undefined {
   const given = (answer ?? {}) as Partial<Cost>;
-  const wrong = (Object.keys(names) as (keyof Cost)[]).find((what) => given[what] !== right[what]);
+  const wrong = wrongIn(right, answer);
   return (
     wrong &&
     flaw("cost", `you count ${given[wrong] ?? "no"} ${names[wrong]} in this run, and there are ${right[wrong]}`)

@@ -9,7 +9,7 @@ import { expect } from "vitest";
 import { analysis, chain, twoCalls } from "#given/cluster.ts";
 import { situations } from "#given/situations.ts";
 import { windowOf } from "./judge-blocking-window.ts";
-import { costsOf, measureOf, refusals } from "./judge-measure.ts";
+import { costsOf, drawnCosts, measureOf, refusals } from "./judge-measure.ts";
 import { recommendationsFor } from "./judge-recommendations.ts";
 import { summaryOf } from "./judge-sample.ts";
 import { smallSample, smallSummary, twelveAnswers } from "./known-answers.ts";
@@ -42,6 +42,7 @@ requirement(
     expect(await examine(analysis({}), handedOn)).toHold();
     const called = { first: "here", second: "there", third: "elsewhere" };
     expect(await examine(analysis({}), costsOf(twoCalls({}), called, "two messages on one link"))).toHold();
+    expect(await examine(analysis({}), drawnCosts())).toHold();
   },
 );
 

@@ -17,13 +17,16 @@ type Wiring = {
   readonly ballots: readonly NodeId[];
   /** The number of acceptors asked while nothing fails. All of them when left out. */
   readonly active?: number;
+  /** The nodes that are gone from the start. */
+  readonly lost?: readonly NodeId[];
 };
 
 /** A leader of this name is gone from the start, and begins none of its ballots. */
 export const gone = "gone";
 
 /** Resource managers rm1, rm2, …, where rm1 begins the commit; acceptors a1, a2, …; and the leaders of all ballots. */
-export const paxosCommit = defineCluster("paxos-commit", ({ votes, f, ballots, active = 2 * f + 1 }: Wiring, name) => {
+export const paxosCommit = defineCluster("paxos-commit", (wiring: Wiring, name) => {
+  const { votes, f, ballots, active = 2 * f + 1, lost = [] } = wiring;
   const named = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => name(prefix, index + 1));
   const acceptors = named("a", 2 * f + 1);
   const members: Members = {
@@ -37,6 +40,7 @@ export const paxosCommit = defineCluster("paxos-commit", ({ votes, f, ballots, a
     nodes[id] = (ctx) => new ResourceManager(ctx, members, votes[index]!);
   for (const id of acceptors) nodes[id] = (ctx) => new Acceptor(ctx, members);
   for (const id of new Set(ballots)) nodes[id] = (ctx) => (id === gone ? new LostNode() : new Leader(ctx, members));
+  for (const id of lost) nodes[id] = () => new LostNode();
   const everybody = Object.keys(nodes).length;
   return { nodes, inFlightCap: 6 * everybody * everybody };
 });

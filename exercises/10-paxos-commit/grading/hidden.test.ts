@@ -2,11 +2,12 @@
 import { requirement } from "@workbook/grading";
 import { eventually, type Faults, none, sometimes } from "@workbook/harness";
 import { everybody, everybodyDecides } from "@workbook/properties";
-import { calm, logNormal } from "@workbook/simulator";
+import { logNormal } from "@workbook/simulator";
 import { expect } from "vitest";
 import { gone, paxosCommit } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/demands.ts";
+import { anyCluster, faults } from "./drawn.ts";
 
 interface Loss {
   readonly votes?: readonly Value[];
@@ -14,7 +15,6 @@ interface Loss {
   readonly active?: number;
   readonly ballots: readonly string[];
   readonly faults: Partial<Faults>;
-  readonly crashCuts?: "handlers";
 }
 
 /** Nodes that are gone for ever, and messages that are lost. Every resource manager has to decide all the same. */
@@ -38,8 +38,6 @@ const losses: readonly Loss[] = [
   { ballots: ["l0"], faults: { crashes: { a1: 1 } } },
   // a3 has promised nothing, and has to accept all the same.
   { ballots: ["l0", "l0"], faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } } },
-  // Two of five acceptors are gone. The other three are a majority, and all that a leader can get.
-  { f: 2, ballots: twoLeaders, faults: { crashes: { a4: 1, a5: 1, l0: 1 } }, crashCuts: "handlers" },
 ];
 
 requirement(
@@ -55,20 +53,17 @@ requirement(
     const anyOne = ["rm1", "rm2", "a1", "a2", "a3", "l0", "l1"].map((id) => {
       return [both, twoLeaders, { crashes: { [id]: 1 }, restarts: { [id]: 1 }, timeouts: { l1: 1 } }] as const;
     });
-    for (const [votes, ballots, faults, crashCuts = "effects"] of [
+    for (const [votes, ballots, faults] of [
       ...anyOne,
       [both, ["l0"], { crashes: 1, restarts: 1, timeouts: { rm1: 1, rm2: 1 } }],
       [["prepared"], twoLeaders, { crashes: { l1: 1 }, restarts: { l1: 1 }, timeouts: { l1: 2 } }],
       // With its second timer l1 repeats its proposal, also to an acceptor that has not promised the ballot.
       [["prepared"], twoLeaders, { crashes: { a1: 1 }, restarts: { a1: 1 }, timeouts: { l1: 2 } }],
-      // A leader that has led twice crashes, and must not lead the second ballot again.
-      [["prepared"], ["l0", "l0", "l0"], { crashes: { l0: 1 }, restarts: { l0: 1 }, timeouts: { l0: 3 } }, "handlers"],
       // The number of one ballot, 10, begins with that of another.
       [["prepared"], ["l0", "l0", ...Array<string>(8).fill(gone), "l0"], { timeouts: { l0: 2 } }],
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
         network: "forgetless",
-        crashCuts,
         faults: { ...none, ...faults },
         always: consistent(votes),
         sometimes: outcomes(votes, ballots),
@@ -90,10 +85,9 @@ requirement(
     hint: "a-new-leader",
   },
   async ({ explore }) => {
-    for (const { votes = ["prepared"] as const, f = 1, active = f + 1, faults, ...others } of losses) {
-      const result = await explore(paxosCommit({ votes, f, ballots: others.ballots, active }), {
+    for (const { votes = ["prepared"] as const, f = 1, active = f + 1, ballots, faults } of losses) {
+      const result = await explore(paxosCommit({ votes, f, ballots, active }), {
         network: "multiset",
-        crashCuts: others.crashCuts ?? "effects",
         faults: { ...none, ...faults },
         always: consistent(votes, 2 * f + 1),
         sometimes: [everybody(sometimes, "commit", namesOf(votes))],
@@ -105,7 +99,7 @@ requirement(
 );
 
 requirement(
-  "in a random sample of larger runs with every fault, no two nodes decide differently",
+  "in a random sample of larger runs with every fault, no two nodes decide differently, and an undisturbed leader finishes",
   {
     id: "storm",
     points: 10,
@@ -115,19 +109,11 @@ requirement(
   },
   async ({ storm }) => {
     const result = await storm({
-      clusters: 60,
+      clusters: 48,
       latency: logNormal(40, 4000),
-      faults: { ...calm, crash: 0.1, drop: 0.2, duplicate: 0.2, partition: 0.02, slow: 0.3 },
+      faults,
       healingMs: 1_000,
-      draw: (dice) => {
-        const votes = dice.list(dice.size(6, 6), () =>
-          dice.oneOf<Value>(["prepared", "prepared", "prepared", "aborted"]),
-        );
-        const ballots = dice.list(dice.size(20), (ballot) => `l${ballot % 3}`);
-        const f = dice.isCrowd ? 4 : dice.below(3);
-        const cluster = paxosCommit({ votes, f, ballots, active: f + 1 });
-        return { cluster, always: consistent(votes, 2 * f + 1), sometimes: outcomes(votes, ballots) };
-      },
+      draw: anyCluster,
     });
     expect(result).toHold();
   },

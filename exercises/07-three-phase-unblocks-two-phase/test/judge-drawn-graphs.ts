@@ -1,0 +1,206 @@
+/** Draws graphs of made-up protocols from fixed seeds, and judges the answers for them. The small graphs come first. */
+import { type ExamineOptions, playScript } from "@workbook/grading";
+import {
+  type GlobalState,
+  lookalike,
+  type Message,
+  type NodeId,
+  type NodeState,
+  type StateGraph,
+} from "@workbook/harness";
+import { blockedStates, concurrencySet, isNonBlocking, type Votes } from "@workbook/properties";
+import { Dice } from "@workbook/simulator";
+import { sheet } from "#given/cluster.ts";
+
+/** A global state: the local state of each node in words, and what has happened by then. */
+type Moment<S> = { readonly states: Readonly<Record<NodeId, string>>; readonly seen: S };
+
+/** A question, its right answer, and its graph in words. */
+type Drawn = { readonly question: object; readonly right: boolean | Iterable<number>; readonly text: string };
+
+/** Asks for the blocking points of drawn graphs. */
+export const drawnBlockingPoints = examination("blocking points", 20, (dice) => {
+  const { graph, text } = crashGraph(dice);
+  const blocked = blockedStates(graph);
+  const right = graph.globals.flatMap(({ seen }, state) => (blocked[state] ? [seen.effects] : []));
+  return { question: { type: "blockingPoints", graph }, right, text };
+});
+
+/** Asks for one concurrency set in each drawn graph. */
+export const drawnConcurrencySets = examination("concurrency sets", 12, (dice) => {
+  const { graph, text } = failureFreeGraph(dice);
+  const state = dice.oneOf(dice.oneOf(graph.globals).locals);
+  const { node, shown } = graph.locals[state]!;
+  const asked = `${text} The question is about local state ${state}: "${node}" ${shown}.`;
+  return { question: { type: "concurrencySet", graph, state }, right: concurrencySet(graph, state), text: asked };
+});
+
+/** Asks whether the protocols of drawn graphs are non-blocking. */
+export const drawnTheorem = examination("Skeen's theorem", 40, (dice) => {
+  const { graph, text } = failureFreeGraph(dice);
+  return {
+    question: { type: "isNonBlocking", graph },
+    right: isNonBlocking(graph as StateGraph<Pick<Votes, "yes">> as StateGraph<Votes>, graph.voters),
+    text,
+  };
+});
+
+/** @param usual the number of graphs of usual size. Four crowds follow them, and four small graphs. */
+function examination(property: string, usual: number, draw: (dice: Dice) => Drawn): ExamineOptions {
+  const all = () => Array.from({ length: usual + 8 }, (_, index) => draw(new Dice(index + 1, usual)));
+  let drawn: readonly Drawn[] = [];
+  return {
+    about: `${property} in drawn graphs`,
+    questions: async () => {
+      drawn = all();
+      return drawn.map(({ question }) => question as Message);
+    },
+    judge: async (answers) => {
+      const at = drawn.findIndex(({ right }, index) => inWords(right) !== inWords(answers[index]));
+      if (at < 0) return undefined;
+      const { flaw } = await playScript(sheet({ text: drawn[at]!.text }), "multiset", []);
+      return flaw(
+        property,
+        `in a made-up graph, you return ${inWords(answers[at])} in place of ${inWords(drawn[at]!.right)}`,
+      );
+    },
+  };
+}
+
+function inWords(answer: unknown): string {
+  const isList = Array.isArray(answer) || answer instanceof Set;
+  return JSON.stringify(isList ? [...new Set<number>(answer)].sort((one, other) => one - other) : answer);
+}
+
+/** After each crash, the participants take some steps, perhaps in a circle, and decide. In some runs one of them never does. */
+function crashGraph(dice: Dice) {
+  const many = dice.isCrowd ? dice.inTurn(["participants", "points", "steps", "runs"]) : "";
+  const size = (kind: string, usual: number, crowd: number) => (kind === many ? crowd : dice.size(many ? 2 : usual));
+  const [nodes, points] = [nodesOf(dice, size("participants", 4, 34)), Math.max(many ? 4 : 1, size("points", 14, 110))];
+  const participants = nodes.filter((id) => id !== "coordinator");
+  const at = (effects: number, crashed: boolean) => ({
+    states: { ...allIn(nodes, "waits"), coordinator: crashed ? "is down" : `has had ${effects} effects` },
+    seen: { effects, crashed },
+  });
+  const runs = [
+    [
+      ...dice.list(points, (effects) => at(effects, false)),
+      ...runFrom(at(points, false), enter(nodes, "has committed")),
+    ],
+  ];
+  const stuck: string[] = [];
+  for (let point = 1; point <= points; point++) {
+    const ways = many === "points" ? 1 : size("runs", 3, 20);
+    // A long way to a decision tells something only at a point that does not block.
+    const isLong = many === "steps" && point === 1;
+    const [blocks, culprit] = [isLong ? ways : dice.below(2 * ways), oddOneOf(dice, participants)];
+    if (blocks < ways) stuck.push(`"${culprit}" after ${point}`);
+    for (let way = 0; way < ways; way++) {
+      const length = isLong ? 140 : dice.size(many ? 2 : 3);
+      const idle = dice.list(length, (step): Step => [culprit, `waits in run ${way}, step ${step}`]);
+      const deciders = participants.filter((id) => way !== blocks || id !== culprit);
+      const decisions = enter(shuffled(dice, deciders), 2 * point > points ? "has committed" : "has aborted");
+      const circle = dice.happens(0.5) ? idle : [];
+      const steps = dice.happens(0.5)
+        ? [...idle, ...circle, ...decisions]
+        : [idle[0]!, ...decisions.filter(([id]) => id !== culprit), ...idle, ...circle, ...decisions];
+      runs.push(runFrom(at(point, true), steps).slice(dice.below(2)));
+    }
+  }
+  const text = `Nodes: ${JSON.stringify(nodes)}. Effects: ${points}. Blocked in one run: ${stuck.join(", ") || "no node"}.`;
+  return { graph: graphOf(dice, nodes, runs), text };
+}
+
+/** A protocol with a round before the commit and a round before the abort. One node may spoil it. */
+function failureFreeGraph(dice: Dice) {
+  const nodes = nodesOf(dice, dice.size(6, 34));
+  const voters = nodes.filter((id) => id !== "coordinator");
+  const flaw = dice.inTurn(["is like all others", "gets no pre-commit", "gets no pre-abort", "never votes Yes"]);
+  const odd = oddOneOf(dice, flaw === "never votes Yes" ? voters : nodes);
+  const round = (state: string, without?: NodeId) =>
+    enter(
+      shuffled(dice, nodes).filter((id) => id !== without),
+      state,
+    );
+  const votes = round("is uncertain", flaw === "never votes Yes" ? odd : undefined);
+  const preCommits = round("is pre-committed", flaw === "gets no pre-commit" ? odd : undefined);
+  const abort = (without?: NodeId) => [...round("is pre-aborted", without), ...round("has aborted")];
+  const runs = [
+    [...votes, ...preCommits, ...round("has committed", odd), ...enter([odd], "has committed")],
+    [
+      ...votes.slice(
+        0,
+        votes.findLastIndex(([id]) => voters.includes(id)),
+      ),
+      ...abort(),
+    ],
+    ...(flaw === "gets no pre-abort" ? [[...votes, ...preCommits, ...abort(odd)]] : []),
+  ].map((steps) =>
+    runFrom({ states: allIn(nodes, "waits"), seen: { yes: [] as NodeId[] } }, steps, ({ yes }, [id, state]) => ({
+      yes: state === "is uncertain" && voters.includes(id) ? [...yes, id] : yes,
+    })),
+  );
+  const text = `Nodes: ${JSON.stringify(nodes)}. They vote. Then all pre-commit and commit, or all pre-abort and abort. "${odd}" ${flaw}.`;
+  return { graph: { ...graphOf(dice, nodes, runs), voters }, text };
+}
+
+/** A node enters a local state. */
+type Step = readonly [node: NodeId, state: string];
+
+const enter = (nodes: readonly NodeId[], state: string) => nodes.map((id): Step => [id, state]);
+const allIn = (nodes: readonly NodeId[], state: string) => Object.fromEntries(enter(nodes, state));
+
+function runFrom<S>(first: Moment<S>, steps: readonly Step[], see = (seen: S, _step: Step) => seen): Moment<S>[] {
+  const run = [first];
+  for (const step of steps) {
+    const { states, seen } = run.at(-1)!;
+    run.push({ states: { ...states, [step[0]]: step[1] }, seen: see(seen, step) });
+  }
+  return run;
+}
+
+function nodesOf(dice: Dice, participants: number): NodeId[] {
+  return shuffled(dice, ["coordinator", ...dice.list(participants, (index) => lookalike("p", index))]);
+}
+
+/** In a crowd it is the last node, because code with a limit does not get that far. */
+function oddOneOf(dice: Dice, nodes: readonly NodeId[]): NodeId {
+  return dice.isCrowd ? nodes.at(-1)! : dice.oneOf(nodes);
+}
+
+function shuffled<T>(dice: Dice, items: readonly T[]): T[] {
+  const rest = [...items];
+  return items.map(() => rest.splice(dice.below(rest.length), 1)[0]!);
+}
+
+/** Joins runs where they meet, and numbers their states in any order. The first state stays in its place. */
+function graphOf<S>(dice: Dice, nodes: readonly NodeId[], runs: readonly (readonly Moment<S>[])[]): StateGraph<S> {
+  const [first, ...others] = runs.flatMap((run) =>
+    run.map((moment, steps) => ({ moment, steps, next: run[steps + 1] })),
+  );
+  const visits = [first!, ...shuffled(dice, others)];
+  const locals = new Map<string, NodeState & { readonly number: number }>();
+  const localOf = (node: NodeId, shown: string) => {
+    const decision = ({ "has committed": "commit", "has aborted": "abort" } as const)[shown];
+    const key = `${node}\n${shown}`;
+    if (!locals.has(key))
+      locals.set(key, { number: locals.size, node, up: shown !== "is down", shown, ...(decision && { decision }) });
+    return locals.get(key)!.number;
+  };
+  const at = ({ states }: Moment<S>) => nodes.map((id) => localOf(id, states[id]!));
+  const globals: (GlobalState<S> & { readonly next: number[] })[] = [];
+  const numbers = new Map<string, number>();
+  const numberOf = (moment: Moment<S>, steps: number) => {
+    const key = JSON.stringify([at(moment), moment.seen]);
+    if (!numbers.has(key))
+      numbers.set(key, globals.push({ locals: at(moment), seen: moment.seen, next: [], cluster: 0, steps }) - 1);
+    return numbers.get(key)!;
+  };
+  const places = visits.map(({ moment, steps }) => numberOf(moment, steps));
+  for (const [index, { next, steps }] of visits.entries()) {
+    const followers = globals[places[index]!]!.next;
+    const follower = next && numberOf(next, steps + 1);
+    if (follower !== undefined && !followers.includes(follower)) followers.push(follower);
+  }
+  return { nodes, clusters: ["made up"], locals: [...locals.values()].map(({ number, ...local }) => local), globals };
+}
