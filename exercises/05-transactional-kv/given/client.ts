@@ -109,7 +109,7 @@ export class Client implements Node<ToClient> {
     return `${this.ctx.id}.${this.nth + 1}.${this.attempt + 1}`;
   }
 
-  /** A value for a write of this attempt. No other write of the key has the same value. */
+  /** A value that no other write has. */
   protected valueAt(op: number): string {
     return `${this.tx}/${op}`;
   }

@@ -66,11 +66,11 @@ const lastClient =
 /** A busy store: clients c1, c2, and so on, each with `each` transactions. */
 export const busyStore = defineCluster(
   "busy-store",
-  ({ clients, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs, ...load }: BusyStore) => {
-    const shards = (load.lookalikes ? lookalikeShards : manyShards)(count, keysEach);
+  ({ clients, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs, lookalikes, ...load }: BusyStore) => {
+    const shards = (lookalikes ? lookalikeShards : manyShards)(count, keysEach);
     const busy = Array.from({ length: clients }, (_, index): [NodeId, NodeFactory] => {
       const settings = { shards, manager, attempts: 20, number: index + 1 };
-      const id = load.lookalikes ? lookalikeNode("c", index) : `c${index + 1}`;
+      const id = lookalikes ? lookalikeNode("c", index) : `c${index + 1}`;
       return [id, (ctx) => new BusyClient(ctx, settings, { ...load, looksBack })];
     });
     const reader = { reader: (ctx: Client["ctx"]) => new LateReader(ctx, { shards, manager }, readsAtMs ?? 0) };
@@ -86,9 +86,9 @@ export const busyStore = defineCluster(
 );
 
 /** The size of a busy store. */
-type BusyStore = Pick<Load, "each" | "long" | "readsOnly"> & {
+type BusyStore = Pick<Load, "each" | "long" | "readsOnly" | "values"> & {
   readonly clients: number;
-  /** True if the names of clients and shards look alike, and so do keys and values. */
+  /** True if the names of clients and shards look alike, and so do the keys. */
   readonly lookalikes?: boolean;
   /** The number of shards: 3 when left out. */
   readonly shards?: number;

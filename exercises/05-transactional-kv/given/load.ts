@@ -1,5 +1,5 @@
 /** A client with many transactions. Most transactions read a key before they write it. */
-import { lookalike, type NodeId } from "@workbook/harness";
+import type { NodeId } from "@workbook/harness";
 import { Client, type ClientSettings } from "./client.ts";
 import type { Plan, Step } from "./plan.ts";
 import type { ShardMap } from "./shard-map.ts";
@@ -14,8 +14,8 @@ export interface Load {
   readonly long?: number;
   /** True if no transaction writes. */
   readonly readsOnly?: boolean;
-  /** True if the values look alike, and a few are empty. */
-  readonly lookalikes?: boolean;
+  /** The values that the client writes, again and again. When left out, no two writes have the same value. */
+  readonly values?: readonly string[];
 }
 
 /** No node crashes any more. The client ends its current transaction, begins no other of its load, and reads every key. */
@@ -27,16 +27,16 @@ export interface Quiet {
 export class BusyClient extends Client {
   /** The number of the last transaction, which reads every key and waits for the message `quiet`. */
   readonly lookBack: number | undefined;
-  readonly lookalikes: boolean;
+  readonly values: Load["values"];
   isQuiet = false;
   rests = false;
 
   constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
-    const { each, looksBack, lookalikes = false } = load;
+    const { each, looksBack, values } = load;
     const plans = anyPlans(load, settings.shards, () => ctx.random());
     super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards)] : plans });
     this.lookBack = looksBack ? each : undefined;
-    this.lookalikes = lookalikes;
+    this.values = values;
   }
 
   override begin(): void {
@@ -55,15 +55,8 @@ export class BusyClient extends Client {
     if (this.rests) this.begin();
   }
 
-  /** Only the n-th transaction of the first client can empty the n-th key, so this value has one writer, too. */
   protected override valueAt(op: number): string {
-    if (!this.lookalikes) return super.valueAt(op);
-    const { steps } = this.plan!;
-    const { key } = steps[op]!;
-    const isOwn =
-      this.settings.number === 1 && this.attempt === 0 && key === Object.values(this.settings.shards).flat()[this.nth];
-    if (isOwn && op === steps.findLastIndex((step) => step.kind === "write" && step.key === key)) return "";
-    return `${lookalike("v", this.nth + op)}\n${this.tx}`;
+    return this.values?.[Math.floor(this.values.length * this.ctx.random())] ?? super.valueAt(op);
   }
 
   protected override now(): number {

@@ -3,15 +3,7 @@ import { requirement } from "@workbook/grading";
 import type { Dice } from "@workbook/simulator";
 import { expect } from "vitest";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
-import {
-  anyStore,
-  crashLoops,
-  loneClient,
-  longTransactions,
-  restlessClients,
-  rushHour,
-  weather,
-} from "../test/weather.ts";
+import * as store from "../test/weather.ts";
 
 requirement(
   "no aborted read (G1a): a committed transaction has read no value of an aborted one",
@@ -43,12 +35,9 @@ requirement(
   },
 );
 
-const [reader, writer] = [(dice: Dice) => loneClient(dice, true), (dice: Dice) => loneClient(dice, false)];
-const manyKeys = (dice: Dice) => longTransactions(dice, "keys");
-const manyShards = (dice: Dice) => longTransactions(dice, "shards");
-
 /** The stores that take turns: of ordinary size, as crowds, and as crowds that outgrow a number in the code. */
-const ordinary = [anyStore, restlessClients, anyStore, anyStore, rushHour, manyKeys, anyStore, reader, writer];
+const { anyStore, crashLoops, fewValues, manyKeys, manyShards, reader, restlessClients, rushHour, writer } = store;
+const ordinary = [anyStore, restlessClients, fewValues, anyStore, rushHour, manyKeys, anyStore, reader, writer];
 const crowds = [crashLoops, manyKeys, crashLoops, manyShards];
 const oversized = [manyKeys, reader, writer, manyShards, rushHour, rushHour, rushHour, rushHour];
 
@@ -63,6 +52,6 @@ requirement(
   },
   async ({ storm }) => {
     const draw = (dice: Dice) => dice.inTurn(dice.oversize > 0 ? oversized : dice.isCrowd ? crowds : ordinary)(dice);
-    expect(await storm({ clusters: 20, ...weather, draw })).toHold();
+    expect(await storm({ clusters: 20, ...store.weather, draw })).toHold();
   },
 );

@@ -16,6 +16,27 @@ function anomalyIn(state: Seen): string | undefined {
  */
 export const strictlySerializable: Always = lasting(always("strict serializability", seen, anomalyIn));
 
+/** Transactions that run one after the other read the last value that was written. This holds also if writes have equal values. */
+export const readsTheLastWrite: Always = lasting(
+  always("the last write", seen, (state) => {
+    const data = new Map<string, unknown>();
+    let endOfLast = -Infinity;
+    for (const { id, outcome, operations, beganAt = 0, endedAt = Infinity } of historyOf(state).transactions) {
+      if (beganAt < endOfLast) return undefined;
+      endOfLast = endedAt;
+      for (const operation of outcome === "committed" ? operations : []) {
+        if (operation.kind === "list") continue;
+        const { kind, key, value } = operation;
+        const last = data.get(key) ?? null;
+        if (kind === "write") data.set(key, value);
+        else if (value !== last)
+          return `${id} read ${JSON.stringify(value)} under ${key}, but the last write left ${JSON.stringify(last)}`;
+      }
+    }
+    return undefined;
+  }),
+);
+
 /** The manager's first answer about each transaction that writes, and the first transaction about which it changed its answer. */
 interface Answers {
   readonly first: PersistentRecord<string>;

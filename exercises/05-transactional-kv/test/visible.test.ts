@@ -120,6 +120,9 @@ requirement(
     await serializable(tools, { transactions: "w x 1 | r x, w x 2", last: "r x", faults: { duplicates }, goals });
     const faults = crashes({ A: 1 });
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: atAnyTime });
+    // What a shard remembers has to survive its second restart, too.
+    const conditions = { ...atAnyTime, crashCuts: "handlers", bound: { states: 500_000 } } as const;
+    await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults: crashes({ A: 2 }), conditions });
   },
 );
 
@@ -157,6 +160,9 @@ requirement(
     // The manager tells a shard that the transaction is aborted, and crashes. Then the client asks for the commit.
     const forgotten = crashes({ T1: 1, manager: 2 });
     await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgotten });
+    // A timer of the manager fires early, and the manager crashes. Then an old copy of the request for the commit arrives.
+    const impatient = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
+    await serializable(tools, { transactions: "w x 1", last: "r x", faults: impatient, conditions: atAnyTime });
   },
 );
 

@@ -1,8 +1,15 @@
 /** Busy stores of several kinds, with their networks and faults. */
-import { eventually } from "@workbook/harness";
+import { eventually, lookalike } from "@workbook/harness";
 import { calm, constant, type Dice, exponential, logNormal, type SimulationConfig, uniform } from "@workbook/simulator";
 import { busyStore } from "#given/cluster.ts";
-import { allAreOver, forcesNothing, manyCommit, oneAnswer, strictlySerializable } from "./history.ts";
+import {
+  allAreOver,
+  forcesNothing,
+  manyCommit,
+  oneAnswer,
+  readsTheLastWrite,
+  strictlySerializable,
+} from "./history.ts";
 
 const always = [strictlySerializable, oneAnswer];
 
@@ -42,7 +49,7 @@ export function crashLoops() {
 }
 
 /** Long transactions, on many keys of one shard or on many shards. A copy of an operation can come many operations later. */
-export function longTransactions(dice: Dice, many: "keys" | "shards") {
+function longTransactions(dice: Dice, many: "keys" | "shards") {
   const long = Math.min(dice.size(24, 40), many === "keys" ? 300 : 80);
   const [shards, keysEach] = many === "keys" ? [1, long] : [long, 1];
   return {
@@ -55,8 +62,11 @@ export function longTransactions(dice: Dice, many: "keys" | "shards") {
   };
 }
 
+export const manyKeys = (dice: Dice) => longTransactions(dice, "keys");
+export const manyShards = (dice: Dice) => longTransactions(dice, "shards");
+
 /** Long transactions of a single client, without a fault. All of them commit, and those that only read force nothing (rule 8). */
-export function loneClient(dice: Dice, readsOnly: boolean) {
+function loneClient(dice: Dice, readsOnly: boolean) {
   const long = Math.min(Math.max(40, dice.oversize), 300);
   return {
     cluster: busyStore({ clients: 1, each: 4, shards: 1, keysEach: long, long, readsOnly }),
@@ -64,6 +74,30 @@ export function loneClient(dice: Dice, readsOnly: boolean) {
     faults: { ...calm, sleepMs: 0 },
     always: readsOnly ? [...always, forcesNothing("A", "manager")] : always,
     eventually: [manyCommit(eventually, 4)],
+  };
+}
+
+export const reader = (dice: Dice) => loneClient(dice, true);
+export const writer = (dice: Dice) => loneClient(dice, false);
+
+/** A single client writes a few values again and again, while the store crashes. Then come old copies of messages, and a last reader. */
+export function fewValues(dice: Dice) {
+  const values = ["", "null", "two\nlines", ...dice.list(3, () => lookalike("v", dice.oneOf([0, 1, 4, 6, 8, 9])))];
+  const store = { clients: 1, each: 20, shards: 2, keysEach: 5, long: 2 };
+  return {
+    cluster: busyStore({ ...store, values, readsAtMs: 170_000 }),
+    latency: uniform(0, 10),
+    faults: {
+      ...calm,
+      crash: { manager: 0.03, A: 0.05, B: 0.05 },
+      relapse: 0.6,
+      duplicate: 1,
+      straggle: 1,
+      outage: constant(20),
+    },
+    healingMs: 300_000,
+    always: [readsTheLastWrite, oneAnswer],
+    eventually: [allAreOver(eventually, 2)],
   };
 }
 
@@ -76,8 +110,9 @@ export function rushHour(dice: Dice) {
   const [stormMs, healingMs] = [each * 1_000, 300_000 + each * 20_000];
   // A second restart, or a late copy of a decision, could make up for a shard that forgets to ask.
   const once = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
-  const crash = dice.inTurn<Record<string, number>>([{ manager: 0.5 / each }, { A: 0.1 / each }]);
-  const late = { crash, duplicate: 1, straggle: 1, relapse: 0 };
+  // Two clients hear no outcome while faults last, so the manager has to remember its oldest decisions.
+  const drop = { "manager->A": 0.5, "manager->c1": 100, "manager->c2": 100 };
+  const late = { drop, crash: { manager: 0.5 / each, A: 0.1 / each }, duplicate: 1, straggle: 1, relapse: 0 };
   return {
     cluster: busyStore({ clients: 12, each, shards: 1, keysEach: 24, readsAtMs: stormMs + healingMs / 2 + 10_000 }),
     latency: uniform(0, 2),

@@ -4,20 +4,23 @@ import { everybodyDecides, forcesBeforeItTells, nobodyAborts, nobodyCommits } fr
 import { calm, type Dice, uniform } from "@workbook/simulator";
 import { gone, paxosCommit } from "#given/cluster.ts";
 import { consistent, namesOf, outcomes } from "../test/demands.ts";
+import { abortIsChosen, ballotsRise } from "../test/leaders.ts";
 
 export const faults = { ...calm, crash: 0.1, drop: 0.6, duplicate: 0.2, partition: 0.02, slow: 0.3 };
 const noFaults = { latency: uniform(0, 1), faults: { ...calm, sleepMs: 0 } };
 
-/** Leaders `duel`, perhaps over `split` votes. One leader is `left`, perhaps with `restarts`. Or the run is `calm`. */
+/** Leaders `duel`, perhaps over `split` votes. One leader is `left`, perhaps with `restarts`. Or all is `calm`. A crowd has many of one role. */
 const kinds = ["duel", "left", "split", "restarts", "split", "duel", "split", "calm"];
 const crowds = ["left votes", "duel acceptors", "left leaders", "calm votes", "left acceptors", "duel votes"];
 
-/** A crowd has many nodes of one role. */
 export function anyCluster(dice: Dice) {
   const [kind, many] = dice.inTurn(dice.isCrowd ? crowds : kinds).split(" ");
-  const size = (role: string, usual: number) => (role === many ? Math.min(dice.size(usual, 12), 150) : usual);
+  const size = (role: string, usual: number, crowd = 12) =>
+    role === many ? Math.min(dice.size(0, crowd), 150) : usual;
   const refuses = kind === "split" || kind === "calm" ? 0 : dice.oneOf([0, 0.3]);
-  const votes = dice.list(size("votes", dice.size(4)), () => (dice.happens(refuses) ? "aborted" : "prepared"));
+  const votes = dice.list(size("votes", dice.size(4), kind === "calm" ? 70 : 12), () =>
+    dice.happens(refuses) ? "aborted" : "prepared",
+  );
   const f = size("acceptors", kind === "split" ? 1 : dice.oneOf([0, 1, 1, 2, 3]));
   const [managers, acceptors] = [namesOf(votes), dice.list(2 * f + 1, (index) => `a${index + 1}`)];
   const leaders = dice.list(size("leaders", dice.size(4)), (index) => `l${index}`);
@@ -28,7 +31,8 @@ export function anyCluster(dice: Dice) {
   const ballots = [...leaders, ...dice.list(dice.oneOf([0, 6]), () => gone), ...later, ...spare];
   const wiring = { votes, f, ballots, active: f + 1 + dice.below(f + 1) };
   const validity = votes.includes("aborted") ? [nobodyCommits] : kind === "calm" ? [nobodyAborts] : [];
-  const always = [...consistent(votes, 2 * f + 1), forcesBeforeItTells([...managers, ...acceptors]), ...validity];
+  const forcing = [forcesBeforeItTells([...managers, ...acceptors]), ballotsRise];
+  const always = [...consistent(votes, 2 * f + 1), ...forcing, ...validity, abortIsChosen(2 * f + 1)];
   if (kind === "duel") return { cluster: paxosCommit(wiring), always, sometimes: outcomes(votes, ballots) };
   if (kind === "split") {
     // Each vote reaches only one acceptor, so the ballots propose different values.

@@ -108,13 +108,7 @@ requirement(
     hint: "what-to-force",
   },
   async ({ storm }) => {
-    const result = await storm({
-      clusters: 48,
-      latency: logNormal(40, 4000),
-      faults,
-      healingMs: 1_000,
-      draw: anyCluster,
-    });
-    expect(result).toHold();
+    const network = { latency: logNormal(40, 4000), faults, healingMs: 1_000 };
+    expect(await storm({ clusters: 48, ...network, draw: anyCluster })).toHold();
   },
 );

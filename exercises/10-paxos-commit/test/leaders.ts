@@ -1,0 +1,75 @@
+/** Two rules for leaders, judged by their messages. A breach leads to two outcomes only in rare runs, so a sample has to look for it directly. */
+import { type Always, always, type Monitor, type NodeId } from "@workbook/harness";
+import type { Ballot, Decided, Phase1a, Phase1b, Phase2b } from "#given/messages.ts";
+
+/** The highest ballot that each leader has begun: so far, and before its last restart. */
+interface Begun {
+  readonly now: Readonly<Record<NodeId, Ballot>>;
+  readonly earlier: Readonly<Record<NodeId, Ballot>>;
+  readonly broken?: string;
+}
+
+const begun: Monitor<Begun> = {
+  name: "begun ballots",
+  watches: ["send", "restart"],
+  initial: () => ({ now: {}, earlier: {} }),
+  observe: (state, event) => {
+    const { node } = event;
+    if (event.kind !== "send") return { ...state, earlier: { ...state.earlier, [node]: state.now[node] ?? -1 } };
+    const { type, ballot } = event.message as unknown as Phase1a;
+    if (type !== "phase1a") return state;
+    const last = state.earlier[node] ?? -1;
+    if (ballot <= last)
+      return {
+        ...state,
+        broken: `${node} began ballot ${last}, crashed, and then asked for promises in ballot ${ballot}`,
+      };
+    return ballot > (state.now[node] ?? -1) ? { ...state, now: { ...state.now, [node]: ballot } } : state;
+  },
+};
+
+/** Rule 6: after a restart, a leader begins a higher ballot. */
+export const ballotsRise: Always = always("a higher ballot after a restart", begun, ({ broken }) => broken);
+
+/** The acceptors that have accepted `aborted`, by instance and ballot, until that settles the outcome. */
+interface Aborting {
+  readonly reporters: Readonly<Record<string, readonly NodeId[]>>;
+  readonly isSettled: boolean;
+  readonly broken?: string;
+}
+
+/** Rules 3 and 7: a leader announces an abort only after a vote `aborted`, or when an instance has chosen this value. */
+export function abortIsChosen(acceptors: number): Always {
+  const monitor: Monitor<Aborting> = {
+    name: "reports of aborted",
+    watches: ["send"],
+    initial: () => ({ reporters: {}, isSettled: false }),
+    observe: (state, event) => {
+      if (event.kind !== "send" || state.isSettled) return state;
+      const message = event.message as unknown as Decided | Phase1b | Phase2b;
+      if (message.type === "decision" && message.decision === "abort")
+        return {
+          ...state,
+          broken: `${event.node} announced an abort, but no majority had accepted "aborted" in one ballot`,
+        };
+      return abortedIn(message).reduce(({ reporters, ...before }, [instance, ballot]) => {
+        const all = [...new Set([...(reporters[`${instance} ${ballot}`] ?? []), event.node])];
+        const isSettled = before.isSettled || ballot === 0 || all.length > acceptors / 2;
+        return { ...before, reporters: { ...reporters, [`${instance} ${ballot}`]: all }, isSettled };
+      }, state);
+    },
+  };
+  return always("an abort is chosen", monitor, ({ broken }) => broken);
+}
+
+/** The instances for which a message reports `aborted`, each with its ballot. */
+function abortedIn(message: Decided | Phase1b | Phase2b): (readonly [NodeId, Ballot])[] {
+  if (message.type === "phase1b")
+    return Object.entries(message.accepted).flatMap(([id, { value, ballot }]) =>
+      value === "aborted" ? [[id, ballot] as const] : [],
+    );
+  if (message.type !== "phase2b") return [];
+  return Object.entries(message.values).flatMap(([id, value]) =>
+    value === "aborted" ? [[id, message.ballot] as const] : [],
+  );
+}
