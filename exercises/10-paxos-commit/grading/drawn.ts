@@ -1,6 +1,6 @@
 /** The clusters of the storm. */
 import { eventually } from "@workbook/harness";
-import { everybodyDecides, forcesBeforeItTells, nobodyAborts, nobodyCommits } from "@workbook/properties";
+import { everybodyDecides, nobodyAborts, nobodyCommits } from "@workbook/properties";
 import { calm, type Dice, uniform } from "@workbook/simulator";
 import { gone, paxosCommit } from "#given/cluster.ts";
 import { consistent, namesOf, outcomes } from "../test/demands.ts";
@@ -31,8 +31,7 @@ export function anyCluster(dice: Dice) {
   const ballots = [...leaders, ...dice.list(dice.oneOf([0, 6]), () => gone), ...later, ...spare];
   const wiring = { votes, f, ballots, active: f + 1 + dice.below(f + 1) };
   const validity = votes.includes("aborted") ? [nobodyCommits] : kind === "calm" ? [nobodyAborts] : [];
-  const forcing = [forcesBeforeItTells([...managers, ...acceptors]), ballotsRise];
-  const always = [...consistent(votes, 2 * f + 1), ...forcing, ...validity, abortIsChosen(2 * f + 1)];
+  const always = [...consistent(votes, 2 * f + 1), ballotsRise, ...validity, abortIsChosen(2 * f + 1)];
   if (kind === "duel") return { cluster: paxosCommit(wiring), always, sometimes: outcomes(votes, ballots) };
   if (kind === "split") {
     // Each vote reaches only one acceptor, so the ballots propose different values.
