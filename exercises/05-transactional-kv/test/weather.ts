@@ -25,6 +25,8 @@ export const weather = {
     outage: exponential(500),
   },
   stormMs: 10_000,
+  // A store that ends each deadlock by a timeout needs long for a whole load.
+  healingMs: 300_000,
 } satisfies SimulationConfig;
 
 /** A store of any size. A shard that waits in silence for a decision keeps its locks, and the last reader never commits. */
