@@ -1,4 +1,4 @@
-/** A client with many transactions of a few operations each. Most transactions read a key before they write it. */
+/** A client with many transactions. Most transactions read a key before they write it. */
 import type { NodeId } from "@workbook/harness";
 import { Client, type ClientSettings } from "./client.ts";
 import type { Plan, Step } from "./plan.ts";
@@ -10,6 +10,12 @@ export interface Load {
   readonly each: number;
   /** True if the client reads every key at its end, after the message `quiet`. */
   readonly looksBack: boolean;
+  /** About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask for the commit. */
+  readonly long?: number;
+  /** True if no transaction writes. */
+  readonly readsOnly?: boolean;
+  /** The values that the client writes, again and again. When left out, no two writes have the same value. */
+  readonly values?: readonly string[];
 }
 
 /** No node crashes any more. The client ends its current transaction, begins no other of its load, and reads every key. */
@@ -21,13 +27,16 @@ export interface Quiet {
 export class BusyClient extends Client {
   /** The number of the last transaction, which reads every key and waits for the message `quiet`. */
   readonly lookBack: number | undefined;
+  readonly values: Load["values"];
   isQuiet = false;
   rests = false;
 
-  constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, { each, looksBack }: Load) {
-    const plans = anyPlans(each, settings.shards, () => ctx.random());
+  constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
+    const { each, looksBack, values } = load;
+    const plans = anyPlans(load, settings.shards, () => ctx.random());
     super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards)] : plans });
     this.lookBack = looksBack ? each : undefined;
+    this.values = values;
   }
 
   override begin(): void {
@@ -44,6 +53,10 @@ export class BusyClient extends Client {
   onQuiet(_from: NodeId, _message: Quiet): void {
     this.isQuiet = true;
     if (this.rests) this.begin();
+  }
+
+  protected override valueAt(op: number): string {
+    return this.values?.[Math.floor(this.values.length * this.ctx.random())] ?? super.valueAt(op);
   }
 
   protected override now(): number {
@@ -82,9 +95,23 @@ export class LateReader extends BusyClient {
   }
 }
 
-/** Draws `count` transactions at random. */
-function anyPlans(count: number, shards: ShardMap, random: () => number): Plan[] {
-  return Array.from({ length: count }, () => anyPlan(Object.values(shards).flat(), random));
+/** Draws the transactions of a client at random. */
+function anyPlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () => number): Plan[] {
+  const keys = Object.values(shards).flat();
+  return Array.from({ length: each }, () => {
+    const plan = long && random() < 0.5 ? longPlan(long, keys, random) : anyPlan(keys, random);
+    const steps = readsOnly ? plan.steps.map(({ key }) => read(key)) : plan.steps;
+    return { steps, end: long ? "commit" : plan.end };
+  });
+}
+
+/** A transaction that goes through the keys twice: first it mostly reads or mostly writes, and then it comes back to some of them. */
+function longPlan(length: number, keys: readonly string[], random: () => number): Plan {
+  const chosen = shuffled(keys, random).slice(0, length);
+  const most = random() < 0.5 ? 0.22 : 1;
+  const first = chosen.flatMap((key) => stepsWith(key, most * random()));
+  const again = Array.from({ length }, () => chosen[Math.floor(chosen.length * random())]!);
+  return { steps: [...first, ...again.flatMap((key) => stepsWith(key, random() ** 2))], end: "commit" };
 }
 
 function anyPlan(keys: readonly string[], random: () => number): Plan {
