@@ -136,6 +136,7 @@ export function restlessClients() {
     cluster: busyStore({ clients: 6, each: 16, shards: 1 }),
     faults: { ...calm, crash, slow: 0.3, outage: exponential(20) },
     stormMs: 2_000,
+    healingMs: 60_000,
     always,
     eventually: [allAreOver(eventually, 6)],
   };
