@@ -46,7 +46,7 @@ const spellings: readonly ((stem: string, nth: number) => string)[] = [
   (stem, nth) => `${stem}-${nth} `,
   (stem, nth) => `re-${stem}-${nth}`,
   (stem, nth) => `${stem}-${nth}:a/b,c`,
-  (stem, nth) => `${stem}-${nth}:a/b|c`,
+  (stem, nth) => `${stem}-${nth}:a/b|c;d#e.f_g=h+i`,
   (stem, nth) => `${stem}-${longBeginning}-${nth}-ä`,
   (stem, nth) => `${stem}-${longBeginning}-${nth}-ö`,
 ];

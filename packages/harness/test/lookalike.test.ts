@@ -20,3 +20,7 @@ test.each<[string, (one: string, other: string) => boolean]>([
   const names = namesUpTo(10);
   expect(names.some((one) => names.some((other) => one !== other && confuses(one, other)))).toBe(true);
 });
+
+test.each([...":/,|;#._=+ -"])("one of the first ten names holds the separator '%s'", (separator) => {
+  expect(namesUpTo(10).join("")).toContain(separator);
+});
