@@ -134,6 +134,18 @@ export async function stormTarget(
   return result;
 }
 
+/** Tells of two names that a reader of the run could take for one. */
+export function noteOnNames(nodes: readonly string[]): string[] {
+  const byLook = new Map<string, string>();
+  for (const name of nodes) {
+    const look = name.trim().toLowerCase();
+    if (byLook.has(look))
+      return [`"${byLook.get(look)}" and "${name}" are two nodes: their names look alike on purpose`];
+    byLook.set(look, name);
+  }
+  return [];
+}
+
 /** Simulates crowds that are larger than the numbers in the target's code, from the smallest on, as far as the checker can go. */
 async function outgrow(claim: Claim, log: SearchLog, options: StormOptions, signal: AbortSignal): Promise<void> {
   const { capacities = [] } = await platform().load(claim);
@@ -184,6 +196,7 @@ function togetherOf(results: readonly Simulation[]): Simulation {
   return {
     ...last,
     runs: results.flatMap(({ runs }) => runs),
+    notes: [...last.notes, ...noteOnNames(last.violation?.trace.nodes ?? [])],
     coverage: {
       ...last.coverage,
       transitions: events,

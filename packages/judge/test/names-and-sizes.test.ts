@@ -17,7 +17,7 @@ import { expect as expectIn } from "../src/expect.ts";
 import { judge } from "../src/judge.ts";
 import type { ExplorationMatchers } from "../src/matchers.ts";
 import { type Platform, providePlatform } from "../src/platform.ts";
-import { drawnBy } from "../src/storm.ts";
+import { drawnBy, noteOnNames } from "../src/storm.ts";
 import { ownNodes } from "../src/trusted-searches.ts";
 
 const judged = expectIn as unknown as (result: object) => ExplorationMatchers<void>;
@@ -126,6 +126,14 @@ it("a storm has so many nodes that some names begin with others", async () => {
   const { status, message, coverage } = await record("public", stormy, "storm");
   expect({ status, message }).toEqual({ status: "failed", message: expect.stringContaining("decided after") });
   expect(coverage).toContain("violated");
+});
+
+it.each([
+  [["p-1", "P-1"], '"p-1" and "P-1" are two nodes: their names look alike on purpose'],
+  [["p-1", "p-2", "p-1 "], '"p-1" and "p-1 " are two nodes: their names look alike on purpose'],
+  [["p-1", "p-10"], undefined],
+])("a storm that fails tells which names are easy to confuse: %j", (nodes, note) => {
+  expect(noteOnNames(nodes).at(0)).toBe(note);
 });
 
 it("a storm ends with crowds and small clusters in turn, whose faults go to extremes", () => {

@@ -62,12 +62,14 @@ function details(record: RequirementRecord, target: Target, above: RequirementRe
 }
 
 /** The notes on a failure, and what the lesson says about it. */
-function helpFor({ exercise, id, fault, run, hint, notes }: RequirementRecord): string[] {
+function helpFor({ exercise, id, fault, run, hint, notes, searches }: RequirementRecord): string[] {
   const noted = notes.map((note) => dim(`note: ${note}`));
   // A search that did not end has broken no rule of the lesson, and neither has code that fails.
   const isCode = (rules as readonly string[]).includes(run?.violation?.property ?? "");
   if (fault === "unfinished" || isCode) return noted;
-  const taught = taughtBy(root, exercise, id);
+  const ofAll = { rule: "A random run can break any rule.", place: `exercises/${exercise}/README.md#the-rules` };
+  const ofOne = taughtBy(root, exercise, id);
+  const taught = ofOne && searches.at(-1)?.setting.startsWith("storm;") ? ofAll : ofOne;
   return [
     ...noted,
     ...(taught ? [`rule:     ${taught.rule} ${dim(`(${taught.place})`)}`] : []),

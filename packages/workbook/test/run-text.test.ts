@@ -83,6 +83,15 @@ describe("the grade of an exercise in which everything fails", () => {
     }
   });
 
+  it("quotes the requirement's rule after a search, and points to all rules after a storm", () => {
+    const after = (setting: string) => {
+      const searches = [{ setting, seen: 9, elapsedMs: 1 }];
+      return gradeText([{ ...failed(runOf(2, "no end"))[0]!, searches }], { kind: "submission" }).replace(/\s+/g, " ");
+    };
+    expect(after("toy; multiset")).toMatch(/rule: \d\. .*README\.md#rule-\d/);
+    expect(after("storm; 60 seeds")).toMatch(/rule: A random run can break any rule\. .*README\.md#the-rules/);
+  });
+
   it("begins with what may be the cause, and names the nodes that never decide", () => {
     const run = runOf(2, 'the goal "every node decides" is never reached: after this run, nothing more happens');
     const decided = { ...run.steps[0]!, effects: [{ kind: "decide", decision: "abort" }] } as Trace["steps"][number];
