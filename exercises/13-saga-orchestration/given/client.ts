@@ -48,11 +48,14 @@ export class Crowd {
   readonly ctx: Context<Begin | Inquire>;
   readonly orchestrator: NodeId;
   readonly sagas: number;
+  /** True if its pauses never grow. */
+  readonly tireless: boolean;
 
-  constructor(ctx: Context<Begin | Inquire>, orchestrator: NodeId, sagas: number) {
+  constructor(ctx: Context<Begin | Inquire>, orchestrator: NodeId, sagas: number, tireless = false) {
     this.ctx = ctx;
     this.orchestrator = orchestrator;
     this.sagas = sagas;
+    this.tireless = tireless;
   }
 
   async onStart(): Promise<void> {
@@ -62,7 +65,7 @@ export class Crowd {
   private async follow(saga: string): Promise<void> {
     let status = await this.ask({ type: "begin", saga });
     for (let inquiry = 1; !isTerminal(status); inquiry++) {
-      await this.ctx.sleep(pollMs(inquiry));
+      await this.ctx.sleep(pollMs(this.tireless ? 1 : inquiry));
       status = await this.ask({ type: "inquire", saga });
     }
   }

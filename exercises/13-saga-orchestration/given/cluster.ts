@@ -40,12 +40,12 @@ export const patience = defineCluster("patience", ({ fate }: { readonly fate: Fa
   inFlightCap: 16,
 }));
 
-/** Many sagas at once. They take the fates in turn. */
+/** Many sagas at once. They take the fates in turn. A `tireless` client asks for each status every second, however long it takes. */
 export const rush = defineCluster(
   "rush",
-  ({ sagas, fates }: { readonly sagas: number; readonly fates: readonly Fate[] }) => ({
+  ({ sagas, fates, tireless }: { sagas: number; fates: readonly Fate[]; tireless?: boolean }) => ({
     nodes: {
-      crowd: (ctx) => new Crowd(ctx, "orchestrator", sagas),
+      crowd: (ctx) => new Crowd(ctx, "orchestrator", sagas, tireless),
       ...company(fates, false),
     },
     inFlightCap: 2_000,

@@ -3,12 +3,12 @@ import { requirement } from "@workbook/grading";
 import { eventually, type Faults, type Goal, lookalike, none, sometimes } from "@workbook/harness";
 import { calm, type Dice, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { orders, restlessRush } from "#given/cluster.ts";
+import { orders, restlessRush, rush } from "#given/cluster.ts";
 import { type Fate, fates } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { capped, everyChance, triesAll } from "../test/chances.ts";
 import { deadLetters, everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
-import { crashes, early, healingMs, poisoned } from "../test/demands.ts";
+import { calmDay, crashes, early, hardTimes, healingMs, poisoned, stuck } from "../test/demands.ts";
 import { backsOff } from "../test/pauses.ts";
 import { noneIsStopped } from "../test/resumption.ts";
 import { safety } from "../test/safety.ts";
@@ -48,23 +48,24 @@ function draw(dice: Dice) {
   const fair = { atMost: { crashes: maxAttempts - 1 - stumbles }, sleepMs: 0 };
   const rough = { atMost: { crashes: 3 + 150 / sagas }, slow: 1, drop };
   const excuses = { ...crashes(1), ...early(isFair ? 0 : maxAttempts) };
+  const fated = isFair ? [allEndAsFated(dealt), everyPoisonedSagaIsLeft(dealt)] : [];
   return {
     cluster: restlessRush({ fates: dealt, stumbles, everyMs: dice.oneOf([0, 0, 8_000 / sagas]) }),
     latency: uniform(1, isFair ? 40 : 400),
     faults: { ...calm, crash, duplicate: 0.05, outage: uniform(50, 150), ...(isFair ? fair : rough) },
     always: [...safety(dealt, excuses), capped, everyChance, backsOff, noneIsStopped],
     sometimes: (["completed", "compensated", "dead"] as const).map(isSaid),
-    eventually: [
-      allAreTold(eventually, sagas),
-      ...(isFair ? [allEndAsFated(dealt), everyPoisonedSagaIsLeft(dealt)] : []),
-    ],
+    eventually: [allAreTold(eventually, sagas), ...fated],
   };
 }
 
 requirement(
   "fifty sagas at once all end while nodes crash, and the client learns how each has ended",
   { id: "rush", points: 10, concept: "saga orchestration", mistake: "shares-a-counter", hint: "many-sagas" },
-  async ({ storm }) => {
+  async ({ storm, simulate }) => {
     expect(await storm({ clusters: 40, healingMs, draw })).toHold();
+    const ends = { always: [everyChance], eventually: [everyPoisonedSagaIsLeft(stuck)] };
+    for (const times of hardTimes) expect(await simulate(orders({ fates: stuck }), { ...times, ...ends })).toHold();
+    expect(await simulate(rush({ sagas: 1, fates: stuck, tireless: true }), { ...calmDay, ...ends })).toHold();
   },
 );

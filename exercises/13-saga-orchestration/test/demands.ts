@@ -1,5 +1,6 @@
 /** The demands that several requirements of this task share, and the faults that they add. */
 import { type Faults, none } from "@workbook/harness";
+import { calm, constant, uniform } from "@workbook/simulator";
 
 /** The orchestrator crashes so often, and restarts. */
 export function crashes(orchestrator: number): Faults {
@@ -16,3 +17,19 @@ export const poisoned = ["reserve poisoned", "charge poisoned", "refund poisoned
 
 /** A day. Pauses may be much longer than `pauseMs` says. */
 export const healingMs = 24 * 60 * 60 * 1_000;
+
+/** One saga that ends dead, whether or not the orchestrator turns back from an unanswered step. */
+export const stuck = ["release poisoned"] as const;
+
+/** One run without faults. */
+export const calmDay = { seeds: 1, latency: uniform(1, 9), faults: calm, healingMs };
+
+/** Runs in which the orchestrator crashes again and again as it starts, and runs in which it stays down for more than a day. */
+export const hardTimes = [
+  { ...calmDay, seeds: 100, faults: { ...calm, crash: { orchestrator: 0.3 }, relapse: 0.9, outage: constant(50) } },
+  {
+    ...calmDay,
+    seeds: 600,
+    faults: { ...calm, crash: { orchestrator: 0.2 }, sleepMs: healingMs, outage: constant(healingMs) },
+  },
+];
