@@ -31,9 +31,14 @@ const reasons = [
   "sold out, ".repeat(120),
 ];
 
-class BookingError extends Error {
-  override readonly name = "BookingError";
+/** An error whose name, fields and inner errors all invite special treatment. */
+class BookingError extends AggregateError {
+  override readonly name = "AbortError";
   readonly reason = "a field that is not the message";
+
+  constructor(message: string, options: ErrorOptions) {
+    super([options.cause], message, options);
+  }
 }
 
 /** The classes of the errors that an attempt throws. Without a class, it returns its failure. */

@@ -1,5 +1,4 @@
 /** The hidden requirements: the saga guarantee with the most faults, and the rules that recovery depends on. */
-
 import { requirement } from "@workbook/grading";
 import { lookalike } from "@workbook/harness";
 import { logHoldsAtMost } from "@workbook/properties";

@@ -30,10 +30,12 @@ export function oddOrderOf(fate: Fate, random: () => number): Order {
   const usual = orderOf(fate);
   const long = "Flat 2/b, Märchenweg 10\n".repeat(12);
   return {
-    item: isInStock(usual) ? oneOf(usual.item, "Unicorn", "unicorn horn", "", long) : usual.item,
+    item: isInStock(usual) ? oneOf(usual.item, "Unicorn", "unicorn horn", " unicorn", "", long) : usual.item,
     account: canPay(usual) ? oneOf(usual.account, "Bob", "bob ", "", long) : usual.account,
     cents: oneOf(usual.cents, 0, 1, 2 ** 40),
-    address: isDeliverable(usual) ? oneOf(usual.address, "The Moon", "the moon inn", "", long) : usual.address,
+    address: isDeliverable(usual)
+      ? oneOf(usual.address, "The Moon", "the moon ", "the moon inn", "", long)
+      : usual.address,
   };
 }
 
