@@ -1,8 +1,8 @@
-/** The clusters of this task: your coordinator with your participants, or with a participant that asks too late. */
+/** The clusters of this task: your coordinator with your participants, or one of them with a node that asks or answers too late. */
 import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
-import { LateInquirer } from "./late-inquirer.ts";
+import { LateAnswerer, LateInquirer } from "./late-inquirer.ts";
 import type { Vote } from "./messages.ts";
 
 const coordinator =
@@ -38,5 +38,11 @@ export const lateInquiry = defineCluster("late-inquiry", (_: Record<string, neve
     coordinator: coordinator(["p1"]),
     p1: (ctx) => new LateInquirer(ctx, "coordinator"),
   },
+  inFlightCap: 24,
+}));
+
+/** Your participant votes Yes, and is told to commit. After its ack, it is told to abort. */
+export const lateAnswer = defineCluster("late-answer", (_: Record<string, never>) => ({
+  nodes: { coordinator: (ctx) => new LateAnswerer(ctx, "p1"), p1: participant("yes", []) },
   inFlightCap: 24,
 }));

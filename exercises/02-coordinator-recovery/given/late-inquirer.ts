@@ -1,4 +1,4 @@
-/** A participant that asks for a decision that it knows. It stands for an inquiry that the network delivered late. */
+/** Two nodes that stand for an inquiry that the network delivered late: one sends it, and one answers it. */
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { Ack, Inquiry, ToParticipant, Vote } from "./messages.ts";
 
@@ -35,6 +35,33 @@ export class LateInquirer implements Node<ToParticipant> {
     }
     this.acknowledged = true;
     this.ctx.send(from, { type: "ack" });
+  }
+
+  onInquiry(): void {}
+}
+
+/** Commits, forgets at the ack, and then tells its presumption, as if an old inquiry had arrived. */
+export class LateAnswerer {
+  readonly ctx: Context<ToParticipant>;
+  readonly participant: NodeId;
+  forgotten = false;
+
+  constructor(ctx: Context<ToParticipant>, participant: NodeId) {
+    this.ctx = ctx;
+    this.participant = participant;
+  }
+
+  onStart(): void {
+    this.ctx.send(this.participant, { type: "prepare" });
+  }
+
+  onVote(from: NodeId): void {
+    this.ctx.send(from, { type: "decision", decision: "commit" });
+  }
+
+  onAck(from: NodeId): void {
+    if (!this.forgotten) this.ctx.send(from, { type: "decision", decision: "abort" });
+    this.forgotten = true;
   }
 
   onInquiry(): void {}

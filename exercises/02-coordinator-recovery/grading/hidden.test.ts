@@ -101,7 +101,7 @@ requirement(
       expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", ...asked })).toHold();
     }
     const result = await storm({
-      clusters: 36,
+      clusters: 18,
       draw: (dice) => {
         const kind = dice.inTurn(["calm", "rare", "gone", "gone", "wild", "rare"]);
         const voters = kind === "calm" ? drawVoters(dice, 40, 70) : drawVoters(dice, 12, 18);

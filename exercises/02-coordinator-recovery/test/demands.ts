@@ -2,6 +2,7 @@
 
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
+  acksAreStable,
   agreement,
   asksEveryNode,
   commitNeedsEveryYes,
@@ -46,6 +47,7 @@ export function everyRule({ votes, names: by }: Voters, failures: "none" | "repa
     constantVote,
     noDecisionInDoubt,
     promisesAreStable,
+    acksAreStable,
     asksEveryNode("inquiry", { askers: by, mayLeaveOut: ["coordinator"] }),
   ];
   const inTime = [

@@ -27,7 +27,7 @@ import {
   type YesOrNo,
 } from "@workbook/properties";
 import { expect } from "vitest";
-import { coordinatorRecovery, lateInquiry } from "#given/cluster.ts";
+import { coordinatorRecovery, lateAnswer, lateInquiry } from "#given/cluster.ts";
 import { acks, anyLosses, crash, crashAndLoss, names, oneOrTwo, promises, restarting } from "./demands.ts";
 import { endOfEveryCommit } from "./end-of-every-commit.ts";
 
@@ -241,6 +241,8 @@ requirement(
       });
       expect(late).toHold();
     }
+    const keepsAndAcknowledges = { always: [finality], eventually: [everyDecisionAcknowledged("coordinator")] };
+    expect(await explore(lateAnswer({}), { network: "multiset", faults: none, ...keepsAndAcknowledges })).toHold();
   },
 );
 

@@ -17,7 +17,7 @@ import {
 import { calm, constant, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { threePhaseCommit } from "#given/cluster.ts";
-import { outcomes, synchronous, withoutFailure } from "../test/demands.ts";
+import { onePreCommitEach, outcomes, synchronous, withoutFailure } from "../test/demands.ts";
 import { toldByTheCoordinator } from "../test/told-by-the-coordinator.ts";
 
 /** Crashes all nodes, but only one in the largest cluster. */
@@ -54,11 +54,11 @@ requirement(
         const crash = { calm: 0, wave, few, any: dice.oneOf([0.1, 0.5]) }[kind];
         const inTime = [threeRounds("coordinator", names), ...withoutFailure(votes)];
         if (!votes.includes("no")) inTime.push(nobodyAborts);
-        const inAnyCase = [commitNeedsEveryYes("coordinator", names), preCommitSettles, fallsSilent()];
+        const inAnyCase = [commitNeedsEveryYes("coordinator", names), preCommitSettles, onePreCommitEach];
         return {
           cluster: threePhaseCommit({ votes, names }),
           faults: { ...faults, crash, sparesStarts: kind === "wave" },
-          always: [...outcomes(votes).always, ...inAnyCase, ...(crash ? [] : inTime)],
+          always: [...outcomes(votes).always, ...inAnyCase, fallsSilent(), ...(crash ? [] : inTime)],
           eventually: [everybodyUpDecides(eventually), toldByTheCoordinator],
         };
       },

@@ -1,11 +1,12 @@
 /** The demands that several requirements of this task share, and the faults that they add. */
 
-import { sometimes } from "@workbook/harness";
+import { always, type Monitor, type NodeId, sometimes } from "@workbook/harness";
 import {
   agreement,
   decidesWithoutTimeout,
   fallsSilent,
   finality,
+  is,
   messagesAtMost,
   nobodyCommits,
   somebody,
@@ -31,6 +32,22 @@ export const names = (votes: readonly unknown[]) => votes.map((_, index) => `p${
 
 /** A round is one message to each participant, and at most one answer from each. */
 const messagesOfThreeRounds = 3 * 2;
+
+const preCommits: Monitor<{ readonly told: readonly NodeId[]; readonly twice?: NodeId }> = {
+  name: "pre-commits",
+  watches: ["send"],
+  initial: () => ({ told: [] }),
+  observe: (state, event) => {
+    if (event.kind !== "send" || event.node !== "coordinator") return state;
+    if (!is(event.message, { type: "preCommit" })) return state;
+    return state.told.includes(event.to) ? { ...state, twice: event.to } : { told: [...state.told, event.to].sort() };
+  },
+};
+
+/** A missing ack means a crash, so the coordinator does not ask for it again. */
+export const onePreCommitEach = always("one pre-commit each", preCommits, ({ twice }) => {
+  return twice && `coordinator sends ${twice} a second preCommit, but a round has one message for each participant`;
+});
 
 /** Demands of every run in which no node crashes: no decision waits for a timer, and no message follows the third round. */
 export function withoutFailure(votes: readonly unknown[]) {

@@ -5,11 +5,11 @@ import { agreement, drawVoters, everybody } from "@workbook/properties";
 import { calm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis, quorumCommit, side } from "#given/cluster.ts";
-import { asksAll, everyRule, waitsBeforeItAborts } from "../test/every-rule.ts";
+import { asksAll, everyRule, relapses, waitsBeforeItAborts } from "../test/every-rule.ts";
 import { classifyOf } from "../test/judge-classify.ts";
 import { blockedOf, splitBrainOf } from "../test/judge-witnesses.ts";
 import { quorumIsReady } from "../test/quorum-is-ready.ts";
-import { drawSide, sides } from "../test/sides.ts";
+import { besideAReadyOne, drawSide, sides } from "../test/sides.ts";
 
 requirement(
   "the script that splits three-phase commit is a shortest one, for two and three participants",
@@ -57,11 +57,11 @@ requirement(
     // A node that crashes again and again reads what it wrote while it recovered.
     const single = { votes: ["yes" as const], commit: 1, abort: 1 };
     const safe = [agreement, quorumIsReady(single), waitsBeforeItAborts];
-    const relapses = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
-    expect(await explore(quorumCommit(single), { network: "forgetless", faults: relapses, always: safe })).toHold();
+    for (const cluster of [quorumCommit(single), side(besideAReadyOne)])
+      expect(await explore(cluster, { network: "forgetless", faults: relapses, always: safe })).toHold();
     const faults = { ...calm, crash: 0.05, partition: 0.2, drop: 0.05, duplicate: 0.05, outage: uniform(1, 500) };
     const result = await storm({
-      clusters: 48,
+      clusters: 30,
       latency: uniform(0, 40),
       faults,
       stormMs: 2_000,

@@ -1,5 +1,5 @@
 /** The rules that searches judge one by one, and a storm all at once. */
-import { type Always, always, eventually, type Monitor, type NodeId } from "@workbook/harness";
+import { type Always, always, eventually, type Monitor, type NodeId, none } from "@workbook/harness";
 import {
   agreement,
   answersOnceDecided,
@@ -14,6 +14,9 @@ import {
 } from "@workbook/properties";
 import type { Quorums } from "#given/quorums.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
+
+/** A node can crash while it recovers, and again after that. */
+export const relapses = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
 
 interface Refusals {
   /** Nodes that have decided or crashed. */

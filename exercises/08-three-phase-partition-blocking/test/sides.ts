@@ -60,14 +60,19 @@ export const sides: readonly Side[] = [
   { own: "uncertain", others: ["unreachable"], aborted: true, outcome: "abort", commit: 2, abort: 2 },
 ];
 
+/** Your participant may join one that is ready to abort, and receive the pre-commit only after that. */
+export const besideAReadyOne = { own: "preCommitted", others: ["preAborted"], commit: 1, abort: 2 } as const;
+
 /** Draws a side of these participants that has just enough of them for one outcome, or one too few for each. */
 export function drawSide(dice: Dice, names: readonly NodeId[]): Side & { readonly yours: NodeId } {
   const outcome = names.length < 3 ? "commit" : dice.oneOf(["commit", "abort", "wait"] as const);
   const reached = Math.max(1, names.length - 1 - dice.below(Math.ceil(names.length / 2)));
   const least = names.length + 1 - reached;
+  // A side that has to wait does so in whichever states the others are.
+  const states: readonly State[] = outcome === "wait" ? ["uncertain", "preAborted", "preCommitted"] : ["uncertain"];
   const others: Side["others"][number][] = [];
   for (let nth = 1; nth < names.length; nth++)
-    others.splice(dice.below(nth), 0, nth < reached ? "uncertain" : "unreachable");
+    others.splice(dice.below(nth), 0, nth < reached ? states[nth % states.length]! : "unreachable");
   const yours = dice.oneOf(names);
   if (outcome === "abort") return { own: "uncertain", others, yours, outcome, commit: least, abort: reached };
   // Without your participant, which is pre-committed, the side is one too small for an abort.
