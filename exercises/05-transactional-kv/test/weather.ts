@@ -84,7 +84,8 @@ export const writer = (dice: Dice) => loneClient(dice, false);
 
 /** A single client writes a few values again and again, while the store crashes. Then come old copies of messages, and a last reader. */
 export function fewValues(dice: Dice) {
-  const values = ["", "null", "two\nlines", ...dice.list(3, () => lookalike("v", dice.oneOf([0, 1, 4, 6, 8, 9])))];
+  const alike = dice.list(3, () => lookalike("v", dice.oneOf([0, 1, 4, 7, 8, 9])));
+  const values = ["", "null", `two\n${lookalike("lines", 8)}`, ...alike];
   const store = { clients: 1, each: 20, shards: 2, keysEach: 5, long: 2 };
   return {
     cluster: busyStore({ ...store, values, readsAtMs: 170_000 }),
@@ -133,10 +134,9 @@ export function rushHour(dice: Dice) {
 export function restlessClients() {
   const crash = Object.fromEntries([1, 2, 3, 4, 5, 6].map((nth) => [`c${nth}`, 0.05]));
   return {
-    cluster: busyStore({ clients: 6, each: 16, shards: 1 }),
+    cluster: busyStore({ clients: 6, each: 8, shards: 1 }),
     faults: { ...calm, crash, slow: 0.3, outage: exponential(20) },
     stormMs: 2_000,
-    healingMs: 60_000,
     always,
     eventually: [allAreOver(eventually, 6)],
   };

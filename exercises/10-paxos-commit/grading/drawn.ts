@@ -13,7 +13,7 @@ const noFaults = { latency: uniform(0, 1), faults: { ...calm, sleepMs: 0 } };
 const kinds = ["duel", "left", "split", "restarts", "split", "duel", "split", "calm"];
 const crowds = ["left votes", "duel acceptors", "left leaders", "calm votes", "left acceptors", "duel votes"];
 
-export function anyCluster(dice: Dice) {
+export function draw(dice: Dice) {
   const [kind, many] = dice.inTurn(dice.isCrowd ? crowds : kinds).split(" ");
   const size = (role: string, usual: number, crowd = 12) =>
     role === many ? Math.min(dice.size(0, crowd), 150) : usual;

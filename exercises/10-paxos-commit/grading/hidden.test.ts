@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { gone, paxosCommit } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/demands.ts";
-import { anyCluster, faults } from "./drawn.ts";
+import { draw, faults } from "./drawn.ts";
 
 interface Loss {
   readonly votes?: readonly Value[];
@@ -32,10 +32,11 @@ const losses: readonly Loss[] = [
   { votes: both, ballots: ["l0", "l1", "l0"], faults: { crashes: { l1: 1 }, drops: { "l0->rm2": 1 } } },
   // No leader has another ballot here. So nodes that wait must repeat what may be lost, and must ask all nodes.
   { f: 0, ballots: ["l0"], faults: { drops: Infinity } },
+  { f: 0, ballots: ["l0"], faults: { crashes: 1, restarts: 1 } },
   { f: 0, ballots: ["l0", "l1"], faults: { crashes: { l0: 1 }, drops: Infinity } },
   // l1 is gone after it has begun a ballot, and l0 has no other. So l2 has to lead.
   { f: 0, ballots: ["l0", "l1", "l2"], faults: { crashes: { l1: 1 }, timeouts: { l1: 1 } } },
-  { ballots: ["l0"], faults: { crashes: { a1: 1 } } },
+  { ballots: ["l0"], faults: { crashes: { a1: 1, rm1: 1 }, restarts: { rm1: 1 } } },
   // a3 has promised nothing, and has to accept all the same.
   { ballots: ["l0", "l0"], faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } } },
 ];
@@ -108,7 +109,6 @@ requirement(
     hint: "what-to-force",
   },
   async ({ storm }) => {
-    const network = { latency: logNormal(40, 4000), faults, healingMs: 1_000 };
-    expect(await storm({ clusters: 48, ...network, draw: anyCluster })).toHold();
+    expect(await storm({ clusters: 48, latency: logNormal(40, 4000), faults, healingMs: 1_000, draw })).toHold();
   },
 );
