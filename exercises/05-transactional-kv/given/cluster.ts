@@ -73,7 +73,9 @@ export const busyStore = defineCluster(
       const id = lookalikes ? lookalikeNode("c", index) : `c${index + 1}`;
       return [id, (ctx) => new BusyClient(ctx, settings, { ...load, looksBack })];
     });
-    const reader = { reader: (ctx: Client["ctx"]) => new LateReader(ctx, { shards, manager }, readsAtMs ?? 0) };
+    const reader = {
+      reader: (ctx: Client["ctx"]) => new LateReader(ctx, { shards, manager }, readsAtMs ?? 0, load.overwrites),
+    };
     return {
       nodes: {
         ...Object.fromEntries(busy),
@@ -86,7 +88,7 @@ export const busyStore = defineCluster(
 );
 
 /** The size of a busy store. */
-type BusyStore = Pick<Load, "each" | "long" | "readsOnly" | "values"> & {
+type BusyStore = Pick<Load, "each" | "long" | "overwrites" | "readsOnly" | "values"> & {
   readonly clients: number;
   /** True if the names of clients and shards look alike, and so do the keys. */
   readonly lookalikes?: boolean;

@@ -10,6 +10,8 @@ export interface Load {
   readonly each: number;
   /** True if the client reads every key at its end, after the message `quiet`. */
   readonly looksBack: boolean;
+  /** True if the transaction that reads every key then writes every key, so that a forgotten read lock stops it, too. */
+  readonly overwrites?: boolean;
   /** About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask for the commit. */
   readonly long?: number;
   /** True if no transaction writes. */
@@ -34,7 +36,7 @@ export class BusyClient extends Client {
   constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
     const { each, looksBack, values } = load;
     const plans = anyPlans(load, settings.shards, () => ctx.random());
-    super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards)] : plans });
+    super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards, load)] : plans });
     this.lookBack = looksBack ? each : undefined;
     this.values = values;
   }
@@ -75,8 +77,13 @@ export class BusyClient extends Client {
 export class LateReader extends BusyClient {
   readonly beginsAtMs: number;
 
-  constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans" | "attempts">, beginsAtMs: number) {
-    super(ctx, { ...settings, attempts: Number.MAX_SAFE_INTEGER }, { each: 0, looksBack: true });
+  constructor(
+    ctx: Client["ctx"],
+    settings: Omit<ClientSettings, "plans" | "attempts">,
+    beginsAtMs: number,
+    overwrites = false,
+  ) {
+    super(ctx, { ...settings, attempts: Number.MAX_SAFE_INTEGER }, { each: 0, looksBack: true, overwrites });
     this.beginsAtMs = beginsAtMs;
   }
 
@@ -126,8 +133,9 @@ function stepsWith(key: string, chance: number): Step[] {
   return chance < 0.3 ? [write(key)] : [read(key), write(key)];
 }
 
-function everyKey(shards: ShardMap): Plan {
-  return { steps: Object.values(shards).flat().map(read), end: "commit" };
+function everyKey(shards: ShardMap, { overwrites }: Load): Plan {
+  const keys = Object.values(shards).flat();
+  return { steps: [...keys.map(read), ...(overwrites ? keys.map(write) : [])], end: "commit" };
 }
 
 function read(key: string): Step {

@@ -29,11 +29,11 @@ export const weather = {
   healingMs: 300_000,
 } satisfies SimulationConfig;
 
-/** A store of any size. A shard that waits in silence for a decision keeps its locks, and the last reader never commits. */
+/** A store of any size. If a shard keeps a lock for ever, the last client, which reads and writes every key, never commits. */
 export function anyStore(dice: Dice) {
   const [clients, each, shards, lookalikes] = [dice.size(5), dice.size(40), dice.size(3), dice.happens(0.5)];
   return {
-    cluster: busyStore({ clients, each, shards, lookalikes, readsAtMs: weather.stormMs }),
+    cluster: busyStore({ clients, each, shards, lookalikes, readsAtMs: weather.stormMs, overwrites: true }),
     always,
     eventually: [allAreOver(eventually, clients + 1), manyCommit(eventually, (clients * each) / 2 - 10)],
   };
