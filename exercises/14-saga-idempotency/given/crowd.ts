@@ -6,7 +6,7 @@ import type { Answer, Request } from "./messages.ts";
 export type Payments = {
   readonly payments: number;
   readonly spacingMs: number;
-  /** True: keys and accounts look alike, and the refund of every second payment overtakes its charge. */
+  /** True: keys and accounts look alike, amounts are large, and every second charge comes after its refund. */
   readonly varied?: boolean;
   /** A time, long after the last request, at which each refund is asked for once more. */
   readonly lateMs?: number;
@@ -26,7 +26,11 @@ const givesUp: typeof insists = { 0: "charge", 0.1: "refund", 1: "refund" };
 /** The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep. */
 const givesUpLate: typeof insists = { 0: "charge", 0.9: "charge", 1: "refund" };
 const senders = [givesUpLate, insists, givesUp];
-const overtaken: typeof insists = { 0: "refund", 1: "charge" };
+/** A charge comes at the last moment, long after its refund: for the first time, or once more. */
+const overtaken: (typeof insists)[] = [
+  { 0: "refund", 1: "charge" },
+  { 0: "charge", 0.1: "refund", 1: "charge" },
+];
 
 /** Some senders ask for a refund, soon after their charge or at the last moment. Each payment has another amount. */
 export class Crowd implements SingleHandlerNode<Answer> {
@@ -45,7 +49,7 @@ export class Crowd implements SingleHandlerNode<Answer> {
   onStart(): void {
     const { payments, spacingMs, varied, lateMs } = this.payments;
     for (let payment = 1; payment <= payments; payment++) {
-      const sender = varied && payment % 2 === 0 ? overtaken : senders[payment % senders.length]!;
+      const sender = varied && payment % 2 === 0 ? overtaken[(payment / 2) % 2]! : senders[payment % senders.length]!;
       for (const [part, type] of Object.entries(sender))
         this.ctx.setTimer(`${type}/${payment}/${part}`, payment * spacingMs + Number(part) * this.retryForMs);
       if (lateMs !== undefined) this.ctx.setTimer(`refund/${payment}/late`, lateMs);
@@ -56,7 +60,7 @@ export class Crowd implements SingleHandlerNode<Answer> {
     const [type, payment] = name.split("/");
     const named = (stem: string, tidy: string) => (this.payments.varied ? lookalike(stem, Number(payment) - 1) : tidy);
     const [key, account] = [named("key", `order-${payment}/goods`), named("account", "ann")];
-    const cents = (type === "mistake" ? 1_000 : 100) + Number(payment);
+    const cents = (type === "mistake" ? 1_000 : 100) + Number(payment) + (this.payments.varied ? 2 ** 32 : 0);
     this.ctx.send(this.receiver, type === "refund" ? { type, key } : { type: "charge", key, account, cents });
   }
 

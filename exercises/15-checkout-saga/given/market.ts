@@ -27,7 +27,8 @@ const prices = [10, 1999, 2 ** 32 + 7, 1, 29];
 export function shopOf({ names, supply }: Market): Shop {
   const indexes = Array.from({ length: names }, (_, index) => index);
   const priceOf = (index: number) => prices[index % prices.length]!;
-  const itemOf = (index: number) => ({ cents: priceOf(index), stock: index % 4 === 3 ? 0 : supply + (index % 2) });
+  const stocks = [supply, supply + 1, supply, 0, supply, supply + 1, 2 ** 32, 0];
+  const itemOf = (index: number) => ({ cents: priceOf(index), stock: stocks[index % stocks.length]! });
   return {
     catalogue: Object.fromEntries(indexes.map((index) => [lookalike("item", index), itemOf(index)])),
     accounts: Object.fromEntries(indexes.map((it) => [lookalike("account", it), supply * priceOf(it) - (it % 2)])),

@@ -17,7 +17,7 @@ interface Orders {
 export function asOrdered(shop: Shop): Always {
   const monitor: Monitor<Orders> = {
     name: "orders as they were placed",
-    watches: ["send", "stable"],
+    watches: ["send", "stable", "compact"],
     initial: () => ({ placed: noFields }),
     observe: (before, event) => {
       if (before.broken !== undefined) return before;

@@ -5,6 +5,7 @@ import {
   fieldsOf,
   followAmounts,
   followEffects,
+  type HadEffects,
   type Movement,
   noFields,
   type PersistentRecord,
@@ -29,9 +30,26 @@ export function commandOf(node: NodeId, record: Plain): Command | undefined {
   return record as unknown as Command;
 }
 
-/** The effects that an event makes stable. A log that is replaced has no new ones. */
+/** The effects that an event puts on stable storage. When a log is replaced, these are all its effects, old and new. */
 export function effectsOf(event: Observed): readonly Command[] {
-  return event.kind === "stable" ? [commandOf(event.node, event.record)].filter((it) => it !== undefined) : [];
+  const records = event.kind === "compact" ? event.records : event.kind === "stable" ? [event.record] : [];
+  return records.filter((record) => commandOf(event.node, record)) as unknown as Command[];
+}
+
+/** For a monitor that adds effects up: of a log that is replaced, it sees only the effects that are new, one after another. */
+export function withNewEffects<S extends object>(monitor: Monitor<S>): Monitor<S & Pick<HadEffects, "had">> {
+  return {
+    name: monitor.name,
+    watches: ["stable", "compact"],
+    initial: (nodes) => ({ ...monitor.initial(nodes), had: noFields }),
+    observe: (before, event) =>
+      effectsOf(event).reduce((now, record) => {
+        const name = `${record.type} ${record.order}`;
+        if (event.kind === "compact" && fieldOf(now.had, name)) return now;
+        const after = monitor.observe(now, { kind: "stable", node: event.node, record: { ...record } });
+        return { ...after, had: withField(now.had, name, true) };
+      }, before),
+  };
 }
 
 /** Reservations, charges, shipments, releases and refunds, by order. */
@@ -58,12 +76,12 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
         ? { ...before, lost: `${node} answered done, and its log lacks ${name}` }
         : before;
     }
-    const name = event.kind === "stable" ? nameOf(node, event.record) : undefined;
-    if (name) return { ...before, all: withField(before.all, name, node) };
-    if (event.kind !== "compact" || node === "orchestrator") return before;
-    const kept = new Set(event.records.map((record) => nameOf(node, record)));
-    const lost = fieldsOf(before.all, (keeper) => keeper === node).find(([name]) => !kept.has(name));
-    return lost ? { ...before, lost: `${node} replaced its log, and the new log lacks ${lost[0]}` } : before;
+    if (node === "orchestrator") return before;
+    const kept = new Set(effectsOf(event).map((command) => nameOf(node, { ...command })!));
+    const replaced = event.kind === "compact" ? fieldsOf(before.all, (keeper) => keeper === node) : [];
+    const lost = replaced.find(([name]) => !kept.has(name));
+    if (lost) return { ...before, lost: `${node} replaced its log, and the new log lacks ${lost[0]}` };
+    return { ...before, all: [...kept].reduce((all, name) => withField(all, name, node), before.all) };
   },
 };
 
@@ -73,7 +91,8 @@ export const effectsAreKept: Always = always("effects are kept", stored, ({ lost
 /** Items in stock, items set aside for an order, and items on their way. */
 export function stockOf({ catalogue }: Shop) {
   const initial = Object.entries(catalogue).map(([item, { stock }]) => [`the stock of ${item}`, stock] as const);
-  return followAmounts("stock", Object.fromEntries(initial), (event) => effectsOf(event).flatMap(stockMoved));
+  const stock = followAmounts("stock", Object.fromEntries(initial), (event) => effectsOf(event).flatMap(stockMoved));
+  return withNewEffects(stock);
 
   function stockMoved(command: Command): Movement[] {
     const aside = `what is set aside for order ${command.order}`;
@@ -86,7 +105,7 @@ export function stockOf({ catalogue }: Shop) {
 /** Cents in each account, and cents paid for each order. */
 export function moneyOf({ accounts }: Shop) {
   const initial = Object.entries(accounts).map(([account, cents]) => [`the account of ${account}`, cents] as const);
-  return followAmounts("money", Object.fromEntries(initial), (event) =>
+  const money = followAmounts("money", Object.fromEntries(initial), (event) =>
     effectsOf(event).flatMap((command) => {
       if (command.type !== "charge" && command.type !== "refund") return [];
       const [account, paid] = [`the account of ${command.account}`, `what is paid for order ${command.order}`];
@@ -94,6 +113,7 @@ export function moneyOf({ accounts }: Shop) {
       return moved(from, to, command.cents);
     }),
   );
+  return withNewEffects(money);
 }
 
 function moved(from: string, to: string, amount: number): Movement[] {

@@ -10,7 +10,7 @@ import {
   withField,
 } from "@workbook/properties";
 import type { Command, OrderStatus, Reason, Reply } from "#given/messages.ts";
-import { effectsOf } from "./ledgers.ts";
+import { effectsOf, withNewEffects } from "./ledgers.ts";
 
 /** An order in the ledgers: its reservations and shipments that were not undone, and the cents paid for it. */
 interface Whereabouts {
@@ -27,12 +27,12 @@ interface Orders {
 
 const nothing: Whereabouts = { reserved: 0, cents: 0, shipped: 0 };
 
-const orders: Monitor<Orders> = {
+const orders: Monitor<Orders> = withNewEffects<Orders>({
   name: "orders",
   watches: ["stable"],
   initial: () => ({ all: noFields }),
   observe: (before, event) => effectsOf(event).reduce(withEffect, before),
-};
+});
 
 function withEffect(before: Orders, command: Command): Orders {
   const { order } = command;
@@ -97,13 +97,13 @@ interface Words {
 
 const words: Monitor<Words> = {
   name: "reports on orders",
-  watches: ["stable", "send"],
+  watches: ["stable", "compact", "send"],
   initial: () => ({ all: noFields }),
   observe: (before, event) => {
     const said = saidIn(event);
     if (said) return said.status === "pending" ? before : withWord(before, said.order, said.status);
-    const shipped = effectsOf(event).find(({ type }) => type === "ship");
-    return shipped ? withWord(before, shipped.order, "shipped") : before;
+    const shipped = effectsOf(event).filter(({ type }) => type === "ship");
+    return shipped.reduce((now, { order }) => withWord(now, order, "shipped"), before);
   },
 };
 

@@ -20,10 +20,10 @@ interface Needs {
 
 /** A service does not refuse a request if there was enough for it all the time since it came. */
 export function refusalsAreEarned(shop: Shop): Always {
-  const [stock, money] = [stockOf(shop), moneyOf(shop)];
+  const [stock, money]: [Monitor<Amounts>, Monitor<Amounts>] = [stockOf(shop), moneyOf(shop)];
   const needs: Monitor<Needs> = {
     name: "unmet needs",
-    watches: ["deliver", "stable", "send"],
+    watches: ["deliver", "stable", "compact", "send"],
     initial: (nodes) => ({ stock: stock.initial(nodes), money: money.initial(nodes), come: noFields, open: noFields }),
     observe: (before, event) => {
       if (event.kind === "send") return answered(before, event.message as unknown as Reply);
