@@ -34,6 +34,8 @@ export function allPromises(shop: Shop) {
 export interface Asked {
   readonly faults: Partial<Faults>;
   readonly books?: number;
+  /** The most states of the search, if a right checkout can need more than usual. */
+  readonly states?: number;
   /** The ends that occur: each in at least one schedule, and no others in any. */
   readonly ends: readonly ("completed" | Reason)[];
 }
@@ -41,13 +43,14 @@ export interface Asked {
 export async function keeps(
   { explore }: RequirementTools,
   orders: string,
-  { faults, books = 1, ends }: Asked,
+  { faults, books = 1, states, ends }: Asked,
 ): Promise<void> {
   const shop = smallShop(books);
   const judged = [refusalsAreEarned(shop), endsAreAmong(ends), asOrdered(shop), reasonsAreGiven];
   const result = await explore(checkout({ orders, books }), {
     network: "multiset",
     faults: { ...none, ...faults },
+    ...(states && { bound: { states } }),
     always: [...promises(shop), ...judged],
     sometimes: ends.map(anOrderEnds),
     eventually: [allAreTold(orders.split(", ").length), allOrNothing],

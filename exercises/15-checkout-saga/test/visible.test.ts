@@ -80,8 +80,9 @@ requirement(
       { duplicates: { "inventory->orchestrator": 1 }, drops: 1 },
       { timeouts: 2 },
     ];
-    for (const faults of weathers)
-      await keeps(tools, "ann book home, ben book home", { faults, ends: ["completed", "out of stock"] });
+    // A checkout that charges first, and answers each question, has twenty times the states of the reference.
+    const asked = { states: 4_000_000, ends: ["completed", "out of stock"] } as const;
+    for (const faults of weathers) await keeps(tools, "ann book home, ben book home", { ...asked, faults });
   },
 );
 
