@@ -194,6 +194,9 @@ requirement(
   },
 );
 
+/** A participant keeps to its decision if a different one arrives, and still acknowledges it. */
+const keepsAndAcknowledges = { always: [finality], eventually: [everyDecisionAcknowledged("coordinator")] };
+
 requirement(
   "the coordinator forgets after the last ack, not before, and then still answers inquiries",
   {
@@ -241,7 +244,6 @@ requirement(
       });
       expect(late).toHold();
     }
-    const keepsAndAcknowledges = { always: [finality], eventually: [everyDecisionAcknowledged("coordinator")] };
     expect(await explore(lateAnswer({}), { network: "multiset", faults: none, ...keepsAndAcknowledges })).toHold();
   },
 );
