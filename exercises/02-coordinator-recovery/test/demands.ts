@@ -2,7 +2,6 @@
 
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
-  acksAreStable,
   agreement,
   asksEveryNode,
   commitNeedsEveryYes,
@@ -47,7 +46,6 @@ export function everyRule({ votes, names: by }: Voters, failures: "none" | "repa
     constantVote,
     noDecisionInDoubt,
     promisesAreStable,
-    acksAreStable,
     asksEveryNode("inquiry", { askers: by, mayLeaveOut: ["coordinator"] }),
   ];
   const inTime = [

@@ -111,7 +111,7 @@ export {
   untouched,
   withEffects,
 } from "./saga.ts";
-export { acksAreStable, commitPoint, forcedWritesAtMost, logHoldsAtMost, promisesAreStable } from "./stable-storage.ts";
+export { commitPoint, forcedWritesAtMost, logHoldsAtMost, promisesAreStable } from "./stable-storage.ts";
 export { decidesWithoutTimeout, preCommitSettles, preCommitsFirst, threeRounds } from "./three-phase.ts";
 export {
   answersOnceDecided,

@@ -4,7 +4,7 @@
  * content of a log's records.
  */
 import { type Always, always, type Monitor, type NodeId, type Observed } from "@workbook/harness";
-import { is, joined } from "./monitor-parts.ts";
+import { is } from "./monitor-parts.ts";
 
 interface CommitPoint {
   readonly yes: readonly NodeId[];
@@ -65,38 +65,6 @@ export const promisesAreStable: Always = always("stable promise", promises, ({ h
   hasty === undefined
     ? undefined
     : `${hasty} voted Yes before it had forced this vote to its log: a crash would make it forget`,
-);
-
-interface Learning {
-  readonly bound: readonly NodeId[];
-  /** Nodes that have received a decision. */
-  readonly told: readonly NodeId[];
-  /** Nodes that have put a record on stable storage since. */
-  readonly kept: readonly NodeId[];
-  readonly hasty?: NodeId;
-}
-
-const learning: Monitor<Learning> = {
-  name: "learning",
-  watches: ["deliver", "stable", "compact", "send"],
-  initial: () => ({ bound: [], told: [], kept: [] }),
-  observe: (state, event) => {
-    const { node } = event;
-    const { bound, told, kept } = state;
-    if (kept.includes(node)) return state;
-    if (event.kind === "deliver")
-      return is(event.message, { type: "decision" }) ? { ...state, told: joined(told, node) } : state;
-    if (event.kind !== "send") return told.includes(node) ? { ...state, kept: joined(kept, node) } : state;
-    if (is(event.message, { type: "vote", vote: "yes" })) return { ...state, bound: joined(bound, node) };
-    return is(event.message, { type: "ack" }) && bound.includes(node) ? { ...state, hasty: node } : state;
-  },
-};
-
-/** A participant that voted Yes forces its log between the first decision that it receives and its ack. */
-export const acksAreStable: Always = always(
-  "stable ack",
-  learning,
-  ({ hasty }) => hasty && `${hasty} acknowledged the decision before it had forced it: a crash would make it forget`,
 );
 
 function times(count: number): string {

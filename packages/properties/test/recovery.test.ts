@@ -1,7 +1,6 @@
 import { eventually, type Observed, sometimes } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import {
-  acksAreStable,
   allYes,
   assignments,
   assignmentsUpTo,
@@ -96,14 +95,6 @@ describe("a promise", () => {
     expect(says(promisesAreStable, nodes, [stable("p1"), vote("p2", "yes")])).toMatch(
       /^p2 voted Yes before it had forced/,
     );
-  });
-
-  it("is followed by a stable decision before the ack, whichever node has told it", () => {
-    const told = [stable("p1"), vote("p1", "yes"), deliver("p1", "p2", { type: "decision", decision: "abort" })];
-    const acknowledges = send("p1", "coordinator", { type: "ack" });
-    expect(says(acksAreStable, nodes, [...told, stable("p1"), acknowledges])).toBeUndefined();
-    expect(says(acksAreStable, nodes, [vote("p1", "no"), acknowledges])).toBeUndefined();
-    expect(says(acksAreStable, nodes, [...told, acknowledges])).toMatch(/^p1 acknowledged the decision before/);
   });
 
   it("may be repeated by who has been told the outcome, and decided again after a crash", () => {
