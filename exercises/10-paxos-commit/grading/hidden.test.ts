@@ -1,10 +1,10 @@
 /** The hidden requirements: crashes of every node, nodes that are gone for ever, and a storm of all faults. */
 import { requirement } from "@workbook/grading";
-import { eventually, type Faults, none, sometimes } from "@workbook/harness";
+import { always, eventually, type Faults, none, sometimes } from "@workbook/harness";
 import { everybody, everybodyDecides } from "@workbook/properties";
 import { logNormal } from "@workbook/simulator";
 import { expect } from "vitest";
-import { gone, paxosCommit } from "#given/cluster.ts";
+import { gone, paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/demands.ts";
 import { draw, faults } from "./drawn.ts";
@@ -108,7 +108,14 @@ requirement(
     mistake: "leads-a-ballot-again",
     hint: "what-to-force",
   },
-  async ({ storm }) => {
+  async ({ storm, explore }) => {
     expect(await storm({ clusters: 48, latency: logNormal(40, 4000), faults, healingMs: 1_000, draw })).toHold();
+    // Ballot 10 has chosen `prepared`. As text, it comes before ballot 9.
+    const cluster = takeover({ values: ["aborted", "prepared", "prepared"], ballots: [9, 10, 10] });
+    const stands = always("a chosen value stands", ({ nodes }) => {
+      return nodes.some(({ decision }) => decision === "abort") && "a leader aborts, but ballot 10 has chosen prepared";
+    });
+    const mayCommit = { always: [stands], sometimes: [everybody(sometimes, "commit", ["l2"])] };
+    expect(await explore(cluster, { network: "multiset", faults: none, ...mayCommit })).toHold();
   },
 );

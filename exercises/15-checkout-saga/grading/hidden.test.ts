@@ -1,9 +1,10 @@
 /** The same with this task's faults: crashes, lost and repeated messages, early timeouts. Also races, and a busy day. */
 import { requirement } from "@workbook/grading";
+import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
-import { busyDay, market } from "#given/cluster.ts";
+import { busyDay, checkout, market } from "#given/cluster.ts";
 import { shopOf } from "#given/market.ts";
-import { largeShop } from "#given/shop.ts";
+import { largeShop, smallShop } from "#given/shop.ts";
 import { allPromises, keeps, kinds } from "../test/demands.ts";
 import { allAreSatisfied, allAreTold, allOrNothing, anOrderEnds, begunOrdersEnd } from "../test/orders.ts";
 import { weatherOfTheDay, weatherOfTheMarket } from "../test/weather.ts";
@@ -20,7 +21,7 @@ requirement(
 requirement(
   "500 orders on a busy day all end, each as a whole or not at all, despite crashes and lost messages",
   { id: "busy-day", points: 15, concept: "real-world saga", mistake: "counts-in-memory", hint: "who-counts" },
-  async ({ storm }) => {
+  async ({ storm, simulate }) => {
     const result = await storm({
       clusters: 24,
       ...weatherOfTheDay,
@@ -54,5 +55,9 @@ requirement(
       },
     });
     expect(result).toHold();
+    // Binary fractions cannot hold a tenth, so an account in euros lacks the last cent.
+    const lastCent = checkout({ orders: "kim pen home, kim pen home, kim pen home", books: 0, pens: 3 });
+    const always = allPromises(smallShop(0, 3));
+    expect(await simulate(lastCent, { seeds: 1, latency: constant(1), faults: calm, always })).toHold();
   },
 );
