@@ -120,7 +120,7 @@ requirement(
     await serializable(tools, { transactions: "w x 1 | r x, w x 2", last: "r x", faults: { duplicates }, goals });
     const faults = crashes({ A: 1 });
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: atAnyTime });
-    // What a shard remembers has to survive its second restart, too.
+    // A shard must keep its memory through a second restart, too.
     const conditions = { ...atAnyTime, crashCuts: "handlers", bound: { states: 500_000 } } as const;
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults: crashes({ A: 2 }), conditions });
   },
