@@ -47,8 +47,8 @@ const spellings: readonly ((stem: string, nth: number) => string)[] = [
   (stem, nth) => `re-${stem}-${nth}`,
   (stem, nth) => `${stem}-${nth}:a/b,c`,
   (stem, nth) => `${stem}-${nth}:a/b|c;d#e.f_g=h+i`,
-  (stem, nth) => `${stem}-${longBeginning}-${nth}-ä`,
-  (stem, nth) => `${stem}-${longBeginning}-${nth}-ö`,
+  (stem, nth) => `${stem}-${longBeginning}-${nth}-²`,
+  (stem, nth) => `${stem}-${longBeginning}-${nth}-₂`,
 ];
 
 /**

@@ -32,8 +32,8 @@ export interface FieldLimits {
   readonly inRecords?: Readonly<Record<string, number>> | undefined;
   /** True if the nodes use random numbers only for the length of pauses. A search then draws the same number each time. */
   readonly pausesAtRandom?: boolean;
-  /** True if the nodes read some times only for the length of pauses. In a search, the clock stands still for these. */
-  readonly pausesByClock?: boolean;
+  /** True if the nodes read some times only for the length of pauses, or store them unread. In a search, the clock stands still for these. */
+  readonly stillClock?: boolean;
 }
 
 /** Tells whether any field has a limit. */

@@ -65,9 +65,9 @@ export function makeContext(base: ContextBase): Context {
   return Object.freeze(ctx);
 }
 
-/** Reads the clock. In a search it stands still for code that sets only the length of pauses by it. */
+/** Reads the clock. In a search it stands still for times that set only the length of pauses, or that no code reads again. */
 function timeIn({ at, evaluation, local, readClock }: ContextBase): number {
-  if (at === undefined && evaluation.limits?.pausesByClock && isTimeUnused()) return 0;
+  if (at === undefined && evaluation.limits?.stillClock && isTimeUnused()) return 0;
   readClock();
   return local.clock;
 }

@@ -16,6 +16,7 @@ test.each<[string, (one: string, other: string) => boolean]>([
   ["cuts at 255 characters", (one, other) => one.slice(0, 255) === other.slice(0, 255)],
   ["splits at a colon", (one, other) => one.split(":")[0] === other.split(":")[0]],
   ["drops letters beyond ASCII", (one, other) => one.replace(/[^ -~]/g, "") === other.replace(/[^ -~]/g, "")],
+  ["normalises Unicode", (one, other) => one.normalize("NFKC") === other.normalize("NFKC")],
 ])("code that %s confuses two of the first ten names", (_, confuses) => {
   const names = namesUpTo(10);
   expect(names.some((one) => names.some((other) => one !== other && confuses(one, other)))).toBe(true);

@@ -5,7 +5,7 @@ import { fieldOf, nameIn, type Syntax } from "./syntax.ts";
 
 /** The calls that read the clock, with all that each time influences. */
 export class ClockReads {
-  readonly calls = new Map<Node, Influence[]>();
+  private readonly calls = new Map<Node, Influence[]>();
   private readonly syntax: Syntax;
   private readonly influences: Influences;
   /** The places that name the clock. If there are more than calls, the code also reads it in a way that is not followed. */
@@ -21,6 +21,11 @@ export class ClockReads {
     if (namesClock(node)) this.places++;
     if (node.type === "CallExpression" && fieldOf(node.callee) === "now" && isPlain(node))
       this.calls.set(node, this.influences.after(node));
+  }
+
+  /** The calls whose influences all pass a test. */
+  callsWhere(passes: (influence: Influence) => boolean): Node[] {
+    return [...this.calls].flatMap(([call, influences]) => (influences.every(passes) ? [call] : []));
   }
 
   /**

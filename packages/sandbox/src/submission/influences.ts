@@ -2,7 +2,7 @@
 import type { AnyNode, CallExpression, Node } from "acorn";
 import { full } from "acorn-walk";
 import type { Variable } from "eslint-scope";
-import type { Classes } from "./classes.ts";
+import { type Classes, records } from "./classes.ts";
 import { arithmetic, type Follows, fieldOf, limitOf, nameIn, type Syntax } from "./syntax.ts";
 
 /** A field of a class, as `Counter.votes`, or a variable. */
@@ -16,6 +16,8 @@ export interface Influence {
   readonly on?: Cell | typeof pause | undefined;
   /** The number from which on the influence stays the same. */
   readonly limit: number;
+  /** The field of a record in which the value travels there. */
+  readonly through?: Cell | undefined;
 }
 
 /** Methods that change a list, a set or a map. */
@@ -72,12 +74,19 @@ export class Influences {
       case "AssignmentExpression":
         return parent.right === node ? [{ on: this.cellOf(parent.left), limit }, ...goOn()] : escapes;
       case "Property":
-        return nameIn(parent.key) === "timeoutMs" ? [{ on: pause, limit }] : goOn();
+        return this.afterProperty(parent.computed ? undefined : nameIn(parent.key), limit, goOn);
       case "IfStatement":
         return this.changedIn(parent.consequent, parent.alternate)?.map((on) => ({ on, limit })) ?? escapes;
       default:
         return composing.test(parent.type) ? goOn() : escapes;
     }
+  }
+
+  private afterProperty(name: string | undefined, limit: number, goOn: () => Influence[]): Influence[] {
+    if (name === "timeoutMs") return [{ on: pause, limit }];
+    return goOn().map((influence) =>
+      name === undefined ? influence : { ...influence, through: `${records}.${name}` },
+    );
   }
 
   private afterOperation(

@@ -245,14 +245,17 @@ class Reader {
       }
     }
     const isUnused = ({ on }: Influence) => on !== undefined && limits.get(on) === 0;
-    const still = this.clock.still((influences) => this.endInPauses(influences));
-    const unused = [...this.clock.calls].flatMap(([call, influences]) => (influences.every(isUnused) ? [call] : []));
+    const isUnread = (it: Influence) => isUnused(it) || (it.through !== undefined && limits.get(it.through) === 0);
+    const unused = this.clock.callsWhere(isUnused);
+    // A log or a message that holds a time would be new each time, even if no code reads the time.
+    const stored = this.clock.callsWhere(isUnread).filter((call) => !unused.includes(call));
+    const still = [...stored, ...this.clock.still((influences) => this.endInPauses(influences))];
     return {
       fields,
       ...(Object.keys(inRecords).length > 0 ? { inRecords } : {}),
       unusedTimes: new Set([...still, ...unused]),
       pausesAtRandom: this.endInPauses(this.lots),
-      pausesByClock: still.length > 0,
+      stillClock: still.length > 0,
       variables,
     };
   }

@@ -9,7 +9,7 @@ function limitsOf(body: string, before = "", given = "") {
   const code = `(() => { ${before}; class Node { ${body} } ${given} return Node; })()`;
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  const { fields, inRecords, unusedTimes, pausesAtRandom, pausesByClock, variables, capacities } = limitsIn(
+  const { fields, inRecords, unusedTimes, pausesAtRandom, stillClock, variables, capacities } = limitsIn(
     program,
     scopes,
     ({ start }) => start < code.lastIndexOf(`${given} return`),
@@ -21,7 +21,7 @@ function limitsOf(body: string, before = "", given = "") {
     inRecords,
     unusedTimes: unusedTimes.size,
     pausesAtRandom,
-    pausesByClock,
+    stillClock,
     variables: named,
     capacities,
   };
@@ -205,6 +205,13 @@ it.each([
   ["onStart() { Math.min(this.list.length, options.batch); }", "const options = { batch: 32 }", [32]],
   ["lease = 1000; onRead(at) { if (at > this.lease) this.lease = at + 1000; }", "", []],
   ["onTimer() { if (this.n < 3) this.ctx.setTimer('again', Math.min(50 * 2 ** this.n, 800)); }", "", []],
+  ["onAck(from) { this.owed &= ~(1 << this.all.indexOf(from)); }", "", [32]],
+  ["onVote(from) { this.voted += 2 ** this.all.indexOf(from); }", "", [53]],
+  ["open = new Uint8Array(1); onStart() { this.ticket = (this.ticket + 1) & 0x3f; }", "", [63, 256]],
+  ["onAck() { this.go(this.missing.size <= this.all.length * 0.01, 0.95 * this.all.length); }", "", [20, 100]],
+  ["onAck() { this.go(this.missing.length <= Math.floor(this.all.length / 12)); }", "", [12]],
+  ["onVote() { this.go(Math.round((100 * this.yes.size) / this.all.length) === 100); }", "", [100, 200]],
+  ["onVote() { this.go(this.yes.size > this.all.length / 2, 1 << 4, this.sum / this.all.length); }", "", []],
 ])("the numbers that may be capacities in %s", (body, before, numbers) => {
   expect(limitsOf(body, before, "const given = [].length > 99;").capacities).toEqual(numbers);
 });
@@ -226,5 +233,16 @@ it.each([
   ],
   [false, "this.ctx.log.force(this.ctx.now() % 16); this.ctx.setTimer('t', 100);"],
 ])("some time decides the length of pauses alone: %s in %s", (expected, code) => {
-  expect(limitsOf(`due = 50; onTimer() { ${code} }`).pausesByClock).toBe(expected);
+  expect(limitsOf(`due = 50; onTimer() { ${code} }`).stillClock).toBe(expected);
+});
+
+it.each([
+  [true, "this.ctx.log.force({ saga: 'a', beganAt: this.ctx.now() }); this.go(this.ctx.log.records[0].saga);"],
+  [true, "const at = this.ctx.now(); this.note({ type: 'begun', at });"],
+  [false, "this.ctx.log.force({ at: this.ctx.now() }); this.go(this.ctx.log.records[0].at);"],
+  [false, "this.ctx.log.force({ at: this.ctx.now() }); this.go(JSON.stringify(this.ctx.log.records));"],
+  [false, "const at = this.ctx.now(); this.ctx.log.force({ at }); this.go(at);"],
+  [false, "const name = this.go(); this.ctx.log.force({ [name]: this.ctx.now() }); this.go({ name: 1 });"],
+])("some time goes only into a field of a record that no code reads: %s in %s", (expected, code) => {
+  expect(limitsOf(`onTimer() { ${code} }`).stillClock).toBe(expected);
 });
