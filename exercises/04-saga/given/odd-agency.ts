@@ -18,13 +18,14 @@ const results: readonly (readonly [shown: string, make: () => unknown])[] = [
   ["an object like a success", () => ({ ok: true, result: 1, name: "room", step: 0 })],
   ["an Error", () => new Error("a warning")],
   ["a Map", () => new Map([["room", 1]])],
+  ["some bytes", () => Uint8Array.of(7, 4, 7)],
   ["a function", () => () => "a voucher"],
 ];
 
 const reasons = [
   "",
   " full ",
-  "Error: 503: Try again",
+  "Error: 503: Try again after a timeout, a request is already under way",
   "no place\nnot today",
   "not found",
   "0",
@@ -34,6 +35,7 @@ const reasons = [
 /** An error whose name, fields and inner errors all invite special treatment. */
 class BookingError extends AggregateError {
   override readonly name = "AbortError";
+  readonly code = "E_BOOKING";
   readonly reason = "a field that is not the message";
 
   constructor(message: string, options: ErrorOptions) {
