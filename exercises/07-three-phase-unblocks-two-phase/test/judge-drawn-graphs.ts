@@ -28,7 +28,8 @@ export const drawnBlockingPoints = examination("blocking points", 20, (dice) => 
 
 /** Asks for one concurrency set in each drawn graph. */
 export const drawnConcurrencySets = examination("concurrency sets", 12, (dice) => {
-  const { graph, text } = failureFreeGraph(dice);
+  // A crowd has more local states than a byte can number.
+  const { graph, text } = failureFreeGraph(dice, dice.size(6, 46));
   const state = dice.oneOf(dice.oneOf(graph.globals).locals);
   const { node, shown } = graph.locals[state]!;
   const asked = `${text} The question is about local state ${state}: "${node}" ${shown}.`;
@@ -37,7 +38,7 @@ export const drawnConcurrencySets = examination("concurrency sets", 12, (dice) =
 
 /** Asks whether the protocols of drawn graphs are non-blocking. */
 export const drawnTheorem = examination("Skeen's theorem", 40, (dice) => {
-  const { graph, text } = failureFreeGraph(dice);
+  const { graph, text } = failureFreeGraph(dice, dice.size(6, 34));
   return {
     question: { type: "isNonBlocking", graph },
     right: isNonBlocking(graph as StateGraph<Pick<Votes, "yes">> as StateGraph<Votes>, graph.voters),
@@ -90,20 +91,21 @@ function crashGraph(dice: Dice) {
   ];
   const stuck: string[] = [];
   for (let point = 1; point <= points; point++) {
-    const ways = many === "points" ? 1 : size("runs", 3, 20);
     // A long way to a decision tells something only at a point that does not block.
     const isLong = many === "steps" && point === 1;
+    const ways = many === "points" || isLong ? 1 : size("runs", 3, 20);
     const [blocks, culprit] = [isLong ? ways : dice.below(2 * ways), oddOneOf(dice, participants)];
     if (blocks < ways) stuck.push(`"${culprit}" after ${point}`);
     for (let way = 0; way < ways; way++) {
-      const length = isLong ? 140 : dice.size(many ? 2 : 3);
-      const idle = dice.list(length, (step): Step => [culprit, `waits in run ${way}, step ${step}`]);
+      const wait = (step: number): Step => [culprit, `waits in run ${way}, step ${step}`];
+      const idle = isLong ? counting(participants) : dice.list(dice.size(many ? 2 : 3), wait);
       const deciders = participants.filter((id) => way !== blocks || id !== culprit);
       const decisions = enter(shuffled(dice, deciders), 2 * point > points ? "has committed" : "has aborted");
       const circle = dice.happens(0.5) ? idle : [];
-      const steps = dice.happens(0.5)
-        ? [...idle, ...circle, ...decisions]
-        : [idle[0]!, ...decisions.filter(([id]) => id !== culprit), ...idle, ...circle, ...decisions];
+      const steps =
+        isLong || dice.happens(0.5)
+          ? [...idle, ...circle, ...decisions]
+          : [idle[0]!, ...decisions.filter(([id]) => id !== culprit), ...idle, ...circle, ...decisions];
       runs.push(runFrom(at(point, true), steps).slice(dice.below(2)));
     }
   }
@@ -111,18 +113,32 @@ function crashGraph(dice: Dice) {
   return { graph: graphOf(dice, nodes, runs), text };
 }
 
+/** Two nodes count like two digits, so that few local states make a long way. Modulo 10, a pair would come twice and cut it short. */
+function counting([tens, ones]: readonly NodeId[]): Step[] {
+  return Array.from({ length: 280 }, (_, n) => (n % 10 ? [ones!, `counts ${n % 11}`] : [tens!, `counts ${n}`]));
+}
+
+const flaws = [
+  "is like all others",
+  "gets no pre-commit",
+  "gets no pre-abort",
+  "never votes Yes",
+  "pre-commits before its Yes",
+] as const;
+
 /** A protocol with a round before the commit and a round before the abort. One node may spoil it. */
-function failureFreeGraph(dice: Dice) {
-  const nodes = nodesOf(dice, dice.size(6, 34));
+function failureFreeGraph(dice: Dice, participants: number) {
+  const nodes = nodesOf(dice, participants);
   const voters = nodes.filter((id) => id !== "coordinator");
-  const flaw = dice.inTurn(["is like all others", "gets no pre-commit", "gets no pre-abort", "never votes Yes"]);
-  const odd = oddOneOf(dice, flaw === "never votes Yes" ? voters : nodes);
+  const flaw = dice.inTurn(flaws);
+  const odd = oddOneOf(dice, flaw.endsWith("Yes") ? voters : nodes);
   const round = (state: string, without?: NodeId) =>
     enter(
       shuffled(dice, nodes).filter((id) => id !== without),
       state,
     );
-  const votes = round("is uncertain", flaw === "never votes Yes" ? odd : undefined);
+  const votes = round("is uncertain", flaw.endsWith("Yes") ? odd : undefined);
+  if (flaw === "pre-commits before its Yes") votes.push([odd, "is pre-committed"], [odd, "is uncertain"]);
   const preCommits = round("is pre-committed", flaw === "gets no pre-commit" ? odd : undefined);
   const abort = (without?: NodeId) => [...round("is pre-aborted", without), ...round("has aborted")];
   const runs = [
@@ -160,7 +176,7 @@ function runFrom<S>(first: Moment<S>, steps: readonly Step[], see = (seen: S, _s
 }
 
 function nodesOf(dice: Dice, participants: number): NodeId[] {
-  return shuffled(dice, ["coordinator", ...dice.list(participants, (index) => lookalike("p", index))]);
+  return shuffled(dice, ["coordinator", ...dice.list(participants, (index) => lookalike("coordinator-peer", index))]);
 }
 
 /** In a crowd it is the last node, because code with a limit does not get that far. */
@@ -191,9 +207,10 @@ function graphOf<S>(dice: Dice, nodes: readonly NodeId[], runs: readonly (readon
   const globals: (GlobalState<S> & { readonly next: number[] })[] = [];
   const numbers = new Map<string, number>();
   const numberOf = (moment: Moment<S>, steps: number) => {
-    const key = JSON.stringify([at(moment), moment.seen]);
+    const own = at(moment);
+    const key = JSON.stringify([own, moment.seen]);
     if (!numbers.has(key))
-      numbers.set(key, globals.push({ locals: at(moment), seen: moment.seen, next: [], cluster: 0, steps }) - 1);
+      numbers.set(key, globals.push({ locals: own, seen: moment.seen, next: [], cluster: 0, steps }) - 1);
     return numbers.get(key)!;
   };
   const places = visits.map(({ moment, steps }) => numberOf(moment, steps));
