@@ -46,16 +46,16 @@ requirement(
   },
 );
 
-/** Seeds of different lengths, in a crowd many or long ones. Latencies are equal, or 0, or have fractions, or take hours. */
+/** Seeds of different lengths, in a crowd many or long ones. Latencies are equal, or 0, or all below 1 ms, or take hours. */
 function anySample(dice: Dice) {
-  const [seeds, most] = dice.isCrowd
-    ? dice.inTurn([
-        [2, 3_000],
-        [300, 4],
-      ] as const)
-    : [dice.size(12), dice.size(150)];
+  const crowd = dice.inTurn([
+    { seeds: 2, most: 3_000 },
+    { seeds: 300, most: 4 },
+  ]);
+  const [seeds, most] = [dice.size(12, crowd.seeds), dice.size(150, crowd.most)];
   const any = () => dice.oneOf([dice.below(10), 100 * dice.next(), 10 ** (8 * dice.next())]);
-  const latenciesMs = dice.list(seeds, () => dice.list(1 + dice.below(most), any));
+  const latency = dice.inTurn([any, any, any, any, () => dice.next()]);
+  const latenciesMs = dice.list(seeds, () => dice.list(1 + dice.below(most), latency));
   return { latenciesMs, concurrency: dice.size(100, 5_000) };
 }
 

@@ -67,7 +67,7 @@ export function drawnCosts(): ExamineOptions {
 function anyRecording(dice: Dice): Recording {
   const many = dice.isCrowd ? dice.inTurn(["nodes", "under way", "chain"]) : "";
   const nodes = dice.list(1 + (many === "nodes" ? 70 : dice.size(6)), (index) => lookalike("node", index));
-  const hosts = Object.fromEntries(nodes.map((id) => [id, lookalike("host", dice.below(nodes.length + 1))]));
+  const hosts = Object.fromEntries(nodes.map((id) => [id, lookalike("db.host", dice.below(nodes.length + 1))]));
   const stride = dice.oneOf([1, 10, 2 ** 32]);
   const numbers = dice.list(dice.size(20, 600), (index) => index * stride);
   const events = nodes.map((node): RecordedEvent => ({ kind: "start", node }));
