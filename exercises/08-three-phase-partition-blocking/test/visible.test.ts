@@ -100,6 +100,8 @@ const hasty: readonly Hasty[] = [
   // Two lead at the same time.
   { participants: 2, commit: 1, abort: 2, timeouts: 4 },
   { participants: 2, commit: 2, abort: 1, timeouts: 4 },
+  // The quorums are larger than necessary. One participant can rule out an outcome, but that is no quorum for the other.
+  { participants: 2, commit: 2, abort: 2, timeouts: 2 },
 ];
 
 requirement(
