@@ -40,20 +40,30 @@ export const readsTheLastWrite: Always = lasting(
 /** The manager's first answer about each transaction that writes, and the first transaction about which it changed its answer. */
 interface Answers {
   readonly first: PersistentRecord<string>;
+  /** The last transaction that began to write, as long as only its client has forced a record since. */
+  readonly unlogged?: { readonly tx: string; readonly client: string };
   readonly changed?: string;
 }
 
 const answers: Monitor<Answers> = {
   name: "the manager's answers",
-  watches: ["send"],
+  watches: ["send", "force"],
   initial: () => ({ first: noFields }),
   observe: (before, event) => {
-    if (event.kind !== "send" || before.changed) return before;
+    if (before.changed) return before;
+    if (event.kind !== "send") return before.unlogged?.client === event.node ? before : { first: before.first };
     const message = event.message as unknown as Write | Outcome | Decided;
     if (message.type !== "write" && message.type !== "outcome" && message.type !== "decision") return before;
     const [first, now] = [fieldOf(before.first, message.tx), message.type === "write" ? "none" : message.decision];
     if (now === "none" ? first !== undefined : first === undefined || first === now) return before;
-    if (first === undefined || first === "none") return { first: withField(before.first, message.tx, now) };
+    if (now === "commit" && before.unlogged?.tx === message.tx)
+      return {
+        ...before,
+        changed: `${message.tx} has written and commits, but neither a shard nor the manager has forced a record`,
+      };
+    if (now === "none")
+      return { first: withField(before.first, message.tx, now), unlogged: { tx: message.tx, client: event.node } };
+    if (first === "none") return { ...before, first: withField(before.first, message.tx, now) };
     return { ...before, changed: `the manager first said ${first} about ${message.tx}, and then ${now}` };
   },
 };

@@ -115,7 +115,9 @@ export function rushHour(dice: Dice) {
   const once = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
   // Two clients hear no outcome while faults last, so the manager has to remember its oldest decisions.
   const drop = { "manager->A": 0.5, "manager->c1": 100, "manager->c2": 100 };
-  const late = { drop, crash: { manager: 0.5 / each, A: 0.1 / each }, duplicate: 1, straggle: 1, relapse: 0 };
+  // A node is back so soon that a transaction outlasts its crash.
+  const restarts = { crash: { manager: 0.5 / each, A: 0.1 / each }, relapse: 0, outage: exponential(20) };
+  const late = { drop, ...restarts, duplicate: 1, straggle: 1 };
   return {
     cluster: busyStore({ clients: 12, each, shards: 1, keysEach: 24, readsAtMs: stormMs + healingMs / 2 + 10_000 }),
     latency: uniform(0, 2),
