@@ -3,7 +3,7 @@ import { type ClusterShape, defineCluster, type NodeFactory, type NodeId } from 
 import { SagaCoordinator } from "#submission/coordinator.ts";
 import { Client, type Purchase, RegularClient } from "./client.ts";
 import { type Basket, type PlanName, type Step, stepsOf } from "./plan.ts";
-import { Service } from "./service.ts";
+import { DepositService, Service } from "./service.ts";
 
 /** The number of `busy` answers of a service that is always busy. */
 export const forEver = -1;
@@ -21,9 +21,11 @@ function servicesOf({ plan, refuses, busy }: Environment): Record<NodeId, NodeFa
   const steps = stepsOf(plan);
   const service = (id: NodeId): NodeFactory => {
     const retriable = steps.some((step) => step.service === id && step.kind === "retriable");
-    return (ctx) => new Service(ctx, { refuses: [refuses], busy, retriable });
+    const Kind = id === "payment" && typeof plan !== "string" && plan.deposit ? DepositService : Service;
+    return (ctx) => new Kind(ctx, { refuses: [refuses], busy, retriable });
   };
-  return Object.fromEntries(steps.map((step) => [step.service, service(step.service)]));
+  const ids = new Set(steps.map((step) => step.service));
+  return Object.fromEntries([...ids].map((id) => [id, service(id)]));
 }
 
 const shapeOf = (environment: Environment): ClusterShape => ({

@@ -54,19 +54,25 @@ const ship = {
   action: (key: IdempotencyKey) => ({ type: "ship", key }) as const,
 };
 
+const refundable: Compensatable = {
+  ...charge,
+  kind: "compensatable",
+  compensation: (key) => ({ type: "refund", key }),
+};
+
 /** The steps of each plan. */
 export const plans: Readonly<Record<PlanName, readonly Step[]>> = {
-  "ship-decides": [
-    reserve("book"),
-    { ...charge, kind: "compensatable", compensation: (key) => ({ type: "refund", key }) },
-    { ...ship, kind: "pivot" },
-  ],
+  "ship-decides": [reserve("book"), refundable, { ...ship, kind: "pivot" }],
   "charge-decides": [reserve("book"), { ...charge, kind: "pivot" }, { ...ship, kind: "retriable" }],
   "two-items": [reserve("book"), reserve("lamp"), { ...charge, kind: "pivot" }],
 };
 
-/** A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. */
-export type Basket = { readonly reserves: readonly string[]; readonly ships: readonly string[] };
+/** A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. A deposit may come first. */
+export type Basket = {
+  readonly reserves: readonly string[];
+  readonly ships: readonly string[];
+  readonly deposit?: boolean;
+};
 
 /** The steps of a plan. */
 export function stepsOf(plan: PlanName | Basket): readonly Step[] {
@@ -74,5 +80,6 @@ export function stepsOf(plan: PlanName | Basket): readonly Step[] {
   const shipments = plan.ships.map((item): Retriable => {
     return { ...ship, kind: "retriable", name: `ship ${item}`, action: (key) => ({ type: "ship", key, item }) };
   });
-  return [...plan.reserves.map(reserve), { ...charge, kind: "pivot" }, ...shipments];
+  const deposits = plan.deposit ? [{ ...refundable, name: "charge deposit" }] : [];
+  return [...deposits, ...plan.reserves.map(reserve), { ...charge, kind: "pivot" }, ...shipments];
 }

@@ -72,6 +72,16 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
   }
 }
 
+/** Payment for a plan with a deposit. Its two charges differ only in their keys, so it books the first of each order as the deposit. */
+export class DepositService extends Service {
+  override onMessage(from: NodeId, request: Action | Compensation): ServiceReply {
+    if (!isAction(request)) return super.onMessage(from, request);
+    const hasDeposit = this.ctx.log.records.some((it) => isAction(it) && it.order === request.order);
+    const deposit = { ...request, item: "deposit" };
+    return super.onMessage(from, hasDeposit ? request : deposit);
+  }
+}
+
 /** The step that an action carries out, as plans name it: `reserve book`. */
 export function nameOf(action: Action): string {
   return "item" in action ? `${action.type} ${action.item}` : action.type;

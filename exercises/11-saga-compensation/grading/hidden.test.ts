@@ -20,7 +20,7 @@ function draw(dice: Dice) {
     const rising = dice.list(count, (nth) => lookalike(stem, first + nth));
     return dice.oneOf([rising, rising.toReversed()]);
   };
-  const basket = { reserves: names("book", 0), ships: names("parcel", 0) };
+  const basket = { reserves: names("book", 0), ships: names("parcel", 0), deposit: dice.inTurn([false, true]) };
   const all = environments([many === "order" && dice.happens(0.5) ? "ship-decides" : basket], dice.below(20));
   const environment = dice.oneOf(many === "parcel" ? [all[0]!] : [all.at(-1)!, dice.oneOf(all)]);
   // These two names need a separator before the number of a step.
