@@ -34,7 +34,7 @@ export function oddOrderOf(fate: Fate, random: () => number): Order {
     account: canPay(usual) ? oneOf(usual.account, "Bob", "bob ", "", long) : usual.account,
     cents: oneOf(usual.cents, 0, 1, 2 ** 40),
     address: isDeliverable(usual)
-      ? oneOf(usual.address, "The Moon", "the moon ", "the moon inn", "", long)
+      ? oneOf(usual.address, "The Moon", "the moon ", "the  moon", "the moon inn", "", long)
       : usual.address,
   };
 }
