@@ -22,11 +22,13 @@ export type Market = {
 };
 
 const prices = [10, 1999, 2 ** 32 + 7, 1, 29];
+/** One item is free. The rules do not say whether it needs a charge before it ships, so its orders cannot be delivered. */
+const freeItem = 8;
 
 /** The shop of a market. The carrier delivers to every second address. */
 export function shopOf({ names, supply }: Market): Shop {
   const indexes = Array.from({ length: names }, (_, index) => index);
-  const priceOf = (index: number) => prices[index % prices.length]!;
+  const priceOf = (index: number) => (index === freeItem ? 0 : prices[index % prices.length]!);
   const stocks = [supply, supply + 1, supply, 0, supply, supply + 1, 2 ** 32, 0];
   const itemOf = (index: number) => ({ cents: priceOf(index), stock: stocks[index % stocks.length]! });
   return {
@@ -47,7 +49,7 @@ function ordersIn({ orders, names, customers, undeliverable }: Market, node: num
       order: lookalike("order", index),
       item: lookalike("item", item),
       account: lookalike("account", random() < 0.7 ? item : anyName()),
-      address: lookalike("street", 2 * anyName() + Number(random() < undeliverable)),
+      address: lookalike("street", 2 * anyName() + Number(random() < undeliverable || item === freeItem)),
     };
   });
 }
