@@ -16,7 +16,7 @@ export interface Influence {
   readonly on?: Cell | typeof pause | undefined;
   /** The number from which on the influence stays the same. */
   readonly limit: number;
-  /** The field of a record in which the value travels there. */
+  /** The field of a record that holds the value on its way. */
   readonly through?: Cell | undefined;
 }
 
