@@ -1,6 +1,8 @@
 /**
  * Classes with namesakes, longer names, shared parts of names, and ids that come later, as eight platforms write their lists and downloads. No
  * student gets the work of another, and no work becomes a zero.
+ *
+ * @module-tag thorough
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

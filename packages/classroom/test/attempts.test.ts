@@ -1,4 +1,8 @@
-/** Several attempts at a task: the class keeps them all, and its setting says which one counts. */
+/**
+ * Several attempts at a task: the class keeps them all, and its setting says which one counts.
+ *
+ * @module-tag thorough
+ */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,8 @@
-/** The script that grades repositories on GitHub, with stand-ins for GitHub's program and for the grader. */
+/**
+ * The script that grades repositories on GitHub, with stand-ins for GitHub's program and for the grader.
+ *
+ * @module-tag thorough
+ */
 import { spawnSync } from "node:child_process";
 import { chmodSync, existsSync, mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,8 @@
-/** Autograders: the files in their archives, and the results that students see. */
+/**
+ * Autograders: the files in their archives, and the results that students see.
+ *
+ * @module-tag thorough
+ */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import type { Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { clip, columnsOf, printable, wrap, wrapWithin } from "../src/printable.ts";
@@ -79,7 +80,7 @@ describe("wrapping", () => {
 describe("the widths of a diagram in text", () => {
   const lines = (trace: Trace, width?: number) => toText(trace, width === undefined ? {} : { width }).split("\n");
 
-  describe("a diagram in text, at any width", { timeout: 0 }, () => {
+  describe("a diagram in text, at any width", () => {
     const widths = Array.from({ length: 36 }, (_, index) => 20 + 4 * index);
 
     it.each(Object.entries(runs))("has no line of %s that is longer than asked for", async (_, run) => {

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import type { Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { story } from "../src/narration.ts";
@@ -136,7 +137,7 @@ describe("the colours of a picture", () => {
   });
 });
 
-describe("the words of a picture", { timeout: 0 }, () => {
+describe("the words of a picture", () => {
   it.each(everyRun)("of %s do not cover each other and stay on it", async (_, run) => {
     expectClearWords(await draw(run));
   });

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { type Context, none, sometimes } from "@workbook/harness";
 import { budgetOfChoice, nodeFaults } from "@workbook/harness/internal";
 import { describe, expect, it } from "vitest";

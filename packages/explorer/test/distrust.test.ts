@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import {
   always,
   type Context,

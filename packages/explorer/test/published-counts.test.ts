@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { always, type Context, decisions, type Message, type NodeId, none, sometimes } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { paxosCommit } from "../oracle/paxos-commit.ts";

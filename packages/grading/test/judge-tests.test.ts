@@ -1,4 +1,8 @@
-/** Tests of learners, judged by right and wrong protocols. The requirements of the warm-up stand for them. */
+/**
+ * Tests of learners, judged by right and wrong protocols. The requirements of the warm-up stand for them.
+ *
+ * @module-tag thorough
+ */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { findRoot, probeLevels, readMutants, readVariants } from "@workbook/grading";
@@ -33,7 +37,7 @@ const mine = join(
 );
 afterAll(() => rmSync(join(mine, "../../../.."), { recursive: true, force: true }));
 
-describe("tests of a learner", { timeout: 0 }, () => {
+describe("tests of a learner", () => {
   it("accept every right protocol, and catch every mistake, if they are the course's own", async () => {
     const { tests, right, wrong, missed, errors } = await judged([visible, hidden]);
     expect(tests.every(({ isRight }) => isRight)).toBe(true);
@@ -73,7 +77,7 @@ requirement("nothing happens", { id: "nothing", points: 0 }, async ({ play }) =>
   });
 });
 
-describe.runIf(isWalled)("tests that a student has handed in", { timeout: 0 }, () => {
+describe.runIf(isWalled)("tests that a student has handed in", () => {
   const handedIn = (files: Readonly<Record<string, string>>, more = {}) => {
     const settings = { root, version: "0.1.0", exercise, files: new Map(Object.entries(files)), ...more };
     return judgeHandedInTests(settings, new AbortController().signal);

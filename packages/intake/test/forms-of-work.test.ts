@@ -1,4 +1,8 @@
-/** Forms in which students hand in work. The collector finds the same files in each form, or gives the reason for a refusal. */
+/**
+ * Forms in which students hand in work. The collector finds the same files in each form, or gives the reason for a refusal.
+ *
+ * @module-tag thorough
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

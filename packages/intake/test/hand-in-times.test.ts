@@ -1,4 +1,8 @@
-/** Hand-in times from each kind of source. They decide lateness, and which of two attempts counts. */
+/**
+ * Hand-in times from each kind of source. They decide lateness, and which of two attempts counts.
+ *
+ * @module-tag thorough
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync, utimesSync } from "node:fs";
 import { join } from "node:path";

@@ -42,9 +42,13 @@ export interface Platform {
 
 let provided: Platform | undefined;
 
-/** Says on which platform the judge runs. */
-export function providePlatform(platform: Platform): void {
+/** Says on which platform the judge runs. Returns a function that restores the previous one. */
+export function providePlatform(platform: Platform): () => void {
+  const previous = provided;
   provided = platform;
+  return () => {
+    provided = previous;
+  };
 }
 
 /** The platform on which the judge runs. */

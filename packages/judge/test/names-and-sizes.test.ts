@@ -1,4 +1,8 @@
-/** Searches with other names and storms find what small and tidy clusters hide. */
+/**
+ * Searches with other names and storms find what small and tidy clusters hide.
+ *
+ * @module-tag thorough
+ */
 import {
   always,
   type Cluster,
@@ -11,7 +15,7 @@ import {
 } from "@workbook/harness";
 import { nodeSurroundings } from "@workbook/sandbox";
 import { calm, type Dice } from "@workbook/simulator";
-import { expect, it } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import type { Claim, RequirementBody } from "../src/claim.ts";
 import { expect as expectIn } from "../src/expect.ts";
 import { judge } from "../src/judge.ts";
@@ -56,20 +60,22 @@ const poll = defineCluster("poll", ({ others }: { others: number }, name) => {
 /** The numbers that the graded code is said to hold. */
 let capacities: readonly number[] = [];
 
-providePlatform({
-  surroundings: nodeSurroundings,
-  load: async () => ({
-    hash: "",
-    capacities,
-    changes: () => undefined,
-    open: async ({ params }: Pick<Cluster, "params">) => ({
-      ...ownNodes(poll(params as never)),
-      close: async () => {},
+afterAll(
+  providePlatform({
+    surroundings: nodeSurroundings,
+    load: async () => ({
+      hash: "",
+      capacities,
+      changes: () => undefined,
+      open: async ({ params }: Pick<Cluster, "params">) => ({
+        ...ownNodes(poll(params as never)),
+        close: async () => {},
+      }),
     }),
-  }),
-  turn: async () => {},
-  progress: () => () => {},
-} as unknown as Platform);
+    turn: async () => {},
+    progress: () => () => {},
+  } as unknown as Platform),
+);
 
 /** The asker decides only when so many nodes have answered. */
 function patient(others: number) {

@@ -1,4 +1,8 @@
-/** A program that meets a full disk ends with a sentence. */
+/**
+ * A program that meets a full disk ends with a sentence.
+ *
+ * @module-tag thorough
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

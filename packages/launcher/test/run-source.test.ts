@@ -1,4 +1,8 @@
-/** Programs run from their current sources, in any working folder. */
+/**
+ * Programs run from their current sources, in any working folder.
+ *
+ * @module-tag thorough
+ */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,8 @@
-/** The protocols' costs without faults, against the formulas of the literature. [BHG87 ch. 7, MLO86] */
+/**
+ * The protocols' costs without faults, against the formulas of the literature. [BHG87 ch. 7, MLO86]
+ *
+ * @module-tag thorough
+ */
 import { explore } from "@workbook/explorer";
 import { inProcessExecutor, macrotaskSurroundings, none, sometimes, sourceOf } from "@workbook/harness";
 import { agreement, allYes, costMonitor, costsAtMost, everybody } from "@workbook/properties";

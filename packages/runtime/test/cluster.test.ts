@@ -32,7 +32,7 @@ describe("the store of task 05 as processes", () => {
     // Each client ends with a look at every key.
     expect(report.committed).toBeGreaterThanOrEqual(small.clients);
     expect(clusterText(report)).toContain("✓ the history of all clients is strictly serializable");
-  }, 0);
+  });
 
   it("tells the anomalies of a wrong one", async () => {
     // This mutant loses every committed value, on a machine of any speed: even the reads of every key at the end do not find them.
@@ -43,14 +43,14 @@ describe("the store of task 05 as processes", () => {
     expect(report.anomalies).not.toEqual([]);
     expect(isWell(report)).toBe(false);
     expect(clusterText(report)).toContain(`✗ ${report.anomalies[0]?.name}: `);
-  }, 0);
+  });
 
   it("says so when the store is not written yet", async () => {
     const target = { kind: "submission", dir: `${root}exercises/05-transactional-kv/starter` } as const;
     const { faults, ended } = await runCluster({ ...small, target });
     expect(ended).toBe(false);
     expect(faults[0]).toMatch(/not started/);
-  }, 0);
+  });
 
   it("is under load for as long as it is told, and looks at every key when nobody is killed any more", async () => {
     const target = { kind: "solution" } as const;
@@ -62,7 +62,7 @@ describe("the store of task 05 as processes", () => {
     const looks = run.history.transactions.filter(({ operations }) => operations.length === 8);
     expect(new Set(looks.map(({ session }) => session)).size).toBe(small.clients);
     expect(clusterText(report)).toContain("no kills");
-  }, 0);
+  });
 
   it("ends when no client gets an answer, and says that the store blocks", async () => {
     const target = { kind: "submission", dir: silent } as const;
@@ -73,5 +73,5 @@ describe("the store of task 05 as processes", () => {
     expect(clusterText(report)).toContain(
       "✗ the store is blocked: for 1.5 s, no client learned the end of a transaction",
     );
-  }, 0);
+  });
 });

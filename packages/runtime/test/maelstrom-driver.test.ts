@@ -1,4 +1,8 @@
-/** The parts of the driver: network, load and history; and the layout of the store's nodes. */
+/**
+ * The parts of the driver: network, load and history; and the layout of the store's nodes.
+ *
+ * @module-tag thorough
+ */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { tmpdir } from "node:os";

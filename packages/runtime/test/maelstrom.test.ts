@@ -22,7 +22,7 @@ describe("the store of task 05 behind Maelstrom's protocol", () => {
     expect(Math.max(...Object.values(report.restarts))).toBeGreaterThan(0);
     expect(report.partitions).toBeGreaterThan(0);
     expect(clusterText(report)).toMatch(/kills? \(n\d.*, \d+ partitions?\n✓/);
-  }, 0);
+  });
 
   it("tells the anomalies of a wrong one, with kills and partitions as well", async () => {
     // No client finds a committed value, until a killed shard reads it in its log.
@@ -32,7 +32,7 @@ describe("the store of task 05 behind Maelstrom's protocol", () => {
     expect(Math.max(...Object.values(report.restarts))).toBeGreaterThan(0);
     expect(report.anomalies).not.toEqual([]);
     expect(isWell(report)).toBe(false);
-  }, 0);
+  });
 
   it("says so when the store is not written yet", async () => {
     const target = { kind: "submission", dir: `${root}exercises/05-transactional-kv/starter` } as const;
@@ -40,7 +40,7 @@ describe("the store of task 05 behind Maelstrom's protocol", () => {
     expect(ended).toBe(false);
     // The shard has the first question that a run reaches.
     expect(faults[0]).toMatch(/^[A-C]: not started: 1a/);
-  }, 0);
+  });
 
   it("ends when no client gets an answer, and says that the store blocks", async () => {
     const target = { kind: "submission", dir: silent } as const;
@@ -48,5 +48,5 @@ describe("the store of task 05 behind Maelstrom's protocol", () => {
     expect(report).toMatchObject({ faults: [], ended: false, blockedMs: 1_500, committed: 0, unknown: small.clients });
     expect(isWell(report)).toBe(false);
     expect(clusterText(report)).toContain("✗ the store is blocked");
-  }, 0);
+  });
 });

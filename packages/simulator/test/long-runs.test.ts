@@ -1,4 +1,8 @@
-/** Long runs: their lasting claims are judged once, a signal ends them cleanly, and they do not keep their past. */
+/**
+ * Long runs: their lasting claims are judged once, a signal ends them cleanly, and they do not keep their past.
+ *
+ * @module-tag thorough
+ */
 import {
   type Always,
   always,
@@ -205,7 +209,7 @@ describe("memory", () => {
     return reachable(run);
   }
 
-  it("a run of many events holds as much as one of few", { timeout: 0 }, async () => {
+  it("a run of many events holds as much as one of few", async () => {
     const [few, many] = [await heldAfter(2_000), await heldAfter(60_000)];
     expect(many).toBeLessThan(2 * few);
     expect(few).toBeGreaterThan(50);

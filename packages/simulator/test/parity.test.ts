@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { type Context, playback, Run } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { calm, constant, exponential, type SimulateOptions, type Swarm } from "../src/index.ts";

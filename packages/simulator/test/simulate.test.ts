@@ -1,4 +1,8 @@
-/** Simulations: their findings, their coverage, and their dependence on the seed alone. */
+/**
+ * Simulations: their findings, their coverage, and their dependence on the seed alone.
+ *
+ * @module-tag thorough
+ */
 import {
   always,
   type Context,
@@ -241,7 +245,7 @@ describe("what a node may not do", () => {
     expect((await sentenceOf(flood, 10))[0]).toBe("never stops sending");
   });
 
-  it("is to do without end what takes no time", { timeout: 0 }, async () => {
+  it("is to do without end what takes no time", async () => {
     const hasty = (ctx: Context) => ({
       onStart: () => ctx.setTimer("now", 0),
       onTimer: () => ctx.setTimer("now", 0),

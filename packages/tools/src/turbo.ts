@@ -4,7 +4,6 @@ import { createRequire } from "node:module";
 import { availableParallelism } from "node:os";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { findPostgres } from "@workbook/postgres";
 import { endsFirst } from "./interrupt.ts";
 
 /** A task of a workspace. */
@@ -24,17 +23,8 @@ export interface TurboRun {
   readonly problem: string;
 }
 
-/**
- * The number of tasks at once: one more than there are processors, because a task that starts a browser or waits for a disk
- * leaves its processor to another. It is at most four, because more explorers at once need more memory than a laptop has.
- */
-const atOnce = Math.max(2, Math.min(4, availableParallelism() + 1));
-
-/**
- * The longest tasks: those in a browser, which often wait, and some proofs. The tasks of each kind run one after the other beside the rest,
- * from the beginning. Turbo takes no order of tasks, and a long task alone at the end would leave a processor without work.
- */
-const longest = [/#browser$/, /solution-(05|10|15)-/];
+/** The number of tasks at once. It is at most four, because more model checkers need more memory than a laptop has. */
+const atOnce = Math.min(4, availableParallelism());
 
 /** The lines of turbo and npm around a task's own output. */
 const noise = /^(cache (hit|miss)|> |npm (error|warn)|\s*$)/;
@@ -54,30 +44,10 @@ export async function runTasks(
   tasks: readonly Task[],
   onLine: (task: string, line: string) => void = () => {},
 ): Promise<TurboRun> {
-  const long = longest.map((kind) => tasks.filter((task) => kind.test(taskId(task))));
-  const rest = tasks.filter((task) => !long.flat().includes(task));
-  if (rest.length === 0) return runTogether(root, tasks, atOnce, onLine);
-  const runs = await Promise.all([
-    ...long.map((kind) => runTogether(root, kind, 1, onLine)),
-    runTogether(root, rest, long.flat().length === 0 ? atOnce : Math.max(1, atOnce - 1), onLine),
-  ]);
-  return {
-    said: new Map(runs.flatMap(({ said }) => [...said])),
-    failed: new Set(runs.flatMap(({ failed }) => [...failed])),
-    problem: runs.flatMap(({ problem }) => problem || []).join("\n"),
-  };
-}
-
-async function runTogether(
-  root: string,
-  tasks: readonly Task[],
-  concurrency: number,
-  onLine: (task: string, line: string) => void,
-): Promise<TurboRun> {
   const said = new Map<string, string[]>(tasks.map((task) => [taskId(task), []]));
   const run = { said, failed: new Set<string>(), problem: "" };
   if (tasks.length === 0) return run;
-  const child = start(root, tasks, ["--json", "--continue=always", `--concurrency=${concurrency}`]);
+  const child = start(root, tasks, ["--json", "--continue=always", `--concurrency=${atOnce}`]);
   const errors: string[] = [];
   const reading = eachLine(child.stdout, (line) => {
     const { source, text } = entryOf(line);
@@ -109,7 +79,7 @@ export function turboCommand(tasks: readonly string[], options: readonly string[
   return {
     program: process.execPath,
     words: [turbo(), "run", ...tasks, "--no-update-notifier", ...options],
-    env: { ...process.env, ...machine(), TURBO_TELEMETRY_DISABLED: "1", NO_COLOR: "1" },
+    env: { ...process.env, WORKBOOK_NODE: process.version, TURBO_TELEMETRY_DISABLED: "1", NO_COLOR: "1" },
   };
 }
 
@@ -118,11 +88,6 @@ function start(root: string, tasks: readonly Task[], options: readonly string[])
   const child = spawn(program, words, { cwd: root, env, stdio: ["ignore", "pipe", "pipe"] });
   endsFirst(child);
   return child;
-}
-
-/** The inputs of results that are not files. Without PostgreSQL, for example, some tests do not run. */
-function machine(): NodeJS.ProcessEnv {
-  return { WORKBOOK_NODE: process.version, WORKBOOK_POSTGRES: findPostgres() ?? "" };
 }
 
 function turbo(): string {

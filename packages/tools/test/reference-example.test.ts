@@ -1,4 +1,8 @@
-/** The example in the documentation of `Context` is a whole program: it compiles, and it does what its text says. */
+/**
+ * The example in the documentation of `Context` is a whole program: it compiles, and it does what its text says.
+ *
+ * @module-tag thorough
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { explore } from "@workbook/explorer";

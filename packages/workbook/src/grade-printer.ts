@@ -6,16 +6,23 @@ import { join } from "node:path";
 import { type GradeSettings, type RequirementRecord, readExercise, type Target, targetIn } from "@workbook/grading";
 import type { GradeRun } from "@workbook/grading/run";
 import { detailsText, elsewhereText, gradeText, requirementText, standingText, sumText, toMend } from "./grade-text.ts";
-import { bold, dim, yellow } from "./paint.ts";
+import { bold, dim, red, yellow } from "./paint.ts";
 import { home, isHandout, root } from "./place.ts";
 import { indented, print } from "./print.ts";
 
 /** The folder of visible requirements, in which learners write files of their own. */
-const visibleTest = /^exercises\/[^/]+\/test\//;
+const visibleTest = /^exercises\/[^/]+\/(test|src)\//;
 
 function toldError(error: string): string {
   if (visibleTest.test(error)) return `${error}\ncorrect this file, or restore it if it is not yours`;
   return `a fault of the workbook, not yours: ${error}`;
+}
+
+/** The results of a learner's own `describe` and `it` tests. */
+function ownTestsText(tests: NonNullable<GradeRun["ownTests"]>): string {
+  const failures = tests.flatMap(({ name, failure }) => (failure ? [`${red(`✗ ${name}`)}\n  ${failure}`] : []));
+  const counts = `${tests.length - failures.length} passed, ${failures.length} failed`;
+  return [`${bold("Your own tests:")} ${counts}. They don't count toward the score.`, ...failures].join("\n");
 }
 
 /** The parts of a grade that are printed only if the reader asks for them. */
@@ -71,9 +78,10 @@ export class GradePrinter {
     this.standingLines = 0;
   }
 
-  /** Prints the points of the last exercise, and the errors outside any requirement. */
-  end({ errors }: Pick<GradeRun, "errors">): void {
+  /** Prints the points of the last exercise, the learner's own tests, and the errors outside any requirement. */
+  end({ errors, ownTests = [] }: Pick<GradeRun, "errors" | "ownTests">): void {
     this.close();
+    if (ownTests.length > 0) print(`\n${indented(ownTestsText(ownTests), 2)}\n`);
     for (const error of errors) print(`\n${yellow(toldError(error))}\n`);
   }
 

@@ -5,12 +5,14 @@ import { stripVTControlCharacters } from "node:util";
 import { labelOf, undecidedIn } from "@workbook/diagram";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { taughtBy } from "@workbook/grading/course";
-import { rules, type Trace } from "@workbook/harness";
+import { adviseOn, describeTodo, failedToLoad } from "@workbook/grading/feedback";
+import type { Trace } from "@workbook/harness";
 import { budgetOfChoice, faultKinds } from "@workbook/harness/internal";
 import { bold, dim, red, sign, yellow } from "./paint.ts";
 import { diagram } from "./painted-diagram.ts";
-import { home, root } from "./place.ts";
+import { root } from "./place.ts";
 import { indented } from "./print.ts";
+import { stateFolder } from "./state-folder.ts";
 
 const idWidth = 17;
 const pointsWidth = 6;
@@ -49,7 +51,7 @@ function details(record: RequirementRecord, target: Target, above: RequirementRe
   const played = run ? [runText(run), "", `replay:   ${replayCommand(trace, root, target)}`] : [];
   if (status === "passed") return [...notes.map((note) => dim(`note: ${note}`)), ...played];
   const isTold = status === above?.status && message === above.message && !run;
-  if (status === "not-started") return isTold ? [] : [dim(message)];
+  if (status === "not-started") return isTold ? [] : [dim(describeTodo(root, record, target))];
   if (isTold) return [dim("the same as above")];
   // The diagram begins with the broken property's sentence, which is the message of most failures.
   const isInRun = run?.violation?.sentence === message;
@@ -62,18 +64,12 @@ function details(record: RequirementRecord, target: Target, above: RequirementRe
 }
 
 /** The notes on a failure, and what the lesson says about it. */
-function helpFor({ exercise, id, fault, run, hint, notes, searches }: RequirementRecord): string[] {
-  const noted = notes.map((note) => dim(`note: ${note}`));
-  // A search that did not end has broken no rule of the lesson, and neither has code that fails.
-  const isCode = (rules as readonly string[]).includes(run?.violation?.property ?? "");
-  if (fault === "unfinished" || isCode) return noted;
-  const ofAll = { rule: "A random run can break any rule.", place: `exercises/${exercise}/README.md#the-rules` };
-  const ofOne = taughtBy(root, exercise, id);
-  const taught = ofOne && searches.at(-1)?.setting.startsWith("storm;") ? ofAll : ofOne;
+function helpFor(record: RequirementRecord): string[] {
+  const { rule, hint } = adviseOn(root, record);
   return [
-    ...noted,
-    ...(taught ? [`rule:     ${taught.rule} ${dim(`(${taught.place})`)}`] : []),
-    ...(hint ? [`hint:     npm run hint -- ${exercise.slice(0, 2)} ${hint}`] : []),
+    ...record.notes.map((note) => dim(`note: ${note}`)),
+    ...(rule ? [`rule:     ${rule.rule} ${dim(`(${rule.place})`)}`] : []),
+    ...(hint ? [`hint:     npm run hint -- ${record.exercise.slice(0, 2)} ${hint}`] : []),
   ];
 }
 
@@ -94,12 +90,13 @@ export function gradeText(
   mistakes: (exercise: string) => readonly string[] = () => [],
 ): string {
   const standing = `${standingText(records)}\n${sumText(records)}\n`;
-  const [first, ...others] = toMend(records);
+  const [first, ...failures] = toMend(records);
   if (!first) {
-    const question = records.find(({ status }) => status === "not-started")?.message;
-    return question ? `${standing}\n${indented(question, 2)}\n` : standing;
+    const todo = records.find(({ status }) => status === "not-started");
+    return todo ? `${standing}\n${indented(describeTodo(root, todo, target), 2)}\n` : standing;
   }
   const { exercise, id, run, trace, outOf } = first;
+  const others = failedToLoad(first) ? [] : failures;
   const same = others.filter((other) => reasonOf(other) === reasonOf(first));
   const isNoted = target.kind === "submission" && target.dir === undefined && outOf > 0;
   const replay = isNoted ? `npm run replay -- ${exercise.slice(0, 2)} ${id}` : replayCommand(trace, root, target);
@@ -140,7 +137,9 @@ function sentenceOf({ message, run }: RequirementRecord): string {
   );
 }
 
-function headingOf({ exercise, id, title, fault }: RequirementRecord): string {
+function headingOf(record: RequirementRecord): string {
+  const { exercise, id, title, fault } = record;
+  if (failedToLoad(record)) return bold("Your code doesn't load");
   if (fault === "unfinished") return `${bold("A search that does not end")} (${id})`;
   const taught = taughtBy(root, exercise, id);
   return taught ? `${bold(taught.step)} (${id})` : `${bold(id)}: ${title}`;
@@ -245,5 +244,5 @@ function observationsNamed({ steps }: Trace, sentence: string): string[] {
 
 /** The page of an exercise on which a reader steps through a run. */
 export function runPageOf(exercise: string): string {
-  return join(home, ".workbook", `run-${exercise.slice(0, 2)}.html`);
+  return join(stateFolder(root), `run-${exercise.slice(0, 2)}.html`);
 }

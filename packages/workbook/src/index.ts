@@ -10,4 +10,4 @@ export { root, version } from "./place.ts";
 export type { RunningSite } from "./ports.ts";
 export { readyCourse } from "./ready-course.ts";
 export { startSite } from "./site.ts";
-export { type RunningUi, startUi } from "./vitest-ui.ts";
+export { type RunningUi, startUi } from "./vitest/ui-server.ts";

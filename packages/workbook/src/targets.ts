@@ -13,6 +13,7 @@ import {
 } from "@workbook/grading";
 import { type Command, Option } from "commander";
 import { isFull, isHandout, root, version } from "./place.ts";
+import { isBegun } from "./update/starters.ts";
 
 /** The options that choose a target. */
 export interface TargetOptions {
@@ -62,6 +63,7 @@ function folder(path: string): string {
 /** The options of a grade. */
 export interface GradeOptions extends TargetOptions {
   readonly requirement?: string;
+  readonly watch?: boolean;
   readonly executor: GradeSettings["executor"];
 }
 
@@ -87,5 +89,8 @@ export function settingsFor(names: readonly string[], options: GradeOptions): Gr
   const graded: GradedTarget = { target, requirement: options.requirement };
   const targets = Object.fromEntries(exercises.map((id) => [id, [graded]]));
   const columns = process.stderr.isTTY ? process.stderr.columns : undefined;
-  return { root, version, executor: options.executor, columns, targets, processes: processesHere() };
+  // An untouched starter stops at its first `todo`, so starting more processes would cost more than the whole grade.
+  const isUntouched = target.kind === "submission" && !target.dir && !exercises.some((id) => isBegun(root, id));
+  const processes = isUntouched && !options.watch ? 1 : processesHere();
+  return { root, version, executor: options.executor, columns, targets, processes };
 }

@@ -1,12 +1,18 @@
 /** The command line as a user has it: another process with words and an exit code. */
 import { spawn } from "node:child_process";
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runSource } from "@workbook/launcher";
 import { vi } from "vitest";
 import { carryOut } from "../src/command-line.ts";
 import { root } from "../src/place.ts";
 
+const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const main = join(root, "packages", "workbook", "src", "main.ts");
+
+/** Keeps the commands that tests run away from the progress of whoever owns this clone. */
+export const stateDir = mkdtempSync(join(tmpdir(), "state-"));
 
 /** The output and the exit code of a command. */
 export interface Said {
@@ -17,7 +23,10 @@ export interface Said {
 
 /** Runs a command of the workbook to its end. */
 export function workbook(...words: string[]): Promise<Said> {
-  const child = spawn(process.execPath, [runSource, main, ...words], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(process.execPath, [runSource, main, ...words], {
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, WORKBOOK_STATE_DIR: stateDir },
+  });
   let [out, err] = ["", ""];
   child.stdout.on("data", (text: Buffer) => {
     out += text.toString();
@@ -41,7 +50,14 @@ export async function inThisProcess(...words: string[]): Promise<Said> {
     vi.spyOn(process.stderr, "write").mockImplementation(listen("err")),
   ];
   process.exitCode = 0;
+  vi.stubEnv("WORKBOOK_STATE_DIR", stateDir);
+  const listeners = signals.map((signal) => process.listeners(signal));
   await carryOut(words);
+  // With a command's handlers left in place, Vitest could not end this process.
+  for (const [index, signal] of signals.entries())
+    for (const listener of process.listeners(signal))
+      if (!listeners[index]!.includes(listener)) process.off(signal, listener);
+  vi.unstubAllEnvs();
   const code = Number(process.exitCode);
   for (const spy of spies) spy.mockRestore();
   process.exitCode = before;

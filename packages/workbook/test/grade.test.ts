@@ -1,4 +1,8 @@
-/** The promises of `grade` to scripts and to readers. */
+/**
+ * The promises of `grade` to scripts and to readers.
+ *
+ * @module-tag thorough
+ */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,7 +25,7 @@ async function graded(file: string, ...words: string[]): Promise<Said & { readon
 /** The starter of task 00. Unlike the learner's `src`, it is the same in every clone. */
 const starter = join(root, "exercises", "00-warm-up", "starter");
 
-describe("grade", { timeout: 0 }, async () => {
+describe("grade", async () => {
   const wrong = await graded("here.json", "00", "--mutant", "forgets-what-it-shipped");
 
   it("a starter is not started, which is a grade: exit 0, and 1 with --strict", async () => {

@@ -1,4 +1,8 @@
-/** The files that learners get, judged by content: they contain no passage of a hidden file. */
+/**
+ * The files that learners get, judged by content: they contain no passage of a hidden file.
+ *
+ * @module-tag thorough
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

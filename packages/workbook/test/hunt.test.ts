@@ -1,4 +1,8 @@
-/** Hunts in the terminal. */
+/**
+ * Hunts in the terminal.
+ *
+ * @module-tag thorough
+ */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { parOf } from "@workbook/adversary";
@@ -6,13 +10,17 @@ import { runSource } from "@workbook/launcher";
 import { describe, expect, it } from "vitest";
 import { huntsOf } from "../src/hunts.ts";
 import { root } from "../src/place.ts";
-import { inThisProcess } from "./command.ts";
+import { inThisProcess, stateDir } from "./command.ts";
 
 const exercise = "01-two-phase-commit";
 
 function played(name: string, input: string) {
   const main = join(root, "packages", "workbook", "src", "main.ts");
-  return spawnSync(process.execPath, [runSource, main, "hunt", name], { input, encoding: "utf8" });
+  return spawnSync(process.execPath, [runSource, main, "hunt", name], {
+    input,
+    encoding: "utf8",
+    env: { ...process.env, WORKBOOK_STATE_DIR: stateDir },
+  });
 }
 
 /** Lets the help make all moves in the hunt of a wrong protocol, and returns the last screen. */
@@ -53,15 +61,15 @@ describe("the hunts of a task", () => {
     expect(stdout).toMatch(
       /You broke a promise[\s\S]*"nowhere:1" names no line; the files are coordinator.ts, participant.ts/,
     );
-  }, 0);
+  });
 
   it("end with the move that loses a goal, and show what follows", () => {
     const screen = helpedThrough("02-coordinator-recovery", "asks-the-coordinator-alone");
     expect(screen).toMatch(/is never reached:\s+after step 2, no schedule[\s\S]*✗5 [\s\S]*You broke a promise/);
-  }, 0);
+  });
 
   it("have the other names that a mistake needs", () => {
     const screen = helpedThrough("06-three-phase-commit-protocol", "counts-a-yes-twice");
     expect(screen).toMatch(/p2 +p20[\s\S]*You broke a promise/);
-  }, 0);
+  });
 });

@@ -1,4 +1,8 @@
-/** `init` in folders of all kinds, and versions that a learner names, with a program that stands in for npm. */
+/**
+ * `init` in folders of all kinds, and versions that a learner names, with a program that stands in for npm.
+ *
+ * @module-tag thorough
+ */
 import {
   existsSync,
   mkdirSync,

@@ -1,4 +1,8 @@
-/** The exercise that `new` lays out, as its author first grades it. */
+/**
+ * The exercise that `new` lays out, as its author first grades it.
+ *
+ * @module-tag thorough
+ */
 import { copyFileSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** The pages that learners have, in each form of the course: their links lead somewhere, and their commands are there. */
+/**
+ * The pages that learners have, in each form of the course: their links lead somewhere, and their commands are there.
+ *
+ * @module-tag thorough
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";

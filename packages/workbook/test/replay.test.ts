@@ -1,4 +1,8 @@
-/** Tokens: each shows its run with the verdict on it, whatever has changed since it was made. */
+/**
+ * Tokens: each shows its run with the verdict on it, whatever has changed since it was made.
+ *
+ * @module-tag thorough
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** A failing run as the terminal shows it. */
+/**
+ * A failing run as the terminal shows it.
+ *
+ * @module-tag thorough
+ */
 import type { RequirementRecord } from "@workbook/grading";
 import type { Trace } from "@workbook/harness";
 import { afterEach, describe, expect, it, test } from "vitest";

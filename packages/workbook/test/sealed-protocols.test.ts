@@ -1,4 +1,8 @@
-/** The protocols that a class's edition has for learners' tests: they run as before, and nobody can read them. */
+/**
+ * The protocols that a class's edition has for learners' tests: they run as before, and nobody can read them.
+ *
+ * @module-tag thorough
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -37,7 +41,7 @@ describe("the protocols of a class's edition", () => {
 
   it("do the same as before in their known runs", () => sameRuns(edition, ["00-warm-up", id]));
 
-  it("do so in every task", { tags: ["thorough"], timeout: 0 }, async () => {
+  it("do so in every task", async () => {
     write(edition, await sealedProtocols(root));
     await sameRuns(edition, exerciseIds(root));
   });

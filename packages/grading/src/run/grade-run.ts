@@ -9,6 +9,8 @@ export interface GradeRun {
   readonly records: readonly RequirementRecord[];
   /** Errors outside any requirement, one line each. They are the workbook's fault. */
   readonly errors: readonly string[];
+  /** The results of the plain Vitest tests that a learner has written. They are worth no points. */
+  readonly ownTests?: readonly { readonly name: string; readonly failure?: string | undefined }[] | undefined;
   /** The ids of requirements that a watch has not searched again, because the code that ran for them has not changed. */
   readonly remembered?: readonly string[];
 }

@@ -52,6 +52,19 @@ export function factsOf(
   });
 }
 
+/** Like {@link factsOf}, for grades by the visible requirements alone. These don't add up to 100 points. */
+export function smokeFactsOf(
+  root: string,
+  id: string,
+  records: readonly RequirementRecord[],
+  targets: ReadonlySet<string>,
+): Fact[] {
+  const others = factsOf(root, id, records, new Set([...targets].filter((target) => target !== "solution")));
+  if (!targets.has("solution")) return others;
+  const detail = problemOfAny(records.filter(({ target }) => target === "solution"));
+  return [{ name: `${id}: the solution passes the visible requirements`, ok: detail === undefined, detail }, ...others];
+}
+
 function nameOf({ kind, name }: Target): string {
   return kind === "solution" || kind === "starter" ? `the ${kind}` : `${kind} ${name}`;
 }
@@ -78,11 +91,14 @@ function demandsOf(root: string, id: string): Demand[] {
   ];
 }
 
-function problemOfFull(records: readonly RequirementRecord[]): string | undefined {
-  const lost = problemOfGlance(records);
-  if (lost !== undefined) return lost;
+function problemOfAny(records: readonly RequirementRecord[]): string | undefined {
   const short = records.find(({ complete }) => !complete);
-  if (short) return `${short.id} ${short.status}: ${short.coverage}`;
+  return problemOfGlance(records) ?? (short && `${short.id} ${short.status}: ${short.coverage}`);
+}
+
+function problemOfFull(records: readonly RequirementRecord[]): string | undefined {
+  const problem = problemOfAny(records);
+  if (problem !== undefined) return problem;
   const points = records.reduce((sum, record) => sum + record.points, 0);
   return points === 100 ? undefined : `it gets ${points}: the points of an exercise sum to 100`;
 }

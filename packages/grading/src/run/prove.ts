@@ -6,13 +6,13 @@ import { type GradedTarget, type GradeSettings, parseTarget, type RequirementRec
 import { isFolder, readDemonstrations, readMutants, readVariants, solutionFolder } from "@workbook/sandbox";
 import type { OnRecord } from "./grade-run.ts";
 import { type Fact, factsOf } from "./proof-facts.ts";
-import { runRequirements } from "./run-requirements.ts";
+import { runCourseRequirements } from "./run-requirements.ts";
 
 /** Settings of a proof. The exercises determine the targets. */
 export type ProofSettings = Omit<GradeSettings, "targets">;
 
 /**
- * Proves exercises. One run of vitest serves them all.
+ * Proves exercises.
  *
  * @param depth `quick` glances at the variants, simulates the reference less often, and shows simulated runs as they were found;
  * {@link proveRest} does the rest
@@ -24,7 +24,7 @@ export async function prove(
   depth: "full" | "quick" = "full",
 ): Promise<Fact[]> {
   const targets = Object.fromEntries(exercises.map((id) => [id, targetsOf(settings.root, id, depth === "quick")]));
-  const { records, errors } = await runRequirements({ ...settings, targets }, onRecord);
+  const { records, errors } = await runCourseRequirements({ ...settings, targets }, onRecord);
   const facts = exercises.flatMap((id) => factsOf(settings.root, id, recordsOf(records, id)));
   return [...facts, ...errors.map(asFact)];
 }
@@ -44,7 +44,7 @@ export async function proveRest(
   const exercises = [...new Set(open.map(({ exercise }) => exercise))];
   if (open.length === 0) return [];
   const targets = Object.fromEntries(exercises.map((id) => [id, restOf(settings.root, recordsOf(open, id))]));
-  const { records, errors } = await runRequirements({ ...settings, targets }, onRecord);
+  const { records, errors } = await runCourseRequirements({ ...settings, targets }, onRecord);
   const facts = exercises.flatMap((id) => {
     const targets = new Set(recordsOf(open, id).map(({ target }) => target));
     // Only the sampled requirements of the reference are judged again.

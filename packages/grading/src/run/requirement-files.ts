@@ -1,9 +1,9 @@
 /** The files that state an exercise's requirements. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import type { GradeSettings } from "@workbook/judge";
-import { demonstrationFolder, homeOf } from "@workbook/sandbox";
-import { exerciseIds } from "../exercise.ts";
+import { basename, dirname, join } from "node:path";
+import { type GradeSettings, placeOf } from "@workbook/judge";
+import { demonstrationFolder, homeOf, isFile } from "@workbook/sandbox";
+import { exerciseIds, readExercise } from "../exercise.ts";
 
 /** The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the demonstrations that are asked. */
 export function requirementFiles({ root, targets }: Pick<GradeSettings, "root" | "targets">): string[] {
@@ -15,14 +15,40 @@ export function requirementFiles({ root, targets }: Pick<GradeSettings, "root" |
     const demonstrations = (targets[id] ?? []).flatMap(({ target: { kind, name } }) =>
       kind === "solution" && name !== undefined ? [join(folder, demonstrationFolder, `${name}.test.ts`)] : [],
     );
-    return [...testsIn(visible), ...testsIn(join(folder, "grading")), ...new Set(demonstrations)];
+    return [...testsIn(visible), ...hiddenFiles(root, id), ...new Set(demonstrations)];
   });
+}
+
+/** The files of an exercise's hidden requirements; none in a learner's edition. */
+export function hiddenFiles(root: string, exerciseId: string): string[] {
+  return testsIn(join(root, "exercises", exerciseId, "grading"));
 }
 
 /** The files in which learners have written tests of their own for an exercise. The course has one file beside them. */
 export function ownTests(root: string, exerciseId: string): string[] {
   const folder = join(homeOf(root), "exercises", exerciseId, "test");
   return testsIn(folder).filter((file) => basename(file) !== "visible.test.ts");
+}
+
+/**
+ * True unless a learner has added this file. An author may split the visible requirements among several files, so any file counts that
+ * states a requirement of the exercise's steps.
+ */
+export function isCourseFile(root: string, file: string): boolean {
+  const { exercise, visibility } = placeOf(file);
+  if (visibility === "hidden" || basename(file) === "visible.test.ts") return true;
+  const ids = readExercise(root, exercise).steps?.flatMap(({ requirements }) => Object.keys(requirements));
+  const text = readFileSync(file, "utf8");
+  if (!ids) return /\bpoints:\s*[1-9]/.test(text);
+  // A learner may have begun with a copy of a visible requirement.
+  const visible = testsIn(dirname(file)).filter((other) => basename(other) === "visible.test.ts");
+  const known = visible.map((other) => readFileSync(other, "utf8")).join();
+  return ids.some((id) => statesRequirement(text, id) && !statesRequirement(known, id));
+}
+
+/** True if the source of a test file states the requirement with this id. */
+export function statesRequirement(source: string, id: string): boolean {
+  return source.includes(`id: "${id}"`);
 }
 
 function testsIn(folder: string): string[] {
@@ -35,10 +61,19 @@ const imports = /\bimport\b([^;]*?)\bfrom\s*["']vitest["']/g;
 /** Methods of `expect` that only a test of vitest has. */
 const ofATest = /\bexpect\s*\.\s*(soft|poll|assertions|hasAssertions|addSnapshotSerializer)\b|Snapshot\s*\(/;
 
-/** True if a file in this folder uses more of vitest than plain `expect`. All others are judged without vitest, which starts sooner. */
-export function needsVitest(folder: string): boolean {
-  const files = readdirSync(folder).filter((name) => /\.[cm]?[jt]s$/.test(name));
-  return files.some((name) => usesATest(readFileSync(join(folder, name), "utf8")));
+/** True if a test file, or a helper that it imports, uses more of Vitest than plain `expect`. */
+export function needsVitest(file: string): boolean {
+  const files = new Set([file]);
+  for (const path of files) {
+    const text = readFileSync(path, "utf8");
+    if (usesATest(text)) return true;
+    for (const [, name = ""] of text.matchAll(/\b(?:from|import)\s*["'](\.\/[^"']+)["']/g)) {
+      const stem = join(dirname(path), name);
+      const helper = [stem, `${stem.replace(/\.js$/, "")}.ts`, `${stem}.js`].find(isFile);
+      if (helper !== undefined) files.add(helper);
+    }
+  }
+  return false;
 }
 
 function usesATest(text: string): boolean {

@@ -1,9 +1,8 @@
 /** Runs requirements, and returns their records. */
-import { dirname } from "node:path";
 import type { GradeSettings } from "@workbook/judge";
-import type { GradeRun, OnRecord } from "./grade-run.ts";
+import { type GradeRun, inReportOrder, type OnRecord } from "./grade-run.ts";
 import { judgeInProcesses } from "./judge-in-processes.ts";
-import { needsVitest, requirementFiles } from "./requirement-files.ts";
+import { isCourseFile, needsVitest, requirementFiles } from "./requirement-files.ts";
 
 /**
  * Grades the targets that the settings name.
@@ -13,12 +12,30 @@ import { needsVitest, requirementFiles } from "./requirement-files.ts";
  */
 export async function runRequirements(
   settings: GradeSettings,
+  onRecord?: OnRecord,
+  signal?: AbortSignal,
+): Promise<GradeRun> {
+  return runFiles(settings, requirementFiles(settings), onRecord, signal);
+}
+
+/** Grades like {@link runRequirements}, but without the tests that a learner has added. */
+export function runCourseRequirements(settings: GradeSettings, onRecord?: OnRecord): Promise<GradeRun> {
+  const files = requirementFiles(settings).filter((file) => isCourseFile(settings.root, file));
+  return runFiles(settings, files, onRecord);
+}
+
+/** Grades by the requirements of these files. Only the files that need Vitest run in it, because it takes a second to start. */
+export async function runFiles(
+  settings: GradeSettings,
+  files: readonly string[],
   onRecord: OnRecord = () => {},
   signal: AbortSignal = new AbortController().signal,
 ): Promise<GradeRun> {
-  const files = requirementFiles(settings);
-  if (![...new Set(files.map(dirname))].some(needsVitest)) return judgeInProcesses(settings, files, onRecord, signal);
-  // Loading vitest takes a second.
+  const inVitest = files.filter(needsVitest);
+  const others = files.filter((file) => !inVitest.includes(file));
+  const run = await judgeInProcesses(settings, others, onRecord, signal);
+  if (inVitest.length === 0 || signal.aborted) return run;
   const { judgeInVitest } = await import("../vitest/judge-in-vitest.ts");
-  return judgeInVitest(settings, onRecord, signal);
+  const { records, errors, ownTests } = await judgeInVitest(settings, inVitest, onRecord, signal);
+  return { ...run, records: inReportOrder([...run.records, ...records]), errors: [...run.errors, ...errors], ownTests };
 }

@@ -1,11 +1,13 @@
 /** A vitest reporter that gathers the records of requirements and prints nothing. */
 import type { RequirementRecord } from "@workbook/judge";
 import type { Reporter, SerializedError, TestCase, TestModule, Vitest } from "vitest/node";
-import { inReportOrder, type OnRecord } from "../run/grade-run.ts";
+import { type GradeRun, inReportOrder, type OnRecord } from "../run/grade-run.ts";
 
 /** Gathers records, and the errors outside any requirement. */
 export class Collector implements Reporter {
   errors: string[] = [];
+  /** The results of tests that are not requirements. */
+  ownTests: NonNullable<GradeRun["ownTests"]>[number][] = [];
   private records: RequirementRecord[] = [];
   private readonly onRecord: OnRecord;
   private readonly signal: AbortSignal | undefined;
@@ -29,22 +31,31 @@ export class Collector implements Reporter {
     if (record) {
       this.records.push(record);
       this.onRecord(record);
-    } else if (test.result().state === "failed") {
-      this.errors.push(`${test.fullName}: ${test.result().errors?.[0]?.message ?? "it failed"}`);
+      return;
     }
+    const { state, errors } = test.result();
+    if (state !== "passed" && state !== "failed") return;
+    const [error] = errors ?? [];
+    const { relativeModuleId: file, moduleId } = test.module;
+    const line = error?.stacks?.find((frame) => frame.file === moduleId)?.line;
+    const name = `${file}${line === undefined ? "" : `:${line}`} > ${test.fullName}`;
+    this.ownTests.push({ name, failure: state === "failed" ? (error?.message ?? "it failed") : undefined });
   }
 
   onTestModuleEnd(module: TestModule): void {
-    for (const { message } of module.errors()) this.errors.push(`${module.relativeModuleId}: ${message}`);
+    for (const { message } of [module, ...module.children.allSuites()].flatMap((suite) => suite.errors()))
+      this.errors.push(`${module.relativeModuleId}: ${message}`);
   }
 
   onTestRunEnd(_modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    for (const { message } of unhandled) this.errors.push(message);
+    for (const { message, VITEST_TEST_PATH: file } of unhandled)
+      this.errors.push(typeof file === "string" ? `${file}: ${message}` : message);
   }
 
   /** Begins anew, for the next run of a watch. */
   forget(): void {
     this.errors = [];
+    this.ownTests = [];
     this.records = [];
   }
 

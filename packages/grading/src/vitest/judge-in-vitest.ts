@@ -1,14 +1,18 @@
 /** Judges requirements in vitest. Files that use more of vitest than `expect` need it. */
 
+import { relative, sep } from "node:path";
 import type { GradeSettings } from "@workbook/judge";
+import { homeOf } from "@workbook/sandbox";
 import { startVitest } from "vitest/node";
 import type { GradeRun, OnRecord } from "../run/grade-run.ts";
+import { withoutFolders } from "../run/judge-in-processes.ts";
 import { Collector } from "./collector.ts";
 import { gradePlugins, gradeTestOptions, onceOptions } from "./options.ts";
 
-/** Grades the targets that the settings name, until the signal comes. */
+/** Grades the targets that the settings name by these files, until the signal comes. */
 export async function judgeInVitest(
   settings: GradeSettings,
+  files: readonly string[],
   onRecord: OnRecord,
   signal: AbortSignal,
 ): Promise<GradeRun> {
@@ -20,6 +24,7 @@ export async function judgeInVitest(
     {
       ...gradeTestOptions(settings),
       ...onceOptions(settings),
+      include: files.map((file) => relative(homeOf(settings.root), file).split(sep).join("/")),
       config: false,
       watch: false,
       reporters: [collector],
@@ -29,5 +34,6 @@ export async function judgeInVitest(
   await vitest.close();
   // A failed requirement is a grade, not a failure of the command.
   process.exitCode = exitCode;
-  return { records: collector.inOrder(), errors: collector.errors };
+  const errors = collector.errors.map((error) => withoutFolders(error, settings.root));
+  return { records: collector.inOrder(), errors, ownTests: collector.ownTests };
 }

@@ -73,6 +73,9 @@ export function gradePlugins(settings: GradeSettings) {
   return [submissionStubs(folders), nativePackages(root)];
 }
 
+/** The builds in progress, by the course's folder. */
+const builds = new Map<string, Promise<string>>();
+
 /** The part of a plugin that vitest needs. */
 interface NativePackagesPlugin {
   readonly name: string;
@@ -88,7 +91,9 @@ interface NativePackagesPlugin {
  */
 export function nativePackages(root: string): NativePackagesPlugin {
   const fileOf = packageOf(root);
-  const building = buildPackages(root);
+  // The projects of all exercises are configured at the same time, and need only one build.
+  const building = builds.get(root) ?? buildPackages(root).finally(() => builds.delete(root));
+  builds.set(root, building);
   // A failure is reported where the build is awaited. Here it must not count as an unhandled rejection.
   building.catch(() => {});
   return {

@@ -1,8 +1,10 @@
 /**
- * Requirements as tests of vitest, for the Vitest UI, for a watch, and for files that use more of vitest than `expect`. Loaded in vitest's
- * workers alone.
+ * Turns requirements into Vitest tests. Only Vitest's workers load this file.
+ *
+ * In an exercise's own project, `visible.test.ts` stands for the whole exercise: it has a suite for each step of the lesson, and the hidden
+ * requirements are loaded into the same suites.
  */
-
+import { basename } from "node:path";
 import {
   type Claim,
   claimsOf,
@@ -17,12 +19,29 @@ import {
   receiveRequirements,
   type Stated,
 } from "@workbook/judge";
-import { expect, inject, type TestAttachment, type TestContext, test } from "vitest";
+import {
+  afterAll,
+  describe,
+  expect,
+  inject,
+  type RunnerTask,
+  type RunnerTestSuite,
+  type TestAttachment,
+  type TestContext,
+  test,
+  vi,
+} from "vitest";
+import { readExercise } from "../exercise.ts";
+import { describeTodo } from "../feedback.ts";
+import { hiddenFiles } from "../run/requirement-files.ts";
 import { type Evidence, evidenceOf } from "./evidence.ts";
+import { describeFailure } from "./failure-text.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
     grade: GradeSettings;
+    /** True in an exercise's own project. Elsewhere, each file has only the tests that it states itself. */
+    groupsByStep: boolean;
   }
   interface TaskMeta {
     requirement?: RequirementRecord;
@@ -31,32 +50,95 @@ declare module "vitest" {
   interface Matchers<T = any> extends ExplorationMatchers<T> {}
 }
 
+/** A requirement, and the file that states it. */
+interface Declared {
+  readonly stated: Stated;
+  readonly file: string;
+}
+
+/** The requirements of the exercise so far. An exercise's project gives each test file a process of its own. */
+const declared: Declared[] = [];
+/** The file of hidden requirements that is being loaded. */
+let loading: string | undefined;
+
 expect.extend(matchers);
-receiveRequirements(makeTests);
+receiveRequirements(declare);
 
 // Ctrl-C in a terminal reaches every process. The process that started the grade ends it in order, and this one ends with it.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => process.exit());
 
-/** Makes a test of each claim. */
-function makeTests(stated: Stated): void {
-  const claims = claimsOf(stated, placeOf(expect.getState().testPath ?? ""), inject("grade"));
-  for (const claim of claims) test(nameOf(claim), (context) => judgeAsTest(claim, stated.body, context));
+function declare(stated: Stated): void {
+  const file = loading ?? expect.getState().testPath ?? "";
+  const isGrouped = loading !== undefined || (inject("groupsByStep") && basename(file) === "visible.test.ts");
+  if (!isGrouped) return defineTests({ stated, file });
+  if (declared.length === 0) defineSteps(placeOf(file).exercise);
+  declared.push({ stated, file });
+}
+
+/** Vitest calls the suites' factories once the whole file is evaluated, so they see all of its requirements. */
+function defineSteps(exercise: string): void {
+  const { root } = inject("grade");
+  const { title, steps = [] } = readExercise(root, exercise);
+  const names = steps.length === 0 ? [title] : steps.map((step, index) => `Step ${index + 1}: ${step.title}`);
+  // The last step takes the requirements that no step lists.
+  const findStep = ({ stated }: Declared) => {
+    const index = steps.findIndex(({ requirements }) => stated.options.id in requirements);
+    return index < 0 ? names.length - 1 : index;
+  };
+  afterAll(skipUnlessDecided);
+  for (const [index, name] of names.entries())
+    describe(name, async () => {
+      if (index === 0) await loadHidden(root, exercise);
+      afterAll(skipUnlessDecided);
+      for (const one of declared) if (findStep(one) === index) defineTests(one);
+    });
+}
+
+async function loadHidden(root: string, exercise: string): Promise<void> {
+  // A plain import() would bypass Vite, because this module is part of a build that Node.js loads itself.
+  for (loading of hiddenFiles(root, exercise)) await vi.importActual(loading);
+  loading = undefined;
+}
+
+/** Vitest passes a suite whose tests were skipped while they ran. An unstarted step must not turn green, so it counts as skipped. */
+// biome-ignore lint/correctness/noEmptyPattern: Vitest reads the names of fixtures from this pattern
+function skipUnlessDecided({}, suite: Readonly<RunnerTestSuite>): void {
+  const states = suite.tasks.map((task: RunnerTask) => task.result?.state);
+  if (states.includes("fail") || states.every((state) => state === "pass")) return;
+  Object.assign(suite, { mode: "skip", result: { ...suite.result, state: "skip" } });
+}
+
+/** Makes a test for each target that the requirement is to grade. */
+function defineTests({ stated, file }: Declared): void {
+  const claims = claimsOf(stated, placeOf(file), inject("grade"));
+  for (const claim of claims) test(nameTest(claim), (context) => judgeAsTest(claim, stated.body, context));
   // A skipped test keeps the requirement in lists of tests. It leaves no record, so no grade counts it.
   if (claims.length === 0 && !stated.demonstrates) test.skip(`${stated.options.id}: ${stated.title}`, () => {});
 }
 
+function nameTest(claim: Claim): string {
+  const { points } = claim.options;
+  const labels = [...(points > 0 ? [`${points} points`] : []), ...(claim.visibility === "hidden" ? ["hidden"] : [])];
+  return labels.length === 0 ? nameOf(claim) : `${nameOf(claim)} (${labels.join(", ")})`;
+}
+
 async function judgeAsTest(claim: Claim, body: RequirementBody, context: TestContext): Promise<void> {
   const { meta } = context.task;
+  const { settings, graded } = claim;
   // A cancelled test ends at once, before its search does, so its coverage must be noted now.
   const record = await judge(claim, body, context.signal, (stopped) => {
     meta.requirement = stopped;
   });
   meta.requirement = record;
-  if (record.status === "not-started") context.skip(record.message);
-  for (const { kind, message, picture } of evidenceOf(record, claim.settings, claim.graded.target))
-    await context.annotate(message, kind, ...(picture ? [attachmentOf(picture)] : []));
-  if (record.status !== "passed") throw withoutStack(record.message, record.run?.violation?.property);
+  if (record.status === "not-started") context.skip(describeTodo(settings.root, record, graded.target));
+  // Only the UI can show a picture. The error of a failure has everything else.
+  const evidence = settings.runsAt === undefined ? [] : evidenceOf(record, settings, graded.target);
+  for (const { kind, message, picture } of evidence)
+    if (record.status === "passed" || ["counterexample", "steps", "searched"].includes(kind))
+      await context.annotate(message, kind, ...(picture ? [attachmentOf(picture)] : []));
+  if (record.status !== "passed")
+    throw withoutStack(describeFailure(settings.root, record, graded.target), record.run?.violation?.property);
 }
 
 function attachmentOf(picture: NonNullable<Evidence["picture"]>): TestAttachment {
@@ -66,10 +148,10 @@ function attachmentOf(picture: NonNullable<Evidence["picture"]>): TestAttachment
     : { contentType, body: picture.svg, bodyEncoding: "utf-8" };
 }
 
-/** An error with the sentence alone. The place in the workbook's code where it was thrown would not help a learner. */
+/** An error without a stack trace. The line of the workbook that threw it would not help a learner. */
 function withoutStack(message: string, property = "not met"): Error {
   const error = new Error(message);
   error.name = property;
-  error.stack = message;
+  error.stack = "";
   return error;
 }

@@ -17,10 +17,6 @@ import {
   sourceOf,
   type TraceStep,
 } from "@workbook/harness";
-import { vi } from "vitest";
-
-// Bounds are counted in states: how long a search takes says nothing about what is tested.
-vi.setConfig({ testTimeout: 0 });
 
 /** A cluster of one test. */
 export function clusterOf(nodes: Cluster["nodes"], inFlightCap = 20): Cluster {

@@ -1,4 +1,8 @@
-/** Random histories: the checker agrees with one that tries all orders, and never takes an anomaly back. */
+/**
+ * Random histories: the checker agrees with one that tries all orders, and never takes an anomaly back.
+ *
+ * @module-tag thorough
+ */
 import { describe, expect, it } from "vitest";
 import { checkIsolation, type History, type Operation, type Transaction, type Value } from "../../src/index.ts";
 import { dice } from "../support.ts";

@@ -90,7 +90,7 @@ describe("the levels", () => {
   });
 });
 
-describe.runIf(has("A"))("at level A", () => {
+describe.runIf(has("A"))("at level A, which needs bubblewrap", () => {
   test("no file of the machine is there, and none can be made", async () => {
     const file = JSON.stringify(canary());
     expect(await said("A", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
@@ -128,7 +128,7 @@ describe.runIf(has("A"))("at level A", () => {
   });
 });
 
-describe.runIf(has("B"))("at level B", () => {
+describe.runIf(has("B"))("at level B, which needs podman", () => {
   test("no file of the machine is there, and none can be made", async () => {
     const file = JSON.stringify(canary());
     expect(await said("B", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
@@ -151,7 +151,7 @@ describe.runIf(has("B"))("at level B", () => {
   });
 });
 
-describe.runIf(has("C"))("at level C", () => {
+describe.runIf(has("C"))("at level C, which needs root", () => {
   test("it is another user, who owns nothing", async () => {
     const [uid, write] = (
       await said("C", `say(process.getuid() + " " + tried(() => require("node:fs").writeFileSync("/etc/x", "x")))`)

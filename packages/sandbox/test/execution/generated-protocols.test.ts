@@ -1,4 +1,8 @@
-/** The explorer's verdict on small random protocols, compared with runs in every order. */
+/**
+ * The explorer's verdict on small random protocols, compared with runs in every order.
+ *
+ * @module-tag thorough
+ */
 import { explore } from "@workbook/explorer";
 import { always, type Choice, type Cluster, inProcessExecutor, none, Run, sourceOf } from "@workbook/harness";
 import { describe, expect, it } from "vitest";

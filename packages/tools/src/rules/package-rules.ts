@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { inWords, isFit } from "@workbook/launcher";
 import { buildSync } from "esbuild";
-import { hasThoroughTests, hasUnitTests } from "../tasks/unit-test-projects.ts";
+import { hasUnitTests } from "../tasks/unit-test-projects.ts";
 import { type Workspace, workspacesOf } from "../tasks/workspaces.ts";
 import type { Finding, Project, Rule } from "./rule.ts";
 
@@ -125,11 +125,9 @@ export const workspaceTasks: Rule = {
       const path = `${folder}/package.json`;
       const missing = scriptsOf(root, workspace).filter((script) => scripts[script] === undefined);
       const solution = folder.replace(/^exercises/, "solutions");
-      const silent = scripts["test"] !== undefined && !scripts["test"].includes("tasks/test-workspace.ts");
       const unsolved = existsSync(join(root, "solutions")) && !existsSync(join(root, solution));
       return [
         ...missing.map((script) => ({ path, what: `it has no script "${script}"; see another workspace of its kind` })),
-        ...(silent ? [{ path, what: 'its script "test" leaves no result; see another workspace of its kind' }] : []),
         ...(unsolved ? [{ path, what: `there is no ${solution}` }] : []),
       ];
     }),
@@ -140,9 +138,8 @@ function scriptsOf(root: string, { folder }: Workspace): string[] {
   return [
     ...(existsSync(join(root, folder, "tsconfig.json")) ? ["check"] : []),
     ...(hasUnitTests(root, folder) ? ["test"] : []),
-    ...(hasThoroughTests(root, folder) ? ["test-rest"] : []),
-    ...(kind === "exercises" ? ["grade"] : []),
-    ...(kind === "solutions" ? ["prove", "prove-rest"] : []),
+    ...(kind === "exercises" ? ["grade", "test"] : []),
+    ...(kind === "solutions" ? ["prove", "prove-rest", "prove-variants"] : []),
   ];
 }
 

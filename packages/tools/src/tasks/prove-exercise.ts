@@ -1,6 +1,7 @@
 /**
- * The task `prove` of a solution: proves the exercise and its grader, and leaves a result. With the word `rest` it is the task
- * `prove-rest`, which does what the first has left out. Started in the solution's folder.
+ * The task `prove` of a solution: proves the exercise and its grader, and leaves a result. With the word `variants` it is
+ * `prove-variants`, which grades the variants in full. With `rest` it is `prove-rest`, which does all else that `prove` has left out.
+ * Started in the solution's folder.
  */
 import { basename } from "node:path";
 import { findRoot, type RequirementRecord } from "@workbook/grading";
@@ -17,13 +18,14 @@ const note = (record: RequirementRecord) => {
   records.push(record);
   say(`${record.target} ${record.id}: ${record.status}`);
 };
-const isRest = process.argv[2] === "rest";
-const facts = isRest
-  ? await proveRest(settings, readResult(folder, "prove")?.records ?? [], note)
+const [part] = process.argv.slice(2);
+const isInPart = ({ target }: RequirementRecord) => target.startsWith("variant:") === (part === "variants");
+const facts = part
+  ? await proveRest(settings, readResult(folder, "prove")?.records.filter(isInPart) ?? [], note)
   : await prove(settings, [basename(folder)], note, "quick");
 const failed = facts.filter(({ ok }) => !ok);
 const result = { passed: facts.length - failed.length, failed: failed.length, facts, records };
-writeResult(folder, isRest ? "prove-rest" : "prove", result);
+writeResult(folder, part ? `prove-${part}` : "prove", result);
 for (const { name, detail } of failed) say(`✗ ${name}: ${detail}`);
 say(closingLine(result));
 process.exitCode = failed.length > 0 ? 1 : 0;

@@ -1,102 +1,93 @@
-/** The unit tests as projects of vitest: one for each workspace that has any, and one for those that need a browser. */
+/** The workbook's own tests as Vitest projects: one for each workspace that has any, and one for those that need a browser. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { TestProjectInlineConfiguration } from "vitest/config";
 import { workspacesOf } from "./workspaces.ts";
 
 /** The project of tests that need a browser. */
 export const browserProject = "browser";
-const browserFolder = "packages/tools/test/browser";
+/** The folder of these tests, from the root. */
+export const browserFolder = "packages/tools/test/browser";
 
-/**
- * Packages whose tests share one process and its loaded modules, which halves the time. The tests of other packages change
- * their process.
- */
-const together = [
-  "adversary",
-  browserProject,
-  "classroom",
-  "diagram",
-  "explorer",
-  "grading",
-  "harness",
-  "intake",
-  "judge",
-  "postgres",
-  "properties",
-  "protocols",
-  "sandbox",
-  "simulator",
-  "token",
-  "tools",
-  "workbook",
-  "runtime",
-];
+/** The tag of slow tests: `@module-tag thorough` in a file's first comment, or `{ tags: "thorough" }` on a test or a suite. */
+export const thorough = { name: "thorough", description: "slow: left to npm test -- --full" };
 
-/**
- * Marks a file of tests that take long, in its first comment: `@module-tag thorough`. `npm test` leaves them out, and
- * `npm test -- --full` does not.
- */
-export const thorough = { name: "thorough", description: "takes long: left to npm test -- --full" };
+/** Long enough that only a test that hangs runs into it, even on a slow and busy machine. */
+const timeoutMs = 20 * 60_000;
 
-/** A project, as vitest's configuration has it. */
-export interface UnitTestProject {
-  readonly test: {
-    readonly name: string;
-    readonly root: string;
-    readonly include: string[];
-    readonly exclude: string[];
-    /** No timeout: a test must not fail because the machine is slow. */
-    readonly testTimeout: 0;
-    readonly hookTimeout: 0;
-    /** True if each file has a process of its own. */
-    readonly isolate: boolean;
-    readonly tags: (typeof thorough)[];
-    readonly globalSetup: string;
-  };
-}
-
-/** The name of a workspace's project. */
-export function projectOf(folder: string): string {
-  return basename(folder);
-}
-
-/** Tells whether a workspace has unit tests. Exercises have requirements instead, which the command line grades. */
+/** Tells whether a workspace has unit tests. An exercise has requirements instead. */
 export function hasUnitTests(root: string, folder: string): boolean {
   return !folder.startsWith("exercises/") && existsSync(join(root, folder, "test"));
 }
 
-/** Tells whether some of a workspace's tests are marked as taking long. */
-export function hasThoroughTests(root: string, folder: string): boolean {
-  const tests = join(root, folder, "test");
-  if (!existsSync(tests)) return false;
-  const files = readdirSync(tests, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".test.ts"));
-  return files.some((file) => readFileSync(join(tests, file), "utf8").includes(`@module-tag ${thorough.name}`));
+/**
+ * The projects that a Vitest command line asks for, by `--project` or by a path below `packages`. So a bare `npx vitest` runs only the
+ * exercises, and the browser tests, which build the site, run only when they are named.
+ */
+export function requestedProjects(root: string, argv = process.argv.slice(2)): TestProjectInlineConfiguration[] {
+  const words = argv.map((word) => word.split(sep).join("/"));
+  const packages = join(root, "packages");
+  const isInPackage = (word: string) => resolve(word).startsWith(packages);
+  const isAsked = [".", ...words].some((word) => word.startsWith("--project") || isInPackage(word));
+  const wantsBrowser = words.some((word) => /^(--project=)?browser$|test\/browser/.test(word));
+  return [...(isAsked ? unitTestProjects(root) : []), ...(wantsBrowser ? browserProjects(root) : [])];
 }
 
-/** All projects. */
-export function unitTestProjects(root: string): UnitTestProject[] {
-  const folders = workspacesOf(root).map(({ folder }) => folder);
-  const projects = folders
-    .filter((folder) => hasUnitTests(root, folder))
-    .map((folder) => project(projectOf(folder), join(root, folder), "test/**/*.test.ts", ["test/browser/**"]));
-  const browser = join(root, browserFolder);
-  return existsSync(browser) ? [...projects, project(browserProject, browser, "**/*.test.ts")] : projects;
+/** A project for each package. */
+export function unitTestProjects(root: string): TestProjectInlineConfiguration[] {
+  return testedFolders(root).map((folder) =>
+    defineProject(root, basename(folder), folder, ["test/**/*.test.ts"], ["test/browser/**"]),
+  );
 }
 
-function project(name: string, root: string, include: string, exclude: string[] = []): UnitTestProject {
-  const isolate = !together.includes(name);
+/**
+ * The fast tests of all packages as one project, so that the modules they share are loaded once. Slow files are excluded by name, because
+ * Vitest's tag filter would still import them.
+ */
+export function quickProject(root: string): TestProjectInlineConfiguration {
+  const folders = testedFolders(root);
+  const include = folders.map((folder) => `${folder}/test/**/*.test.ts`);
+  const slow = folders.flatMap((folder) => findThoroughFiles(root, `${folder}/test`));
+  return defineProject(root, "quick", ".", include, [`${browserFolder}/**`, ...slow]);
+}
+
+/** The project of tests that need a browser; none in a learner's edition. Its files share one built site, so they run one at a time. */
+export function browserProjects(root: string): TestProjectInlineConfiguration[] {
+  if (!existsSync(join(root, browserFolder))) return [];
+  const { test } = defineProject(root, browserProject, browserFolder, ["**/*.test.ts"], []);
+  return [{ test: { ...test, fileParallelism: false, sequence: { groupOrder: 1 } } }];
+}
+
+function testedFolders(root: string): string[] {
+  return workspacesOf(root).flatMap(({ folder }) => (hasUnitTests(root, folder) ? folder : []));
+}
+
+function findThoroughFiles(root: string, folder: string): string[] {
+  return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .map((file) => `${folder}/${file.split(sep).join("/")}`)
+    .filter((file) => file.endsWith(".test.ts"))
+    .filter((file) => /^[ /*]*@module-tag thorough\b/m.test(readFileSync(join(root, file), "utf8")));
+}
+
+function defineProject(root: string, name: string, folder: string, include: string[], exclude: string[]) {
   return {
     test: {
       name,
-      root,
-      include: [include],
+      root: join(root, folder),
+      include,
       exclude,
-      testTimeout: 0,
-      hookTimeout: 0,
-      isolate,
+      testTimeout: timeoutMs,
+      hookTimeout: timeoutMs,
+      // Files that share a process load their modules once, which halves the time.
+      isolate: false,
       tags: [thorough],
       globalSetup: fileURLToPath(new URL("temporary-folder.ts", import.meta.url)),
+      // Most packages import the same modules, so Vite's output is cached by content.
+      experimental: {
+        fsModuleCache: true,
+        fsModuleCachePath: join(root, "node_modules", ".cache", "workbook", "tests"),
+      },
     },
-  };
+  } satisfies TestProjectInlineConfiguration;
 }

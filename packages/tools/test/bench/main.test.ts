@@ -40,7 +40,7 @@ function end(child: ChildProcess, signal: NodeJS.Signals): Promise<number | null
   return code;
 }
 
-it("Ctrl-C in a long search leaves a whole file, with the rows that were measured", { timeout: 0 }, async () => {
+it("Ctrl-C in a long search leaves a whole file, with the rows that were measured", async () => {
   const root = folderWith({});
   const child = start("^two-phase N=(6|9)$", join(root, "bench.json"));
   await saying(child, /^two-phase N=6 /m);
@@ -50,7 +50,7 @@ it("Ctrl-C in a long search leaves a whole file, with the rows that were measure
   expect(rows.map(({ name, distinct }) => ({ name, distinct }))).toEqual([{ name: "two-phase N=6", distinct: 50_816 }]);
 });
 
-it("a process that is killed in a long search leaves no file", { timeout: 0 }, async () => {
+it("a process that is killed in a long search leaves no file", async () => {
   const root = folderWith({});
   const child = start("^two-phase N=9$", join(root, "bench.json"));
   await saying(child, /^row /m);
@@ -58,7 +58,7 @@ it("a process that is killed in a long search leaves no file", { timeout: 0 }, a
   expect(readdirSync(root)).toEqual([]);
 });
 
-it("measures collect, report and export of a class", { timeout: 0 }, () => {
+it("measures collect, report and export of a class", () => {
   const table = execFileSync(process.execPath, [runSource, main, "--class", "1"], { encoding: "utf8" });
   expect(table).toMatch(/^1 students( +\d+\.\d \(\d+\)){3}$/m);
 });

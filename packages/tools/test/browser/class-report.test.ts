@@ -39,10 +39,10 @@ beforeAll(async () => {
   results.put({ ...result, records });
   writeReport(findRoot(import.meta.dirname), dir);
   report = classFolder(dir).report;
-}, 0);
+});
 afterAll(() => browser.close());
 
-describe("a class's report", { timeout: 0 }, () => {
+describe("a class's report", () => {
   it.each(pages)("%s asks nobody, says nothing, fits a narrow screen, and can be read by all", async (path) => {
     for (const [width, colorScheme] of [
       [1280, "light"],

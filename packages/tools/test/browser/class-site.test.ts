@@ -13,7 +13,7 @@ let texts: readonly string[];
 beforeAll(() => {
   const dist = buildClassSite(join(folder, "course"));
   texts = [...textsOnPages(dist), ...packedTexts(dist)];
-}, 0);
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it("has the visible requirements in a form that the page can judge", () => {

@@ -26,7 +26,7 @@ beforeAll(async () => {
       if (addressOf("Course site") && addressOf("Vitest UI")) resolve();
     });
   });
-}, 0);
+});
 
 afterAll(async () => {
   await browser.close();
@@ -41,17 +41,13 @@ describe("the desk", () => {
   it.each([
     ["Course site", "Now you are the network"],
     ["Vitest UI", "exercises/01-two-phase-commit"],
-  ])(
-    "shows the %s",
-    async (name, words) => {
-      const { page, complaints, departures } = await watchedPage(browser);
-      await page.goto(addressOf(name)!, { timeout: 0 });
-      await page.getByText(words).first().waitFor({ timeout: 0 });
-      expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
-      await page.close();
-    },
-    0,
-  );
+  ])("shows the %s", async (name, words) => {
+    const { page, complaints, departures } = await watchedPage(browser);
+    await page.goto(addressOf(name)!, { timeout: 0 });
+    await page.getByText(words).first().waitFor({ timeout: 0 });
+    expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
+    await page.close();
+  });
 
   it("tells the site's pages how far the learner has come in the terminal", async () => {
     const answer = await fetch(new URL("/progress.json", addressOf("Course site")));
@@ -71,5 +67,5 @@ describe("the desk", () => {
     desk.kill("SIGTERM");
     await ended;
     for (const address of addresses) await expect(fetch(address)).rejects.toThrow();
-  }, 0);
+  });
 });

@@ -23,7 +23,7 @@ export function visitLesson(begin: (visit: Visit) => void): void {
     built ??= buildLessons(["00-warm-up", "01-two-phase-commit"]);
     visit = { site: await serveSite(await built), browser: await launch() };
     begin(visit);
-  }, 0);
+  });
   afterAll(async () => {
     await visit?.browser.close();
     visit?.site.close();

@@ -13,7 +13,7 @@ visitLesson((begun) => {
   visit = begun;
 });
 
-it("a reader's tests catch more mistakes with more faults, and go into the archive", { timeout: 0 }, async () => {
+it("a reader's tests catch more mistakes with more faults, and go into the archive", async () => {
   const { page, bench, summary, complaints } = await openLesson(visit.browser, visit.site, { width: 1440 });
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   expect((await loaded()).filter((name) => name.includes("tests"))).toEqual([]);

@@ -14,7 +14,7 @@ visitLesson((visit) => {
 
 const openTitles = (page: Page) => page.locator("details[open] > summary:visible").allInnerTexts();
 
-describe("a term of the glossary", { timeout: 0 }, () => {
+describe("a term of the glossary", () => {
   it("opens beside its link, and closes with Escape or a click elsewhere", async () => {
     const { page, complaints, departures } = await watchedPage(browser, { width: 390 });
     await page.goto(site.at("/exercises/01-two-phase-commit/#the-rules"), { waitUntil: "networkidle" });
@@ -40,7 +40,7 @@ describe("a term of the glossary", { timeout: 0 }, () => {
   });
 });
 
-describe("a long page", { timeout: 0 }, () => {
+describe("a long page", () => {
   it("shows titles, opens the part to which a link leads, and then one at a time", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/glossary.html#in-doubt"), { waitUntil: "networkidle" });
@@ -97,7 +97,7 @@ describe("a long page", { timeout: 0 }, () => {
   });
 });
 
-describe("a reader's progress", { timeout: 0 }, () => {
+describe("a reader's progress", () => {
   it("is shown on the first page and that of the course, once there is some", async () => {
     const { page, complaints } = await watchedPage(browser);
     const open = async (address: string) => {

@@ -26,7 +26,7 @@ beforeAll(async () => {
   await withReviewPage(buildSite);
   site = await serveSite();
   browser = await launch();
-}, 0);
+});
 afterAll(async () => {
   await browser.close();
   site.close();
@@ -60,7 +60,7 @@ describe("the course site", () => {
   it("has no link that leads nowhere, to a page or to a part of one", () => {
     expect(pagesOfSite()).toContain("/exercises/01-two-phase-commit/");
     expect(pagesOfSite().flatMap(brokenLinks)).toEqual([]);
-  }, 0);
+  });
 
   it("opens each page without complaint, and shows it well in a narrow window by day and in a wide one by night", async () => {
     // One window for all: to open a window takes a browser longer than to show a page.
@@ -72,7 +72,7 @@ describe("the course site", () => {
     }
     await reader.page.close();
     expect(troubles).toEqual([]);
-  }, 0);
+  });
 });
 
 describe("a page of the course site", () => {
@@ -93,7 +93,7 @@ describe("a page of the course site", () => {
     await page.locator('.result[href="/glossary.html#in-doubt"]').click();
     await page.locator("details[open]").getByText("until it learns the outcome").waitFor({ timeout: 0 });
     await page.close();
-  }, 0);
+  });
 
   it("leads to the reference, although it does not have the reference's addresses", async () => {
     const { page, complaints } = await watchedPage(browser);
@@ -104,7 +104,7 @@ describe("a page of the course site", () => {
     expect(await page.evaluate(() => "stays" in window)).toBe(true);
     expect(complaints).toEqual([]);
     await page.close();
-  }, 0);
+  });
 
   it("is seen in the list of pages, however long that is", async () => {
     const { page } = await watchedPage(browser);
@@ -113,41 +113,37 @@ describe("a page of the course site", () => {
     expect(entry.top).toBeGreaterThan(0);
     expect(entry.bottom).toBeLessThan(900);
     await page.close();
-  }, 0);
+  });
 });
 
 describe("a picture of a lesson", () => {
-  it.each(looks)(
-    "is never shrunk, and a click or Enter enlarges it: $width pixels wide",
-    async (look) => {
-      const { page, complaints } = await watchedPage(browser, look);
-      await page.goto(site.at("/exercises/10-paxos-commit/#your-task"));
-      const pictures = page.locator(".picture > img");
-      await pictures.last().scrollIntoViewIfNeeded();
-      const scales = await pictures.evaluateAll((images) =>
-        Promise.all(
-          (images as HTMLImageElement[]).map((image) => image.decode().then(() => image.width / image.naturalWidth)),
-        ),
-      );
-      expect(scales.length).toBeGreaterThan(2);
-      expect(Math.min(...scales)).toBeGreaterThanOrEqual(1);
-      const enlarged = page.getByRole("dialog");
-      await pictures.first().click();
-      // The picture carries its run, which is played here.
-      await enlarged.getByRole("slider", { name: "Time" }).press("Home", { timeout: 0 });
-      expect(await enlarged.locator(".where").textContent()).toBe("Start");
-      expect(await seriousFaults(page)).toEqual([]);
-      await enlarged.getByRole("button", { name: "Close" }).click();
-      expect(await enlarged.count()).toBe(0);
-      await page.locator(".picture").first().press("Enter");
-      await enlarged.waitFor();
-      await page.keyboard.press("Escape");
-      await enlarged.waitFor({ state: "detached" });
-      expect(complaints).toEqual([]);
-      await page.close();
-    },
-    0,
-  );
+  it.each(looks)("is never shrunk, and a click or Enter enlarges it: $width pixels wide", async (look) => {
+    const { page, complaints } = await watchedPage(browser, look);
+    await page.goto(site.at("/exercises/10-paxos-commit/#your-task"));
+    const pictures = page.locator(".picture > img");
+    await pictures.last().scrollIntoViewIfNeeded();
+    const scales = await pictures.evaluateAll((images) =>
+      Promise.all(
+        (images as HTMLImageElement[]).map((image) => image.decode().then(() => image.width / image.naturalWidth)),
+      ),
+    );
+    expect(scales.length).toBeGreaterThan(2);
+    expect(Math.min(...scales)).toBeGreaterThanOrEqual(1);
+    const enlarged = page.getByRole("dialog");
+    await pictures.first().click();
+    // The picture carries its run, which is played here.
+    await enlarged.getByRole("slider", { name: "Time" }).press("Home", { timeout: 0 });
+    expect(await enlarged.locator(".where").textContent()).toBe("Start");
+    expect(await seriousFaults(page)).toEqual([]);
+    await enlarged.getByRole("button", { name: "Close" }).click();
+    expect(await enlarged.count()).toBe(0);
+    await page.locator(".picture").first().press("Enter");
+    await enlarged.waitFor();
+    await page.keyboard.press("Escape");
+    await enlarged.waitFor({ state: "detached" });
+    expect(complaints).toEqual([]);
+    await page.close();
+  });
 });
 
 describe("the first page", () => {
@@ -171,7 +167,7 @@ describe("the first page", () => {
     await words.getByText("one participant never said Yes").waitFor({ timeout: 0 });
     expect([...complaints, ...departures]).toEqual([]);
     await page.close();
-  }, 0);
+  });
 
   it("says what is wrong with a line that cannot be read, or never ends", async () => {
     const { page, words } = await playedPage(browser, site.at("/"));
@@ -190,7 +186,7 @@ describe("the first page", () => {
     await page.getByRole("button", { name: "Try every schedule" }).click({ timeout: 0 });
     await page.getByRole("heading", { name: "Now it never commits." }).waitFor({ timeout: 0 });
     await page.close();
-  }, 0);
+  });
 });
 
 describe("the adversary's page", () => {
@@ -215,7 +211,7 @@ describe("the adversary's page", () => {
     await again.page.getByText("3 moves. A shortest way has 4.").waitFor({ timeout: 0 });
     expect([...complaints, ...again.complaints, ...departures, ...again.departures]).toEqual([]);
     await Promise.all([page.close(), again.page.close()]);
-  }, 0);
+  });
 
   it("has the moves on the board, or below it where the lanes stand close", async () => {
     const { page, choose } = await playedPage(browser, site.at("/be-the-adversary.html"), { width: 1280 });
@@ -228,7 +224,7 @@ describe("the adversary's page", () => {
     const [narrow, line] = await Promise.all([boxOf(board), boxOf(move)]);
     expect([line.top >= narrow.bottom, narrow.width]).toEqual([true, 390]);
     await page.close();
-  }, 0);
+  });
 
   it("keeps the keyboard at the next move, and goes back and on with the arrow keys", async () => {
     const { page } = await playedPage(browser, site.at("/be-the-adversary.html"));
@@ -249,7 +245,7 @@ describe("the adversary's page", () => {
     await page.keyboard.press("End");
     await page.locator('[role=slider][aria-valuetext^="Step 8:"]').waitFor({ timeout: 0 });
     await page.close();
-  }, 0);
+  });
 
   it.each(games.map(({ title }) => title))(
     "asks the explorer in the browser for a shortest way, and plays it: %s",
@@ -261,7 +257,6 @@ describe("the adversary's page", () => {
       expect(complaints).toEqual([]);
       await page.close();
     },
-    0,
   );
 });
 

@@ -23,7 +23,7 @@ beforeAll(async () => {
   reader = await browser.newContext({ reducedMotion: "reduce" });
   const executor = inProcessExecutor(sourceOf(hasty), macrotaskSurroundings(setImmediate));
   trace = (await explore(hasty, { ...hastyOptions, executor })).violation!.trace;
-}, 0);
+});
 afterAll(() => browser.close());
 
 /** Opens the page, and notes its requests and complaints. */
@@ -42,7 +42,7 @@ async function open(run: Trace = trace, by: BrowserContext = reader): Promise<{ 
 const where = (page: Page) => page.locator(".where").textContent();
 const last = () => `Step ${trace.steps.length - 3} of ${trace.steps.length - 3}`;
 
-describe("the page of a run", { timeout: 0 }, () => {
+describe("the page of a run", () => {
   it("goes from step to step by keys and by buttons, and not beyond the ends", async () => {
     const { page } = await open();
     expect(await where(page)).toBe(last());
@@ -167,7 +167,7 @@ describe("the page of a run", { timeout: 0 }, () => {
   });
 });
 
-describe("in a browser", { timeout: 0 }, () => {
+describe("in a browser", () => {
   it("a run is drawn as in Node", async () => {
     const { outputFiles } = await build({
       stdin: { contents: 'export * from "@workbook/diagram"', resolveDir: import.meta.dirname },

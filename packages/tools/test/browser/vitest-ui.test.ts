@@ -32,12 +32,12 @@ beforeAll(async () => {
     requirement,
   }));
   ui = await startUi({ root, version, executor: "in-process", targets: { [exercise]: targets } }, false);
-}, 0);
+});
 
 afterAll(async () => {
   await browser.close();
   await ui.close();
-}, 0);
+});
 
 /** The requirement's report, from the list of all, where those that were not asked for are skipped. */
 async function openReport(page: Page, mutant: string): Promise<void> {
@@ -73,31 +73,27 @@ async function openStepper(page: Page): Promise<Page> {
 }
 
 describe.each(mistakes)("the Vitest UI, given $mutant", ({ mutant, requirement, sentence, drawn }) => {
-  it.each(["light", "dark"] as const)(
-    "says what broke and draws the run, in %s",
-    async (colorScheme) => {
-      const { page, complaints, departures } = await watchedPage(browser, { colorScheme });
-      await openReport(page, mutant);
-      const report = page.getByTestId("report");
-      expect(await page.getByTestId("file-detail").textContent()).toContain(`${requirement}: `);
-      expect(await report.getByTestId("task-error").first().textContent()).toContain(sentence);
-      const { svg, scale, right } = await pictureIn(page);
-      for (const words of drawn) expect(svg).toContain(words);
-      expect(svg).toContain(sentence);
-      expect(scale).toBeGreaterThan(0.85);
-      expect(right).toBeLessThanOrEqual(1280);
-      const text = await report.textContent();
-      expect(text).toContain("npm run hint -- 01 ");
-      expect(text).toContain("npm run replay -- wb1.");
-      await keep(page, `vitest-ui-${mutant}-${colorScheme}`);
-      const stepper = await openStepper(page);
-      expect(await stepper.locator("h1").textContent()).toContain(sentence);
-      await stepper.keyboard.press("End");
-      expect(await stepper.locator(".code").textContent()).toMatch(/\bon\w+\(.*\.ts:\d+$/);
-      await keep(stepper, `stepper-${mutant}-${colorScheme}`);
-      expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
-      await page.close();
-    },
-    0,
-  );
+  it.each(["light", "dark"] as const)("says what broke and draws the run, in %s", async (colorScheme) => {
+    const { page, complaints, departures } = await watchedPage(browser, { colorScheme });
+    await openReport(page, mutant);
+    const report = page.getByTestId("report");
+    expect(await page.getByTestId("file-detail").textContent()).toContain(`${requirement}: `);
+    expect(await report.getByTestId("task-error").first().textContent()).toContain(sentence);
+    const { svg, scale, right } = await pictureIn(page);
+    for (const words of drawn) expect(svg).toContain(words);
+    expect(svg).toContain(sentence);
+    expect(scale).toBeGreaterThan(0.85);
+    expect(right).toBeLessThanOrEqual(1280);
+    const text = await report.textContent();
+    expect(text).toContain("npm run hint -- 01 ");
+    expect(text).toContain("npm run replay -- wb1.");
+    await keep(page, `vitest-ui-${mutant}-${colorScheme}`);
+    const stepper = await openStepper(page);
+    expect(await stepper.locator("h1").textContent()).toContain(sentence);
+    await stepper.keyboard.press("End");
+    expect(await stepper.locator(".code").textContent()).toMatch(/\bon\w+\(.*\.ts:\d+$/);
+    await keep(stepper, `stepper-${mutant}-${colorScheme}`);
+    expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
+    await page.close();
+  });
 });

@@ -15,7 +15,7 @@ visitLesson((visit) => {
   ({ browser, site } = visit);
 });
 
-describe("a broken protocol of a lesson", { timeout: 0 }, () => {
+describe("a broken protocol of a lesson", () => {
   it("shows its run at once, which one line makes disappear; the reader's own files stay as they are", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/exercises/00-warm-up/#your-task"));
@@ -33,7 +33,7 @@ describe("a broken protocol of a lesson", { timeout: 0 }, () => {
   });
 });
 
-describe("a hunt", { timeout: 0 }, () => {
+describe("a hunt", () => {
   it("ends when the reader has broken a promise and named the wrong line, and is remembered", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/hunts.html"));
@@ -53,7 +53,7 @@ describe("a hunt", { timeout: 0 }, () => {
   });
 });
 
-describe("the adversary's page", { timeout: 0 }, () => {
+describe("the adversary's page", () => {
   it("plays against the reader's own protocol, and says that it withstands every schedule", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/be-the-adversary.html"));

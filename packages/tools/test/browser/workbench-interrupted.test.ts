@@ -19,7 +19,7 @@ async function replaceSite(page: Page): Promise<void> {
   await page.route("**/*", (route) => route.fulfill({ status: 404 }));
 }
 
-describe("the workbench", { timeout: 0 }, () => {
+describe("the workbench", () => {
   it("has files and verdicts after a reload in the middle of a grade, and grades again", async () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", slow);

@@ -16,7 +16,7 @@ visitLesson((visit) => {
   ({ browser, site } = visit);
 });
 
-describe("the workbench on a lesson's page", { timeout: 0 }, () => {
+describe("the workbench on a lesson's page", () => {
   it("grades what is typed, and has files and results after a reload", async () => {
     const { page, bench, summary, complaints, departures } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);

@@ -21,7 +21,7 @@ let page: Page;
 beforeAll(async () => {
   browser = await launch();
   page = await gradingPage(browser);
-}, 0);
+});
 afterAll(() => browser.close());
 
 it.each(exercises)(
@@ -32,5 +32,4 @@ it.each(exercises)(
     expect(records.reduce((sum, { points }) => sum + points, 0)).toBe(100);
     expect(withoutTimes(records)).toEqual(withoutTimes(await gradedInNode(id, folder)));
   },
-  0,
 );

@@ -17,7 +17,7 @@ let page: Page;
 beforeAll(async () => {
   browser = await launch();
   page = await gradingPage(browser);
-}, 0);
+});
 afterAll(() => browser.close());
 
 const [warmUp, twoPhase] = ["00-warm-up", "01-two-phase-commit"] as const;
@@ -73,14 +73,10 @@ it.each([
   ["a handler that waits", warmUp, shopWith("void (async () => { await null; this.shipped.add(id); })();")],
   ["a promise that a later step resolves", warmUp, shopWithKeptResolve()],
   ["a change to what all nodes share", warmUp, shopWith("Array.prototype.map = () => [];")],
-])(
-  "%s: the report is the same as in Node.js, but for times",
-  async (_, id, files) => {
-    const inBrowser = await gradedInBrowser(page, id, files);
-    expect(withoutTimes(inBrowser)).toEqual(withoutTimes(await filesGradedInNode(id, files)));
-  },
-  0,
-);
+])("%s: the report is the same as in Node.js, but for times", async (_, id, files) => {
+  const inBrowser = await gradedInBrowser(page, id, files);
+  expect(withoutTimes(inBrowser)).toEqual(withoutTimes(await filesGradedInNode(id, files)));
+});
 
 async function filesGradedInNode(id: string, files: Files) {
   const dir = mkdtempSync(join(tmpdir(), "workbook-"));

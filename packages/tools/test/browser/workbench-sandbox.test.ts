@@ -21,7 +21,7 @@ beforeAll(async () => {
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   browser = await launch();
-}, 0);
+});
 afterAll(async () => {
   await browser.close();
   server.close();
@@ -78,4 +78,4 @@ it("no way out of the sandbox is open", async () => {
   );
   expect(found).toEqual({ open: [], heard: [] });
   expect(asked.slice(before).filter((url) => url !== "/favicon.ico")).toEqual([]);
-}, 0);
+});

@@ -10,7 +10,7 @@ import { hasty, hastyOptions, hastySampling } from "./hasty.ts";
 let browser: Browser;
 beforeAll(async () => {
   browser = await launch();
-}, 0);
+});
 afterAll(() => browser.close());
 
 /** The worker's code in one file, built for a browser: a use of Node's API would fail here. */
@@ -55,5 +55,5 @@ describe("in a browser's worker", () => {
     const simulated = await simulate(hasty, { ...hastySampling, executor });
     expect(simulated.violation?.sentence).toBe("they disagree");
     expect(inBrowser).toEqual({ result, replayed: result.violation?.trace, simulated });
-  }, 0);
+  });
 });

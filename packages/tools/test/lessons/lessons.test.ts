@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

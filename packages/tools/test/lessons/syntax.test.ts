@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { describe, expect, it } from "vitest";
 import { codeLines, locate, parse, unindented } from "../../src/lessons/syntax.ts";
 

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { describe, expect, it } from "vitest";
 import { writeLessons } from "../../src/lessons.ts";
 import { read } from "../support/folder.ts";

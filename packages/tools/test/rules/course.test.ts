@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { describe, expect, it } from "vitest";
 import {
   exerciseDescriptions,
@@ -14,7 +15,6 @@ import {
 } from "../../src/rules/package-rules.ts";
 import { factOf, Project, type Rule } from "../../src/rules/rule.ts";
 import { citations, ownWords } from "../../src/rules/text-rules.ts";
-import { thorough } from "../../src/tasks/unit-test-projects.ts";
 import { folderWith } from "../support/folder.ts";
 import { passed, toy } from "../support/toy-lesson.ts";
 
@@ -144,24 +144,29 @@ describe("an exercise", () => {
       }),
     });
     const root = { "package.json": JSON.stringify({ workspaces: ["exercises/*", "solutions/*", "packages/*"] }) };
-    const fine = { ...root, ...workspace("exercises/a", "grade"), ...workspace("solutions/a", "prove", "prove-rest") };
+    const fine = {
+      ...root,
+      ...workspace("exercises/a", "grade", "test"),
+      ...workspace("solutions/a", "prove", "prove-rest", "prove-variants"),
+    };
     expect(found(workspaceTasks, fine)).toEqual([]);
     const wrong = {
       ...root,
       ...workspace("exercises/a"),
       "solutions/b/tsconfig.json": "",
       ...workspace("solutions/b"),
-      ...workspace("packages/c", "test"),
-      "packages/c/test/slow.test.ts": `/** @module-tag ${thorough.name} */`,
+      ...workspace("packages/c"),
+      "packages/c/test/one.test.ts": "",
     };
     expect(found(workspaceTasks, wrong).map((text) => text.split(";")[0])).toEqual([
       'exercises/a/package.json: it has no script "grade"',
+      'exercises/a/package.json: it has no script "test"',
       "exercises/a/package.json: there is no solutions/a",
-      'packages/c/package.json: it has no script "test-rest"',
-      'packages/c/package.json: its script "test" leaves no result',
+      'packages/c/package.json: it has no script "test"',
       'solutions/b/package.json: it has no script "check"',
       'solutions/b/package.json: it has no script "prove"',
       'solutions/b/package.json: it has no script "prove-rest"',
+      'solutions/b/package.json: it has no script "prove-variants"',
     ]);
   });
 });

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { describe, expect, it } from "vitest";
 import { Project, type Rule } from "../../src/rules/rule.ts";
 import {

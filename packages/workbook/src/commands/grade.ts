@@ -8,8 +8,9 @@ import type { GradeRun } from "@workbook/grading/run";
 import { Command, Option } from "commander";
 import { noteGrade } from "../desk/progress.ts";
 import { GradePrinter } from "../grade-printer.ts";
+import { describeNext } from "../next-exercise.ts";
 import { root } from "../place.ts";
-import { print } from "../print.ts";
+import { indented, print } from "../print.ts";
 import { type GradeOptions, settingsFor, withTargets } from "../targets.ts";
 import { giveStarters } from "../update/starters.ts";
 import { save, writeWhole } from "../whole-file.ts";
@@ -17,7 +18,6 @@ import { save, writeWhole } from "../whole-file.ts";
 interface Options extends GradeOptions {
   readonly json?: string;
   readonly ui?: boolean;
-  readonly watch?: boolean;
   readonly strict?: boolean;
   readonly verbose?: boolean;
   readonly all?: boolean;
@@ -42,7 +42,7 @@ export function gradeCommand(): Command {
     .option("--watch", "grade again whenever a file changes")
     .option("--all", "show the run of every requirement that failed, and not only the plainest one")
     .option("--verbose", "show how long each requirement and each search took")
-    .option("--strict", "exit with 1 instead of 0 when points are missing")
+    .option("--strict", "exit with 1 instead of 0 when points are missing or a test of your own fails")
     .addOption(
       new Option("--executor <KIND>", "run your code in the grader's process, or in a child process")
         .choices(["in-process", "child"])
@@ -65,7 +65,7 @@ async function grade(names: string[], options: Options): Promise<void> {
     save(json, () => writeWhole(json, `${JSON.stringify(reportSchema.parse(reportOf(run)), null, 2)}\n`));
   };
   const printer = new GradePrinter(settings, options);
-  if (options.ui) return (await import("../vitest-ui.ts")).gradeInBrowser(settings);
+  if (options.ui) return (await import("../vitest/ui-server.ts")).gradeInBrowser(settings);
   if (options.watch)
     return (await import("../watch.ts")).watchAndGrade(settings, {
       onRecord: (record) => printer.record(record),
@@ -83,9 +83,12 @@ async function grade(names: string[], options: Options): Promise<void> {
   keep(run);
   await printer.writePages();
   const missing = run.records.some(({ points, outOf }) => points < outOf);
+  const last = run.records.at(-1);
+  if (last && !missing && isOwnWork(options) && options.requirement === undefined && run.errors.length === 0)
+    print(`\n${indented(describeNext(last.exercise), 2)}\n`);
   if (run.records.length === 0) throw new Error(nothingGraded(options, run, Object.keys(settings.targets)));
   const wrong = run.errors.length > 0 || run.records.some(({ status }) => status === "error");
-  if (wrong || (options.strict && missing)) process.exitCode = 1;
+  if (wrong || (options.strict && (missing || run.ownTests?.some(({ failure }) => failure)))) process.exitCode = 1;
 }
 
 /** Judges the learner's tests in place of the learner's protocol. */
@@ -104,16 +107,16 @@ async function judgeOwnTests(settings: GradeSettings, options: Options): Promise
  * Notes the progress, if the grade was of the learner's own `src/`. Requirements without points do not count, because the learner has
  * written them.
  */
-function noteProgress(
-  { solution, submission, mutant, variant, requirement }: Options,
-  { records, errors }: GradeRun,
-): void {
-  const isOwnWork = !solution && submission === undefined && mutant === undefined && variant === undefined;
+function noteProgress(options: Options, { records, errors }: GradeRun): void {
+  if (!isOwnWork(options)) return;
   const counted = records.filter(({ outOf }) => outOf > 0);
-  if (!isOwnWork) return;
-  noteGrade(root, counted, requirement === undefined && errors.length === 0);
+  noteGrade(root, counted, options.requirement === undefined && errors.length === 0);
   // The work may have begun since the command did, as in a watch. From now on, git lists it.
   giveStarters(root);
+}
+
+function isOwnWork({ solution, submission, mutant, variant }: Options): boolean {
+  return !solution && submission === undefined && mutant === undefined && variant === undefined;
 }
 
 /** Returns a signal that ends the grade in order at the first Ctrl-C. A second one ends the process. */

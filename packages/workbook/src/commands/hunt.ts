@@ -17,7 +17,6 @@ import {
 } from "@workbook/adversary";
 import { type AskedRun, makeRun, type PlayedCode } from "@workbook/adversary/play";
 import { bundleSubmission, exerciseIds, findExercises, nodeSurroundings, openBlackBox } from "@workbook/grading";
-import { homeOf } from "@workbook/grading/course";
 import { openRunJudge } from "@workbook/grading/run";
 import type { RecordedRun } from "@workbook/judge";
 import { Command } from "commander";
@@ -28,6 +27,7 @@ import { bold, dim, green, red } from "../paint.ts";
 import { diagram } from "../painted-diagram.ts";
 import { root, version } from "../place.ts";
 import { printData } from "../print-data.ts";
+import { stateFolder } from "../state-folder.ts";
 import { writeWhole } from "../whole-file.ts";
 
 /** A hunt, and its place in the course. */
@@ -111,7 +111,7 @@ function solvedTask(): string {
 
 async function play({ exercise, number, hunt }: Chosen): Promise<void> {
   const name = `${exercise.slice(0, 2)}-${number}`;
-  const folder = join(homeOf(root), ".workbook", `hunt-${name}`);
+  const folder = join(stateFolder(root), `hunt-${name}`);
   if (hunt.protocol) writeCode(folder, hunt.protocol);
   const where = hunt.protocol
     ? `The protocol in ${relative(process.cwd(), folder)}`

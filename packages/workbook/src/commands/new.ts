@@ -54,7 +54,7 @@ function exercise(id: string): File[] {
   return [
     [
       at("package.json"),
-      manifest(`@workbook/${id}`, { "#submission/*": "./src/*", "#given/*": "./given/*" }, gradeScript(id), given),
+      manifest(`@workbook/${id}`, { "#submission/*": "./src/*", "#given/*": "./given/*" }, exerciseScripts(id), given),
     ],
     [at("tsconfig.json"), tsconfig(["given", "src", "test", "grading"])],
     [at("exercise.json"), description(id)],
@@ -87,7 +87,8 @@ function solution(id: string): File[] {
 
 const given = { "./given/*": "./given/*", "./starter/*": "./starter/*" };
 
-const gradeScript = (id: string) => ({
+const exerciseScripts = (id: string) => ({
+  test: "vitest run",
   grade: `run-source ../../packages/workbook/src/main.ts grade ${id.slice(0, 2)}`,
 });
 
@@ -101,6 +102,7 @@ Each known mistake in \`mutants.diff\` has a question here. It leads a student w
 const proveScript = {
   prove: "run-source ../../packages/tools/src/tasks/prove-exercise.ts",
   "prove-rest": "run-source ../../packages/tools/src/tasks/prove-exercise.ts rest",
+  "prove-variants": "run-source ../../packages/tools/src/tasks/prove-exercise.ts variants",
 };
 
 function manifest(

@@ -1,13 +1,13 @@
 /** `start`: opens the learner's desk. */
-import { exerciseIds, type GradeSettings } from "@workbook/grading";
+import { exerciseIds } from "@workbook/grading/course";
 import { Command } from "commander";
 import { Addresses, type Served } from "../desk/addresses.ts";
-import { root, version } from "../place.ts";
+import { root } from "../place.ts";
 import type { RunningSite } from "../ports.ts";
 import { describe } from "../problem.ts";
 import { startSite } from "../site.ts";
 import { leave, untilStopped } from "../until-stopped.ts";
-import type { RunningUi } from "../vitest-ui.ts";
+import type { RunningUi } from "../vitest/ui-server.ts";
 
 /** The command. */
 export function startCommand(): Command {
@@ -19,11 +19,12 @@ export function startCommand(): Command {
 }
 
 async function start(): Promise<void> {
-  const { startUi } = await import("../vitest-ui.ts");
+  const { startUi } = await import("../vitest/ui-server.ts");
+  const { ownWorkSettings } = await import("../vitest/config.ts");
   const isTerminal = process.stdout.isTTY && process.stdin.isTTY;
   const addresses = new Addresses();
   if (!isTerminal) addresses.onChange = (name, state) => process.stdout.write(`${name}: ${state}\n`);
-  const ui = startUi({ root, version, executor: "in-process", targets: submissions() }, true);
+  const ui = startUi(ownWorkSettings(exerciseIds(root)), true);
   ui.then(
     ({ run }) => {
       addresses.runInUi = run;
@@ -67,8 +68,4 @@ async function atTheDesk(addresses: Addresses): Promise<void> {
   // The desk is loaded only here, because it draws on a terminal.
   const { desk } = await import("../desk/desk.ts");
   await desk(addresses, stop.signal);
-}
-
-function submissions(): GradeSettings["targets"] {
-  return Object.fromEntries(exerciseIds(root).map((id) => [id, [{ target: { kind: "submission" } as const }]]));
 }

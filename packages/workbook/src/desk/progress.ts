@@ -3,12 +3,12 @@
  * There is no account, and deleting the file means to begin anew.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import type { EndedHunt } from "@workbook/adversary";
 import type { RequirementRecord } from "@workbook/grading";
-import { homeOf } from "@workbook/grading/course";
 import { z } from "zod";
 import { freeName } from "../free-name.ts";
+import { stateFolder } from "../state-folder.ts";
 import { save, writeWhole } from "../whole-file.ts";
 
 // A newer version of the workbook may have noted more. Fields that this version does not know are kept.
@@ -59,7 +59,7 @@ export const progressFile: string = join(".workbook", "progress.json");
 
 /** Reads the progress. A file that cannot be read is kept under another name, and a new one begins. */
 export function readProgress(root: string): Progress {
-  const file = join(homeOf(root), progressFile);
+  const file = join(stateFolder(root), basename(progressFile));
   if (!existsSync(file)) return { schema: "workbook.progress/1", exercises: {} };
   try {
     return progressSchema.parse(JSON.parse(readFileSync(file, "utf8")));
@@ -131,7 +131,7 @@ type Change = (before: ExerciseProgress, exercise: string) => ExerciseProgress;
 
 /** Notes changes. If the disk refuses them, the command still goes on: a learner needs the grade and the hint more than the note. */
 function note(root: string, exercises: readonly string[], change: Change): void {
-  const file = join(homeOf(root), progressFile);
+  const file = join(stateFolder(root), basename(progressFile));
   save("Your progress", () => {
     const progress = readProgress(root);
     const changed = exercises.map((id) => [id, change(progressIn(progress, id), id)]);

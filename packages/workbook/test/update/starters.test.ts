@@ -1,4 +1,8 @@
-/** The learner's `src/`, which follows the starter until the learner begins; and clones of versions that brought a `src/` themselves. */
+/**
+ * The learner's `src/`, which follows the starter until the learner begins; and clones of versions that brought a `src/` themselves.
+ *
+ * @module-tag thorough
+ */
 import { copyFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

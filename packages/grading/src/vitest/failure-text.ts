@@ -1,0 +1,31 @@
+/** The error message of a failed requirement in Vitest. It is plain text, so that terminals, editors and the UI all show the whole story. */
+import { toText } from "@workbook/diagram";
+import type { RequirementRecord } from "@workbook/judge";
+import type { Target } from "@workbook/sandbox";
+import { replayCommand } from "../commands.ts";
+import { readHints, taughtBy } from "../exercise.ts";
+import { adviseOn, failedToLoad } from "../feedback.ts";
+
+/** The size of the diagram. It fits the report panel of the UI, and `npm run replay` shows a longer run in full. */
+const diagramSize = { width: 100, atMost: 45 };
+
+/** Says what went wrong, draws the run, and cites the step, the rule and the first level of the hint. */
+export function describeFailure(root: string, record: RequirementRecord, target: Target): string {
+  const { exercise, id, message, run, notes, trace, outOf } = record;
+  if (failedToLoad(record)) return message;
+  const number = exercise.slice(0, 2);
+  const step = taughtBy(root, exercise, id)?.step;
+  const { rule, hint } = adviseOn(root, record);
+  const question = hint && readHints(root, exercise).find(({ name }) => name === hint)?.levels[0];
+  // The verdicts on the learner's own code are saved with the progress, so their runs can be replayed by name.
+  const isSaved = target.kind === "submission" && target.dir === undefined && outOf > 0;
+  const replay = isSaved ? `npm run replay -- ${number} ${id}` : replayCommand(trace, root, target);
+  const lines = [
+    ...notes.map((note) => `Note:   ${note}`),
+    ...(step ? [step] : []),
+    ...(rule ? [`Rule:   ${rule.rule} (${rule.place})`] : []),
+    ...(question ? [`Hint:   ${question}`, `        For more: npm run hint -- ${number} ${hint} --level 2`] : []),
+    ...(trace ? [`Replay: ${replay}`] : []),
+  ];
+  return [message, run && toText(run, diagramSize), lines.join("\n")].filter(Boolean).join("\n\n");
+}

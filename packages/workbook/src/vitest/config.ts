@@ -1,0 +1,82 @@
+/** The Vitest configuration of the exercises. `vitest.config.ts` files and the UI of `npm start` all use it, and so give the same verdicts. */
+import { existsSync } from "node:fs";
+import { join, relative } from "node:path";
+import type { GradeSettings } from "@workbook/grading";
+import { exerciseIds, sourcesIn } from "@workbook/grading/course";
+import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
+import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
+import { home, root, version } from "../place.ts";
+import { readyCourse } from "../ready-course.ts";
+import { isReady } from "../update/is-ready.ts";
+import { scorePlugin } from "./score-plugin.ts";
+
+/** The settings that grade the learner's `src/` of these exercises. */
+export function ownWorkSettings(ids: readonly string[]): GradeSettings {
+  const targets = Object.fromEntries(ids.map((id) => [id, [{ target: { kind: "submission" } as const }]]));
+  return { root, version, executor: "in-process", targets };
+}
+
+/** The configuration of one exercise. It works by itself, and as a project of {@link defineCourse}. */
+export function defineExercise(id: string): ViteUserConfig {
+  // In a fresh clone, Vitest may be the first command to need `src/`.
+  if (!isReady(root)) readyCourse(root);
+  const config = defineGrade(ownWorkSettings([id]));
+  return { ...config, test: { ...config.test, name: id } };
+}
+
+/** The configuration of the whole course: a project for each exercise, and any others. */
+export function defineCourse(others: readonly TestProjectConfiguration[] = []): ViteUserConfig {
+  const ids = exerciseIds(root);
+  const exercises = ids.map((id) => {
+    const file = join(home, "exercises", id, "vitest.config.ts");
+    // An exercise that was written for an earlier version has no such file.
+    return existsSync(file) ? file : defineExercise(id);
+  });
+  const { server, test } = defineWatch(ownWorkSettings(ids), others.length > 0 ? [join(home, "packages")] : []);
+  return { plugins: [scorePlugin()], server, test: { ...test, root: home, projects: [...exercises, ...others] } };
+}
+
+/** One project that grades these targets, and runs the learner's own tests. */
+export function defineGrade(settings: GradeSettings): ViteUserConfig {
+  const { fileParallelism: _, ...options } = gradeTestOptions(settings);
+  const { server, test } = defineWatch(settings);
+  const include = Object.keys(settings.targets).map(
+    (id) => `exercises/${id}/{src,test}/**/*.{test,spec}.{ts,mts,js,mjs}`,
+  );
+  return {
+    plugins: [...gradePlugins(settings), scorePlugin()],
+    server,
+    test: { ...options, ...test, include, provide: { grade: settings, groupsByStep: true } },
+  };
+}
+
+/** Reruns an exercise's tests when its code changes. Vite's module graph alone can't tell: the model checker loads that code, not the tests. */
+function defineWatch({ targets }: GradeSettings, alsoWatched: readonly string[] = []) {
+  const sources = Object.entries(targets).flatMap(([id, graded]) => {
+    const dirs = graded.flatMap(({ target: { dir } }) => dir ?? []);
+    return [join(home, "exercises", id, "src"), ...dirs].map((folder) => ({ id, folder }));
+  });
+  const testsToRun = (file: string) => {
+    const id = sources.find(({ folder }) => contains(folder, file))?.id;
+    return id === undefined ? undefined : findTestFiles(id);
+  };
+  // The system allows only so many watches.
+  const watched = [join(home, "exercises"), ...alsoWatched, ...sources.map(({ folder }) => folder)];
+  const ignored = (path: string) => !watched.some((folder) => contains(folder, path) || contains(path, folder));
+  return {
+    server: { watch: { ignored } },
+    test: { watchTriggerPatterns: [{ pattern: /\.(m?[jt]s|json)$/, testsToRun }] },
+  };
+}
+
+function findTestFiles(id: string): string[] {
+  const folders = ["src", "test"]
+    .map((name) => join(home, "exercises", id, name))
+    .filter((folder) => existsSync(folder));
+  const files = folders.flatMap((folder) => sourcesIn(folder).map((path) => join(folder, path)));
+  return files.filter((file) => /\.(test|spec)\.m?[jt]s$/.test(file));
+}
+
+function contains(folder: string, path: string): boolean {
+  return !relative(folder, path).startsWith("..");
+}

@@ -1,0 +1,65 @@
+/** Serves the failing runs that the Vitest UI shows. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { setTimeout } from "node:timers/promises";
+import { toHtml, toSvg } from "@workbook/diagram";
+import {
+  bundleSubmission,
+  type GradeSettings,
+  nodeSurroundings,
+  type RequirementRecord,
+  targetIn,
+} from "@workbook/grading";
+import type { Trace } from "@workbook/harness";
+import { repeatRun } from "@workbook/sandbox";
+import { decodeToken } from "@workbook/token";
+import type { TestCase, Vitest } from "vitest/node";
+
+/** The path of the pages of failing runs, to be followed by a run's token. */
+export const runPagesPath = "/__workbook__/run/";
+
+/** Serves a run in two forms at one URL: a browser asks for a picture to draw it, and for a page to open it. */
+export async function serveRunPage(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const test = await findTest(vitest, request.url!.slice(runPagesPath.length));
+  const record = test?.meta().requirement;
+  if (!test || !record?.run) return void response.writeHead(404).end("This run is out of date. Run the test again.");
+  const isPage = request.headers.accept?.includes("text/html") === true;
+  const { grade } = test.project.getProvidedContext();
+  const text = isPage ? toHtml(await traceOf(record, record.run, grade)) : toSvg(record.run);
+  response.writeHead(200, { "content-type": isPage ? "text/html; charset=utf-8" : "image/svg+xml", vary: "accept" });
+  response.end(text);
+}
+
+/** Milliseconds in which a record follows the annotation that names its token. */
+const recordMs = 5_000;
+
+/** Finds the test that has this token in the latest run. A browser can ask for its picture before the record is there. */
+async function findTest(vitest: Vitest, token: string): Promise<TestCase | undefined> {
+  for (const end = Date.now() + recordMs; Date.now() < end; await setTimeout(50)) {
+    const tests = vitest.state.getTestModules().flatMap(({ children }) => [...children.allTests()]);
+    const found = tests.find((test) => test.meta().requirement?.trace === token);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** The graded run with the places of its code, if the code still makes this run. */
+async function traceOf(
+  { trace: text, target }: RequirementRecord,
+  run: Trace,
+  settings: GradeSettings,
+): Promise<Trace> {
+  const token = decodeToken(text);
+  const { exercise: exerciseId } = token;
+  try {
+    const bundle = await bundleSubmission({
+      root: settings.root,
+      exerciseId,
+      target: targetIn(settings, exerciseId, target),
+      debug: true,
+    });
+    const { trace, departure } = await repeatRun(bundle, token, nodeSurroundings());
+    return departure === undefined ? trace : run;
+  } catch {
+    return run;
+  }
+}

@@ -1,0 +1,46 @@
+/** The Vite plugin that adds the workbook's parts to Vitest: the score, and in the UI the status banner and the pages of failing runs. */
+import type { AddressInfo } from "node:net";
+import type { Plugin } from "vitest/config";
+import type { Vitest } from "vitest/node";
+import { runPagesPath, serveRunPage } from "./run-pages.ts";
+import { Scoreboard } from "./scoreboard.ts";
+import { bannerPath, serveBanner } from "./ui-banner.ts";
+import { patchUiPage } from "./ui-page.ts";
+
+/** Each Vitest by its root server. Only projects get to see Vitest, and only the root server serves the UI. */
+const instances = new WeakMap<object, Vitest>();
+
+/** The plugin. Both the root configuration and each project need it. */
+export function scorePlugin(): Plugin {
+  return {
+    name: "workbook:score",
+    enforce: "pre",
+    configureVitest({ vitest }) {
+      if (instances.has(vitest.vite.middlewares)) return;
+      instances.set(vitest.vite.middlewares, vitest);
+      vitest.config.reporters.push(new Scoreboard(vitest), { onTestRunStart: () => provideRunPages(vitest) });
+    },
+    configureServer({ middlewares }) {
+      middlewares.use((request, response, next) => {
+        const vitest = instances.get(middlewares);
+        const path = request.url?.split("?")[0] ?? "";
+        if (!vitest) return next();
+        if (path === bannerPath) return void serveBanner(vitest, request, response).catch(next);
+        if (path.startsWith(runPagesPath)) return void serveRunPage(vitest, request, response).catch(next);
+        if (path === vitest.config.uiBase) patchUiPage(response);
+        next();
+      });
+    },
+  };
+}
+
+/** Tells the workers the URL of the run pages. The port is only known once the UI listens. */
+function provideRunPages({ config, vite, projects }: Vitest): void {
+  const address = vite.httpServer?.address() as AddressInfo | null | undefined;
+  if (!config.ui || !address) return;
+  const host = address.address === "127.0.0.1" ? address.address : "localhost";
+  for (const project of projects) {
+    const { grade } = project.getProvidedContext();
+    if (grade) project.provide("grade", { ...grade, runsAt: `http://${host}:${address.port}${runPagesPath}` });
+  }
+}

@@ -1,0 +1,100 @@
+/** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
+import { basename } from "node:path";
+import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
+import { taughtBy } from "@workbook/grading/course";
+import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feedback";
+import type { Reporter, SerializedError, TestModule, TestRunEndReason, Vitest } from "vitest/node";
+import { noteGrade } from "../desk/progress.ts";
+import { elsewhereText } from "../grade-text.ts";
+import { describeNext } from "../next-exercise.ts";
+import { isHandout, root } from "../place.ts";
+import { giveStarters } from "../update/starters.ts";
+
+/** The results of an exercise's requirements. */
+export interface Score {
+  readonly exercise: string;
+  readonly target: Target;
+  readonly records: readonly RequirementRecord[];
+  /** False if some requirements were filtered out, or did not get to run. */
+  readonly isWhole: boolean;
+}
+
+/** Reporters that write data to standard output, where a score would corrupt it. */
+const dataReporters = ["json", "junit", "tap", "tap-flat"];
+
+/** The reporter. */
+export class Scoreboard implements Reporter {
+  private readonly vitest: Vitest;
+
+  constructor(vitest: Vitest) {
+    this.vitest = vitest;
+  }
+
+  /** Saves each exercise as soon as it ends, so that cancelling a long run loses nothing. */
+  onTestModuleEnd(module: TestModule): void {
+    for (const score of tallyScores([module])) {
+      const isCancelled = score.records.some(({ coverage }) => coverage.startsWith("stopped"));
+      if (isCancelled || !isOwnWork(score)) continue;
+      // An author may have split the requirements among several files.
+      const all = tallyScores(this.vitest.state.getTestModules()).find(({ exercise }) => exercise === score.exercise);
+      noteGrade(root, all?.isWhole ? all.records : score.records, all?.isWhole ?? false);
+      // The work may have begun just now. From now on, git lists it.
+      giveStarters(root);
+    }
+  }
+
+  onTestRunEnd(modules: readonly TestModule[], _errors: readonly SerializedError[], reason: TestRunEndReason): void {
+    const scores = tallyScores(modules);
+    if (reason === "interrupted" || scores.length === 0) return;
+    const lines = scores.flatMap((score) => [describeScore(score), ...(scores.length === 1 ? advise(score) : [])]);
+    const { config, logger } = this.vitest;
+    const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
+    logger[printsData ? "error" : "log"](`${lines.join("\n")}\n`);
+  }
+}
+
+/** The score of each exercise that has results in these test files. */
+export function tallyScores(modules: readonly TestModule[]): Score[] {
+  const findExercise = ({ moduleId }: TestModule) => /\/exercises\/([^/]+)\/test\/[^/]+$/.exec(moduleId)?.[1];
+  const exercises = new Set(modules.flatMap((module) => findExercise(module) ?? []));
+  return [...exercises].sort().flatMap((exercise) => {
+    const own = modules.filter((module) => findExercise(module) === exercise && isCourseFile(root, module.moduleId));
+    const results = own.flatMap(({ children }) => [...children.allTests()].map((test) => test.meta().requirement));
+    const records = results.flatMap((record) => (record && record.outOf > 0 ? record : []));
+    if (!records[0]) return [];
+    const suites = own.flatMap((module) => [module, ...module.children.allSuites()]);
+    const isWhole =
+      own.some(({ moduleId }) => basename(moduleId) === "visible.test.ts") &&
+      suites.every((suite) => suite.errors().length === 0) &&
+      !results.includes(undefined);
+    const target = targetIn(own[0]!.project.getProvidedContext().grade, exercise, records[0].target);
+    return { exercise, target, records, isWhole };
+  });
+}
+
+/** A score in one line. */
+export function describeScore({ exercise, records, isWhole }: Score): string {
+  const sum = (of: "points" | "outOf") => records.reduce((total, record) => total + record[of], 0);
+  const unstarted = records.filter(({ status }) => status === "not-started").length;
+  const part = isWhole ? "" : " for the requirements that ran";
+  const rest = unstarted === 0 ? "" : `, ${unstarted} of ${records.length} requirements not started`;
+  return `${exercise}: ${sum("points")} of ${sum("outOf")} points${part}${rest}`;
+}
+
+/** What to do next: the first open step and `todo`, or the next exercise. */
+export function advise(score: Score): string[] {
+  const { exercise, target, records, isWhole } = score;
+  const open = records.find(({ status }) => status !== "passed");
+  if (!open) {
+    if (!isWhole || !isOwnWork(score)) return [];
+    return [...(isHandout ? [elsewhereText(records)] : []), describeNext(exercise)];
+  }
+  if (failedToLoad(open)) return [`Your code doesn't load: ${open.message}`];
+  const todo = records.find(({ status }) => status === "not-started");
+  const step = taughtBy(root, exercise, open.id)?.step;
+  return [...(step ? [step] : []), ...(todo ? [`To do: ${describeTodo(root, todo, target)}`] : [])];
+}
+
+function isOwnWork({ target }: Score): boolean {
+  return target.kind === "submission" && target.dir === undefined;
+}

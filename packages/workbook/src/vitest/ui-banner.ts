@@ -1,0 +1,82 @@
+/**
+ * The status banner of the Vitest UI. It shows the score, and replaces the UI's own "All tests passed", which the UI also shows for tests
+ * that were skipped or have not run.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { stripVTControlCharacters } from "node:util";
+import type { TestCase, TestModule, Vitest } from "vitest/node";
+import { advise, describeScore, tallyScores } from "./scoreboard.ts";
+
+/** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
+export const bannerPath = "/__workbook__/banner";
+
+/** What the banner shows. */
+export interface Banner {
+  readonly tone: "passed" | "failed" | "neutral";
+  /** A heading, and any further lines. */
+  readonly lines: readonly string[];
+}
+
+/** The files that were started because the reader opened them, and have not reported yet. */
+const starting = new Set<string>();
+
+/** Responds with the banner for what the page has open. A file that has not run yet is started. */
+export async function serveBanner(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const query = new URL(request.url!, "http://localhost").searchParams;
+  const [fileId, testId] = [query.get("file"), query.get("test")];
+  const modules = vitest.state.getTestModules();
+  const module = modules.find(({ id }) => id === fileId);
+  if (fileId && !module) await startFile(vitest, fileId);
+  const test = module && [...module.children.allTests()].find(({ id }) => id === testId);
+  const banner = !fileId ? describeCourse(modules) : test ? describeTest(test) : describeFile(module);
+  const lines = banner.lines.map((line) => stripVTControlCharacters(line).trim());
+  response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" });
+  response.end(JSON.stringify({ ...banner, lines }));
+}
+
+async function startFile(vitest: Vitest, id: string): Promise<void> {
+  // Without `standalone`, Vitest runs every file by itself.
+  if (!vitest.config.standalone || starting.has(id)) return;
+  starting.add(id);
+  const files = (await vitest.globTestSpecifications()).filter(({ taskId }) => taskId === id);
+  const run = files.length > 0 ? vitest.rerunTestSpecifications(files) : Promise.resolve();
+  // The UI itself shows what goes wrong.
+  void run.catch(() => {}).finally(() => starting.delete(id));
+}
+
+function describeCourse(modules: readonly TestModule[]): Banner {
+  const scores = tallyScores(modules.filter(hasEnded));
+  const begun = scores.filter(({ records }) => records.some(({ status }) => status !== "not-started"));
+  const lines = (begun.length > 0 ? begun : scores.slice(0, 1)).map(describeScore);
+  return { tone: "neutral", lines: ["Open an exercise on the left to see how your code does.", ...lines] };
+}
+
+function describeFile(module: TestModule | undefined): Banner {
+  if (!module || !hasEnded(module)) return { tone: "neutral", lines: ["Running…"] };
+  const states = [...module.children.allTests()].map((test) => test.result().state);
+  const passed = states.filter((state) => state === "passed").length;
+  const tone = module.state() === "failed" ? "failed" : passed > 0 && passed === states.length ? "passed" : "neutral";
+  const [score] = tallyScores([module]);
+  const lines = score ? [describeScore(score), ...advise(score)] : [`${passed} of ${states.length} tests passed`];
+  return { tone, lines };
+}
+
+function describeTest(test: TestCase): Banner {
+  const result = test.result();
+  const record = test.meta().requirement;
+  const scores = hasEnded(test.module) ? tallyScores([test.module]).map(describeScore) : [];
+  switch (result.state) {
+    case "passed":
+      return { tone: "passed", lines: ["Passed", ...(record ? [record.coverage] : []), ...scores] };
+    case "failed":
+      return { tone: "failed", lines: ["Failed", ...scores] };
+    case "skipped":
+      return { tone: "neutral", lines: [record ? "Not started" : "Not run", result.note ?? "", ...scores] };
+    default:
+      return { tone: "neutral", lines: [hasEnded(test.module) ? "Not run" : "Running…"] };
+  }
+}
+
+function hasEnded(module: TestModule): boolean {
+  return !["queued", "pending"].includes(module.state());
+}

@@ -1,0 +1,56 @@
+/** Changes the page of the Vitest UI on its way to the browser: it works offline, fits our diagrams, and has the status banner. */
+import type { ServerResponse } from "node:http";
+import { bannerPath } from "./ui-banner.ts";
+
+/** Links in the UI's page that load a font from another server. */
+const remoteFonts = /<link\b[^>]*https:\/\/fonts\.[^>]*>/g;
+
+/** The UI's own green box. It appears whenever nothing has failed, so the banner takes its place. */
+const greenBox = '[data-testid=report] > [bg="green-500/10"]';
+
+const style = `<style>
+${greenBox} { display: none; }
+[role=note] a[style*="max-width"] { max-width: 100% !important; }
+[role=note] { overflow-wrap: anywhere; }
+html:not(.dark) [role=note] * { color: #6b4e00; }
+[data-testid=task-error] pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
+.dark [data-testid=task-error] pre { color: #dcdcdc; }
+#workbook-banner { margin: 0.5rem; padding: 0.6rem 1rem; border-radius: 4px; font-size: 0.875rem; white-space: pre-line; background: #8882; }
+#workbook-banner::first-line { font-size: 1.05rem; font-weight: 600; }
+#workbook-banner.passed { background: #22c55e26; }
+#workbook-banner.failed { background: #ef444426; }
+</style>`;
+
+/** Keeps the banner at the top of the open report. The UI has no extension point, so the script watches its DOM and polls the server. */
+const script = `<script type="module">
+const banner = Object.assign(document.createElement("div"), { id: "workbook-banner", role: "status" });
+const query = () => location.hash.split("?")[1] ?? "";
+let shownFor;
+function show(tone, lines) {
+  const text = lines.filter(Boolean).join("\\n");
+  banner.className = tone;
+  if (banner.textContent !== text) banner.textContent = text;
+}
+async function refresh() {
+  const asked = query();
+  if (asked !== shownFor) show("neutral", ["…"]);
+  shownFor = asked;
+  const offline = { tone: "neutral", lines: ["Vitest has stopped, so these results may be out of date."] };
+  const { tone, lines } = await fetch("${bannerPath}?" + asked).then((response) => response.json()).catch(() => offline);
+  if (asked === query()) show(tone, lines);
+}
+new MutationObserver(() => {
+  for (const box of document.querySelectorAll('${greenBox}')) if (box.textContent) box.textContent = "";
+  const panel = document.querySelector("[data-testid=report]") ?? document.querySelector("[data-testid=pass-entry]")?.closest("section");
+  if (panel && panel.firstChild !== banner) panel.prepend(banner);
+  if (query() !== shownFor) refresh();
+}).observe(document.body, { childList: true, subtree: true, characterData: true });
+setInterval(refresh, 500);
+</script>`;
+
+/** Patches the page that the UI is about to write to this response. */
+export function patchUiPage(response: ServerResponse): void {
+  const write = response.write.bind(response) as (text: string) => boolean;
+  response.write = (html: unknown) =>
+    write(String(html).replace(remoteFonts, "").replace("</head>", `${style}${script}</head>`));
+}

@@ -1,0 +1,72 @@
+/** The Vitest UI for the exercises: it runs requirements on demand and shows their diagrams. */
+import { PassThrough } from "node:stream";
+import type { GradeSettings } from "@workbook/grading";
+import { keepCtrlC } from "@workbook/grading/run";
+import { createVitest } from "vitest/node";
+import { pollUnwatched } from "../poll-unwatched.ts";
+import { onFreePort, uiPorts } from "../ports.ts";
+import { print } from "../print.ts";
+import { leave, noKeyboard, untilStopped } from "../until-stopped.ts";
+import { defineGrade } from "./config.ts";
+
+const base = "/__vitest__/";
+
+/** A running UI. */
+export interface RunningUi {
+  readonly url: string;
+  /** Returns the URL of an exercise's page. Opening the page runs the requirements, unless they have run already. */
+  run(exercise: string): Promise<string>;
+  /** Stops serving, and ends all running tests. */
+  close(): Promise<void>;
+}
+
+/**
+ * Starts the UI on a free port of this machine.
+ *
+ * @param waits true to run nothing until the reader opens an exercise or saves its code; otherwise all requirements run at once
+ */
+export function startUi(settings: GradeSettings, waits: boolean): Promise<RunningUi> {
+  return onFreePort(uiPorts, (port) => startUiAt(port, settings, waits));
+}
+
+async function startUiAt(port: number, settings: GradeSettings, waits: boolean): Promise<RunningUi> {
+  const origin = `http://127.0.0.1:${port}`;
+  pollUnwatched();
+  const vitestHasBegun = keepCtrlC();
+  const { test, ...vite } = defineGrade(settings);
+  const vitest = await createVitest(
+    "test",
+    {
+      ...test,
+      config: false,
+      watch: true,
+      standalone: waits,
+      ui: true,
+      uiBase: base,
+      open: false,
+      api: { host: "127.0.0.1", port, strictPort: true },
+      reporters: [{ onInit: vitestHasBegun }],
+    },
+    { ...vite, logLevel: "silent", clearScreen: false },
+    // The terminal belongs to the command that started the UI.
+    { stdin: noKeyboard, stdout: new PassThrough().resume() },
+  );
+  const url = origin + base;
+  // The page shows the results as they come, and also what goes wrong.
+  if (waits) await vitest.standalone();
+  else vitest.start().catch(() => {});
+  const run = async (exercise: string) => {
+    const files = await vitest.globTestSpecifications();
+    const first = files.find(({ moduleId }) => moduleId.endsWith(`/exercises/${exercise}/test/visible.test.ts`));
+    return first ? `${url}#/?file=${first.taskId}` : url;
+  };
+  return { url, run, close: () => vitest.close() };
+}
+
+/** Shows the requirements of a grade in the UI, until the command is told to stop. */
+export async function gradeInBrowser(settings: GradeSettings): Promise<void> {
+  const ui = await startUi(settings, false);
+  print(`Vitest UI: ${ui.url}\nCtrl-C stops it.\n`);
+  await untilStopped();
+  await leave(ui.close());
+}
