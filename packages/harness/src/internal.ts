@@ -1,6 +1,7 @@
 /**
  * Internal: names for the other packages of this project. They are no part of the interface, and change with any version.
  */
+export { alternativeToPackage, globalRejection } from "./alternatives.ts";
 export { noteCaptures } from "./captures.ts";
 export { choicesOf, givesTurn, isProgress, placeOf, type TurnChoice, timedChoicesOf } from "./choices.ts";
 export { ClusterModel, type ModelFollower, type ModelOptions } from "./cluster-model.ts";

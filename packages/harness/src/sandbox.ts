@@ -2,6 +2,7 @@
  * The sandbox between a submission and the machine that it runs on. It shadows the names of the real world, counts loop rounds, and keeps
  * output. It catches mistakes of honest code; it is not a prison.
  */
+import { globalRejection } from "./alternatives.ts";
 import { NoAnswer } from "./executor.ts";
 import { inspect } from "./inspect.ts";
 import { type Failure, Refusal } from "./refusal.ts";
@@ -106,18 +107,17 @@ export class Sandbox {
 
   /** The shadowed names, with their replacements. A replacement can hold no state, since all evaluations share it. */
   globals(): Record<string, unknown> {
-    const refuse = (name: string, instead: string) =>
-      Object.freeze(() => this.refuse("real-world", `${name} is not in the simulated world; use ${instead}`));
-    const timers = "ctx.setTimer(name, ms), or await ctx.sleep(ms)";
+    const refuse = (name: string, shown?: string) =>
+      Object.freeze(() => this.refuse("real-world", globalRejection(name, shown)));
     const shadows: Record<string, unknown> = {
-      Date: guardedDate(refuse("the machine's clock (Date)", "ctx.now()")),
-      Math: Object.freeze(Object.create(Math, { random: { value: refuse("Math.random()", "ctx.random()") } })),
-      performance: Object.freeze({ now: refuse("performance.now()", "ctx.now()") }),
-      setTimeout: refuse("setTimeout()", timers),
-      setInterval: refuse("setInterval()", timers),
-      setImmediate: refuse("setImmediate()", timers),
-      queueMicrotask: refuse("queueMicrotask()", "a plain call, or an effect of ctx"),
-      fetch: refuse("fetch()", "ctx.send(to, message) or ctx.call(to, request)"),
+      Date: guardedDate(refuse("Date", "the machine's clock (Date)")),
+      Math: Object.freeze(Object.create(Math, { random: { value: refuse("Math.random()") } })),
+      performance: Object.freeze({ now: refuse("performance.now()") }),
+      setTimeout: refuse("setTimeout()"),
+      setInterval: refuse("setInterval()"),
+      setImmediate: refuse("setImmediate()"),
+      queueMicrotask: refuse("queueMicrotask()"),
+      fetch: refuse("fetch()"),
       process: refusing("process", this),
       crypto: refusing("crypto", this),
       console: this.console(),
@@ -189,11 +189,7 @@ function guardedDate(refuse: () => never): unknown {
 }
 
 function refusing(name: string, sandbox: Sandbox): unknown {
-  const refuse = (field: string | symbol) =>
-    sandbox.refuse(
-      "real-world",
-      `${name}.${String(field)} is not in the simulated world; a node acts through ctx alone`,
-    );
+  const refuse = (field: string | symbol) => sandbox.refuse("real-world", globalRejection(`${name}.${String(field)}`));
   return new Proxy(
     {},
     { get: (_, field) => refuse(field), set: (_, field) => refuse(field), has: (_, field) => refuse(field) },

@@ -161,7 +161,6 @@ describe("the real world", () => {
     return field === undefined ? found() : found[field]?.();
   };
   const timers = "use ctx.setTimer(name, ms), or await ctx.sleep(ms)";
-  const alone = "a node acts through ctx alone";
 
   it.each<[string, () => unknown, string]>([
     ["Date.now()", reach("Date", "now"), "the machine's clock (Date) is not in the simulated world; use ctx.now()"],
@@ -182,8 +181,22 @@ describe("the real world", () => {
       reach("fetch"),
       "fetch() is not in the simulated world; use ctx.send(to, message) or ctx.call(to, request)",
     ],
-    ["process.exit()", reach("process", "exit"), `process.exit is not in the simulated world; ${alone}`],
-    ["crypto.randomUUID()", reach("crypto", "randomUUID"), `crypto.randomUUID is not in the simulated world; ${alone}`],
+    [
+      "process.exit()",
+      reach("process", "exit"),
+      `process.exit is not in the simulated world; use return, or throw new Error(message)`,
+    ],
+    [
+      "process.env",
+      reach("process", "env"),
+      "process.env is not in the simulated world; use a constant, or the arguments",
+    ],
+    ["process.cwd()", reach("process", "cwd"), "process.cwd is not in the simulated world; use ctx"],
+    [
+      "crypto.randomUUID()",
+      reach("crypto", "randomUUID"),
+      `crypto.randomUUID is not in the simulated world; use ctx.random() for a random number, or ctx.id and a counter for a unique id`,
+    ],
     ["globalThis.fetch()", reach("globalThis", "fetch"), "fetch() is not in the simulated world"],
   ])("%s is refused, and what to use instead is said", (_, attempt, sentence) => {
     expect(attempt).toThrow(Refusal);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { sourcesIn } from "@workbook/grading";
 import { homeOf } from "@workbook/grading/course";
+import { decodeSource, importCandidates } from "@workbook/sandbox/target";
 
 const visible = "visible.test.ts";
 const requirements = /^requirement\([\s\S]*?^\}?\);\n/gm;
@@ -20,9 +21,9 @@ export function ownTestFiles(root: string, exercise: string): Map<string, Buffer
 function withImports(first: readonly string[], all: ReadonlyMap<string, Buffer>): Set<string> {
   const found = new Set(first);
   for (const path of found) {
-    for (const [, name] of String(all.get(path)).matchAll(/\b(?:from|import)\s*\(?["'](\.\.?\/[^"']+)["']/g)) {
-      const meant = posix.join(posix.dirname(path), name!);
-      const file = [meant, `${meant.replace(/\.js$/, "")}.ts`, `${meant}.js`].find((one) => all.has(one));
+    const text = decodeSource(all.get(path) ?? new Uint8Array());
+    for (const [, name] of text.matchAll(/\b(?:from|import)\s*\(?["'](\.\.?(?:\/[^"']*)?)["']/g)) {
+      const file = importCandidates(posix.dirname(path), name!).find((one) => all.has(one));
       if (file !== undefined) found.add(file);
     }
   }

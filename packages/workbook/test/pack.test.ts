@@ -60,3 +60,22 @@ it("a learner's tests go along with the files that they import, and are not take
   expect(readFileSync(file, "latin1")).toContain(`${task}/test/more/once.ts`);
   expect((await collected(dir))?.files.map(({ path }) => path)).toEqual(["shop.ts"]);
 });
+
+it("a test's imports go along however they are spelled, also from a file in UTF-16", () => {
+  const dir = mkdtempSync(join(tmpdir(), "pack-"));
+  const folder = join(dir, "exercises", task, "test");
+  for (const made of ["lib", "more"]) mkdirSync(join(folder, made), { recursive: true });
+  const mine = 'import "./lib"; import "./esm.mjs"; import "./more/once.js";';
+  writeFileSync(join(folder, "mine.test.ts"), Buffer.from(`\ufeff${mine}`, "utf16le"));
+  writeFileSync(join(folder, "more/once.ts"), 'import "."; import "..";');
+  for (const path of ["esm.mts", "index.ts", "lib/index.ts", "more/index.ts", "unused.ts"])
+    writeFileSync(join(folder, path), "");
+  expect([...ownTestFiles(dir, task).keys()]).toEqual([
+    "esm.mts",
+    "index.ts",
+    "lib/index.ts",
+    "mine.test.ts",
+    "more/index.ts",
+    "more/once.ts",
+  ]);
+});

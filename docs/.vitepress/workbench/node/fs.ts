@@ -19,11 +19,11 @@ export function moduleFor(folder: string, name: string): string | undefined {
   return imports.get(`${folder} ${name}`);
 }
 
-/** The text of a file. */
-export function readFileSync(path: string): string {
+/** The text of a file, or without an encoding its bytes in UTF-8. */
+export function readFileSync(path: string, encoding?: "utf8"): string | Uint8Array {
   const text = files.get(path);
   if (text === undefined) throw new Error(`there is no file ${path}`);
-  return text;
+  return encoding ? text : new TextEncoder().encode(text);
 }
 
 /** Tells whether there is a file or a folder. */

@@ -16,7 +16,7 @@ import {
   type Source,
   stepLimit,
 } from "@workbook/harness";
-import { awaits, noteCaptures, rareCheck } from "@workbook/harness/internal";
+import { awaits, globalRejection, noteCaptures, rareCheck } from "@workbook/harness/internal";
 import type { Bundle } from "./bundle.ts";
 import { locator } from "./bundle-map.ts";
 import { harnessModule, harnessName } from "./harness-module.ts";
@@ -190,27 +190,11 @@ function raise(error: Error): never {
   throw error;
 }
 
-/** Global names of the machine that a submission must not reach, each with the replacement that the refusal recommends. */
-const replacements: Readonly<Record<string, string>> = {
-  require: "import at the top of the file",
-  Function: "functions that are written out",
-  WebSocket: "ctx.send(to, message)",
-  EventSource: "ctx.send(to, message)",
-  XMLHttpRequest: "ctx.send(to, message)",
-  MessageChannel: "ctx.send(to, message)",
-  BroadcastChannel: "ctx.send(to, message)",
-  Worker: "a node of the cluster",
-  AbortSignal: "ctx.setTimer(name, ms)",
-  Temporal: "ctx.now()",
-  WeakRef: "a field of the node",
-  FinalizationRegistry: "a field of the node",
-  SharedArrayBuffer: "a field of the node",
-  Atomics: "a field of the node",
-  WebAssembly: "functions that are written out",
-  navigator: "ctx",
-  localStorage: "ctx.log",
-  sessionStorage: "ctx.log",
-};
+/** Globals that only some machines have. They are rejected everywhere, so that Node.js and a browser give the same message. */
+const rejectedEverywhere =
+  `require Function Buffer clearImmediate WebSocket EventSource XMLHttpRequest MessageChannel BroadcastChannel
+  Worker AbortSignal Temporal WeakRef FinalizationRegistry SharedArrayBuffer Atomics WebAssembly navigator localStorage
+  sessionStorage`.split(/\s+/);
 
 /** Pure functions that a machine has besides the language. They are frozen, so that a submission can keep nothing on them. */
 const pure: Readonly<Record<string, unknown>> = {
@@ -225,9 +209,8 @@ const kept = ["undefined", "NaN", "Infinity", "eval", "constructor"];
 /** The sandbox's names, and refusals for all other names of this machine. */
 function shadows(sandbox: Sandbox): Record<string, unknown> {
   const names: Record<string, unknown> = { ...sandbox.globals(), ...pure };
-  for (const [name, instead] of Object.entries(replacements)) names[name] ??= refusing(sandbox, name, instead);
-  for (const name of globalNames().filter(isOfTheMachine))
-    names[name] ??= refusing(sandbox, name, "a field of the node, or ctx");
+  for (const name of [...rejectedEverywhere, ...globalNames().filter(isOfTheMachine)])
+    names[name] ??= refusing(sandbox, name);
   return names;
 }
 
@@ -243,8 +226,8 @@ function isOfTheMachine(name: string): boolean {
   return /^[A-Za-z_$][\w$]*$/.test(name) && !kept.includes(name) && !isWatched(name);
 }
 
-function refusing(sandbox: Sandbox, name: string, instead: string): unknown {
-  const refuse = () => sandbox.refuse("real-world", `${name} is not in the simulated world; use ${instead}`);
+function refusing(sandbox: Sandbox, name: string): unknown {
+  const refuse = () => sandbox.refuse("real-world", globalRejection(name));
   // `x instanceof Function` looks at the constructor, and asks nothing of the world.
   if (name === "Function") return new Proxy(Function, { apply: refuse, construct: refuse });
   return new Proxy(class {}, { apply: refuse, construct: refuse, get: refuse, set: refuse, defineProperty: refuse });

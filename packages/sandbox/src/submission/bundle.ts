@@ -61,6 +61,7 @@ export async function bundleSubmission(options: BundleOptions): Promise<Bundle> 
   const plugin = modules(
     {
       root,
+      exerciseId,
       target,
       given: join(exerciseFolder(root, exerciseId), "given"),
       reference: join(solutionFolder(root, exerciseId), "src"),

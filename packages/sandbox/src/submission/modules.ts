@@ -2,17 +2,18 @@
  * Finds the file of each import in a submission, as a plugin of the bundler, and explains the bundler's errors. No import reaches anything
  * outside the exercise.
  */
-import { readFileSync } from "node:fs";
 import { dirname, extname, join, posix, relative, sep } from "node:path";
 import { Refusal } from "@workbook/harness";
+import { alternativeToPackage } from "@workbook/harness/internal";
 import type { BuildFailure, Message, OnLoadResult, OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import { harnessModule, harnessName } from "./harness-module.ts";
 import { findInOverlay, type Layer } from "./overlay.ts";
-import { isFile, listOf, loaders, type Target } from "./target.ts";
+import { importCandidates, isFile, isFolder, listOf, loaders, readSource, type Target } from "./target.ts";
 
 /** The folders from which the modules of a bundle are taken. */
 export interface ModuleOptions {
   readonly root: string;
+  readonly exerciseId: string;
   /** The exercise's `given` folder. */
   readonly given: string;
   /** The solution's `src`, which mutants and variants may build on. */
@@ -34,8 +35,6 @@ export interface LoadedModule {
   readonly file: string;
   readonly text: string;
 }
-
-const actThroughContext = "a node acts through ctx alone";
 
 /**
  * Resolves and loads the modules of one target.
@@ -64,62 +63,102 @@ export function modules(options: ModuleOptions, loaded: Map<string, LoadedModule
 }
 
 function load(name: string, module: Module, loaded: Map<string, LoadedModule>): OnLoadResult {
-  const contents = (module.text ?? readFileSync(module.file, "utf8")).replaceAll("\r\n", "\n");
+  const contents = module.text?.replaceAll("\r\n", "\n") ?? readSource(module.file);
   loaded.set(name, { file: module.file, text: contents });
   return { contents, loader: loaders[extname(module.file)] ?? "ts", pluginData: module };
 }
 
 function resolveImport(options: ModuleOptions, args: OnResolveArgs): OnResolveResult | undefined {
   const { path: name, kind, namespace } = args;
-  if (kind === "entry-point") return given(options, "cluster.ts");
+  if (kind === "entry-point") return given(options, ["cluster.ts"], "cluster.ts");
   if (name === "@workbook/harness") return { path: name, namespace: "harness" };
   if (namespace === "file") return undefined;
+  if (namespace === "given" && kind === "import-statement" && name.startsWith("@workbook/")) return undefined;
+  const resolved = resolveName(options, args);
+  // An import that is rejected in any form gets that reason first.
+  if (kind === "import-statement" || resolved.errors) return resolved;
   if (kind === "dynamic-import")
     return refused(`imports ${quoted(name)} while it runs; import it at the top of the file`);
-  if (kind !== "import-statement") return refused(`calls require; write import … from ${quoted(name)} instead`);
-  if (name.startsWith("#submission/")) return fromOverlay(options, args, name.slice("#submission/".length));
-  if (name.startsWith("#given/")) return given(options, posix.normalize(name.slice("#given/".length)), name);
-  if (name.startsWith("#reference/")) return fromReference(options, args, name.slice("#reference/".length));
-  if (name.startsWith("./") || name.startsWith("../")) return fromNeighbour(options, args);
-  if (namespace === "given" && name.startsWith("@workbook/")) return undefined;
-  const outside = name.startsWith("/") || name.startsWith("file:");
-  return outside ? isOutside(name) : refused(`imports ${quoted(name)}; ${actThroughContext}`);
+  return refused(`calls require; write import … from ${quoted(name)} instead`);
 }
 
-/** Resolves a relative import from the place that the importing file takes in the submission. */
+function resolveName(options: ModuleOptions, args: OnResolveArgs): OnResolveResult {
+  const { path: name } = args;
+  const below = (prefix: string) => importCandidates(".", name.slice(prefix.length));
+  if (name.startsWith("#submission/")) return fromOverlay(options, args, below("#submission/"));
+  if (name.startsWith("#reference/")) return fromReference(options, args, below("#reference/"));
+  for (const prefix of ["#given/", `@workbook/${options.exerciseId}/given/`])
+    if (name.startsWith(prefix)) return given(options, below(prefix), name);
+  if (/^\.\.?($|[\\/])/.test(name)) return fromNeighbour(options, args);
+  if (/^([\\/]|file:|[a-z]:)/i.test(name)) return isOutside(name);
+  return rejectPackage(options, args);
+}
+
+/**
+ * Resolves a relative import as if the submission were the exercise's `src`, wherever it is on the disk. So `../given/messages.ts` means the
+ * same in an editor, in a browser and in a class, and never a folder that happens to be next to the submission.
+ */
 function fromNeighbour(options: ModuleOptions, args: OnResolveArgs): OnResolveResult {
-  const path = posix.join(posix.dirname((args.pluginData as Module).path), args.path);
-  if (path.startsWith("..")) return isOutside(args.path);
-  return args.namespace === "given" ? given(options, path, args.path) : fromOverlay(options, args, path);
+  const exercise = `exercises/${options.exerciseId}`;
+  const folder = posix.join(exercise, args.namespace === "given" ? "given" : "src", folderOfImporter(args));
+  const candidates = importCandidates(folder, args.path);
+  const below = (prefix: string) =>
+    candidates.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length));
+  const [own, provided] = [below(`${exercise}/src/`), below(`${exercise}/given/`)];
+  if (own.length > 0) return fromOverlay(options, args, own);
+  return provided.length > 0 ? given(options, provided, args.path) : isOutside(args.path);
 }
 
-function fromOverlay({ layers }: ModuleOptions, args: OnResolveArgs, name: string): OnResolveResult {
-  const path = posix.normalize(name);
-  if (path.startsWith("..")) return isOutside(args.path);
-  const found = findInOverlay(layers, path);
-  if (found) return { path: found.shown, namespace: "submission", pluginData: { ...found, path } };
-  if (args.namespace === "given") return missing(path);
-  const meant = findInOverlay(layers, `${path}.ts`) ? `write ${quoted(`${args.path}.ts`)}` : "create it, or correct it";
-  return refused(`imports ${quoted(args.path)}, which is not in your submission; ${meant}`);
+function folderOfImporter({ pluginData }: OnResolveArgs): string {
+  return posix.dirname((pluginData as Module).path);
+}
+
+function fromOverlay({ layers }: ModuleOptions, args: OnResolveArgs, candidates: readonly string[]): OnResolveResult {
+  if (candidates.some(leavesFolder)) return isOutside(args.path);
+  for (const path of candidates) {
+    const found = findInOverlay(layers, path);
+    if (found) return { path: found.shown, namespace: "submission", pluginData: { ...found, path } };
+  }
+  if (args.namespace === "given") return missing(candidates[0]!);
+  const folder = posix.dirname(candidates.at(-1)!);
+  if (layers.some((layer) => layer.kind === "folder" && isFolder(join(layer.dir, folder))))
+    return refused(`imports ${quoted(args.path)}, which is a folder without index.ts; import a file in it`);
+  return refused(`imports ${quoted(args.path)}, which is not in your submission; create it, or correct it`);
 }
 
 /** Finds a file of the solution. It is the overlay's own module, loaded once, unless the overlay replaces it. */
-function fromReference(options: ModuleOptions, args: OnResolveArgs, name: string): OnResolveResult {
-  const path = posix.normalize(name);
+function fromReference(options: ModuleOptions, args: OnResolveArgs, candidates: readonly string[]): OnResolveResult {
   const { kind } = options.target;
   if (kind === "submission" || kind === "starter")
     return refused(`imports ${quoted(args.path)}; a submission cannot build on the solution: write it yourself`);
-  const file = join(options.reference, path);
-  if (path.startsWith("..") || !isFile(file))
-    return refused(`imports ${quoted(args.path)}, which the solution does not have; correct the name`);
-  if (findInOverlay(options.layers, path)?.file === file) return fromOverlay(options, args, path);
-  return { path, namespace: "reference", pluginData: { file, path } };
+  const module = findInFolder(options.reference, candidates);
+  if (!module) return refused(`imports ${quoted(args.path)}, which the solution does not have; correct the name`);
+  const { file, path } = module;
+  if (findInOverlay(options.layers, path)?.file === file) return fromOverlay(options, args, [path]);
+  return { path, namespace: "reference", pluginData: module };
 }
 
-function given(options: ModuleOptions, path: string, name = path): OnResolveResult {
-  const file = join(options.given, path);
-  if (!path.startsWith("..") && isFile(file)) return { path, namespace: "given", pluginData: { file, path } };
+function given(options: ModuleOptions, candidates: readonly string[], name: string): OnResolveResult {
+  const module = findInFolder(options.given, candidates);
+  if (module) return { path: module.path, namespace: "given", pluginData: module };
   return refused(`imports ${quoted(name)}, which this exercise does not give; its README names what is given`);
+}
+
+function findInFolder(folder: string, candidates: readonly string[]): Module | undefined {
+  const path = candidates.find((path) => !leavesFolder(path) && isFile(join(folder, path)));
+  return path === undefined ? undefined : { file: join(folder, path), path };
+}
+
+function leavesFolder(path: string): boolean {
+  return path.startsWith("../");
+}
+
+function rejectPackage({ layers }: ModuleOptions, args: OnResolveArgs): OnResolveResult {
+  const { path: name } = args;
+  const isOwn = (path: string) => !leavesFolder(path) && findInOverlay(layers, path) !== undefined;
+  const own = importCandidates(folderOfImporter(args), name).some(isOwn);
+  const forOwn = own ? `for your own file, write ${quoted(`./${name}`)}; otherwise ` : "";
+  return refused(`imports ${quoted(name)}, which a protocol cannot import; ${forOwn}use ${alternativeToPackage(name)}`);
 }
 
 function isOutside(name: string): OnResolveResult {
@@ -211,6 +250,9 @@ function ofAuthor(module: string, rule: "import" | "syntax", sentence: string): 
 }
 
 function syntaxSentence(text: string): string {
+  // PowerShell's `>>` appends UTF-16 to a file in UTF-8.
+  if (text.includes('"\\x00"'))
+    return "the file has a zero byte here, so part of it may be UTF-16; retype that part, and save it as UTF-8";
   if (text.startsWith("Top-level await"))
     return "await stands outside a function; a module is evaluated at once, so await inside a handler";
   return `${text.replace(/\s+/g, " ")}; correct the syntax`;

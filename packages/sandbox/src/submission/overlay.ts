@@ -1,6 +1,6 @@
 /** A target as an overlay of layers: each of its files comes from the first layer that has it. */
 import { realpathSync } from "node:fs";
-import { dirname, isAbsolute, join, relative } from "node:path";
+import { dirname, isAbsolute, join, relative, sep } from "node:path";
 import { declaredNames, readDeclared } from "./declaration.ts";
 import {
   exerciseFolder,
@@ -77,7 +77,7 @@ export function findInOverlay(layers: readonly Layer[], path: string): Found | u
 /** True if a file is inside a folder even when links are followed. */
 function isBelow(dir: string, file: string): boolean {
   const path = relative(realpathSync(dir), realpathSync(file));
-  return !path.startsWith("..") && !isAbsolute(path);
+  return path.split(sep)[0] !== ".." && !isAbsolute(path);
 }
 
 function folder(root: string, dir: string, holding: string): Folder {

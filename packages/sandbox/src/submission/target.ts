@@ -1,6 +1,6 @@
 /** Targets of a grade, their folders in the course, and the source files there. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, extname, join, relative, resolve, sep } from "node:path";
+import { existsSync, readdirSync, readFileSync, type Stats, statSync } from "node:fs";
+import { dirname, extname, join, posix, relative, resolve, sep } from "node:path";
 import type { Loader } from "esbuild";
 
 /** The target of a grade: a learner's work, or a protocol of the course that the same requirements judge. */
@@ -75,12 +75,17 @@ export function solutionFolder(root: string, exerciseId: string): string {
 
 /** True if there is a folder at this path. */
 export function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  return statusOf(path)?.isDirectory() ?? false;
 }
 
 /** True if there is a file at this path. */
 export function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
+  return statusOf(path)?.isFile() ?? false;
+}
+
+function statusOf(path: string): Stats | undefined {
+  // statSync alone throws for a path that leads through a file, such as `util.ts/index.ts`.
+  return existsSync(path) ? statSync(path, { throwIfNoEntry: false }) : undefined;
 }
 
 /** A path below the root as it is written on every machine: `exercises/00-warm-up/src`. Other paths stay as they are. */
@@ -98,8 +103,10 @@ export function listOf(names: readonly string[]): string {
 export const loaders: Readonly<Record<string, Loader>> = {
   ".ts": "ts",
   ".mts": "ts",
+  ".cts": "ts",
   ".js": "js",
   ".mjs": "js",
+  ".cjs": "js",
   ".json": "json",
 };
 
@@ -117,4 +124,37 @@ export function sourcesIn(folder: string): string[] {
       return sourcesIn(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
     })
     .sort();
+}
+
+/** The text of a source file, with `\n` as its line ending. */
+export function readSource(file: string): string {
+  return decodeSource(readFileSync(file));
+}
+
+/**
+ * Decodes UTF-8, or the UTF-16 that Windows PowerShell writes. Without a byte order mark, UTF-16 shows in the zero byte of the first
+ * character, which in source code is ASCII.
+ */
+export function decodeSource(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  const isBigEndian = first === 0 || (first === 0xfe && second === 0xff);
+  const isLittleEndian = second === 0 || (first === 0xff && second === 0xfe);
+  const encoding = isBigEndian ? "utf-16be" : isLittleEndian ? "utf-16le" : "utf-8";
+  return new TextDecoder(encoding).decode(bytes).replaceAll("\r\n", "\n");
+}
+
+/**
+ * The files that a relative import may mean, in the order of TypeScript's `bundler` resolution. JavaScript comes before its declarations,
+ * because only it can run.
+ *
+ * @param folder the importing file's folder, with `/`
+ */
+export function importCandidates(folder: string, specifier: string): string[] {
+  const written = specifier.replaceAll("\\", "/");
+  const path = posix.join(folder, written);
+  const withExtensions = (stem: string, kind = "") => [`${stem}.${kind}ts`, `${stem}.${kind}js`, `${stem}.d.${kind}ts`];
+  const index = withExtensions(posix.join(path, "index"));
+  if (/(^|\/)\.{0,2}$/.test(written)) return index;
+  const [, stem, kind] = /^(.*)\.(?:([mc])[jt]s|[jt]sx?)$/.exec(path) ?? [];
+  return [...(stem === undefined ? [] : withExtensions(stem, kind)), path, ...withExtensions(path), ...index];
 }

@@ -122,7 +122,10 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     ],
     ["setTimeout(() => {}, 1);", "real-world", "ponger.ts:4: setTimeout() is not in the simulated world; use ctx.set"],
     ["queueMicrotask(() => {});", "real-world", "ponger.ts:4: queueMicrotask() is not in the simulated world"],
-    ["process.exit();", "real-world", "ponger.ts:4: process.exit is not in the simulated world; a node acts through"],
+    ["process.exit();", "real-world", "ponger.ts:4: process.exit is not in the simulated world; use return, or throw"],
+    ["clearTimeout(1);", "real-world", "clearTimeout is not in the simulated world; use ctx.cancelTimer(name)"],
+    ["Buffer.from('a');", "real-world", "Buffer is not in the simulated world; use strings and arrays"],
+    ["new FormData();", "real-world", "FormData is not in the simulated world; use a field of the node, or ctx"],
     ["globalThis.process.exit();", "real-world", "ponger.ts:4: process.exit is not in the simulated world"],
     ["globalThis.seen = 1;", "real-world", "ponger.ts:4: globalThis.seen would be kept outside the node"],
     [

@@ -56,9 +56,18 @@ export class Ponger { name = name; constructor(readonly ctx: Context) {} other: 
   });
 
   test.each([
-    [`import fs from "node:fs"; fs();`, `ponger.ts:1 imports "node:fs"; a node acts through ctx alone`],
-    [`import "lodash";`, `ponger.ts:1 imports "lodash"; a node acts through ctx alone`],
-    [`import "@workbook/explorer";`, `ponger.ts:1 imports "@workbook/explorer"; a node acts through ctx alone`],
+    [
+      `import fs from "node:fs"; fs();`,
+      `ponger.ts:1 imports "node:fs", which a protocol cannot import; use ctx.log, the node's stable storage`,
+    ],
+    [
+      `import "lodash";`,
+      `ponger.ts:1 imports "lodash", which a protocol cannot import; use structuredClone(value) to copy`,
+    ],
+    [
+      `import "@workbook/explorer";`,
+      `ponger.ts:1 imports "@workbook/explorer", which a protocol cannot import; use your own files ("./…"), "#given/…", "@workbook/harness" and ctx`,
+    ],
     [
       `\nimport "../../x.ts";`,
       `ponger.ts:2 imports "../../x.ts", which is outside your submission; import "./…" for your own files, "#given/…" for what is given`,
@@ -66,7 +75,7 @@ export class Ponger { name = name; constructor(readonly ctx: Context) {} other: 
     [`import "/etc/passwd";`, `ponger.ts:1 imports "/etc/passwd", which is outside your submission`],
     [`import "#submission/../given/cluster.ts";`, "which is outside your submission"],
     [`import "./log.ts";`, `imports "./log.ts", which is not in your submission; create it, or correct it`],
-    [`import "./pinger";`, `imports "./pinger", which is not in your submission; write "./pinger.ts"`],
+    [`import "./pinger.mjs";`, `imports "./pinger.mjs", which is not in your submission; create it, or correct it`],
     [`import "#given/no.ts";`, `imports "#given/no.ts", which this exercise does not give; its README names what is`],
     [`import "#given/../src/pinger.ts";`, "which this exercise does not give"],
     [
@@ -74,7 +83,7 @@ export class Ponger { name = name; constructor(readonly ctx: Context) {} other: 
       `imports "#reference/ponger.ts"; a submission cannot build on the solution: write it yourself`,
     ],
     [`import("./pinger.ts");`, `imports "./pinger.ts" while it runs; import it at the top of the file`],
-    [`require("node:fs");`, `calls require; write import … from "node:fs" instead`],
+    [`require("./pinger.ts");`, `calls require; write import … from "./pinger.ts" instead`],
     [
       `import { second } from "#given/messages.ts"; second();`,
       "ponger.ts:1 imports second from given/messages.ts, which does not export second; correct the name, or export it there",

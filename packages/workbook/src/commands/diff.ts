@@ -1,7 +1,8 @@
 /** `diff`: compares the learner's code with the starter or the reference. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { findExercises, sourcesIn, workFolder } from "@workbook/grading/course";
+import { readSource } from "@workbook/sandbox/target";
 import { Command, Option } from "commander";
 import { createTwoFilesPatch } from "diff";
 import { courseOf } from "../desk/course.ts";
@@ -80,5 +81,5 @@ function painted(line: string): string {
 }
 
 function read(file: string): string {
-  return existsSync(file) ? readFileSync(file, "utf8").replaceAll("\r\n", "\n") : "";
+  return existsSync(file) ? readSource(file) : "";
 }
