@@ -1,9 +1,23 @@
 /** Names for files and folders that are kept, so that nothing is ever overwritten. */
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
+import { basename, dirname } from "node:path";
 
-/** The path with the first free number behind it: `src.backup-1`. */
-export function freeName(path: string): string {
-  let name = `${path}-1`;
-  for (let number = 2; existsSync(name); number++) name = `${path}-${number}`;
-  return name;
+/** The path with the next number: `src.backup-1`, or `work-2.zip`. Gaps aren't filled, so the highest number is always the newest. */
+export function freeName(stem: string, extension = ""): string {
+  let number = (usedNumbers(stem, extension).at(-1) ?? 0) + 1;
+  // On a file system that ignores case, another spelling takes the name too.
+  while (existsSync(`${stem}-${number}${extension}`)) number++;
+  return `${stem}-${number}${extension}`;
+}
+
+/** The numbers that are in use for a name, in ascending order. A longer one is a year or a date that the user has typed. */
+export function usedNumbers(stem: string, extension: string): number[] {
+  const prefix = `${basename(stem)}-`;
+  const names = existsSync(dirname(stem)) ? readdirSync(dirname(stem)) : [];
+  return names
+    .filter((name) => name.startsWith(prefix) && name.endsWith(extension))
+    .map((name) => name.slice(prefix.length, name.length - extension.length))
+    .filter((digits) => /^[1-9]\d{0,2}$/.test(digits))
+    .map(Number)
+    .sort((a, b) => a - b);
 }

@@ -23,6 +23,11 @@ it("puts the starter in the place of the work, and keeps the work beside it", ()
   expect(readFileSync(at("src.backup-1/node.ts"), "utf8")).toBe("src");
 });
 
+it("gives the newest backup the highest number, also after an older one was deleted", () => {
+  for (const name of ["src.backup-2", "src.backup-10"]) mkdirSync(at(name));
+  expect(putBack(at("src"), at("starter"))).toBe(at("src.backup-11"));
+});
+
 it("leaves the work in its place if the starter cannot be copied", () => {
   rmSync(at("starter"), { recursive: true });
   expect(() => putBack(at("src"), at("starter"))).toThrow();

@@ -1,12 +1,13 @@
 /** `pack`: writes a learner's work to an archive to hand in. */
 import { existsSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { bundleSubmission, findExercises, sourcesIn } from "@workbook/grading";
 import { workFolder } from "@workbook/grading/course";
 import { replaceFileFrom } from "@workbook/launcher";
+import { decodeSource } from "@workbook/sandbox/target";
 import { Command } from "commander";
 import { ZipFile } from "yazl";
-import { freeName } from "../free-name.ts";
+import { freeName, usedNumbers } from "../free-name.ts";
 import { ownTestFiles } from "../own-tests.ts";
 import { root } from "../place.ts";
 
@@ -15,31 +16,58 @@ export function packCommand(): Command {
   return new Command("pack")
     .description("Write the archive that you hand in, with your own tests. Checks first that your code loads.")
     .argument("<NN>", "the exercise's number")
-    .option("--out <FILE>", "the file to write; if left out, NN-name.zip in this folder")
+    .option(
+      "--out <FILE>",
+      "the file to write; if left out, NN-name.zip in this folder. A name that is taken gets a number",
+    )
     .action(pack);
 }
 
 async function pack(number: string, { out }: { readonly out?: string }): Promise<void> {
   const [id = ""] = findExercises(root, [number]);
+  process.stdout.write(await packWork(root, id, out));
+}
+
+/** Writes a new archive of an exercise, and returns the message for the learner. Earlier archives stay as they are. */
+export async function packWork(root: string, id: string, out?: string): Promise<string> {
+  const [number] = id.split("-");
   const [work, starter] = [workIn(workFolder(root, id)), workIn(join(root, "exercises", id, "starter"))];
   const tests = ownTestFiles(root, id);
-  const isStarter = [...work].every(([path, text]) => starter.get(path)?.equals(text));
+  const isStarter = [...work].every(([path, bytes]) => isSameSource(bytes, starter.get(path)));
   if (isStarter && tests.size === 0)
     throw new Error(`exercises/${id}/src is still the starter, so there is nothing to hand in`);
-  // Code that cannot be loaded gets no points, so the learner should know it now.
-  await bundleSubmission({ root, exerciseId: id, target: { kind: "submission" } });
-  const wanted = resolve(out ?? `${id}.zip`);
-  const file = existsSync(wanted) ? `${freeName(wanted.replace(/\.zip$/, ""))}.zip` : wanted;
-  await writeArchive(file, id, work, tests);
+  const { file, earlier } = chooseArchive(id, out);
+  try {
+    // Code that cannot be loaded gets no points, so the learner should know it now.
+    await bundleSubmission({ root, exerciseId: id, target: { kind: "submission" } });
+    await writeArchive(file, id, work, tests);
+  } catch (error) {
+    if (error instanceof Error && earlier !== "")
+      error.message += `\nNothing was packed, so your latest changes are not in ${earlier}.`;
+    throw error;
+  }
   const extra = [...work.keys()].filter((path) => !starter.has(path));
   const besides =
     extra.length === 0
       ? ""
       : `; ${extra.join(", ")} ${extra.length === 1 ? "is" : "are"} not in the starter, and goes with it`;
   const own = `It also holds your tests: ${[...tests.keys()].join(", ")}. To see what they catch: npm run grade -- ${number} --tests\n`;
-  process.stdout.write(
-    `${file} holds ${work.size} files of exercises/${id}/src${isStarter ? ", which are still the starter" : besides}.\n${tests.size === 0 ? "" : own}Your code loads. To see whether it is right: npm run grade -- ${number}. Hand this file in.\n`,
-  );
+  const notEarlier = earlier === "" ? "" : `, and not what you packed earlier: ${earlier}`;
+  return `${file} holds ${work.size} files of exercises/${id}/src${isStarter ? ", which are still the starter" : besides}.\n${tests.size === 0 ? "" : own}Your code loads. To see whether it is right: npm run grade -- ${number}\nHand in ${basename(file)}${notEarlier}.\n`;
+}
+
+function isSameSource(bytes: Buffer, other: Buffer | undefined): boolean {
+  return other !== undefined && decodeSource(bytes) === decodeSource(other);
+}
+
+/** The path of the next archive, and the names of the earlier ones. The newest has the highest number, unless `--out` names a free file. */
+function chooseArchive(id: string, out: string | undefined): { file: string; earlier: string } {
+  const wanted = resolve(out ?? `${id}.zip`);
+  const stem = wanted.replace(/\.zip$/, "");
+  const numbered = usedNumbers(stem, ".zip").map((number) => `${stem}-${number}.zip`);
+  const earlier = [wanted, ...numbered].filter((path) => existsSync(path));
+  const isFree = out === undefined ? earlier.length === 0 : !existsSync(wanted);
+  return { file: isFree ? wanted : freeName(stem, ".zip"), earlier: earlier.map((path) => basename(path)).join(", ") };
 }
 
 /** Writes the archive of an exercise's files, by path below its `src`, and of the learner's tests, by path below `test`. Never replaces a file. */
