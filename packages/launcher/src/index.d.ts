@@ -30,7 +30,7 @@ export function buildSources(
 ): Promise<Built>;
 
 /**
- * Builds, unless none of the inputs has changed since the last build with this key.
+ * Builds, unless none of the inputs has changed since the last build with this key began.
  *
  * @param cache the folder for builds, where the key is remembered
  * @param key everything that decides what is built, but for the contents of files

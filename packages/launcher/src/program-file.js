@@ -2,7 +2,7 @@
  * Builds, each made again only when its sources have changed. Without a build, a process would need seconds to find, rewrite and load
  * some hundreds of modules one by one.
  */
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -24,13 +24,42 @@ export async function buildOnce(cache, key, build) {
   const note = join(cache, `${hashOf(key)}.json`);
   const known = existsSync(note) ? JSON.parse(readFileSync(note, "utf8")) : undefined;
   if (known && existsSync(known.folder) && known.state === stateOf(known.inputs)) return known.folder;
+  const started = readDiskClock(cache);
   const { folder, inputs } = await build();
   try {
-    writeWhole(note, JSON.stringify({ folder, inputs, state: stateOf(inputs) }));
+    // The state comes first: a save after this line changes it, and the check below finds a save before it.
+    const state = stateOf(inputs);
+    if (hasChangedSince(started, inputs, cache)) rmSync(note, { force: true });
+    else writeWhole(note, JSON.stringify({ folder, inputs, state }));
   } catch {
     // On a full or read-only disk, the next process builds once more.
   }
   return folder;
+}
+
+/**
+ * True if a build may have read an older version of one of these files. Only the build knows its inputs, so their state can't be taken
+ * before it. Unlike mtime, ctime also shows a file that was moved into place, and a folder's ctime shows a deletion.
+ */
+function hasChangedSince(started, files, cache) {
+  const stats = files.map((file) => statSync(existsSync(file) ? file : dirname(file), { throwIfNoEntry: false }));
+  const ended = readDiskClock(cache);
+  if (started === undefined || ended === undefined) return true;
+  // A time in the future is left from a clock that was set back. It would prevent caching until then.
+  return stats.some((stat) => stat === undefined || (started <= stat.ctimeMs && stat.ctimeMs <= ended));
+}
+
+/** The time that a file would get now; `undefined` if none can be written. File times are coarser than `Date.now()`, and lag behind it. */
+function readDiskClock(cache) {
+  const probe = join(cache, `${randomUUID()}.clock`);
+  try {
+    writeWhole(probe, "");
+    const { ctimeMs } = statSync(probe);
+    rmSync(probe);
+    return ctimeMs;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Documented in index.d.ts. */
@@ -131,15 +160,24 @@ const wholeZod = /^import \{ z \} from "zod";$/m;
 const rewritten = {
   name: "rewritten",
   setup({ onLoad }) {
-    onLoad({ filter: /\.[jt]s$/ }, ({ path }) => {
-      const text = readFileSync(path, "utf8");
+    onLoad({ filter: /\.([mc]?[jt]s|json)$/ }, ({ path }) => {
+      const bytes = readFileSync(path);
+      const encoding = detectEncoding(bytes);
+      const text = new TextDecoder(encoding).decode(bytes);
+      if (path.endsWith(".json")) return { contents: text, loader: "json" };
       const contents = text
         .replaceAll(address, JSON.stringify(pathToFileURL(path).href))
         .replace(wholeZod, 'import * as z from "zod";');
-      return contents === text ? undefined : { contents, loader: "ts" };
+      return contents === text && encoding === "utf-8" ? undefined : { contents, loader: "ts" };
     });
   },
 };
+
+/** Learners' tests are built here too, and Windows PowerShell saves in UTF-16. The sandbox has the same rule for their protocols. */
+function detectEncoding([first, second]) {
+  if (first === 0 || (first === 0xfe && second === 0xff)) return "utf-16be";
+  return second === 0 || (first === 0xff && second === 0xfe) ? "utf-16le" : "utf-8";
+}
 
 const weekMs = 7 * 24 * 60 * 60 * 1000;
 
