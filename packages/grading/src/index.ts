@@ -98,5 +98,28 @@ export {
 } from "./exercise.ts";
 export { type Evidence, evidenceOf } from "./vitest/evidence.ts";
 
+// Earlier names, which keep working.
+
+export {
+  /** @deprecated Internal to the workbook. @hidden */
+  homeOf,
+  /** @deprecated Internal to the workbook. @hidden */
+  isPackage,
+  /** @deprecated Internal to the workbook. @hidden */
+  isSourceName,
+  /** @deprecated Internal to the workbook. @hidden */
+  Patience,
+  /** @deprecated Internal to the workbook. @hidden */
+  placeholders,
+  /** @deprecated Internal to the workbook. @hidden */
+  repeatRun,
+  /** @deprecated Internal to the workbook. @hidden */
+  starvedMs,
+  /** @deprecated Internal to the workbook. @hidden */
+  versionOf,
+  /** @deprecated Internal to the workbook. @hidden */
+  workFolder,
+} from "@workbook/sandbox";
+
 // In a worker of vitest, a requirement is a test. Everywhere else, vitest would only take time to load.
 if ("__vitest_worker__" in globalThis) await import("./vitest/register.ts");

@@ -73,7 +73,14 @@ export class InFlight {
   private readonly nodes: ReadonlyMap<NodeId, ModelNode>;
   private readonly options: InFlightOptions;
 
-  constructor(network: Network, nodes: ReadonlyMap<NodeId, ModelNode>, options: InFlightOptions) {
+  /** @deprecated Pass the nodes and the options too. @hidden */
+  constructor(network: Network);
+  constructor(network: Network, nodes: ReadonlyMap<NodeId, ModelNode>, options: InFlightOptions);
+  constructor(
+    network: Network,
+    nodes: ReadonlyMap<NodeId, ModelNode> = new NodesOnDemand(),
+    options: InFlightOptions = { keepsMessages: true, lost: () => {} },
+  ) {
     this.network = network;
     this.nodes = nodes;
     this.options = options;
@@ -116,33 +123,49 @@ export class InFlight {
     return found.number;
   }
 
+  /** @deprecated Set `now`, and pass the original message itself. @hidden */
+  send(envelope: Envelope, sentAt: number, copyOf?: number): number;
   /**
    * Sends a message. It is lost at once if it cannot arrive.
    *
    * @param original the message that this one repeats
    */
-  send(envelope: Envelope, original?: MessageInFlight): MessageInFlight {
-    const from = this.nodes.get(envelope.from)!;
-    const to = this.nodes.get(envelope.to)!;
-    const sentAt = original?.sentAt ?? this.now;
-    const message = { number: this.count++, from, to, envelope, sentAt, arrived: false, gone: false };
-    if (this.options.keepsMessages) this.messages.push(tracedMessage(message, this.now, original));
-    this.travelling.set(message.number, message);
-    this.joinExchange(message);
+  send(envelope: Envelope, original?: MessageInFlight): MessageInFlight;
+  send(envelope: Envelope, original?: MessageInFlight | number, copyOf?: number): MessageInFlight | number {
+    if (typeof original === "number") return this.add(envelope, original, original, copyOf).number;
+    const message = this.add(envelope, original?.sentAt ?? this.now, this.now, original?.number);
     if (this.isUnreachable(message)) this.lose(message);
     return message;
   }
 
+  /** @deprecated Pass the message itself, which `get` finds. @hidden */
+  deliver(number: number): Envelope;
   /** Delivers a message. */
-  deliver(message: MessageInFlight): void {
+  deliver(message: MessageInFlight): void;
+  deliver(which: MessageInFlight | number): Envelope {
+    const message = typeof which === "number" ? this.get(which) : which;
     message.arrived = true;
     if (this.network === "multiset") this.remove(message);
+    return message.envelope;
   }
 
+  /** @deprecated Pass each message itself. @hidden */
+  lose(matches: (envelope: Envelope, number: number) => boolean): number[];
   /** Loses a message. */
-  lose(message: MessageInFlight): void {
-    this.remove(message);
-    if (!message.arrived) this.options.lost(message);
+  lose(message: MessageInFlight): void;
+  lose(which: MessageInFlight | ((envelope: Envelope, number: number) => boolean)): number[] | undefined {
+    if (typeof which === "function") return this.removeMatching(which);
+    this.remove(which);
+    if (!which.arrived) this.options.lost(which);
+    return undefined;
+  }
+
+  /** @deprecated Use `endCall`. @hidden */
+  retire(caller: NodeId, call: CallId): number[] {
+    const lost = this.removeMatching((envelope) => retire(envelope, caller, call) === undefined);
+    const node = this.nodes.get(caller);
+    if (node) this.endCall(node, call);
+    return lost;
   }
 
   /** Loses the messages that cannot arrive because their receiver is down or cut off. A forgetless network keeps them. */
@@ -159,6 +182,24 @@ export class InFlight {
       if (left) message.envelope = left;
       else this.lose(message);
     }
+  }
+
+  /** @param tracedAt the time in the trace, where a duplicate isn't as old as its original */
+  private add(envelope: Envelope, sentAt: number, tracedAt: number, copyOf: number | undefined): MessageInFlight {
+    const from = this.nodes.get(envelope.from)!;
+    const to = this.nodes.get(envelope.to)!;
+    const message = { number: this.count++, from, to, envelope, sentAt, arrived: false, gone: false };
+    if (this.options.keepsMessages) this.messages.push(tracedMessage(message, tracedAt, copyOf));
+    this.travelling.set(message.number, message);
+    this.joinExchange(message);
+    return message;
+  }
+
+  /** Returns the numbers of the removed messages that never arrived. */
+  private removeMatching(matches: (envelope: Envelope, number: number) => boolean): number[] {
+    const matching = [...this.all()].filter(({ envelope, number }) => matches(envelope, number));
+    for (const message of matching) this.remove(message);
+    return matching.filter(({ arrived }) => !arrived).map(({ number }) => number);
   }
 
   private isUnreachable({ from, to }: MessageInFlight): boolean {
@@ -187,13 +228,21 @@ export class InFlight {
   }
 }
 
+/** The nodes of a network that belongs to no cluster: any id is one. */
+class NodesOnDemand extends Map<NodeId, ModelNode> {
+  override get(id: NodeId): ModelNode {
+    if (!this.has(id)) this.set(id, new ModelNode(id, this.size));
+    return super.get(id)!;
+  }
+}
+
 function callerOf({ from, to, envelope }: MessageInFlight): ModelNode {
   return envelope.kind === "reply" ? to : from;
 }
 
-function tracedMessage(message: MessageInFlight, sentAt: number, original?: MessageInFlight): TracedMessage {
+function tracedMessage(message: MessageInFlight, sentAt: number, original: number | undefined): TracedMessage {
   const { from, to, kind, body } = message.envelope;
-  const copyOf = original && { copyOf: original.number };
+  const copyOf = original !== undefined && { copyOf: original };
   return { number: message.number, from, to, kind, body: body as TracedMessage["body"], sentAt, ...copyOf };
 }
 

@@ -91,3 +91,8 @@ export function replaceFile(file: string, contents: string | Uint8Array): void;
 
 /** Writes a file from a stream, as `replaceFile` does. */
 export function replaceFileFrom(file: string, contents: NodeJS.ReadableStream): Promise<void>;
+
+export {
+  /** @deprecated Internal to the workbook. @hidden */
+  diskSentence,
+} from "./disk-sentence.js";

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 
 export { sentenceOnFolder } from "../setup/folder.cjs";
 export { inWords, isFit, sentenceOn } from "../setup/node-versions.cjs";
+export { diskSentence } from "./disk-sentence.js";
 export { buildOnce, buildSources, loadSource, programFile } from "./program-file.js";
 export { replaceFile, replaceFileFrom, writeWhole } from "./write-whole.js";
 export const runSource = fileURLToPath(new URL("./run-source.js", import.meta.url));

@@ -35,7 +35,7 @@ export {
 export { requireTarget } from "./submission/overlay.ts";
 export { partsThatRan } from "./submission/parts.ts";
 export { placeholders, submissionStubs } from "./submission/placeholders.ts";
-export { type Follower, type Repeated, repeatRun } from "./submission/repeated-run.ts";
+export type { Follower, Repeated } from "./submission/repeated-run.ts";
 export { sealed } from "./submission/seal.ts";
 export {
   findRoot,
@@ -51,3 +51,7 @@ export {
   versionOf,
   workFolder,
 } from "./submission/target.ts";
+
+// Earlier names, which keep working.
+
+export { type Repetition, repeatRun } from "./released.ts";

@@ -77,7 +77,7 @@ export async function repeatRun(
 }
 
 /** The places at which steps enter the submission's own code. */
-class Entries {
+export class Entries {
   /** The place of the present step. */
   place: string | undefined;
   private pauses = false;
@@ -122,12 +122,13 @@ function departureOf({ choices }: Token, made: number, first = -1, obstacle?: st
 }
 
 /** The executor makes the nodes; only their names are needed. */
-function namesOnly(cluster: ClusterCall, source: Source): Cluster {
+export function namesOnly(cluster: ClusterCall, source: Source): Cluster {
   const nodes = Object.fromEntries(source.evaluate().nodes.map((id) => [id, () => ({})]));
   return { ...cluster, nodes, inFlightCap: Number.POSITIVE_INFINITY };
 }
 
-function lineAt({ texts }: Bundle, place = ""): TraceStep["code"] {
+/** The text of the line at a place such as `coordinator.ts:31`, if the bundle has its sources. */
+export function lineAt({ texts }: Bundle, place = ""): TraceStep["code"] {
   const [file = "", line] = place.split(":");
   const text = texts?.[file]?.split("\n")[Number(line) - 1];
   return text === undefined ? undefined : { place, text: text.trim() };
