@@ -2,7 +2,7 @@
  * Gives each source file of a package a page of its own, named as the file is: a plugin of TypeDoc. A file holds one concept, and its
  * first comment introduces it. The package's page is an overview of them.
  */
-import { Comment, Converter, MinimalSourceFile, ReflectionKind } from "typedoc";
+import { Comment, Converter, MinimalSourceFile, ReflectionKind, TypeScript as ts } from "typedoc";
 import { MarkdownPageEvent } from "typedoc-plugin-markdown";
 import { audiences, itemsFor, readers } from "./typedoc-audiences.js";
 import { movedAnchors } from "./typedoc-moved.js";
@@ -22,6 +22,7 @@ export function load(app) {
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, (context) => {
     for (const module of context.project.getReflectionsByKind(ReflectionKind.Module)) {
       module.name = module.name.replace("/src", "");
+      removeHiddenExports(context, module);
       packages.set(module, splitPackage(context, module));
     }
   });
@@ -43,6 +44,18 @@ function writeTypesAsTheyAreWritten(converter) {
     const isInferred = type && "kind" in type && type.getText().startsWith("z.infer<");
     return convertType(context, isInferred ? context.checker.getTypeAtLocation(type) : type);
   };
+}
+
+/** TypeDoc reads `@hidden` only on a declaration. A deprecated re-export has it in its `export { … }`, since the declaration is still in use. */
+function removeHiddenExports(context, module) {
+  const checker = context.programs[0].getTypeChecker();
+  const isHidden = (symbol) =>
+    (symbol.flags & ts.SymbolFlags.Alias) !== 0 &&
+    (ts.getJSDocTags(symbol.declarations[0]).some(({ tagName }) => tagName.text === "hidden") ||
+      isHidden(checker.getImmediateAliasedSymbol(symbol)));
+  for (const symbol of checker.getExportsOfModule(context.getSymbolFromReflection(module)).filter(isHidden))
+    for (const member of module.children.filter(({ name }) => name === symbol.name))
+      context.project.removeReflection(member);
 }
 
 /** Moves what a package exports to a page for each file that declares it. What the package's own file declares stays. */
