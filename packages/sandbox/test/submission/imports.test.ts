@@ -1,4 +1,8 @@
-/** What a submission may import, how it may spell the import, and in which encodings its files may be saved. */
+/**
+ * What a submission may import, how it may spell the import, and in which encodings its files may be saved.
+ *
+ * @module-tag thorough
+ */
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
