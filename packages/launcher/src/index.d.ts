@@ -30,7 +30,7 @@ export function buildSources(
 ): Promise<Built>;
 
 /**
- * Builds, unless none of the inputs has changed since the last build with this key.
+ * Builds, unless none of the inputs has changed since the last build with this key began.
  *
  * @param cache the folder for builds, where the key is remembered
  * @param key everything that decides what is built, but for the contents of files
@@ -91,3 +91,8 @@ export function replaceFile(file: string, contents: string | Uint8Array): void;
 
 /** Writes a file from a stream, as `replaceFile` does. */
 export function replaceFileFrom(file: string, contents: NodeJS.ReadableStream): Promise<void>;
+
+export {
+  /** @deprecated Internal to the workbook. @hidden */
+  diskSentence,
+} from "./disk-sentence.js";
