@@ -1,5 +1,5 @@
 /** Archives of a learner's files, as `workbook pack` writes them and as a local workbook has them. */
-import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from "fflate";
+import { strToU8, unzipSync, type Zippable, zipSync } from "fflate";
 import type { Files } from "./drafts.ts";
 
 /** A file that a reader has chosen. */
@@ -11,7 +11,7 @@ export interface ChosenFile {
 /** Files by the ids of their exercises. */
 export type Work = ReadonlyMap<string, Files>;
 
-const sources = /\.(m?[jt]s|json)$/;
+const sources = /\.([mc]?[jt]s|json)$/;
 /** Folders whose files no learner has written. */
 const clutter = /(^|\/)(node_modules|__MACOSX|\.[^/]*)(\/|$)/;
 /** The most bytes of one file. Protocols are much shorter. */
@@ -118,7 +118,10 @@ function commonFolder(names: readonly string[]): string {
 
 function textOf(name: string, content: Uint8Array): string {
   if (content.length > mostBytes) throw new Error(`${name} is too large for a protocol`);
-  return strFromU8(content)
-    .replace(/^\uFEFF/, "")
-    .replaceAll("\r\n", "\n");
+  // Windows PowerShell saves in UTF-16.
+  const [first, second] = content;
+  const isBigEndian = first === 0 || (first === 0xfe && second === 0xff);
+  const isLittleEndian = second === 0 || (first === 0xff && second === 0xfe);
+  const encoding = isBigEndian ? "utf-16be" : isLittleEndian ? "utf-16le" : "utf-8";
+  return new TextDecoder(encoding).decode(content).replaceAll("\r\n", "\n");
 }

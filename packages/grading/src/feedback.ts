@@ -3,11 +3,10 @@
  *
  * @packageDocumentation
  */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rules } from "@workbook/harness";
 import type { RequirementRecord } from "@workbook/judge";
-import { homeOf, isFolder, shownPath, sourcesIn, type Target, workFolder } from "@workbook/sandbox/target";
+import { homeOf, isFolder, readSource, shownPath, sourcesIn, type Target, workFolder } from "@workbook/sandbox/target";
 import { taughtBy } from "./exercise.ts";
 
 export { isCourseFile } from "./run/requirement-files.ts";
@@ -49,7 +48,7 @@ export function describeTodo(root: string, { exercise, message }: RequirementRec
 }
 
 function findTodos(file: string): { file: string; line: number; text: string }[] {
-  const source = readFileSync(file, "utf8");
+  const source = readSource(file);
   // Calls in comments don't count.
   const calls = source.matchAll(/(?<!\/\/.*|^\s*\/?\*.*)\b(?:todo|NotImplemented)\(\s*["'`]?(.*)/gm);
   return [...calls].map(({ index, 1: text = "" }) => ({ file, line: source.slice(0, index).split("\n").length, text }));

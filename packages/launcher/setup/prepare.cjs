@@ -4,12 +4,14 @@
  */
 const { spawnSync } = require("node:child_process");
 const { existsSync } = require("node:fs");
-const { join } = require("node:path");
+const { join, resolve } = require("node:path");
 
 const root = join(__dirname, "..", "..", "..");
 // npm names the origin of a package only while it packs one. An installation that the build needs must not build once more.
 const { npm_command: command, npm_package_resolved: origin, ...env } = process.env;
-const isFromRepository = command !== "pack" && origin !== undefined;
+// `npx workbook` in a clone only links the clone, and the clone serves its site from the sources.
+const isLinked = origin === "null" || (command === "exec" && resolve(env.npm_config_local_prefix ?? "") === root);
+const isFromRepository = command !== "pack" && origin !== undefined && !isLinked;
 // An unpacked package has its site, and not the sources of it.
 const canBuild = existsSync(join(root, "docs", "build.ts"));
 if (canBuild && (command === "pack" || isFromRepository)) {

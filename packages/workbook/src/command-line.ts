@@ -41,10 +41,12 @@ const commands: Readonly<Record<string, () => Promise<Command>>> = {
  * @param words the words after the program's name
  */
 export async function carryOut(words: readonly string[]): Promise<void> {
+  if (words.length === 0 || (words.length === 1 && ["help", "--help", "-h"].includes(words[0]!)))
+    return void process.stdout.write((await import("./help.ts")).overviewOfCommands(Object.keys(commands)));
   const program = new Command(isScript ? "npm run" : "npx workbook")
     .usage(isScript ? "COMMAND -- [options]" : "COMMAND [options]")
     .description("A course workbook on distributed transactions, graded by checking every schedule.")
-    .configureHelp({ sortSubcommands: true })
+    .showHelpAfterError("To list the commands: npm run help")
     .hook("preAction", (_, command) => ready(command.name()))
     .exitOverride();
   for (const command of await commandsFor(words)) {

@@ -16,7 +16,7 @@ describe("a learner's folder", () => {
   it("has the lesson, what is given, the visible requirements, and the starter as the learner's own code", () => {
     const exercise = join(folder, "exercises", "00-warm-up");
     expect(readdirSync(exercise).sort()).toEqual(
-      ["README.md", "given", "package.json", "pictures", "src", "test", "tsconfig.json"].sort(),
+      ["README.md", "given", "package.json", "pictures", "src", "test", "tsconfig.json", "vitest.config.ts"].sort(),
     );
     const starter = join(root, "exercises", "00-warm-up", "starter");
     expect(readFileSync(join(exercise, "src", "shop.ts"))).toEqual(readFileSync(join(starter, "shop.ts")));

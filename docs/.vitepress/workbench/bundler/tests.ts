@@ -1,5 +1,6 @@
 /** Builds a learner's own tests for the judge. The judge has all else that they import. */
 import { posix } from "node:path";
+import { importCandidates } from "@workbook/sandbox/target";
 import type { BuildFailure, Plugin } from "esbuild-wasm/esm/browser.js";
 import type { BuiltTests } from "../messages.ts";
 import { build } from "../node/esbuild.ts";
@@ -33,13 +34,18 @@ function own(files: ReadonlyMap<string, string>): Plugin {
     name: "own-tests",
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /.*/ }, ({ path, importer, namespace: from }) => {
-        if (!path.startsWith(".")) return { path, external: true };
-        const meant = posix.join(from === namespace ? posix.dirname(importer) : ".", path);
-        const found = [meant, `${meant}.ts`].find((one) => files.has(one));
+        if (!path.startsWith(".")) return { path: path.replace(/^(#given\/.*)\.js$/, "$1.ts"), external: true };
+        const candidates = importCandidates(from === namespace ? posix.dirname(importer) : ".", path);
+        const found = candidates.find((one) => files.has(one));
         if (found !== undefined) return { path: found, namespace };
+        // The course's own files are TypeScript, which is the first candidate.
+        const meant = candidates.find((one) => /\.[mc]?ts$/.test(one));
         return { path: `./${meant}`.replace("./../given/", "#given/"), external: true };
       });
-      onLoad({ filter: /.*/, namespace }, ({ path }) => ({ contents: files.get(path)!, loader: "ts" }));
+      onLoad({ filter: /.*/, namespace }, ({ path }) => ({
+        contents: files.get(path)!,
+        loader: path.endsWith(".json") ? "json" : "ts",
+      }));
     },
   };
 }

@@ -7,7 +7,7 @@ import { type BlackBox, openBlackBox, readBlackBoxes } from "../black-boxes.ts";
 import { buildPackages, buildTests, cacheFolder } from "./builds.ts";
 import { JudgeEnded } from "./judge-child.ts";
 import { type Grade, GradeProcess, loadable, withoutFolders } from "./judge-in-processes.ts";
-import { ownTests } from "./requirement-files.ts";
+import { isPlainTest, ownTests } from "./requirement-files.ts";
 import { requireWalls, walledJudge, withinExercise } from "./tests-of-others.ts";
 
 /** The settings of a grade of tests. The exercise determines the targets. */
@@ -97,12 +97,14 @@ function layOut(from: string, copy: string, exercise: string, files: HandedInTes
  * @throws Error when the task has no protocols
  */
 export async function judgeTests(
-  { exercise, files, requirement, isOfOthers, ...settings }: TestsSettings,
+  { exercise, files: all, requirement, isOfOthers, ...settings }: TestsSettings,
   onProgress: (text: string) => void,
   signal: AbortSignal,
 ): Promise<TestsGrade> {
   const { root, processes = 1 } = settings;
   const protocols = protocolsOf(root, exercise);
+  // Plain unit tests call the learner's own code, so they can't be run against other protocols.
+  const files = all.filter((file) => !isPlainTest(file));
   if (isOfOthers) await requireWalls();
   const packages = await buildPackages(root);
   const built =

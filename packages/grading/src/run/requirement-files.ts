@@ -1,8 +1,9 @@
 /** The files that state an exercise's requirements. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type GradeSettings, placeOf } from "@workbook/judge";
 import { demonstrationFolder, homeOf, isFile } from "@workbook/sandbox";
+import { readSource } from "@workbook/sandbox/target";
 import { exerciseIds, readExercise } from "../exercise.ts";
 
 /** The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the demonstrations that are asked. */
@@ -38,11 +39,11 @@ export function isCourseFile(root: string, file: string): boolean {
   const { exercise, visibility } = placeOf(file);
   if (visibility === "hidden" || basename(file) === "visible.test.ts") return true;
   const ids = readExercise(root, exercise).steps?.flatMap(({ requirements }) => Object.keys(requirements));
-  const text = readFileSync(file, "utf8");
+  const text = readSource(file);
   if (!ids) return /\bpoints:\s*[1-9]/.test(text);
   // A learner may have begun with a copy of a visible requirement.
   const visible = testsIn(dirname(file)).filter((other) => basename(other) === "visible.test.ts");
-  const known = visible.map((other) => readFileSync(other, "utf8")).join();
+  const known = visible.map((other) => readSource(other)).join();
   return ids.some((id) => statesRequirement(text, id) && !statesRequirement(known, id));
 }
 
@@ -65,15 +66,21 @@ const ofATest = /\bexpect\s*\.\s*(soft|poll|assertions|hasAssertions|addSnapshot
 export function needsVitest(file: string): boolean {
   const files = new Set([file]);
   for (const path of files) {
-    const text = readFileSync(path, "utf8");
+    const text = readSource(path);
     if (usesATest(text)) return true;
     for (const [, name = ""] of text.matchAll(/\b(?:from|import)\s*["'](\.\/[^"']+)["']/g)) {
       const stem = join(dirname(path), name);
-      const helper = [stem, `${stem.replace(/\.js$/, "")}.ts`, `${stem}.js`].find(isFile);
+      const helper = [stem, `${stem.replace(/\.js$/, "")}.ts`, `${stem}.js`, join(stem, "index.ts")].find(isFile);
       if (helper !== undefined) files.add(helper);
     }
   }
   return false;
+}
+
+/** True if a file has only plain Vitest tests, such as `describe` and `it`, and states no requirement. */
+export function isPlainTest(file: string): boolean {
+  const text = readSource(file);
+  return usesATest(text) && !/\brequirement\(/.test(text);
 }
 
 function usesATest(text: string): boolean {

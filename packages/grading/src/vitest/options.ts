@@ -2,6 +2,7 @@
 import { join, relative, sep } from "node:path";
 import type { GradeSettings } from "@workbook/judge";
 import { demonstrationFolder, homeOf, submissionStubs, workFolder } from "@workbook/sandbox";
+import { isFile, readSource } from "@workbook/sandbox/target";
 import type { InlineConfig, TestSequencer, TestSpecification, VitestPluginContext } from "vitest/node";
 import { buildPackages, cacheFolder, packageOf } from "../run/builds.ts";
 
@@ -70,7 +71,21 @@ export function gradePlugins(settings: GradeSettings) {
     workFolder(root, id),
     ...(targets[id] ?? []).flatMap(({ target: { dir } }) => dir ?? []),
   ];
-  return [submissionStubs(folders), nativePackages(root)];
+  return [learnerFiles(submissionStubs(folders)), nativePackages(root)];
+}
+
+/** The files that learners write: their code, and their own tests. */
+const learnerFile = /[\\/]exercises[\\/][^\\/]+[\\/](src|test)[\\/](?!.*node_modules)[^?]+\.m?[jt]s$/;
+
+/** Makes an exception from the stubs for learners' own tests, which import the real code. Their files may be saved as UTF-16. */
+function learnerFiles(stubs: ReturnType<typeof submissionStubs>): typeof stubs {
+  return {
+    ...stubs,
+    resolveId: (source, importer = "") => (learnerFile.test(importer) ? undefined : stubs.resolveId(source, importer)),
+    load(id) {
+      return stubs.load.call(this, id) ?? (learnerFile.test(id) && isFile(id) ? readSource(id) : undefined);
+    },
+  };
 }
 
 /** The builds in progress, by the course's folder. */

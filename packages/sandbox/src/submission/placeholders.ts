@@ -2,11 +2,11 @@
  * Keeps learner code out of the process that judges it: there, an import of `#submission/…` finds placeholders of the
  * names that are imported, and nothing behind them.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Program, parse } from "acorn";
 import { type Plugin, transformSync } from "esbuild";
-import { isFolder, sourcesIn } from "./target.ts";
+import { isFolder, readSource, sourcesIn } from "./target.ts";
 
 /** A plugin of esbuild that resolves a submission's files to placeholders of the names that are imported from them. */
 export function placeholders(): Plugin {
@@ -81,7 +81,7 @@ function givenFiles(exercise: string): string[] {
 
 /** The names that a file imports as values from a module. Types are erased first. */
 function importedNames(file: string, source: string): string[] {
-  const text = readFileSync(file, "utf8");
+  const text = readSource(file);
   if (!text.includes(source)) return [];
   const names: string[] = [];
   for (const statement of programOf(file, text).body) {

@@ -103,7 +103,7 @@ async function useCommandsOf({ tools }: User, course: string): Promise<readonly 
   await update.ended;
   const help = tools.run(course, "npx", "workbook", "--help");
   await help.ended;
-  const offersAll = /^ {2}check /m.test(help.said) && !/^ {2}(new|handout|collect) /m.test(help.said);
+  const offersAll = /^ {2}npm run check /m.test(help.said) && !/^ {2}np\w \w+ (new|handout|collect) /m.test(help.said);
   return [
     {
       name: "an update there does not claim to know the newest version",

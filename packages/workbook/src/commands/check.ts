@@ -13,7 +13,7 @@ export function checkCommand(): Command {
     .description(
       "Check the types of your code. A grade runs code whose types do not fit, too. The first check installs the compiler.",
     )
-    .argument("<NN...>", "the exercises' numbers")
+    .argument("[NN...]", "the exercises' numbers; all when none is given")
     .addOption(new Option("--types", "types only: a clone of the workbook checks more").hideHelp())
     .action(check);
 }

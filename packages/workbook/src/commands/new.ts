@@ -57,6 +57,7 @@ function exercise(id: string): File[] {
       manifest(`@workbook/${id}`, { "#submission/*": "./src/*", "#given/*": "./given/*" }, exerciseScripts(id), given),
     ],
     [at("tsconfig.json"), tsconfig(["given", "src", "test", "grading"])],
+    [at("vitest.config.ts"), vitestConfig],
     [at("exercise.json"), description(id)],
     [at("hints.json"), hints(id)],
     [at("README.md"), lesson(id)],
@@ -89,8 +90,16 @@ const given = { "./given/*": "./given/*", "./starter/*": "./starter/*" };
 
 const exerciseScripts = (id: string) => ({
   test: "vitest run",
+  dev: "vitest",
+  typecheck: "tsc -p .",
   grade: `run-source ../../packages/workbook/src/main.ts grade ${id.slice(0, 2)}`,
 });
+
+const vitestConfig = `/** Makes this exercise a Vitest project: \`npm test\` here runs its requirements against \`src/\`. */
+import { defineExercise } from "@workbook/workbook/vitest";
+
+export default defineExercise(import.meta.url);
+`;
 
 const questions = `# Questions for students
 

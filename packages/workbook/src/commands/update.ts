@@ -55,6 +55,12 @@ async function update({ from, to, dryRun: isTrial = false, installed = false }: 
   const told = isInstalled
     ? await updateInstalled(installed ? undefined : (from ?? originOf(home)), isTrial)
     : await updateFolder(target, from, isTrial);
+  // npm links new exercises and notes them in the lock file, which `npm ci` insists on.
+  if (installed)
+    await npm(home, ["install", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"], {
+      doing: "Linking the exercises",
+      advice: "The new version is installed. To finish, type: npm install",
+    });
   // With a new package, the check that precedes every command has told what is new.
   if (told === undefined)
     return void process.stdout.write(installed ? "The new version is installed.\n" : nothingNew(from));

@@ -11,14 +11,30 @@ export const packageName = "distributed-transactions-workbook";
 
 /** The commands of the folder, which the workbook's messages name. */
 const commands: readonly string[] = [
-  ...["start", "grade", "check", "hint", "replay", "status", "diff", "reset", "pack", "update", "doctor"],
+  ...["start", "grade", "check", "hint", "replay", "status", "diff", "reset", "pack", "update", "doctor", "help"],
   ...["cluster", "hunt", "postgres", "postgres-2pc"],
 ];
 
 /** The same as scripts for the folder's `package.json`. */
-export const scripts: Readonly<Record<string, string>> = Object.fromEntries(
-  commands.map((command) => [command, `workbook ${command}`]),
-);
+export const scripts: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(commands.map((command) => [command, `workbook ${command}`])),
+  test: "vitest run",
+  dev: "workbook start",
+  typecheck: "workbook check",
+  build: "workbook check",
+};
+
+/** Each exercise is a workspace, so that `npm test -w` finds it, and so that it can import the given files of another one. */
+export const workspaces: readonly string[] = ["exercises/*"];
+
+/** The module that `vitest.config.ts` files import, as the installed package has it. */
+const vitestEntry = `${packageName}/packages/workbook/src/vitest/index.js`;
+
+const courseConfig = `/** Each exercise is a Vitest project: \`npm test -- 01\` tests your code of exercise 01. */
+import { defineCourse } from "${vitestEntry}";
+
+export default defineCourse();
+`;
 
 /** The parts of a task in the learner's folder. `src/` is made from the starter. */
 const partOfTask = /^exercises\/[^/]+\/((README\.md|tsconfig\.json)$|(pictures|given|test|src)\/)/;
@@ -32,7 +48,10 @@ const rewritten: readonly (readonly [path: RegExp, rewrite: (text: string, path:
   [/^\.ignore$/, (text) => text],
   [/^tsconfig\.base\.json$/, typeSettings],
   [/^\.vscode\/launch\.json$/, (text) => text.replaceAll("/packages/", `/node_modules/${packageName}/packages/`)],
+  [/^\.vscode\/(extensions|settings)\.json$/, (text) => text],
+  [/^vitest\.config\.ts$/, () => courseConfig],
   [/^exercises\/[^/]+\/package\.json$/, taskManifest],
+  [/^exercises\/[^/]+\/vitest\.config\.ts$/, (text) => text.replace("@workbook/workbook/vitest", vitestEntry)],
 ];
 
 /** The files for a learner's folder, of all files of a course. */
@@ -46,7 +65,7 @@ export function learnerFiles(course: Files): Files {
 }
 
 /** A row of a table of commands, with the command's name. */
-const commandRow = /^\| `npm run (?<name>[\w-]+).*\|$/;
+const commandRow = /^\| `npm (?:run |(?=test))(?<name>[\w-]+).*\|$/;
 /** A row of a table of pages, with the page's path. */
 const pageRow = /^\| \[[^\]]+\]\((?<name>[^)]+)\).*\|$/;
 
@@ -70,7 +89,7 @@ function folderReadme(course: string): string {
 
 | command | does |
 | --- | --- |
-${rows(commandRow, (name) => commands.includes(name))}
+${rows(commandRow, (name) => name in scripts)}
 
 Each command explains itself with \`--help\`. Your progress is kept in \`.workbook/progress.json\`, and nowhere else.
 
@@ -97,14 +116,15 @@ function taskManifest(text: string, path: string): string {
     const program = /^run-source \.\.\/\.\.\/packages(\/.*)$/.exec(script)?.[1];
     return program ? [[command, `node ${installed}/launcher/run.cjs ${installed}${program}`]] : [];
   });
-  const grade = `workbook grade ${path.split("/")[1]!.slice(0, 2)}`;
+  const number = path.split("/")[1]!.slice(0, 2);
+  const usual = { test: "vitest run", dev: "vitest", typecheck: `workbook check ${number}` };
   return toText({
     name,
     private: true,
     description,
     type,
     imports,
-    scripts: { ...Object.fromEntries(programs), grade },
+    scripts: { ...usual, ...Object.fromEntries(programs), grade: `workbook grade ${number}` },
   });
 }
 
@@ -147,6 +167,7 @@ export function writeLearnerFolder(
     name,
     private: true,
     type: "module",
+    workspaces,
     scripts,
     dependencies: { [packageName]: dependency },
     ...(origin === undefined ? {} : { workbook: { origin } }),

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { homeOf, versionOf } from "@workbook/grading/course";
-import { learnerFiles, scripts, toText } from "../init/learner-files.ts";
+import { learnerFiles, scripts, toText, workspaces } from "../init/learner-files.ts";
 import { writeWhole } from "../whole-file.ts";
 import { type Files, filesBelow, treeOf } from "./files.ts";
 import { hasInstalledVersion, installedAt } from "./is-ready.ts";
@@ -32,11 +32,18 @@ export function followInstalled(root: string): string | undefined {
   return undefined;
 }
 
-/** Adds the commands that are new in this version. The rest of the folder's `package.json` belongs to the learner and to npm. */
+/** Adds the commands that are new in this version, and the workspaces. The rest of the folder's `package.json` belongs to the learner and to npm. */
 function addCommands(home: string): void {
   const file = join(home, "package.json");
-  const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts?: Readonly<Record<string, string>> };
-  writeWhole(file, toText({ ...manifest, scripts: { ...scripts, ...manifest.scripts } }));
+  const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts?: object; workspaces?: unknown };
+  writeWhole(
+    file,
+    toText({
+      ...manifest,
+      workspaces: manifest.workspaces ?? workspaces,
+      scripts: { ...scripts, ...manifest.scripts },
+    }),
+  );
 }
 
 function installedVersion(root: string) {

@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { taughtBy } from "@workbook/grading/course";
 import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feedback";
+import { inReportOrder } from "@workbook/grading/run";
 import type { Reporter, SerializedError, TestModule, TestRunEndReason, Vitest } from "vitest/node";
 import { noteGrade } from "../desk/progress.ts";
 import { elsewhereText } from "../grade-text.ts";
@@ -60,7 +61,7 @@ export function tallyScores(modules: readonly TestModule[]): Score[] {
   return [...exercises].sort().flatMap((exercise) => {
     const own = modules.filter((module) => findExercise(module) === exercise && isCourseFile(root, module.moduleId));
     const results = own.flatMap(({ children }) => [...children.allTests()].map((test) => test.meta().requirement));
-    const records = results.flatMap((record) => (record && record.outOf > 0 ? record : []));
+    const records = inReportOrder(results.flatMap((record) => (record && record.outOf > 0 ? record : [])));
     if (!records[0]) return [];
     const suites = own.flatMap((module) => [module, ...module.children.allSuites()]);
     const isWhole =
