@@ -25,8 +25,10 @@ export async function serveBanner(vitest: Vitest, request: IncomingMessage, resp
   const query = new URL(request.url!, "http://localhost").searchParams;
   const [fileId, testId] = [query.get("file"), query.get("test")];
   const modules = vitest.state.getTestModules();
-  const module = modules.find(({ id }) => id === fileId);
-  if (fileId && !module) await startFile(vitest, fileId);
+  const listed = modules.find(({ id }) => id === fileId);
+  const isWaiting = listed ? listed.state() === "skipped" && listed.children.size === 0 : vitest.config.standalone;
+  if (fileId && isWaiting) await startFile(vitest, fileId);
+  const module = isWaiting ? undefined : listed;
   const test = module && [...module.children.allTests()].find(({ id }) => id === testId);
   const banner = !fileId ? describeCourse(modules) : test ? describeTest(test) : describeFile(module);
   const lines = banner.lines.map((line) => stripVTControlCharacters(line).trim());
@@ -35,8 +37,7 @@ export async function serveBanner(vitest: Vitest, request: IncomingMessage, resp
 }
 
 async function startFile(vitest: Vitest, id: string): Promise<void> {
-  // Without `standalone`, Vitest runs every file by itself.
-  if (!vitest.config.standalone || starting.has(id)) return;
+  if (starting.has(id)) return;
   starting.add(id);
   const files = (await vitest.globTestSpecifications()).filter(({ taskId }) => taskId === id);
   const run = files.length > 0 ? vitest.rerunTestSpecifications(files) : Promise.resolve();

@@ -45,6 +45,14 @@ new MutationObserver(() => {
   if (panel && panel.firstChild !== banner) panel.prepend(banner);
   if (query() !== shownFor) refresh();
 }).observe(document.body, { childList: true, subtree: true, characterData: true });
+// A click on a file's name only folds it. People expect its report, which the UI keeps behind a small button.
+document.addEventListener("click", (event) => {
+  const row = event.target.closest("button") ? null : event.target.closest("[data-testid=explorer-item]");
+  const details = /\\.(test|spec)\\./.test(row?.textContent) && row.querySelector("[data-testid=btn-open-details]");
+  if (!details) return;
+  event.stopPropagation();
+  details.click();
+}, { capture: true });
 setInterval(refresh, 500);
 </script>`;
 

@@ -2,7 +2,7 @@
 import { PassThrough } from "node:stream";
 import type { GradeSettings } from "@workbook/grading";
 import { keepCtrlC } from "@workbook/grading/run";
-import { createVitest } from "vitest/node";
+import { createVitest, type Vitest } from "vitest/node";
 import { pollUnwatched } from "../poll-unwatched.ts";
 import { onFreePort, uiPorts } from "../ports.ts";
 import { print } from "../print.ts";
@@ -40,7 +40,6 @@ async function startUiAt(port: number, settings: GradeSettings, waits: boolean):
       ...test,
       config: false,
       watch: true,
-      standalone: waits,
       ui: true,
       uiBase: base,
       open: false,
@@ -53,7 +52,7 @@ async function startUiAt(port: number, settings: GradeSettings, waits: boolean):
   );
   const url = origin + base;
   // The page shows the results as they come, and also what goes wrong.
-  if (waits) await vitest.standalone();
+  if (waits) await listWithoutRunning(vitest);
   else vitest.start().catch(() => {});
   const run = async (exercise: string) => {
     const files = await vitest.globTestSpecifications();
@@ -61,6 +60,14 @@ async function startUiAt(port: number, settings: GradeSettings, waits: boolean):
     return first ? `${url}#/?file=${first.taskId}` : url;
   };
   return { url, run, close: () => vitest.close() };
+}
+
+/** Lists all test files as skipped. Vitest's option `standalone` would do that too, but its page forgets all results on a reload. */
+async function listWithoutRunning(vitest: Vitest): Promise<void> {
+  await vitest.standalone();
+  const files = (await vitest.globTestSpecifications()).map(({ moduleId }) => moduleId);
+  vitest.state.clearFiles(vitest.getRootProject(), files);
+  for (const file of [...vitest.state.filesMap.values()].flat()) Object.assign(file, { local: false, mode: "skip" });
 }
 
 /** Shows the requirements of a grade in the UI, until the command is told to stop. */
