@@ -16,9 +16,6 @@ export function gradeTestOptions(settings: GradeSettings): InlineConfig {
     include: [...includes(settings), ...demonstrationsIn(settings)],
     // An installed course has its hidden requirements in `node_modules`, which vitest would leave out.
     exclude: [],
-    // A requirement may not fail for slowness: budgets are counted in states and steps.
-    testTimeout: 0,
-    hookTimeout: 0,
     teardownTimeout: 10_000,
     fileParallelism: false,
     sequence: { sequencer: VisibleFirst },

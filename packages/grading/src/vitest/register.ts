@@ -112,7 +112,9 @@ function skipUnlessDecided({}, suite: Readonly<RunnerTestSuite>): void {
 /** Makes a test for each target that the requirement is to grade. */
 function defineTests({ stated, file }: Declared): void {
   const claims = claimsOf(stated, placeOf(file), inject("grade"));
-  for (const claim of claims) test(nameTest(claim), (context) => judgeAsTest(claim, stated.body, context));
+  // A requirement must not fail because the machine is slow: its budgets are counted in states and steps.
+  for (const claim of claims)
+    test(nameTest(claim), { timeout: 0 }, (context) => judgeAsTest(claim, stated.body, context));
   // A skipped test keeps the requirement in lists of tests. It leaves no record, so no grade counts it.
   if (claims.length === 0 && !stated.demonstrates) test.skip(`${stated.options.id}: ${stated.title}`, () => {});
 }

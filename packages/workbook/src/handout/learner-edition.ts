@@ -16,7 +16,7 @@ const keptBack = [
   /^packages\/(?!harness\/)[^/]+\/test\//,
   /^packages\/harness\/test\/protocols\//,
   /^packages\/tools\/src\/(bench|first-use|pictures|protocol-costs)\//,
-  /^\.ci\//,
+  /^\.ci\/|^\.github\/workflows\/(gate|release-checks)\.yml$/,
   // These pages speak of solutions throughout.
   /^(docs\/HACKING|packages\/tools\/README)\.md$/,
   ...instructorsOnly,

@@ -93,7 +93,10 @@ export function advise(score: Score): string[] {
   if (failedToLoad(open)) return [`Your code doesn't load: ${open.message}`];
   const todo = records.find(({ status }) => status === "not-started");
   const step = taughtBy(root, exercise, open.id)?.step;
-  return [...(step ? [step] : []), ...(todo ? [`To do: ${describeTodo(root, todo, target)}`] : [])];
+  return [
+    ...(step ? [`You are at ${step.replace(/^Step/, "step")}`] : []),
+    ...(todo ? [`To do: ${describeTodo(root, todo, target)}`] : []),
+  ];
 }
 
 function isOwnWork({ target }: Score): boolean {

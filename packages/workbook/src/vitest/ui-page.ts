@@ -13,8 +13,8 @@ ${greenBox} { display: none; }
 [role=note] a[style*="max-width"] { max-width: 100% !important; }
 [role=note] { overflow-wrap: anywhere; }
 html:not(.dark) [role=note] * { color: #6b4e00; }
-[data-testid=task-error] pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
-.dark [data-testid=task-error] pre { color: #dcdcdc; }
+.task-error pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
+.dark .task-error pre { color: #dcdcdc; }
 #workbook-banner { margin: 0.5rem; padding: 0.6rem 1rem; border-radius: 4px; font-size: 0.875rem; white-space: pre-line; background: #8882; }
 #workbook-banner::first-line { font-size: 1.05rem; font-weight: 600; }
 #workbook-banner.passed { background: #22c55e26; }
