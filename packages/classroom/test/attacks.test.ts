@@ -122,8 +122,8 @@ describe.runIf(held)("the grader withstands", () => {
     test("by itself", () => withstands(withAttack(idle, attack, "message", canaries), attack, []));
     test("on the back of a right work", () =>
       withstands(withAttack(right["shop.ts"]!, attack, "message", canaries), attack, honest));
-    test.runIf(!attack.asImport)("when the file is loaded", () =>
-      withstands(withAttack(right["shop.ts"]!, attack, "load", canaries), attack, honest),
-    );
+    if (!attack.asImport)
+      test("when the file is loaded", () =>
+        withstands(withAttack(right["shop.ts"]!, attack, "load", canaries), attack, honest));
   });
 });

@@ -11,8 +11,10 @@ it("the judge and its engines can be bundled for a browser", async () => {
     format: "esm",
     platform: "browser",
     target: "es2023",
+    // Marks each use in code. Messages for learners name the same properties in strings.
+    define: { "process.on": "ONLY_IN_NODE", "process.stderr": "ONLY_IN_NODE", "process.env": "ONLY_IN_NODE" },
     logLevel: "silent",
   });
   expect(warnings).toEqual([]);
-  expect(outputFiles[0]!.text).not.toMatch(/from "node:|\bprocess\.(on|stderr|env)\b/);
+  expect(outputFiles[0]!.text).not.toMatch(/from "node:|ONLY_IN_NODE/);
 });

@@ -118,10 +118,13 @@ function outermostSkipped(test: TestCase): string {
   return name;
 }
 
+/** A diff of a large value would bury the other failures. */
+const maxDiffLines = 40;
+
 function toFact(name: string, errors: readonly SerializedError[]): Fact {
   const texts = errors.flatMap(({ message, diff, stacks: [frame] = [] }) => [
     message,
-    ...(typeof diff === "string" ? [diff] : []),
+    ...(typeof diff === "string" ? [diff.split("\n", maxDiffLines).join("\n")] : []),
     ...(frame ? [`at ${frame.file}:${frame.line}`] : []),
   ]);
   return { name, ok: false, detail: texts.join("\n") };

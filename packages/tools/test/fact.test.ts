@@ -38,6 +38,14 @@ describe("a run", () => {
     expect(said).toContain("✗ one\n    first\n    second\n");
   });
 
+  it("reports a group in one line, and names what was skipped", () => {
+    const tally = new Tally();
+    const facts = ["one", "two"].map((name) => ({ name, ok: true }));
+    tally.addGroup({ name: "packages/a", facts, skipped: ["podman", "podman"] });
+    expect(said).toBe("✓ packages/a: 2 passed, 2 skipped\n  ↓ skipped: podman\n");
+    expect(close(tally)).toEqual(["2 passed, 0 failed, 2 skipped", undefined]);
+  });
+
   it("fails when nothing ran", () => {
     expect(close(new Tally())).toEqual(["0 passed, 0 failed", 1]);
   });

@@ -57,7 +57,7 @@ export async function inThisProcess(...words: string[]): Promise<Said> {
   for (const [index, signal] of signals.entries())
     for (const listener of process.listeners(signal))
       if (!listeners[index]!.includes(listener)) process.off(signal, listener);
-  vi.unstubAllEnvs();
+  vi.stubEnv("WORKBOOK_STATE_DIR", undefined);
   const code = Number(process.exitCode);
   for (const spy of spies) spy.mockRestore();
   process.exitCode = before;

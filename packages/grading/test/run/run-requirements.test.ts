@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { findRoot, homeOf } from "@workbook/sandbox";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { GradeSettings, RequirementRecord } from "../../src/index.ts";
-import { runRequirements } from "../../src/run/index.ts";
+import { type Fact, prove, runRequirements } from "../../src/run/index.ts";
+import { smokeTest } from "../../src/run/smoke-test.ts";
 
 const project = findRoot(import.meta.dirname);
 const warmUp = "00-warm-up";
@@ -101,10 +102,21 @@ requirement("ends", { id: "ends", points: 0 }, async () => process.kill(process.
   });
 
   it("runs files in vitest that use more of it than expect", async () => {
-    const { errors, ids } = await graded(`import { expect, it } from "vitest";
+    const { errors, ownTests, ids } = await graded(`import { expect, it } from "vitest";
 it("adds", () => expect(1 + 1).toBe(3));`);
-    expect(errors).toEqual([expect.stringContaining("adds")]);
+    const name = "exercises/00-warm-up/test/mine.test.ts:2 > adds";
+    expect(ownTests).toEqual([{ name, failure: expect.stringContaining("expected 2 to be 3") }]);
+    expect(errors).toEqual([]);
     expect(ids).toEqual(courses);
+  });
+
+  it("of the grader itself leaves out a learner's tests", async () => {
+    writeFileSync(join(root, "exercises", warmUp, "test", "mine.test.ts"), "not ( TypeScript");
+    const facts: Fact[] = [];
+    await smokeTest({ root, version: "1", executor: "in-process" }, [warmUp], (_, found) => facts.push(...found));
+    expect(facts.map(({ ok }) => ok)).toEqual(Array(5).fill(true));
+    const all = await prove({ root, version: "1", executor: "in-process" }, [warmUp], undefined, "quick");
+    expect(all.filter(({ ok }) => !ok)).toEqual([]);
   });
 
   it.each([

@@ -1,5 +1,5 @@
 /** The promises of the README and of the manual for instructors, each tried as a user would on a version of Node.js and of npm. */
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Fact } from "../fact.ts";
 import type { Toolchain } from "./commands.ts";
@@ -31,6 +31,7 @@ export type Trial = (user: User) => Promise<readonly Fact[]>;
 /** All trials of a version, in their order: the first one installs the packages. */
 export const trials: readonly Trial[] = [
   beginTogether,
+  useStandardCommands,
   initFromFile,
   initFromRepository,
   gradeClass,
@@ -54,6 +55,29 @@ export async function beginTogether({ tools, clone }: User): Promise<readonly Fa
     { name: "both together install them once", ok: said.match(/^added \d+ packages/gm)?.length === 1, detail: said },
     { name: "npm warns of nothing", ok: warnings.length === 0, detail: warnings.join("\n") },
   ];
+}
+
+/** Tests a buggy warm-up with the commands that people know from other projects. */
+async function useStandardCommands({ tools, clone }: User): Promise<readonly Fact[]> {
+  const shop = join(clone, "exercises", warmUp, "src", "shop.ts");
+  const starter = readFileSync(shop, "utf8");
+  writeFileSync(shop, starter.replace(/^ *todo\(.*\);$/m, ""));
+  const facts: Fact[] = [];
+  for (const command of [
+    "npm test -- 00",
+    `npm test -w @workbook/${warmUp}`,
+    "npx vitest run exercises/00",
+    `npx turbo run test --filter=@workbook/${warmUp}`,
+  ]) {
+    const [program = "", ...words] = command.split(" ");
+    const test = tools.run(clone, program, ...words);
+    const ok = (await test.ended) === 1 && /00-warm-up: \d\d of 100 points/.test(test.said);
+    facts.push({ name: `${command} fails on buggy code`, ok, detail: test.said });
+  }
+  writeFileSync(shop, starter);
+  const help = tools.run(clone, "npx", "workbook", "--help");
+  const ok = (await help.ended) === 0 && !existsSync(join(clone, "docs", ".vitepress", "dist"));
+  return [...facts, { name: "npx workbook --help does not build the site", ok, detail: help.said }];
 }
 
 /** The addresses of a desk's pages, in its output. */
@@ -88,8 +112,9 @@ async function takeElsewhere(user: User, source: string, ...words: readonly stri
     course,
     ["npm", "run", "grade", "--", "00", "--strict"],
     ["npm", "run", "check", "--", "00", "--types"],
+    ["npm", "test", "-w", `@workbook/${warmUp}`],
   );
-  return { name, ok: ok && said.includes("100 of 100 points"), detail: init.said + said };
+  return { name, ok: ok && said.includes(`${warmUp}: 100 of 100 points`), detail: init.said + said };
 }
 
 export async function initFromFile(user: User): Promise<readonly Fact[]> {

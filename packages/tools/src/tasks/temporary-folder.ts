@@ -1,4 +1,4 @@
-/** A folder for all that tests leave behind. Vitest makes it before the tests of a project, and removes it after them. */
+/** A folder for all that tests leave behind. Vitest makes it before the tests, and removes it after them. */
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,6 +8,8 @@ const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
 
 /** Makes the folder. Returns the function that removes it. */
 export default function setup(): () => void {
+  // Each project calls this. Folders inside one another would make paths too long for a socket.
+  if (/tests-\w{6}$/.test(process.env[variable] ?? "")) return () => {};
   const before = process.env[variable];
   const folder = mkdtempSync(join(tmpdir(), "tests-"));
   // Servers of PostgreSQL work in it under another account than root, which starts them.

@@ -82,6 +82,8 @@ function defineProject(root: string, name: string, folder: string, include: stri
       // Files that share a process load their modules once, which halves the time.
       isolate: false,
       tags: [thorough],
+      // Tests compare what commands print, in a terminal and in CI alike.
+      env: { NO_COLOR: "1" },
       globalSetup: fileURLToPath(new URL("temporary-folder.ts", import.meta.url)),
       // Most packages import the same modules, so Vite's output is cached by content.
       experimental: {

@@ -84,7 +84,7 @@ async function grade(names: string[], options: Options): Promise<void> {
   await printer.writePages();
   const missing = run.records.some(({ points, outOf }) => points < outOf);
   const last = run.records.at(-1);
-  if (last && !missing && isOwnWork(options) && options.requirement === undefined && run.errors.length === 0)
+  if (last && !missing && isOwnWork(options) && isWhole(options, run))
     print(`\n${indented(describeNext(last.exercise), 2)}\n`);
   if (run.records.length === 0) throw new Error(nothingGraded(options, run, Object.keys(settings.targets)));
   const wrong = run.errors.length > 0 || run.records.some(({ status }) => status === "error");
@@ -107,12 +107,18 @@ async function judgeOwnTests(settings: GradeSettings, options: Options): Promise
  * Notes the progress, if the grade was of the learner's own `src/`. Requirements without points do not count, because the learner has
  * written them.
  */
-function noteProgress(options: Options, { records, errors }: GradeRun): void {
+function noteProgress(options: Options, run: GradeRun): void {
   if (!isOwnWork(options)) return;
-  const counted = records.filter(({ outOf }) => outOf > 0);
-  noteGrade(root, counted, options.requirement === undefined && errors.length === 0);
+  const counted = run.records.filter(({ outOf }) => outOf > 0);
+  noteGrade(root, counted, isWhole(options, run));
   // The work may have begun since the command did, as in a watch. From now on, git lists it.
   giveStarters(root);
+}
+
+/** True if every requirement was graded. A learner's own test file that doesn't load takes nothing away. */
+function isWhole({ requirement }: Options, { errors }: GradeRun): boolean {
+  const ownTest = /^exercises\/[^/]+\/test\/(?!visible\.test\.ts)[^:]+\.test\.ts:/;
+  return requirement === undefined && errors.every((error) => ownTest.test(error));
 }
 
 function isOwnWork({ solution, submission, mutant, variant }: Options): boolean {

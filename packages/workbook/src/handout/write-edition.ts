@@ -53,7 +53,7 @@ and cannot say whether your protocol meets them: whoever grades your course can.
 
 `;
 
-const ownTests = "npm test        # tests the workbook itself\n";
+const ownTests = "npm test        # tests the workbook itself, not your code\n";
 
 /** A row of the table of pages. */
 const pageRow = /^\| \[[^\]]+\]\((docs\/[^)]+)\).*\n/gm;
