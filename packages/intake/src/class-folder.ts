@@ -33,6 +33,8 @@ export function classFolder(dir: string) {
     overrides: join(dir, "overrides.jsonl"),
     /** An instructor's comments on misconceptions. */
     comments: join(dir, "comments.json"),
+    /** Notes on single grades: comments, hand-in times, and changes. */
+    notes: join(dir, "notes.json"),
     /** The report's pages. */
     report: join(dir, "report"),
     /** Files for other systems. */

@@ -11,7 +11,7 @@ import { isPlaced, momentAt, momentIn } from "./read/moment.ts";
 import { numberIn, settingsObject, tasksByName } from "./read/settings.ts";
 import { idIn, isSameId } from "./read/student-id.ts";
 import { exerciseOf, isTests, taskNamed } from "./read/task-name.ts";
-import { type Tell, tellOnTerminal } from "./read/text.ts";
+import { type Tell, tellOnce } from "./read/text.ts";
 import { lettersOf } from "./read/words.ts";
 import { isInRoster, listedIn, named } from "./roster.ts";
 
@@ -105,7 +105,7 @@ export type ClassSettings = z.infer<typeof classSettingsSchema>;
  * @param tell receives a sentence for each doubt about a file that can be read
  * @throws Error when the file is missing or wrong; the message names the place
  */
-export function readClassSettings(file: string, tell: Tell = tellOnTerminal): ClassSettings {
+export function readClassSettings(file: string, tell: Tell = tellOnce): ClassSettings {
   const written = readWritten(file, writtenSchema, tell);
   const doubt = (sentence: string) => tell(`${file}: ${sentence}`);
   for (const sentence of doubtsIn(written)) doubt(sentence);
@@ -146,6 +146,14 @@ export function zoneOf({ timeZone, tasks }: ClassSettings): string {
   const here = zoneHere();
   const written = Object.values(tasks).flatMap(({ due }) => (due === undefined ? [] : offsetIn(due, here)));
   return timeZone ?? written[0] ?? here;
+}
+
+/**
+ * Parses a date and a time by the class's clock.
+ * @throws Error when the text is no date
+ */
+export function parseClassTime(text: string, settings: ClassSettings): string {
+  return momentAt(momentIn(text), zoneOf(settings));
 }
 
 /** A task's settings with deadlines that name their offsets from UTC. */

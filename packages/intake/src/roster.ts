@@ -6,9 +6,9 @@ import { z } from "zod";
 import { classFolder } from "./class-folder.ts";
 import { grouped, unique } from "./lists.ts";
 import { isCanvas, type ListedStudent, studentsIn } from "./read/class-list.ts";
-import { damageOf, idIn, isParticipant, repair } from "./read/student-id.ts";
+import { damageOf, idIn, isParticipant, isSameId, repair } from "./read/student-id.ts";
 import { type ClassList, findHeader, lineEnd, tablesIn, titleOf } from "./read/table.ts";
-import { encoded, readMarkedText, readText, type Tell, tellOnTerminal } from "./read/text.ts";
+import { encoded, readMarkedText, readText, type Tell, tellOnce } from "./read/text.ts";
 import { wordsOf } from "./read/words.ts";
 import { namesAt } from "./write-whole.ts";
 
@@ -46,7 +46,7 @@ export interface KnownStudent extends Student {
  * @param tell receives a sentence for each doubt about a file that can be read
  * @throws Error that names each bad row with its line
  */
-export function readRoster(file: string, tell: Tell = tellOnTerminal): Student[] {
+export function readRoster(file: string, tell: Tell = tellOnce): Student[] {
   const doubt = (sentence: string) => tell(`${file}: ${sentence}`);
   const { list, all, listed, used } = rowsIn(file, readText(file, tell), doubt);
   for (const { lines, name, gone } of all.filter(({ gone }) => gone))
@@ -103,9 +103,18 @@ function rowsIn(file: string, text: string, tell?: Tell) {
   if (text.trim() === "") throw new Error(`${file} is empty; save the class list again`);
   if (/^[[\s]*\{\s*"/.test(text)) throw new Error(`${file} is JSON, and no table; save the class list as CSV`);
   const list = named(file, () => findHeader(tablesIn(text)));
-  const [all, used] = [named(file, () => studentsIn(list, tell)), idsInUse(file)];
+  const [all, used] = [withDomains(named(file, () => studentsIn(list, tell))), idsInUse(file)];
   const present = all.filter(({ gone }) => !gone);
   return { list, all, used, listed: withUsedIds(present, used) };
+}
+
+/** Keeps the domain in the ids of students whose addresses have the same local part: `lee-example.org`. */
+function withDomains(listed: readonly ListedStudent[]): ListedStudent[] {
+  const byId = grouped(listed, ({ id }) => idIn(id).toLowerCase());
+  return listed.map((one) => {
+    const isShared = byId.get(idIn(one.id).toLowerCase())!.some(({ id }) => !isSameId(id, one.id));
+    return isShared ? { ...one, id: one.id.replace(/^.+@(.+)$/, (all, domain) => `${idIn(all)}-${domain}`) } : one;
+  });
 }
 
 /** The ids by which the class knows students already, each with the name in the table of grades. They name its folders. */
@@ -129,7 +138,9 @@ function withUsedIds(listed: readonly ListedStudent[], used: ReadonlyMap<string,
   return listed.map((one) => {
     if (used.has(idIn(one.id))) return one;
     const isOwn = (id: string) => used.has(id) && !now.has(id) && isSameName(used.get(id) || one.name, one.name);
-    const own = unique([...one.logins, ...(one.handles ?? []), one.email].map(idIn).filter(isOwn));
+    // Moodle numbers the participants of each assignment anew, so only the name connects them.
+    const numbered = isParticipant(one.id) ? [...used.keys()].filter((id) => isParticipant(id) && used.get(id)) : [];
+    const own = unique([...one.logins, ...(one.handles ?? []), one.email, ...numbered].map(idIn).filter(isOwn));
     return own.length === 1 ? { ...one, id: own[0]! } : one;
   });
 }

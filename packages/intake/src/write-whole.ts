@@ -12,7 +12,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { basename, dirname, join, posix } from "node:path";
 import { replaceFile } from "@workbook/launcher";
 
 /** By the system's name for the fault: the fault, and the way out. */
@@ -43,10 +43,12 @@ export function writeData(file: string, data: unknown): void {
 }
 
 /**
- * Replaces a folder's files at once: a reader finds either the old files or the new ones.
+ * Replaces a folder's files, so that a reader never finds a part of them. No portable call swaps two folders, so the old one is renamed
+ * first. If the process dies between the two renames, the old files stay in `.old-NAME` until a later call succeeds.
  * @throws Error with a sentence when they cannot be written; the old files are then as they were
  */
 export function writeFolder(place: string, files: Iterable<readonly [path: string, contents: string | Buffer]>): void {
+  const old = join(dirname(place), `.old-${basename(place)}`);
   let beside = "";
   try {
     mkdirSync(dirname(place), { recursive: true });
@@ -55,12 +57,17 @@ export function writeFolder(place: string, files: Iterable<readonly [path: strin
       mkdirSync(dirname(join(beside, path)), { recursive: true });
       writeFileSync(join(beside, path), contents);
     }
+    if (existsSync(place)) {
+      rmSync(old, { recursive: true, force: true });
+      renameSync(place, old);
+    }
+    renameSync(beside, place);
   } catch (error) {
+    if (!existsSync(place) && existsSync(old)) renameSync(old, place);
     if (beside !== "") rmSync(beside, { recursive: true, force: true });
     throw unwritten(dirname(place), error as NodeJS.ErrnoException);
   }
-  rmSync(place, { recursive: true, force: true });
-  renameSync(beside, place);
+  rmSync(old, { recursive: true, force: true });
 }
 
 /** An error that says why nothing can be written in a folder, and what to do. An error of another kind stays as it is. */

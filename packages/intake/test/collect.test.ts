@@ -36,7 +36,7 @@ test("takes a task's sources from folders, archives and repositories, wherever t
   expect(text(dir, "ann", first, "deep/more.ts")).toBe("more");
   expect(text(dir, "bob", first, "shop.ts")).toBe("bob");
   expect(text(dir, "cyd", first, "shop.ts")).toBe("committed");
-  expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["deep/more.ts", "shop.ts"]);
+  expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["customer.ts", "deep/more.ts", "shop.ts"]);
 });
 
 test("leaves out what is no source, and says why", async () => {
@@ -55,7 +55,7 @@ test("leaves out what is no source, and says why", async () => {
   symlinkSync(from, join(from, src, "folder"));
   execFileSync("mkfifo", [join(from, src, "pipe.ts")]);
   const { submissions, strangers } = await collectClass(dir, from);
-  expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["shop.ts"]);
+  expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["customer.ts", "shop.ts"]);
   expect(Object.fromEntries(submissions[0]!.leftOut.map(({ path, why }) => [path, why]))).toEqual({
     "aux.ts": "its name means something else on some systems",
     "back\\\\slash.ts": "its name holds a character that some systems do not have",

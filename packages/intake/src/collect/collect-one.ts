@@ -3,13 +3,14 @@
 import type { ClassFolder } from "../class-folder.ts";
 import type { Attempt, CollectedSubmission } from "../collection.ts";
 import { grouped, unique } from "../lists.ts";
-import { exerciseOf, isTests } from "../read/task-name.ts";
-import { byName, printable } from "./file-names.ts";
+import { exerciseOf, isTests, taskFinder } from "../read/task-name.ts";
+import type { Entry } from "./entries.ts";
+import { byName, folderOf, isGiven, isSourceName, nameOf, printable } from "./file-names.ts";
 import { findTask, findTests, forOther, type Refusal } from "./find-task.ts";
 import { keepAttempts, put, withoutMistakes } from "./kept-attempts.ts";
 import { type Deadline, type Judged, judgeTime } from "./lateness.ts";
 import type { OpenedSource, Place, Source } from "./source.ts";
-import { fittingTask, type Starter, type Tasks } from "./starter.ts";
+import { fittingTask, meantFile, type Starter, type Tasks } from "./starter.ts";
 import { isSameText, isUnbegun, mostNamed, noSource, summaryOf, type Taken, take } from "./take.ts";
 
 /** A source with its opened contents. */
@@ -43,10 +44,11 @@ export async function collectOne(wanted: Wanted, sources: readonly SourceToRead[
   const [chosen, ...others] = ranked(withoutOtherNumbers(student, candidates.filter(isUsed), problems), starter);
   if (chosen ? chosen.isStarter : remarks.length > 0) problems.push(...(await otherPlacesIn(sources)));
   for (const one of candidates) if (chosen && !isUsed(one)) problems.push(...uncommittedIn(one, chosen, starter));
-  if (!chosen) return withoutWork({ ...wanted, earlier }, [...problems, ...unique(remarks)], []);
+  const without = { ...wanted, earlier, source: sources[0]?.source.path ?? "" };
+  if (!chosen) return withoutWork(without, [...problems, ...unique(remarks)], []);
   if (chosen.contents.size === 0) {
     const empty = `${chosen.place.path} holds no source file that could be taken; the reasons stand beside the files`;
-    return withoutWork({ ...wanted, earlier }, isUnbegun(chosen) ? problems : [...problems, empty], chosen.leftOut);
+    return withoutWork(without, isUnbegun(chosen) ? problems : [...problems, empty], chosen.leftOut);
   }
   const worse = earlier && worseThan(earlier, chosen, starter);
   if (worse) return kept(earlier, [...problems, worse]);
@@ -70,14 +72,15 @@ function attemptOf({ place, hash, files, lacks, leftOut, time, problems }: Candi
 }
 
 /** Keeps earlier work if the sources hold none: platforms pack a download for each task, so another download may lack this task. */
-function withoutWork(wanted: Wanted, problems: string[], leftOut: Attempt["leftOut"]): CollectedSubmission {
-  const { student, task, tasks, earlier } = wanted;
+function withoutWork(wanted: Wanted & { source: string }, problems: string[], leftOut: Attempt["leftOut"]) {
+  const { student, task, tasks, earlier, source } = wanted;
   const status = problems.length === 0 ? "missing" : "refused";
   // In a download for one named task, the absence of other tasks means nothing.
   if (earlier && status === "missing" && (tasks.told ?? task) !== task) return earlier;
   if (earlier?.status === "collected" || (earlier?.status === "refused" && status === "missing"))
     return kept(earlier, problems);
-  return { student, task, source: "", hash: "", files: [], leftOut, problems, status };
+  const empty = { student, task, source: status === "refused" ? source : "", hash: "", files: [], leftOut, problems };
+  return { ...empty, status } as CollectedSubmission;
 }
 
 function kept(earlier: CollectedSubmission, problems: readonly string[]): CollectedSubmission {
@@ -126,7 +129,22 @@ async function workIn(place: Place, { task, tasks, deadline }: Wanted): Promise<
   if (fitting !== task) return forOther(fitting, task);
   const all = [folder, ...rivals].map(printable);
   if (rivals.length > 0) taken.problems.push(`the work is in ${all.join(" and in ")}; that in ${all[0]} was taken`);
+  else if (!isTests(task)) taken.problems.push(...(await findCopies(entries, folder, taken, task, tasks)));
   return { ...taken, place, time: await judgeTime(place, folder, deadline) };
+}
+
+/** Names other versions of the task's files, such as those in a backup folder. The folder that was taken is only the likeliest one. */
+async function findCopies(entries: readonly Entry[], folder: string, { contents }: Taken, task: string, tasks: Tasks) {
+  const [starter, taskOf, copies] = [tasks.starterOf(task), taskFinder(tasks.known, tasks.known), [] as string[]];
+  for (const { path, read } of entries) {
+    const file = isSourceName(path) && folderOf(path) !== folder && meantFile(nameOf(path), starter);
+    if (!file || isGiven(path) || /(^|\/)(packages|docs)\//.test(path) || (taskOf(path) ?? task) !== task) continue;
+    const copy = await read(2 ** 20).catch(() => undefined);
+    if (copy && ![contents, starter].some((files) => isSameText(copy, files.get(file)))) copies.push(printable(path));
+  }
+  return copies.length === 0
+    ? []
+    : [`${printable(folder) || "./"} was taken, and not the other version in ${copies[0]}`];
 }
 
 /**
@@ -146,7 +164,14 @@ function withoutOtherNumbers(student: string, candidates: Candidate[], problems:
 /** Sorts candidates, the best first. Parts that were handed in one by one are joined, but never those of two attempts. */
 function ranked(candidates: readonly Candidate[], starter: Starter): Candidate[] {
   const attempts = [...grouped(candidates, ({ place }) => place.source.attempt).values()];
-  return attempts.flatMap((parts) => joined(parts.sort(bestFirst), starter) ?? parts).sort(bestFirst);
+  const whole = attempts.flatMap((parts) => joined(parts.sort(bestFirst), starter) ?? parts);
+  return whole.map((one) => withFinishedFiles(one, starter)).sort(bestFirst);
+}
+
+/** Completes work that only lacks files in which the lesson leaves nothing to do. */
+function withFinishedFiles(work: Candidate, starter: Starter): Candidate {
+  if (work.lacks.length === 0 || work.lacks.some((file) => starter.get(file)!.includes("todo("))) return work;
+  return { ...work, ...summaryOf(new Map([...starter, ...work.contents]), starter) };
 }
 
 /** Ranks complete work before incomplete work, and both before the unchanged starter, which whole courses hold for each task. */

@@ -11,8 +11,8 @@ import { grouped, memoized, unique } from "../lists.ts";
 import { readData } from "../read/json.ts";
 import { readable } from "../read/spelling.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
-import { idsInUse, knownStudents, readRoster, type Student } from "../roster.ts";
-import { writeData } from "../write-whole.ts";
+import { idsInUse, type KnownStudent, knownStudents, readRoster, type Student } from "../roster.ts";
+import { filesBelow, writeData } from "../write-whole.ts";
 import { collectOne } from "./collect-one.ts";
 import { Unpacked } from "./download.ts";
 import { findSources, holdsWork } from "./find-sources.ts";
@@ -30,6 +30,7 @@ import type { Clues } from "./whose-name.ts";
  * @param from the folder that holds the submissions, or the archive that a platform gives
  * @param onStudent receives the id of each student before the student's work is read
  * @param told the task, by number or id, of all work whose name does not tell a task
+ * @param isAssignment true if the download is that of a platform's assignment for `told`, so that nothing in it counts for another task
  * @throws Error when settings or roster are wrong; the class is then unchanged
  */
 export async function collectClass(
@@ -37,12 +38,13 @@ export async function collectClass(
   from: string,
   onStudent = (_id: string) => {},
   told?: string,
+  isAssignment = false,
 ): Promise<Collection> {
   const folder = classFolder(dir);
   const settings = readClassSettings(folder.settings);
   const unpacked = new Unpacked(dir, zoneOf(settings));
   try {
-    const collector = { folder, settings, tasks: tasksOf(settings, told) };
+    const collector = { folder, settings, tasks: tasksOf(settings, told, isAssignment) };
     const found = await survey(from, collector, unpacked);
     const collection: Collection = { schema: "workbook.collected/1", submissions: [], strangers: found.strangers };
     for (const id of found.ids) {
@@ -72,7 +74,7 @@ interface Collector {
 }
 
 /** @throws Error when the class does not have the named task */
-function tasksOf({ tasks }: ClassSettings, named: string | undefined): Tasks {
+function tasksOf({ tasks }: ClassSettings, named: string | undefined, isAssignment = false): Tasks {
   const root = findRoot(import.meta.dirname);
   const all = Object.keys(tasks);
   const [exercise] = named === undefined ? [] : findExercises(root, [exerciseOf(named)]);
@@ -80,12 +82,30 @@ function tasksOf({ tasks }: ClassSettings, named: string | undefined): Tasks {
   if (told !== undefined && !all.includes(told))
     throw new Error(`${told} is no task of this class; class.json has ${all.join(", ")}`);
   const starterOf = memoized((task: string) => readStarter(root, task));
-  return { known: exerciseIds(root), ofClass: unique(all.map(exerciseOf)), told, starterOf };
+  const ofClass = isAssignment && exercise ? [exercise] : unique(all.map(exerciseOf));
+  return { known: exerciseIds(root), ofClass, told, starterOf };
 }
 
 function cluesOf({ folder, settings, tasks }: Collector): Clues {
   const files = new Set(tasks.ofClass.flatMap((task) => [...tasks.starterOf(task).keys()]));
-  return { ...tasks, people: new People(knownStudents(folder.roster)), files, zone: zoneOf(settings) };
+  return { ...tasks, people: new People(readGroups(folder, tasks.told)), files, zone: zoneOf(settings) };
+}
+
+/** Reads the students with their groups for a task. Groups change during a course, so a list for a later task comes last. */
+function readGroups({ roster, downloads }: ClassFolder, task = "99"): KnownStudent[] {
+  const hasGroups = (students: KnownStudent[]) => students.some(({ groups }) => groups?.some(Boolean));
+  const students = knownStudents(roster);
+  const lists = filesBelow(downloads, "list")
+    .map((path) => ({ file: join(downloads, path), since: /^list\/[^_/]+_(\d\d)/.exec(path)?.[1] ?? "" }))
+    .map(({ file, since }) => ({ since, at: statSync(file).mtimeMs, listed: knownStudents(file) }))
+    .filter(({ listed }) => hasGroups(listed))
+    .sort((a, b) => a.at - b.at);
+  const list = lists.findLast(({ since }) => since <= task) ?? lists[0];
+  // The instructor may have edited the groups in the roster since.
+  if (!list || (hasGroups(students) && statSync(roster).mtimeMs > lists.at(-1)!.at + 1000)) return students;
+  const people = new People(students);
+  const groups = new Map(list.listed.map((one) => [people.idOf(one), one.groups]));
+  return students.map((one) => ({ ...one, groups: groups.get(one.id) ?? [] }));
 }
 
 /** Finds whose all work in a download is, and what the last collection has left. It reads no student's work. */
@@ -102,9 +122,11 @@ async function survey(from: string, { folder, settings, tasks }: Collector, unpa
   const [sources, strangers] = [leads.filter(isSource), leads.filter(isStranger)];
   const last = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
   // A refusal for the name of a source ends when the source is read again, perhaps under a new name.
+  const isReadAgain = (source: string, task: string) =>
+    source.startsWith(join(top.path, "/")) && (tasks.told ?? task) === task;
   const lasting = unpacked
     .unshown(last)
-    .filter(({ status, source }) => status !== "refused" || !source.startsWith(join(top.path, "/")));
+    .filter(({ status, source, task }) => status !== "refused" || !isReadAgain(source, task));
   return {
     ids,
     sources: grouped(sources, ({ student }) => student),
@@ -153,7 +175,7 @@ async function collectStudent(student: string, found: Survey, { folder, settings
     const isExtended = due !== settings.tasks[task]?.due;
     const deadline = { due, isExtended, late: settings.late, hasMarks: found.hasMarks };
     const places = { folder: folder.submission(student, task), ofClass: folder };
-    const [own, untaken] = canHold(task, tasks.told, settings) ? [opened, found.untaken] : [[], []];
+    const [own, untaken] = canHold(task, tasks, settings) ? [opened, found.untaken] : [[], []];
     const submission = await collectOne({ student, task, tasks, deadline, earlier, ...places }, own);
     submissions.push(withUntaken(submission, untaken, tasks.told));
   }
@@ -177,7 +199,8 @@ function withUntaken(found: CollectedSubmission, strangers: readonly Stranger[],
 }
 
 /** Tells whether a download can hold work for a task. An archive has both code and tests, but may have been handed in for only one of them. */
-function canHold(task: string, told: string | undefined, settings: ClassSettings): boolean {
+function canHold(task: string, { told, ofClass }: Tasks, settings: ClassSettings): boolean {
+  if (!ofClass.includes(exerciseOf(task))) return false;
   if (told === undefined || told === task) return true;
   return !isTests(told) && (!isTests(task) || (exerciseOf(task) === told && sharesDeadline(settings, task)));
 }

@@ -10,7 +10,7 @@ import { taskIn } from "../read/task-name.ts";
 import { pathsIn } from "./archive.ts";
 import type { Unpacked } from "./download.ts";
 import { kindOf, namesIn } from "./entries.ts";
-import { byName, isArchiveName, isWorkName } from "./file-names.ts";
+import { byName, isArchiveName, isClutter, isWorkName } from "./file-names.ts";
 import { isRepository } from "./git-source.ts";
 import { withCommonDates } from "./lateness.ts";
 import { listName, readGradescopeList, readPlatformName } from "./platforms.ts";
@@ -151,6 +151,15 @@ export async function holdsWork(path: string, clues: Clues): Promise<boolean> {
   const names = [basename(path), ...(kind === "archive" ? await namesInside(path) : namesBelow(path))];
   const isClue = (name: string) => name === listName || clues.files.has(name) || taskIn(name, clues.ofClass);
   return names.some(isClue) || studentsNamed(names, clues).length > 0;
+}
+
+/** Lists the uploads in the download of one assignment, packed or not. Any other file or folder has none. */
+export async function listUploads(path: string): Promise<string[]> {
+  const isFolder = kindOf(path) === "folder";
+  const inFolder = (name: string) => [name, ...namesBelow(join(path, name), 1)].join("/");
+  const paths = isFolder ? namesIn(path).map(inFolder) : kindOf(path) === "archive" ? await pathsIn(path) : [];
+  const uploads = paths.filter((one) => one.split("/", isFolder ? 1 : 2).some(isUpload) && !isClutter(one));
+  return uploads.length * 2 > paths.filter((one) => !isClutter(one)).length ? uploads : [];
 }
 
 /** Lists the names of the files and folders in an archive; none if it cannot be read. */

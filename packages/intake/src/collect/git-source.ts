@@ -29,6 +29,7 @@ async function git(dir: string, words: readonly string[], maxBuffer = 32 * 2 ** 
   const env = { PATH: process.env["PATH"], HOME: homeOfGit(), ...safe };
   const all = [...harmless.flatMap((setting) => ["-c", setting]), "-C", dir, ...words];
   const { stdout } = await promisify(execFile)("git", all, { env, encoding: "buffer", maxBuffer }).catch((error) => {
+    if (error.code === "ENOENT") throw new Error("is a repository, but Git is not installed; install git");
     throw new Error(error.stderr?.toString().trim().split("\n").at(-1) || error.message);
   });
   return stdout;

@@ -5,7 +5,7 @@
 
 import { grouped, unique } from "../lists.ts";
 import { readingsOf } from "../read/spelling.ts";
-import { idIn } from "../read/student-id.ts";
+import { idIn, isParticipant } from "../read/student-id.ts";
 import { lettersOf, spaced, wordsOf } from "../read/words.ts";
 import type { KnownStudent, Student } from "../roster.ts";
 
@@ -38,12 +38,15 @@ const idle =
 /** A login of a university, or a name on GitHub. */
 type LoginKind = "login" | "handle";
 
+/** Short numbers keep their zeros, because they can be those of tasks. */
+const withoutZeros = (mark: string) => mark.replace(/^0+(?=[1-9]\d{3,}$)/, "");
+
 function knownOf({ email = "", logins = [], ...student }: KnownStudent) {
   return {
     ...student,
     email,
     /** Tells whether the class list has a login of the student, so that another one is that of another person. */
-    hasLogin: logins.some((login) => /^[^@]*\p{L}[^@]*$/u.test(login)),
+    hasLogin: logins.some((login) => /^[^@]*\p{L}[^@]*$/u.test(login) && !isParticipant(login)),
     /** The id, the logins and the address. */
     marks: [student.id, ...logins, ...(student.handles ?? []), email].map(spaced).filter(Boolean),
   };
@@ -71,7 +74,7 @@ export class People {
     };
     this.#byId = grouped(all, ({ id }) => id);
     this.#byName = by((one) => (isUnnamed(one) ? [one.name, one.id] : [one.name]).flatMap(namesOf));
-    this.#byMark = by(({ marks }) => marks);
+    this.#byMark = by(({ marks }) => marks.map(withoutZeros));
     this.#byMailbox = by(({ hasLogin, handles, email }) =>
       hasLogin || handles ? [] : [spaced(email.replace(/@.*/, ""))],
     );
@@ -85,10 +88,10 @@ export class People {
     const own = marks.filter((mark) => mark.trim() !== "");
     const keys = own.flatMap((mark) => [spaced(mark), spaced(idIn(mark.trim()))]);
     const byAddress = unique(
-      keys.flatMap((key) => (this.#byMark.get(key) ?? []).filter((one) => spaced(one.email) === key)),
+      keys.flatMap((key) => (this.#marked(key) ?? []).filter((one) => spaced(one.email) === key)),
     );
-    const exact = unique(keys.flatMap((key) => this.#byMark.get(key) ?? this.#byMailbox.get(key) ?? []));
-    const byNumber = numbers.flatMap((number) => this.#byMark.get(spaced(number)) ?? []);
+    const exact = unique(keys.flatMap((key) => this.#marked(key) ?? this.#byMailbox.get(key) ?? []));
+    const byNumber = numbers.flatMap((number) => this.#marked(spaced(number)) ?? []);
     const marked = unique([...exact, ...byNumber]);
     const both = marked.filter((one) => named.includes(one));
     const best = [byAddress, both, marked, named].find(({ length }) => length > 0) ?? [];
@@ -96,7 +99,7 @@ export class People {
     if (!only) return { why: nobody };
     if (others.length > 0) return severalOf(best);
     if (marked.length === 0) {
-      const isLogin = (mark: string) => /^[^\s@]*\p{L}[^\s@]*$/u.test(mark);
+      const isLogin = (mark: string) => /^[^\s@]*\p{L}[^\s@]*$/u.test(mark) && !isParticipant(mark);
       if (!isAnother(only, own) && !(only.hasLogin && own.some(isLogin))) return { student: only.id, by: "name" };
       return { why: `the name is that of ${only.id} (${only.name}), but the id or the address is another one` };
     }
@@ -147,10 +150,16 @@ export class People {
 
   /** Finds the students whom a person may mean by an id, a login, an address or a whole name. */
   named(text: string): string[] {
-    const marked = [text, idIn(text.trim())].map((mark) => this.#byMark.get(spaced(mark)) ?? []);
+    const marked = [text, idIn(text.trim())].map((mark) => this.#marked(spaced(mark)) ?? []);
     const found = [...marked, this.#called(text)].find(({ length }) => length > 0) ?? [];
     const exact = found.filter(({ id }) => spaced(id) === spaced(text));
     return (exact.length === 1 ? exact : found).map(({ id }) => id);
+  }
+
+  /** An exact mark wins over one that differs by leading zeros, which spreadsheets drop. */
+  #marked(mark: string): Known[] | undefined {
+    const found = this.#byMark.get(withoutZeros(mark));
+    return found?.some(({ marks }) => marks.includes(mark)) ? found.filter(({ marks }) => marks.includes(mark)) : found;
   }
 
   #called(name: string): Known[] {
@@ -162,7 +171,7 @@ export class People {
     const text = spaced(written);
     // A first name is also the mailbox of some students, but not of all who have it.
     const byMailbox = by || !this.#byWord.has(text) ? this.#byMailbox.get(text) : undefined;
-    const whole = this.#byMark.get(text) ?? byMailbox ?? [];
+    const whole = this.#marked(text) ?? byMailbox ?? [];
     if (whole.length > 1) return severalOf(whole);
     if (whole[0]) return { student: whole[0].id, by: "whole" };
     const words = text.split(" ");
@@ -197,7 +206,7 @@ export class People {
     const runs = words.flatMap((_, from) =>
       words.slice(from, from + 12).flatMap((_, more) => {
         const own = words.slice(from, from + more + 1);
-        const [named, marked] = [this.#byName.get(own.join("")) ?? [], this.#byMark.get(own.join(" ")) ?? []];
+        const [named, marked] = [this.#byName.get(own.join("")) ?? [], this.#marked(own.join(" ")) ?? []];
         return named.length + marked.length > 0 ? [{ from, to: from + more + 1, named, marked }] : [];
       }),
     );
@@ -210,7 +219,7 @@ export class People {
    */
   perhaps(text: string, isNameless = false): string[] {
     const words = unique(readingsOf(text).flatMap((reading) => spaced(reading).split(" ")));
-    const marked = words.flatMap((word) => this.#byMark.get(word) ?? this.#byMailbox.get(word) ?? []);
+    const marked = words.flatMap((word) => this.#marked(word) ?? this.#byMailbox.get(word) ?? []);
     // Canvas writes `leeann`.
     const isPart = (word: string) =>
       words.some((one) => one === word || (word.length > 2 && (one.startsWith(word) || one.endsWith(word))));

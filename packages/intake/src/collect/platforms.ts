@@ -124,6 +124,12 @@ export function readPlatformName(name: string): UploadName {
   return { who: name, upload: name, isDownload: false, isLate: false };
 }
 
+/** Finds the platform's name of an upload in the path of a submission's source, which lists further loose files after a comma. */
+export function findUpload(source: string): UploadName | undefined {
+  const names = source.replace(/(?<=\.\w+), [^/]*$/, "").split(/[/\\]/);
+  return names.map(readPlatformName).findLast(({ isDownload }) => isDownload);
+}
+
 function clockIn({ date, time, day, hour, minute, half }: Readonly<Record<string, string>>): string | undefined {
   if (date !== undefined) return `${date}T${time?.replaceAll("-", ":")}`;
   try {

@@ -63,6 +63,7 @@ export function toldByName(path: string, around: readonly string[], clues: Clues
   const { students, by, why = nobody } = whoseIs(path, clues);
   const personOf = (student: string) => (by === "name" ? personIn(read, clues.people, student) : undefined);
   if (students.length > 0) return students.map((student) => ({ ...source, student, person: personOf(student) }));
+  if (read.platform === "Canvas" && /^(studenttest|teststudent)_/.test(who)) return [];
   if (files && !isWorkName(upload) && why === nobody)
     return [{ path, why: "is no work, and names no student; you can ignore it" }];
   // A login that the roster does not have, or a hidden name, can be that of every student.

@@ -68,7 +68,8 @@ const letters = `
   IST +05:30 Asia/Kolkata, IST +01:00 Europe/Dublin, IST +02:00 Asia/Jerusalem, IDT +03:00 Asia/Jerusalem, EST -05:00 America/New_York,
   EDT -04:00 America/New_York, ET -05:00 America/New_York, CST -06:00 America/Chicago, CST +08:00 Asia/Shanghai, CDT -05:00 America/Chicago,
   MST -07:00 America/Denver, MDT -06:00 America/Denver, PST -08:00 America/Los_Angeles, PDT -07:00 America/Los_Angeles,
-  PT -08:00 America/Los_Angeles, HST -10:00 Pacific/Honolulu, SGT +08:00 Asia/Singapore, HKT +08:00 Asia/Hong_Kong, JST +09:00 Asia/Tokyo,
+  CT -06:00 America/Chicago, MT -07:00 America/Denver, PT -08:00 America/Los_Angeles,
+  HST -10:00 Pacific/Honolulu, SGT +08:00 Asia/Singapore, HKT +08:00 Asia/Hong_Kong, JST +09:00 Asia/Tokyo,
   KST +09:00 Asia/Seoul, AEST +10:00 Australia/Sydney, AEDT +11:00 Australia/Sydney, NZST +12:00 Pacific/Auckland, NZDT +13:00 Pacific/Auckland, AOE -12:00 Etc/GMT+12`
   .split(",")
   .map((entry) => entry.trim().split(" ") as [name: string, offset: string, zone: string]);

@@ -58,6 +58,8 @@ export function momentAt(moment: string, zone: string): string {
 /** Adds the offset of a time zone that stands behind the time. Letters such as CST can mean several. */
 function placed(moment: string, zone: string, text: string): string {
   if (zone.includes("/")) return momentAt(moment, zone);
+  // ET and PT name a place's clock in any season, unlike EST and PST.
+  if (/^[ECMP]T$/i.test(zone)) return momentAt(moment, meaningsOf(zone)[0]!.zone);
   const shownIn = (zone: string) => DateTime.fromISO(moment, { zone }).toFormat("ZZ");
   const clocks = meaningsOf(zone).map(({ offset, zone }) => [offset, shownIn(zone)]);
   const right = clocks.filter(([offset, shown]) => offset === shown);

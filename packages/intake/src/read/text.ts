@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { printable } from "@workbook/diagram";
 import iconv from "iconv-lite";
+import { memoized } from "../lists.ts";
 import { namesAt } from "../write-whole.ts";
 import { codePages, type Reading, readCodePage } from "./code-pages.ts";
 
@@ -13,6 +14,9 @@ export type Tell = (sentence: string) => void;
 
 /** Writes to the error output, so that programs can still read the standard output. */
 export const tellOnTerminal: Tell = (sentence) => void process.stderr.write(`${printable(sentence)}\n`);
+
+/** Writes each sentence once, because one command reads the same files many times. */
+export const tellOnce: Tell = memoized(tellOnTerminal);
 
 /** Encodings by their byte order marks. */
 const marks = { "utf-8": "efbbbf", "utf-16le": "fffe", "utf-16be": "feff" };

@@ -140,7 +140,7 @@ export const people: readonly Form[] = [
   [
     "one mailbox at two places",
     "name,email\nAnn Lee,ann@x.org\nAnn Marie Lee,ann@y.org\n",
-    /line 3: id ann stands on line 2 already/,
+    "ann-x.org Ann Lee ann@x.org, ann-y.org Ann Marie Lee ann@y.org",
   ],
   [
     "two addresses in a cell, and signs that no folder's name can have",
