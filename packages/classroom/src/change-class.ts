@@ -25,6 +25,7 @@ import { applyEdits, getNodeValue, type JSONPath, modify } from "jsonc-parser";
 import { gradebookSchema, readOverrides } from "./grade/gradebook.ts";
 import { attemptsAt } from "./grade/make-gradebook.ts";
 import { graderHash, keyOf } from "./grade/results.ts";
+import { readNotes } from "./notes.ts";
 
 /**
  * Takes a class for this process: two would write the same files, or one what the other reads.
@@ -152,6 +153,9 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
       writeData(file, { ...collection(), submissions: otherWorks() }),
     ),
     deletion(folder.overrides, "points given by hand", (file) => writeWhole(file, otherOverrides().join(""))),
+    deletion(folder.notes, "comments and notes", (file) =>
+      writeData(file, { schema: "workbook.notes/1", notes: readNotes(folder).filter(isOther) }),
+    ),
     deletion(folder.roster, "the roster's row", (file) => writeWhole(file, rosterWithout(file, student))),
     deletion(join(folder.submissions, student), "submissions"),
     deletion(join(folder.attempts, student), "earlier attempts"),

@@ -9,7 +9,6 @@ import {
   lstatSync,
   mkdirSync,
   readFileSync,
-  realpathSync,
   renameSync,
   rmSync,
   statSync,
@@ -20,16 +19,15 @@ import { basename, dirname, join, resolve } from "node:path";
 import { findRoot } from "@workbook/grading";
 import {
   type ClassFolder,
-  collectClass,
-  collectionSchema,
+  isParticipant,
   isSameId,
   isTests,
   knownStudents,
   listedIn,
+  listUploads,
   namesAt,
   People,
   readClassSettings,
-  readData,
   readRoster,
   roleOf,
   type Student,
@@ -37,7 +35,6 @@ import {
   taskNamed,
   taskWithin,
   workFinder,
-  writeData,
   writeWhole,
 } from "@workbook/intake";
 import { type GradebookKind, readDownloaded } from "./exports/downloaded-table.ts";
@@ -125,9 +122,10 @@ export interface Taken {
 
 /**
  * Takes class lists, gradebooks and settings into a class. Submissions come later, because only the class list tells whose they are.
+ * @param task the first task for which a list's groups count; by default that of the last submissions
  * @throws Error when several files can be the class list
  */
-export function takeTables(folder: ClassFolder, files: readonly string[]): Taken {
+export function takeTables(folder: ClassFolder, files: readonly string[], task?: string): Taken {
   const isJson = (file: string) => /\.json$/i.test(file);
   const notes = files.filter(isJson).flatMap((file) => settingsFrom(folder, file));
   const read = files.filter((file) => !isJson(file)).map(tableIn);
@@ -139,8 +137,9 @@ export function takeTables(folder: ClassFolder, files: readonly string[]): Taken
     useList(folder, first.file);
     notes.push(`class list: ${readRoster(folder.roster).length} students, from ${basename(first.file)}`);
   }
+  const since = task ? taskNamed(root, task) : downloadsOf(folder).findLast(({ kind }) => kind === "works")?.task;
   const kept = tables.flatMap(({ kind, file }) => {
-    if (sharesStudents(folder, file)) return keep(folder, kind!, file);
+    if (sharesStudents(folder, file)) return keep(folder, kind!, file, kind === "list" ? since : undefined);
     unused.push({ file, why: "has other students than the class" });
     return [];
   });
@@ -155,6 +154,8 @@ type Table = Unused & { readonly kind?: Download["kind"]; readonly header?: read
 
 /** Tells what a table is by its columns. */
 function tableIn(file: string): Table {
+  if (/\.(xlsx|ods|numbers)$/i.test(file))
+    return { file, why: "is a spreadsheet; if it is your class list, save it as CSV" };
   if (!/\.(csv|tsv|txt|xls)$/i.test(file) || statSync(file).size > mostBytes) return { file };
   let roles = new Set<unknown>();
   try {
@@ -185,11 +186,14 @@ function settingsFrom(folder: ClassFolder, file: string): string[] {
 function firstList(tables: readonly Table[]): Table | undefined {
   const ofCourse = tables.filter(({ header }) => header?.some((cell) => taskWithin(cell)));
   const [newest] = ofCourse.sort((a, b) => statSync(b.file).mtimeMs - statSync(a.file).mtimeMs);
-  const lists = tables.filter(({ kind }) => kind !== "worksheet");
-  if (newest || lists.length < 2) return newest ?? lists[0] ?? tables[0];
+  const lists = tables.filter((one) => one.kind !== "worksheet" && !isGroupList(one));
+  if (newest || lists.length < 2) return newest ?? lists[0] ?? tables.find(({ file }) => namesTask(file)) ?? tables[0];
   const names = lists.map(({ file }) => file).join(" and ");
   throw new Error(`${names} can all be the class list; type the command with the right one alone first`);
 }
+
+const isGroupList = ({ header }: Table) => header?.includes("canvas_group_id") === true;
+const namesTask = (file: string) => taskWithin(basename(file)) !== undefined;
 
 /** Copies a class list. Its date stays, which shows later that nobody has changed the copy. */
 function useList({ roster }: ClassFolder, file: string): void {
@@ -211,13 +215,21 @@ function sharesStudents({ roster }: ClassFolder, file: string): boolean {
 /** Replaces the class list by a newer one with other students, and says who is new, and who has left. */
 function newList(folder: ClassFolder, tables: readonly Download[]): string[] {
   const own = tableIn(folder.roster);
-  const lists = tables.filter(({ kind }) => ["list", own.kind].includes(kind));
+  const hasOwnWorksheet = downloadsOf(folder).some(({ kind, path }) => kind === "worksheet" && namesTask(path));
+  // The worksheet of another assignment, and a list of groups, may have only some of the students.
+  const isWhole = ({ kind, path }: Download) =>
+    kind === "worksheet" ? namesTask(path) || !hasOwnWorksheet : isGroupList(own) || !isGroupList(tableIn(path));
+  const lists = tables.filter((one) => ["list", own.kind].includes(one.kind) && isWhole(one));
   const list = lists.sort((a, b) => b.at - a.at)[0];
   // An older list can be given later than a newer one.
-  if (!list || downloadsOf(folder).some(({ kind, at }) => kind === list.kind && at > list.at)) return [];
+  if (!list || downloadsOf(folder).some((one) => one.kind === list.kind && one.at > list.at && isWhole(one))) return [];
   const before = readRoster(folder.roster, () => {});
   const now = listedIn(list.path);
-  const lacks = (students: readonly Student[], { id }: Student) => !students.some((one) => isSameId(one.id, id));
+  // These ids change from one list to the next: Moodle's numbers, and addresses whose local part another student shares now.
+  const isDerived = ({ id, email }: Student) => isParticipant(id) || (email && id.startsWith(email.split("@")[0]!));
+  const isSame = (a: Student, b: Student) =>
+    isSameId(a.id, b.id) || (a.name === b.name && a.email === b.email && isDerived(a) && isDerived(b));
+  const lacks = (students: readonly Student[], student: Student) => !students.some((one) => isSame(one, student));
   const [joined, left] = [now.filter((one) => lacks(before, one)), before.filter((one) => lacks(now, one))];
   if (now.length === 0 || joined.length + left.length === 0) return [];
   const people = new People(knownStudents(folder.roster));
@@ -249,7 +261,9 @@ export async function takeWorks(folder: ClassFolder, files: readonly string[], n
   const holdsWork = workFinder(folder);
   const [kept, unused]: [Download[], Unused[]] = [[], []];
   for (const file of files) {
-    if (!(await holdsWork(file))) unused.push({ file });
+    const uploads = await listUploads(file);
+    const isEssay = uploads.length > 1 && uploads.every((name) => /\.(pdf|docx?|odt)$/i.test(name));
+    if (isEssay || !(await holdsWork(file))) unused.push({ file });
     else if (holdsCourses(file)) kept.push(...keep(folder, "works", file));
     else if (unclear && !keptAs(folder, "works", file).known) unused.push({ file, why });
     else kept.push(...keep(folder, "works", file, task));
@@ -261,28 +275,4 @@ export async function takeWorks(folder: ClassFolder, files: readonly string[], n
 function holdsCourses(folder: string): boolean {
   const isCourse = (name: string) => [".git", "exercises"].every((part) => existsSync(join(folder, name, part)));
   return statSync(folder).isDirectory() && namesAt(folder).some(isCourse);
-}
-
-/** Collects the work in all downloads again, the oldest first, so that a new class list or deadline counts for each. */
-export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<void> {
-  const tasks = Object.keys(readClassSettings(folder.settings, () => {}).tasks);
-  const works = downloadsOf(folder).filter(({ kind, task }) => {
-    return kind === "works" && (task === undefined || tasks.includes(taskNamed(root, task)));
-  });
-  const found: { tasks: string[]; strangers: { source: string; why: string }[] }[] = [];
-  for (const { path, task } of works) {
-    const from = realpathSync(path);
-    const { submissions, strangers } = await collectClass(folder.dir, from, onStudent, task);
-    found.push({ tasks: submissions.flatMap((one) => (one.source.startsWith(from) ? one.task : [])), strangers });
-  }
-  if (works.length === 0) return;
-  // A later download for the same task has all submissions again.
-  const strangers = found.flatMap(({ tasks, strangers }, place) => {
-    const later = found.slice(place + 1).flatMap((one) => one.tasks);
-    return tasks.length > 0 && tasks.every((task) => later.includes(task)) ? [] : strangers;
-  });
-  writeData(folder.collected, { ...readData(folder.collected, collectionSchema), strangers });
-  // A student can have handed in after the last download, so its time counts, and not that of this command.
-  const last = new Date(works.at(-1)!.at);
-  utimesSync(folder.collected, last, last);
 }

@@ -2,66 +2,60 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import {
-  type ClassFolder,
   type ClassSettings,
   type CollectedSubmission,
-  type Collection,
   classFolder,
-  collectionSchema,
   lastOnTime,
-  readClassSettings,
+  memoized,
   readData,
-  readRoster,
   settingsFor,
 } from "@workbook/intake";
-import { countedPoints, type Grade, gradebookSchema } from "./grade/gradebook.ts";
+import { countedPoints, type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
 import { attemptsAt, counted, finderOf, latenessOf, rounded } from "./grade/make-gradebook.ts";
 import { keyOf, Results } from "./grade/results.ts";
+import { readHandIns } from "./hand-ins.ts";
 
 /** A class with its grades. */
 export type ClassData = Readonly<ReturnType<typeof readClass>>;
 
 /**
  * Reads a graded class.
+ * @param unpublished grades to use instead of the stored ones
  * @throws Error when a file is missing or wrong
  */
-export function readClass(dir: string) {
+export function readClass(dir: string, unpublished?: Gradebook) {
   const folder = classFolder(dir);
-  const settings = readClassSettings(folder.settings);
-  const stored = readData(folder.gradebook, gradebookSchema);
-  const collection = readData(folder.collected, collectionSchema);
+  const stored = unpublished ?? readData(folder.gradebook, gradebookSchema);
+  const handIns = readHandIns(folder);
+  const { settings, collection } = handIns;
   const submissionOf = finderOf(collection.submissions);
   const grades = stored.grades.map((one) => withLateness(one, submissionOf(one.student, one.task), settings));
   const results = new Results(folder.results);
   const collectedAt = statSync(folder.collected).mtimeMs;
-  const resultOf = remembered((key: string) => results.get(key));
+  const resultOf = memoized((key: string) => results.get(key));
   return {
     dir,
-    settings,
-    students: readRoster(folder.roster),
+    ...handIns,
     /** Ids of the class's tasks, in the order of its settings. */
     tasks: Object.keys(settings.tasks),
-    collection,
     /** The collected submission of a student for a task, if there is one. */
     submissionOf,
     /** The time of the last collection, in milliseconds since 1970. */
     collectedAt,
     /** The time of the last download with work for a task, if the class keeps its downloads; or else that of the last collection. */
-    downloadedAt: remembered((task: string) => downloadedAt(folder, collection, task, collectedAt)),
+    downloadedAt: memoized((task: string) => {
+      const own = collection.submissions.filter((one) => one.task === task && one.source !== "");
+      const times = own.map(({ source }) => handIns.downloadTime(source));
+      return existsSync(join(folder.downloads, "works")) ? Math.max(...times) : collectedAt;
+    }),
     gradebook: { ...stored, grades },
     /** The grade of a student for a task, if there is one. */
     gradeOf: finderOf(grades),
     /** The result behind a grade, if there is one. */
     resultOf: ({ key }: Grade) => resultOf(key),
     /** Tells whether the collected work is newer than the graded work. */
-    isOld: remembered((one: Grade) => isHandedInSince(one, submissionOf(one.student, one.task), stored.grader)),
+    isOld: memoized((one: Grade) => isHandedInSince(one, submissionOf(one.student, one.task), stored.grader)),
   };
-}
-
-/** Computes each value once: all tables and pages ask for the same ones. */
-function remembered<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const known = new Map<Key, Value>();
-  return (key) => (known.has(key) ? known : known.set(key, compute(key))).get(key)!;
 }
 
 /** Judges lateness by the settings of today: a student may have got an extension after the grading. */
@@ -73,20 +67,12 @@ function withLateness(grade: Grade, last: CollectedSubmission | undefined, setti
   return counted({ ...judged, ...latenessOf(task, attempt, points, settingsFor(settings, student)) }, override);
 }
 
-function isHandedInSince({ task, key, attempt }: Grade, last: CollectedSubmission | undefined, graders: string) {
+/** Tells whether a grade is for other work than the collected one. */
+export function isHandedInSince({ task, key, attempt }: Grade, last: CollectedSubmission | undefined, graders: string) {
   if (last?.status !== "collected") return false;
   if (attempt) return attempt.latest !== last.hash;
   // The table names the graders of all tasks, but not the task of each grader.
   return !graders.split(" ").some((grader) => keyOf(task, last.hash, grader) === key);
-}
-
-function downloadedAt({ downloads }: ClassFolder, { submissions }: Collection, task: string, otherwise: number) {
-  if (!existsSync(join(downloads, "works"))) return otherwise;
-  const sources = submissions.filter((one) => one.task === task && one.source !== "");
-  const paths = sources.map(({ source }) => /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/.exec(source)?.[0] ?? "");
-  return Math.max(
-    ...[...new Set(paths)].map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? otherwise),
-  );
 }
 
 /** The worth of a task in the published grades. The settings may have changed since. */

@@ -45,7 +45,7 @@ test("an instructor sees the work beside the reference, and a student sees no re
   // Line ends of Windows are no difference.
   expect(instructor.match(/<td class="part">/g)).toHaveLength(2);
   expect(instructor).toMatch(
-    /<td class="part"><pre>\n *this\.shipped\.add\(id \+ 1\);\n<\/pre><\/td><td class="part">/,
+    />18<\/td><td class="part"><pre>\n *this\.shipped\.add\(id \+ 1\);\n<\/pre><\/td><td class="line">18<\/td><td class="part">/,
   );
   expect(instructor).toContain("customer.ts: the same as the reference.");
   expect(pagesFor({ files: { "shop.ts": own } }).instructor).toContain("handed in: no such file");

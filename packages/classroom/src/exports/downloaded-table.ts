@@ -46,12 +46,12 @@ export function readDownloaded(file: string, tell: Tell = () => {}) {
    * Writes the table with the contents that `rows` have now.
    * @param reads the separators of a platform that reads UTF-8 alone: a spreadsheet may have saved the table in another form
    */
-  const bytes = (reads?: readonly string[]): Buffer => {
+  const bytes = (reads?: readonly string[], isKept = (_column: number) => true): Buffer => {
     const to = reads && !reads.includes(separator) ? reads[0]! : separator;
     const written = lines.map(({ cells, end }, place) => {
       // A spreadsheet can leave out the last cells of a row.
       const now = Array.from(rows[place]!, (content, index) => cellWith(content ?? "", cells[index] ?? "", to));
-      return now.join(to) + end;
+      return now.filter((_, index) => isKept(index)).join(to) + end;
     });
     if (reads && encoding !== "utf-8") return Buffer.from(written.join(""));
     return encoded({ encoding, text: (marked.startsWith("\ufeff") ? "\ufeff" : "") + written.join("") });

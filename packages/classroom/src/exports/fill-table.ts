@@ -1,7 +1,4 @@
-/**
- * Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment in Moodle. An assignment knows
- * students by numbers of its own: the participants [mod/assign/feedback/offline of github.com/moodle/moodle].
- */
+/** Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment in Moodle. */
 import { type GradebookForm, platforms, type Tell, taskCalled, tellOnTerminal } from "@workbook/intake";
 import { type ClassData, pointsOf, standingOf, worthOf } from "../graded-class.ts";
 import {
@@ -17,6 +14,7 @@ import {
   refuseDates,
   studentsIn,
 } from "./downloaded-table.ts";
+import { gradeColumnIn, matchRows, nothing, numberIn } from "./worksheet.ts";
 
 /** A column after the grades were written into it. */
 export interface FilledColumn {
@@ -45,6 +43,8 @@ export interface ReturnOptions {
   readonly columns?: readonly string[];
   /** Receives a sentence if the encoding of a file is a guess. */
   readonly tell?: Tell;
+  /** Leaves out Canvas's other columns. It imports every cell that differs, so their old values would overwrite newer ones. */
+  readonly ownColumnsOnly?: boolean;
 }
 
 /** A table that is ready for upload. */
@@ -56,7 +56,7 @@ export interface ReturnedTable {
   readonly withoutColumn: readonly string[];
   /** Students of the class who are not in the table. */
   readonly absent: readonly string[];
-  /** For a worksheet of Moodle: the number and the name by which the assignment knows each student. */
+  /** The number and the name by which a worksheet of Moodle, or Canvas, knows each student. */
   readonly participants?: ReadonlyMap<string, { readonly number: string; readonly name: string }>;
 }
 
@@ -80,7 +80,10 @@ export function gradebookWith(data: ClassData, kind: GradebookKind, file: string
   }
   const assignments = assignmentsIn(table, form);
   refuseDates(table, assignments);
-  const named = new Map([...namedColumns(data), ...taskWords(data.tasks, columns)]);
+  const settled = Object.entries(data.settings.tasks).flatMap(([task, { column }]) =>
+    column ? [[task, column] as const] : [],
+  );
+  const named = new Map([...settled, ...taskWords(data.tasks, columns)]);
   const chosen = chooseColumns(file, data.tasks, assignments, named);
   const other = [...chosen.values()].find(({ isOtherForm }) => isOtherForm);
   if (other)
@@ -92,13 +95,16 @@ export function gradebookWith(data: ClassData, kind: GradebookKind, file: string
       `${file} does not say how many points an assignment has in ${platform}, so points are written as the class counts them.`,
     );
   const students = studentsIn(table, data.students, (row) => personIn(row, table.header, form));
-  return { file: `${kind}-gradebook.csv`, ...fill(data, table, chosen, students), bytes: table.bytes(form.reads) };
+  const filled = { file: `${kind}-gradebook.csv`, ...fill(data, table, chosen, students) };
+  if (kind !== "canvas" || !options.ownColumnsOnly) return { ...filled, bytes: table.bytes(form.reads) };
+  const [own, id] = [[...chosen.values()].map(({ index }) => index), table.header.indexOf("ID")];
+  const isKept = (index: number) => own.includes(index) || canvasPerson.test(table.header[index] ?? "");
+  const numbers = [...students].map(([row, student]) => [student, { number: row[id]!, name: "" }] as const);
+  return { ...filled, bytes: table.bytes(form.reads, isKept), participants: new Map(numbers) };
 }
 
-/** Lists the assignments that the settings of the class name, by task. */
-export function namedColumns({ settings }: ClassData): [task: string, column: string][] {
-  return Object.entries(settings.tasks).flatMap(([task, { column }]) => (column === undefined ? [] : [[task, column]]));
-}
+/** The columns by which Canvas's import identifies a student. */
+const canvasPerson = /^(Student|LastName|FirstName|ID|SIS (User|Login) ID|Integration ID|Root Account|Section)$/;
 
 /**
  * Reads the instructor's choices for single tasks, such as `01=Homework 1 (4711)`.
@@ -129,69 +135,19 @@ export function worksheetWith(data: ClassData, task: string, file: string, tell:
       `${file} is no grading worksheet of Moodle, which names a participant on each line; download it again`,
     );
   const column = gradeColumnIn(table);
-  const named = studentsIn(table, data.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, column.index) }));
-  // In an anonymous assignment, only the names of the submissions identify the students.
-  const students = named.size > 0 ? named : studentsByNumber(data, task, table);
+  const { students, isAnonymous } = matchRows(table, task, data);
   if (students.size === 0)
     tell(
       `${file} names no student of the class. If Moodle hides the names, collect its own download of the submissions, which has the same numbers.`,
     );
   const participants = new Map(
-    [...students].map(([row, id]) => [id, { number: participantIn(row), name: named.has(row) ? row[1]! : "" }]),
+    [...students].map(([row, id]) => [id, { number: participantIn(row), name: isAnonymous ? "" : row[1]! }]),
   );
   const filled = fill(data, table, new Map([[task, column]]), students);
   const bytes = table.bytes(platforms.moodle.gradebook.reads);
   return { ...filled, file: `moodle/${task}.csv`, bytes, withoutColumn: [], participants };
 }
 
-/**
- * Finds the grades, which stand before the highest one: the same number on each line, in every language. Moodle writes behind it whether
- * a grade can be changed. Other columns with equal numbers, such as those of markers and comments, have no word behind them.
- */
-function gradeColumnIn(table: DownloadedTable): Column {
-  const rows = table.rows.slice(1);
-  const [first = []] = rows;
-  const isGrade = (cell = "") => nothing.test(cell) || numberIn(cell) !== undefined;
-  const limits = [...first.keys()].filter((index) => {
-    const isLimit = index > 1 && (numberIn(first[index]!) ?? 0) > 0;
-    return isLimit && rows.every((row) => row[index] === first[index] && isGrade(row[index - 1]));
-  });
-  const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];
-  // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades.
-  if (limit)
-    return {
-      index: limit - 1,
-      name: table.header[limit - 1] ?? "",
-      limit: first[limit],
-      decimal: ".",
-      skipsEmpty: true,
-    };
-  const all = table.header.map((name, index) => ({ index, name }));
-  refuseDates(table, all);
-  throw new Error(
-    `${table.file} has no column for points; in Moodle, let the assignment be graded by points, and not by a scale`,
-  );
-}
-
-/** Finds the participants of a task in Moodle's names for the folders, or the files, in a download of all submissions. */
-export function participantsIn({ collection }: ClassData, task: string): NonNullable<ReturnedTable["participants"]> {
-  return new Map(
-    collection.submissions.flatMap((one) => {
-      const [, name, number] = /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(one.source) ?? [];
-      return one.task === task && name && number ? [[one.student, { number, name }] as const] : [];
-    }),
-  );
-}
-
-function studentsByNumber(data: ClassData, task: string, { rows }: DownloadedTable): Map<string[], string> {
-  const handed = participantsIn(data, task);
-  const ids = new Map(data.students.map(({ id }) => [handed.get(id)?.number, id]));
-  const known = rows.slice(1).filter((row) => ids.has(participantIn(row)));
-  return new Map(known.map((row) => [row, ids.get(participantIn(row))!]));
-}
-
-/** An empty grade. Moodle writes a dash for it. */
-const nothing = /^\s*-?\s*$/;
 /** Marks that a grade would remove: `EX` for a student whom Canvas excuses, `N/A` for one who does not have the assignment. */
 const fixed = /^(ex|n\/a)$/i;
 
@@ -230,13 +186,4 @@ function fill(
   const present = new Set(students.values());
   const absent = data.students.map(({ id }) => id).filter((id) => !present.has(id));
   return { columns, withoutColumn: data.tasks.filter((task) => !chosen.has(task)), absent };
-}
-
-/** Reads a number in any language. As in Canvas, the last sign stands before the decimals. */
-function numberIn(cell: string): number | undefined {
-  const text = cell.trim();
-  if (!/^\d[\d.,]*$/.test(text)) return undefined;
-  const parts = text.split(/[.,]/);
-  const last = parts.pop() ?? "";
-  return Number(parts.length === 0 ? last : `${parts.join("")}.${last}`);
 }

@@ -216,7 +216,7 @@ function explained({ submission, result }: Graded): string {
 }
 
 /** The reason why no requirement could run the code. Students need it even where they see points alone. */
-function unloadable([first, ...others]: readonly RequirementRecord[]): string {
+export function unloadable([first, ...others]: readonly RequirementRecord[]): string {
   if (first?.status !== "failed" || first.states + first.transitions > 0) return "";
   const isShared = others.length > 0 && others.every(({ message }) => message === first.message);
   return isShared ? `Your code could not be run. ${first.message}` : "";

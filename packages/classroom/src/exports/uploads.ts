@@ -3,24 +3,23 @@ import { existsSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { findRoot } from "@workbook/grading";
-import { type ClassFolder, classFolder, platforms, taskWithin, writeWhole } from "@workbook/intake";
+import { type ClassFolder, classFolder, findUpload, platforms, writeWhole } from "@workbook/intake";
 import { ZipFile } from "yazl";
 import { downloadsOf } from "../downloads.ts";
-import { readClass, type Standing, standingOf } from "../graded-class.ts";
+import { type ClassData, readClass, type Standing, standingOf } from "../graded-class.ts";
 import { clustersOf } from "../report/clusters.ts";
 import { studentPage } from "../report/student-page.ts";
 import { type GradebookKind, gradebookKinds, readDownloaded } from "./downloaded-table.ts";
 import {
   type FilledTable,
   gradebookWith,
-  namedColumns,
-  participantsIn,
   type ReturnedTable,
   type ReturnOptions,
   taskWords,
   worksheetWith,
 } from "./fill-table.ts";
 import { exportClass, exportFormats } from "./tables.ts";
+import { findNamedTask, participantsIn } from "./worksheet.ts";
 
 /** A file with grades, and the way to upload it. */
 export interface Upload {
@@ -39,38 +38,46 @@ export async function fillTables(folder: ClassFolder) {
       : name === "grades" || has(`${name}.csv`) || has(`${name}.xml`),
   );
   // A table that cannot be filled in must not stay with earlier grades.
-  for (const name of [...gradebookKinds.map((kind) => `${kind}-gradebook.csv`), "moodle"])
+  for (const name of [...gradebookKinds.map((kind) => `${kind}-gradebook.csv`), "moodle", "canvas"])
     rmSync(join(place, name), { recursive: true, force: true });
-  const [uploads, problems]: [Upload[], string[]] = [[], []];
-  const tell = (sentence: string) => void problems.push(sentence);
-  const downloads = downloadsOf(folder);
-  for (const kind of [...gradebookKinds, "worksheet"] as const) {
-    const paths = downloads.flatMap((one) => (one.kind === kind ? one.path : []));
-    if (paths.length > 0)
-      await uploadsOf(dir, kind, paths, { tell }).then(
-        (own) => uploads.push(...own),
-        (error) => tell(error.message),
-      );
+  const data = readClass(dir);
+  const { filled, problems } = fillKeptTables(data);
+  const tables = written(dir, filled);
+  const uploads: Upload[] = tables.map((table, index) => ({ file: table.file, how: filled[index]!.how, table }));
+  for (const [platform, how] of Object.entries(feedbackSteps)) {
+    const own = tables.filter(({ participants }, index) => participants && filled[index]!.file.startsWith(platform));
+    const archives = own.length === 0 ? [] : await writeFeedback(data, own, platform);
+    for (const { file, students } of archives) if (students > 0) uploads.push({ file, how });
   }
   return { uploads, problems, empty: exportClass(dir, wanted).empty };
 }
 
-/** Fills in the newest of a platform's gradebooks, or the newest worksheet of each assignment. */
-async function uploadsOf(dir: string, kind: GradebookKind | "worksheet", paths: string[], options: ReturnOptions) {
-  if (kind !== "worksheet") {
-    const table = returnToGradebook(dir, kind, paths.at(-1)!, options);
-    return [{ file: table.file, how: platforms[kind].gradebook.import, table }];
-  }
+const feedbackSteps = {
+  moodle: "then choose Upload multiple feedback files in a zip",
+  canvas: "then open the assignment, and choose Re-Upload Submissions",
+};
+
+/** Fills in the newest gradebook of each platform, and the newest worksheet of each assignment. It writes no file. */
+export function fillKeptTables(data: ClassData) {
+  const [filled, problems]: [(FilledTable & { how: string })[], string[]] = [[], []];
+  const tell = (sentence: string) => void problems.push(sentence);
+  const add = (how: string, fill: () => FilledTable) => {
+    try {
+      filled.push({ ...fill(), how });
+    } catch (error) {
+      tell((error as Error).message);
+    }
+  };
+  const newest = new Map(downloadsOf(classFolder(data.dir)).map(({ kind, path }) => [kind, path]));
+  const options = { tell, ownColumnsOnly: true };
+  for (const kind of gradebookKinds.filter((kind) => newest.has(kind)))
+    add(platforms[kind].gradebook.import, () => gradebookWith(data, kind, newest.get(kind)!, options));
   // Moodle names each worksheet by its assignment, and browsers number the copies.
-  const names = paths.map((path) => basename(path).replace(/([ _-]?\(\d+\))?\.\w+$/, ""));
-  const newest = paths.filter((_, place) => names.lastIndexOf(names[place]!) === place);
-  const tables = returnToMoodle(dir, newest, options);
-  const archives = await returnFeedback(dir, tables);
+  const assignment = (file: string) => basename(file).replace(/([ _-]?\(\d+\))?\.\w+$/, "");
+  const sheets = new Map(data.worksheets.map((one) => [assignment(one.table.file), one]));
   const how = "in Moodle, open the assignment, and choose Upload grading worksheet";
-  return [
-    ...tables.map((table) => ({ file: table.file, how, table })),
-    ...archives.map(({ file }) => ({ file, how: "then choose Upload multiple feedback files in a zip" })),
-  ];
+  for (const { task, table } of sheets.values()) if (task) add(how, () => worksheetWith(data, task, table.file, tell));
+  return { filled, problems };
 }
 
 /** Writes a class's grades into a copy of Canvas's gradebook, as `returnToGradebook` does. */
@@ -109,9 +116,7 @@ export function returnToMoodle(
   );
   const worksheets = downloads.filter((file) => !gradebooks.includes(file));
   const words = worksheets.map((word) => {
-    const name = basename(word).replace(/\.csv$/i, "");
-    const task =
-      namedColumns(data).find(([, column]) => name.includes(column))?.[0] ?? taskWithin(name, data.tasks)?.task;
+    const task = findNamedTask(word, data.settings);
     return task === undefined || !data.tasks.includes(task) || /^[^/\\]+=/.test(word) ? word : `${task}=${word}`;
   });
   return written(dir, [
@@ -146,7 +151,12 @@ export interface Feedback {
  * @throws Error when no assignment is known
  */
 export async function returnFeedback(dir: string, tables: readonly ReturnedTable[] = []): Promise<Feedback[]> {
-  const data = readClass(dir);
+  const archives = await writeFeedback(readClass(dir), tables, "moodle");
+  if (archives.length > 0) return archives;
+  throw new Error("no submission bears a participant's number of Moodle; add --moodle FILE, the grading worksheet");
+}
+
+async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], platform: string) {
   const [root, clusters] = [findRoot(import.meta.dirname), clustersOf(data)];
   const archives: Feedback[] = [];
   for (const task of data.tasks) {
@@ -155,16 +165,28 @@ export async function returnFeedback(dir: string, tables: readonly ReturnedTable
     const participants = listed.size > 0 ? listed : participantsIn(data, task);
     if (participants.size === 0 || (tables.length > 0 && known.length === 0)) continue;
     const report = { root, clusters, data: { ...data, tasks: [task] } };
-    const told = data.students.filter(({ id }) => participants.has(id) && hasNews(standingOf(data, id, task)));
-    const pages = told.map(
-      (one) => [feedbackName(participants.get(one.id)!, task), studentPage(one, report, "student")] as const,
-    );
-    const file = join(classFolder(dir).exports, `moodle/${task}-feedback.zip`);
+    const pages: (readonly [name: string, contents: string | Buffer])[] = [];
+    for (const one of data.students) {
+      const [who, standing] = [participants.get(one.id), standingOf(data, one.id, task)];
+      if (!who || !(hasNews(standing) || data.noteFor(one.id, task)?.comment)) continue;
+      const page = studentPage(one, report, "student");
+      const name = platform === "moodle" ? feedbackName(who, task) : nameForCanvas(standing, who.number);
+      if (name) pages.push([name, /\.zip$/i.test(name) ? await zipped([["feedback.html", page]]) : page]);
+    }
+    const file = join(classFolder(data.dir).exports, `${platform}/${task}-feedback.zip`);
     await writeZip(file, pages);
     archives.push({ task, file, students: pages.length });
   }
-  if (archives.length > 0) return archives;
-  throw new Error("no submission bears a participant's number of Moodle; add --moodle FILE, the grading worksheet");
+  return archives;
+}
+
+/**
+ * Names a page for _Re-Upload Submissions_. Canvas finds the submission by the numbers of the user and of an uploaded file, and shows the
+ * feedback under that file's name. So the feedback on a zip archive is a zip archive [app/models/assignment.rb of github.com/instructure/canvas-lms].
+ */
+function nameForCanvas({ submission }: Standing, user: string): string | false {
+  const { platform, who = "", number, upload = "" } = findUpload(submission?.source ?? "") ?? {};
+  return platform === "Canvas" && `${who.replace(/[^_]+$/, user)}_${number}_${upload.replace(/(?<!\.zip)$/i, ".html")}`;
 }
 
 /** Tells whether a page has news for the student, because Moodle sends a message for each feedback file. */
@@ -188,13 +210,17 @@ function feedbackName({ name, number }: { name: string; number: string }, task: 
  * @throws Error with a sentence when it cannot be written; an earlier archive is then as it was
  */
 export async function writeZip(file: string, files: Iterable<readonly [string, string | Buffer]>): Promise<number> {
+  const bytes = await zipped(files);
+  writeWhole(file, bytes);
+  return bytes.length;
+}
+
+function zipped(files: Iterable<readonly [string, string | Buffer]>): Promise<Buffer> {
   const zip = new ZipFile();
   for (const [path, content] of files) {
     const text = Buffer.from(content);
     zip.addBuffer(text, path, { mode: text.subarray(0, 2).toString() === "#!" ? 0o100755 : 0o100644 });
   }
   zip.end();
-  const bytes = await buffer(zip.outputStream);
-  writeWhole(file, bytes);
-  return bytes.length;
+  return buffer(zip.outputStream);
 }

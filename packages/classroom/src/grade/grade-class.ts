@@ -9,18 +9,17 @@ import {
   type ClassSettings,
   type CollectedSubmission,
   classFolder,
-  collectionSchema,
   contentsOf,
   filesOf,
   readClassSettings,
   readData,
-  readRoster,
   settingsFor,
   type Tell,
   tellOnTerminal,
   unwritten,
   writeFolder,
 } from "@workbook/intake";
+import { readHandIns } from "../hand-ins.ts";
 import { type Gradebook, gradebookSchema, readOverrides } from "./gradebook.ts";
 import { eligibleAttempts, makeGradebook } from "./make-gradebook.ts";
 import { type Job, type Manner, Pool, resultOf } from "./pool.ts";
@@ -43,14 +42,14 @@ export class ClassToGrade {
    */
   constructor(root: string, dir: string) {
     this.folder = classFolder(dir);
-    this.settings = readClassSettings(this.folder.settings);
+    const tasks = Object.keys(readClassSettings(this.folder.settings).tasks);
     if (!existsSync(this.folder.collected))
       throw new Error(`there is no ${this.folder.collected}; collect the submissions first: npm run collect`);
-    const tasks = Object.keys(this.settings.tasks);
     if (existsSync(this.folder.grader)) requireLockedGrader(this.folder.grader, root, tasks);
-    const { submissions } = readData(this.folder.collected, collectionSchema);
-    this.submissions = submissions.filter(({ task }) => tasks.includes(task));
-    this.names = new Map(readRoster(this.folder.roster).map(({ id, name }) => [id, name]));
+    const { settings, students, collection } = readHandIns(this.folder);
+    this.settings = settings;
+    this.submissions = collection.submissions.filter(({ task }) => tasks.includes(task));
+    this.names = new Map(students.map(({ id, name }) => [id, name]));
     this.results = new Results(this.folder.results);
     this.graders = new Map(tasks.map((task) => [task, graderHash(root, task)]));
   }

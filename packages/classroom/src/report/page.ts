@@ -53,6 +53,7 @@ th,td{border:1px solid var(--line);padding:.25rem .5rem;text-align:left;vertical
 pre{overflow-x:auto;border:1px solid var(--line);padding:.6rem;font:13px/1.45 ui-monospace,monospace;tab-size:2}
 .beside{width:100%;border-bottom:1px solid var(--line);table-layout:fixed;margin:1rem 0}.beside td{border-block:0;padding:0 .5rem}
 .beside pre{border:0;margin:0;padding:0;white-space:pre-wrap;overflow-wrap:anywhere}
+.line{width:3rem;color:var(--muted);font:13px/1.45 ui-monospace,monospace;user-select:none}td.line{text-align:right}.prose,.comment{white-space:pre-wrap}
 .added{background:var(--good);display:block}.removed{background:var(--bad);display:block}
 img{max-width:100%;min-width:40rem;height:auto}
 .comment{border-left:4px solid var(--link);padding:.2rem 0 .2rem .8rem}

@@ -1,9 +1,11 @@
 /** Submitted files beside those of the course: their changes to the starter, and the reference at the same height. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { readMutants, readVariants } from "@workbook/grading";
 import { contentsOf } from "@workbook/intake";
 import { createTwoFilesPatch, diffLines } from "diff";
-import { type Html, html } from "./page.ts";
+import { type Html, html, page } from "./page.ts";
 
 /** Texts by path. */
 export type Files = Readonly<Record<string, string>>;
@@ -15,30 +17,50 @@ export function textsIn(folder: string): Files {
 
 /** Shows the differences between a task's starter and a student's files. */
 export function changes(work: Files, starter: Files): Html {
-  const patches = pathsOf(starter, work)
-    .filter((path) => starter[path] !== work[path])
-    .map((path) => createTwoFilesPatch(`starter/${path}`, `src/${path}`, starter[path] ?? "", work[path] ?? ""));
-  if (patches.length === 0) return html`<p>The starter, unchanged.</p>`;
-  const lines = patches
+  if (isDeepStrictEqual(work, starter)) return html`<p>The starter, unchanged.</p>`;
+  return html`<details><summary>Changes to the starter</summary>${patch(work, starter, "starter")}</details>`;
+}
+
+function patch(work: Files, original: Files, name: string): Html {
+  const lines = pathsOf(original, work)
+    .filter((path) => original[path] !== work[path])
+    .map((path) => createTwoFilesPatch(`${name}/${path}`, `src/${path}`, original[path] ?? "", work[path] ?? ""))
     .join("\n")
     .split("\n")
     .map((line) => {
       if (line.startsWith("+")) return html`<span class="added">${line}</span>`;
       return line.startsWith("-") ? html`<span class="removed">${line}</span>` : html`${line}\n`;
     });
-  return html`<details><summary>Changes to the starter</summary><pre tabindex="0">${lines}</pre></details>`;
+  return html`<pre tabindex="0">${lines}</pre>`;
 }
 
 /** Shows the reference and its notes: beside a student's files, or alone without any. */
-export function reference(root: string, task: string, work: Files | undefined): Html {
+export function reference(root: string, task: string, work: Files | undefined, isOpen = false): Html {
   const solution = join(root, "solutions", task);
   const files = textsIn(join(solution, "src"));
   const notes = join(solution, "NOTES.md");
-  const noted = html`<h4>Notes</h4><pre tabindex="0">${existsSync(notes) ? readFileSync(notes, "utf8") : ""}</pre>`;
+  const noted = html`<h4>Notes</h4><pre class="prose" tabindex="0">${existsSync(notes) ? readFileSync(notes, "utf8") : ""}</pre>`;
   if (work)
     return html`<details open><summary>The work beside the reference</summary>${pathsOf(files, work).map((path) => beside(path, work[path], files[path]))}</details>
 <details><summary>Notes on the reference</summary>${noted}</details>`;
-  return html`<details><summary>The reference, and its notes</summary>${listing(files)}${noted}</details>`;
+  return html`<details${isOpen && " open"}><summary>The reference, and its notes</summary>${noted}${listing(files)}</details>`;
+}
+
+/** Writes the page on a task's reference, its alternative solutions and its known bugs. It grades nothing, so it takes no time. */
+export function solutionsPage(root: string, task: string): string {
+  const folder = join(root, "solutions", task);
+  const [solution, questions] = [textsIn(join(folder, "src")), textsIn(folder)["QUESTIONS.md"] ?? ""];
+  const fold = (summary: string, body: Html | Html[]) => html`<details><summary>${summary}</summary>${body}</details>`;
+  const variants = readVariants(root, task).map(({ shape, texts }) => fold(shape, listing(texts)));
+  const bugs = readMutants(root, task).map(({ name, fails, mistake, texts }) => {
+    const [, question] = new RegExp(`^- \`${name}\`: (.+(?:\n  .+)*)`, "m").exec(questions) ?? [];
+    const body = html`${question && html`<p><strong>Ask:</strong> ${question}</p>`}${patch({ ...solution, ...texts }, solution, "reference")}
+<p>To see it fail: <code>npm run grade -- ${task.slice(0, 2)} --mutant ${name}</code></p>`;
+    return fold(`${mistake} (fails ${fails})`, body);
+  });
+  const body = html`<nav><a href="#alternatives">Alternative solutions</a> · <a href="#bugs">Known bugs</a></nav>
+${reference(root, task, undefined, true)}<h2 id="alternatives">Alternative solutions</h2>${variants}<h2 id="bugs">Known bugs</h2>${bugs}`;
+  return page(`${task}: solutions`, body);
 }
 
 /** Shows files as they are. */
@@ -54,13 +76,16 @@ function pathsOf(...sides: readonly Files[]): string[] {
 function beside(path: string, work: string | undefined, reference: string | undefined): Html {
   if (work === reference) return html`<p>${path}: the same as the reference.</p>`;
   const head = (name: string, text: string | undefined) =>
-    html`<th scope="col">${name}${text === undefined ? ": no such file" : ""}</th>`;
-  const cell = (text: string, isSame: boolean) =>
-    html`<td${!isSame && html` class="${text === "" ? "none" : "part"}"`}><pre>\n${text}</pre></td>`;
-  const rows = blocksOf(work ?? "", reference ?? "").map(
-    (block) => html`<tr>${cell(block.work, block.isSame)}${cell(block.reference, block.isSame)}</tr>`,
-  );
-  return html`<table class="beside"><caption>${path}</caption>
+    html`<th scope="col" colspan="2">${name}${text === undefined ? ": no such file" : ""}</th>`;
+  const counts = [0, 0];
+  const cells = (line: string | undefined, side: number, isSame: boolean) =>
+    html`<td class="line">${line !== undefined && ++counts[side]!}</td><td${!isSame && html` class="${line === undefined ? "none" : "part"}"`}><pre>\n${line}</pre></td>`;
+  const rows = blocksOf(work ?? "", reference ?? "").flatMap((block) => {
+    const sides = [block.work, block.reference].map((text) => [...(text.match(/[^\n]*\n|[^\n]+/g) ?? [])]);
+    const longer = sides.reduce((one, other) => (other.length > one.length ? other : one));
+    return longer.map((_, row) => html`<tr>${sides.map((lines, side) => cells(lines[row], side, block.isSame))}</tr>`);
+  });
+  return html`<table class="beside"><caption>${path}</caption><col class="line"><col><col class="line"><col>
 <thead><tr>${head("handed in", work)}${head("reference", reference)}</tr></thead>
 <tbody>${rows}</tbody></table>`;
 }

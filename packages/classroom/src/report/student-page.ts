@@ -34,17 +34,18 @@ const reasons: Readonly<Record<Gap, string>> = {
 };
 
 /** Writes the page of one student, without data of any other. */
-export function studentPage({ id, name }: Student, report: Report, reader: Reader): string {
+export function studentPage({ id, name }: Student, report: Report, reader: Reader, head?: Html): string {
   const { tasks, settings } = report.data;
   const standings = tasks.map((task) => standingOf(report.data, id, task));
   const sections = standings.map((standing) => {
     const { task, grade, gap } = standing;
     const points = gap ? reasons[gap] : `${grade?.final} of ${grade?.worth}`;
-    return html`<h2>${task}: ${points}</h2>${grade && taskSection(grade, standing, report, reader)}`;
+    const comment = report.data.noteFor(id, task)?.comment;
+    return html`<h2>${task}: ${points}</h2>${comment && html`<p class="comment">${comment}</p>`}${grade && taskSection(grade, standing, report, reader)}`;
   });
   const records = standings.flatMap(({ records }) => records);
   const shown = records.filter((record) => reader === "instructor" || !isConcealed(settings, record));
-  return page(`${name}: ${settings.name}`, html`${sections}${coverageWords(shown)}`);
+  return page(`${name}: ${settings.name}`, html`${head}${sections}${coverageWords(shown)}`);
 }
 
 function taskSection(grade: Grade, standing: Standing, report: Report, reader: Reader): Html {
@@ -60,13 +61,13 @@ ${grade.status === "refused" && !isOld && refusal(standing)}${paragraphs(pointsT
 ${handed && remarksOn(handed, settings)}
 ${isOld && html`<p>Handed in ${grade.status !== "missing" && "again "}since; not graded yet.</p>`}
 ${records.length > 0 && requirements(reader === "student" ? toldRecords(settings, records) : records)}
+${reader === "instructor" && !isTests(task) && reference(report.root, task, work)}
 ${failureSections(records, report, reader)}
-${work && (isTests(task) ? listing(work) : changes(work, textsIn(starterFolder(report.root, task))))}
-${reader === "instructor" && !isTests(task) && reference(report.root, task, work)}`;
+${work && (isTests(task) ? listing(work) : changes(work, textsIn(starterFolder(report.root, task))))}`;
 }
 
 /** Finds the attempt that counts; the latest one if a student has handed in only one. */
-function countedAttempt(latest: CollectedSubmission, { attempt }: Grade): CollectedSubmission {
+export function countedAttempt(latest: CollectedSubmission, { attempt }: Grade): CollectedSubmission {
   const same = attemptsAt(latest).filter(({ hash }) => hash === attempt?.hash);
   return same.find(({ handedIn }) => handedIn === attempt?.handedIn) ?? same[0] ?? latest;
 }
@@ -156,20 +157,21 @@ function requirements(records: readonly ToldRecord[]): Html {
 }
 
 /**
- * Writes a section for each mistake, with the run that shows it. A mistake without a run appears once for all its requirements. Of a mistake
- * that fails only concealed requirements, students see the instructor's comment alone.
+ * Writes a section for each mistake, with the run that shows it. A mistake without a run appears once for all its requirements, and
+ * an instructor sees only the shortest run that violates each property. Of a mistake that fails only concealed requirements, students see the instructor's comment alone.
  */
 function failureSections(records: readonly RequirementRecord[], report: Report, reader: Reader): Html[] {
   const failures = records.filter(({ status }) => status === "failed" || status === "error");
-  // Two runs can end with the same sentence, and still show two mistakes.
+  // Two runs can end with the same sentence, and still show two mistakes, so a student gets each of them.
   const mistakeOf = ({ run, trace, id, message }: RequirementRecord) =>
-    run || trace !== "" ? `run of ${id}` : `says ${message}`;
+    (reader === "instructor" && run?.violation?.property) || (run || trace !== "" ? `run of ${id}` : `says ${message}`);
   return [...grouped(failures, mistakeOf).values()].map((failed) => {
-    const comment = report.clusters.find(({ name }) => name === clusterNameOf(failed[0]!))?.comment;
-    const said = comment && html`<p class="comment">${comment}</p>`;
+    const names = failed.map(clusterNameOf);
+    const comments = report.clusters.flatMap(({ name, comment }) => (comment && names.includes(name) ? comment : []));
+    const said = comments.length > 0 && html`${comments.map((comment) => html`<p class="comment">${comment}</p>`)}`;
     const told = failed.filter((record) => reader === "instructor" || !isConcealed(report.data.settings, record));
     if (told.length === 0) return said ? html`<h3>A hidden requirement</h3>${said}` : html``;
-    const { id, title, exercise, message, run, trace, hint } = told[0]!;
+    const { id, title, exercise, message, run, trace, hint } = told.toSorted((a, b) => a.steps - b.steps)[0]!;
     const links = reader === "student" ? [] : told.flatMap((one) => reviewLink(report, exercise, one.id) ?? []);
     const heading = told.length === 1 ? `${id}: ${title}` : told.map((one) => one.id).join(", ");
     const isAll = told.length > 1 && failed.length === records.length;

@@ -2,7 +2,9 @@
 import { join } from "node:path";
 import { classFolder, grouped, writeFolder } from "@workbook/intake";
 import { joined } from "../exports/results-files.ts";
-import { type ClassData, readClass, type Standing, standingOf, standingsOfGrades } from "../graded-class.ts";
+import type { Gradebook } from "../grade/gradebook.ts";
+import { type ClassData, readClass, type Standing, standingOf } from "../graded-class.ts";
+import { type Look, lookAt } from "../look-at.ts";
 import { type Cluster, clustersOf } from "./clusters.ts";
 import { type Html, html, page, picture, type Report, reviewLink, studentLinks, table } from "./page.ts";
 import { similarityPage } from "./similarity.ts";
@@ -23,20 +25,38 @@ export function writeReport(root: string, dir: string): string {
   return join(place, "index.html");
 }
 
+/** Writes the instructor's page on the first student of a class whose grades are not published. */
+export function reviewPage(root: string, dir: string, gradebook: Gradebook): string {
+  const data = readClass(dir, gradebook);
+  return studentPage(data.students[0]!, { root, data, clusters: [] }, "instructor");
+}
+
 /** Makes one page at a time: the pages of a large class have more text than the memory has room for. */
 function* pagesOf(report: Report): Iterable<[path: string, text: string]> {
-  yield ["index.html", overviewPage(report)];
+  const looks = lookAt(report.data);
+  yield ["index.html", overviewPage(report, looks)];
   yield ["similarity.html", similarityPage(report.root, report.data)];
-  for (const student of report.data.students) {
+  for (const [index, student] of report.data.students.entries()) {
     yield [`students/${student.id}.html`, studentPage(student, report, "student")];
-    yield [`instructor/${student.id}.html`, studentPage(student, report, "instructor")];
+    yield [
+      `instructor/${student.id}.html`,
+      studentPage(student, report, "instructor", headOf(index, report.data, looks)),
+    ];
   }
+}
+
+/** Links a student's page to those before and after it, and repeats why the student is listed. */
+function headOf(index: number, { students }: ClassData, looks: readonly Look[]): Html {
+  const [previous, next] = [students[index - 1], students[index + 1]];
+  const own = looks.filter(({ student }) => student === students[index]!.id);
+  return html`<nav>${previous && html`<a rel="prev" href="${previous.id}.html">← ${previous.name}</a> · `}<a href="../index.html">All students</a>${next && html` · <a rel="next" href="${next.id}.html">${next.name} →</a>`}</nav>
+${own.map(({ task, why, next }) => html`<p class="comment part">${task}: ${why}<br>→ ${next}</p>`)}`;
 }
 
 /** The number of misconceptions that are open at first. The others open one by one. */
 const shownAtOnce = 5;
 
-function overviewPage(report: Report): string {
+function overviewPage(report: Report, looks: readonly Look[]): string {
   const { data, clusters } = report;
   const { students, tasks, settings, gradebook } = data;
   const rows = students.map(({ id }) => [
@@ -48,7 +68,7 @@ function overviewPage(report: Report): string {
     settings.name,
     html`<p>Students: ${students.length}. Tasks: ${tasks.length}. Graded at level ${gradebook.level}. <a href="similarity.html">Similar submissions</a> are listed on a page of their own.</p>
 <h2>Points</h2>${table("Points by student and task, in the class's scale", header, rows)}
-<h2>Look at these students</h2>${decisions(data)}
+<h2>Look at these students</h2>${decisions(data, looks)}
 <h2>Hardest requirements</h2>${hardest(report)}
 <h2>Misconceptions</h2>
 <p>Failures in which the same property breaks in the same way, whatever nodes are called: ${clusters.length}, the most common first. A comment goes
@@ -99,58 +119,11 @@ ${picture(run, message)}</details></section>`;
 }
 
 /** Lists what an instructor has to decide, as the command `class` does. */
-function decisions(data: ClassData): Html {
-  const looks = lookAt(data);
+function decisions(data: ClassData, looks: readonly Look[]): Html {
   if (looks.length === 0) return html`<p>None: all work that was handed in has a grade.</p>`;
   const rows = looks.map(({ student, task = "", why, next }) => {
     return [student === undefined ? "not taken" : html`${studentLinks(data, [student])} (${student})`, task, why, next];
   });
   return html`${table("Work that needs a decision", ["student", "task", "why", "next step"], rows)}
-<p>After each change, type the command again. It also gives points by hand: <code>npm run class -- CLASS --student ID --points N --reason TEXT</code></p>`;
-}
-
-/** Work at which an instructor has to look, with the reason and the next step. Without a student, nobody knows whose work it is. */
-export interface Look {
-  readonly student?: string;
-  readonly task?: string;
-  readonly why: string;
-  readonly next: string;
-}
-
-/** Lists the students whose grade needs a decision, and the work that was not taken. */
-export function lookAt(data: ClassData): Look[] {
-  const students = standingsOfGrades(data).flatMap((standing) => {
-    const [why, next = ""] = standing.grade.override ? [] : reasonFor(standing, data);
-    return why === undefined ? [] : { student: standing.student, task: standing.task, why, next };
-  });
-  const strangers = data.collection.strangers.map(({ source, why }) => {
-    const [reason = "", ...next] = why.split("; ");
-    return { why: `${shortened(source)}: ${reason}`, next: next.join("; ") };
-  });
-  return [...students, ...strangers];
-}
-
-function reasonFor(standing: Standing, { settings }: ClassData): [why?: string, next?: string] {
-  const { task, grade, result, records, isOld, refusals } = standing;
-  const again = `let the student type npm run pack -- ${task.slice(0, 2)}, and upload the archive`;
-  if (isOld && (grade?.status === "refused" || grade?.status === "fault"))
-    return ["handed in again since: grade the class again"];
-  if (grade?.status === "refused") {
-    // Work that was not taken is there already, and only the instructor can say whose it is.
-    const [, advice = again] =
-      /was not taken, and can be this student's: [^;]*; (.*)$/.exec(refusals.at(-1) ?? "") ?? [];
-    return [refusals.map(shortened).join("; ") || "nothing could be collected", `${advice}; or give points by hand`];
-  }
-  if (grade?.status === "fault")
-    return [`no verdict: ${result?.sentence}`, "look at the code, and give points by hand"];
-  if (grade?.status === "graded" && records.every(({ status }) => status === "not-started"))
-    return ["handed in the unchanged starter", again];
-  if (grade?.isTimeUnknown && settings.late.percentADay > 0)
-    return ["the time of the hand-in is not known, so the work is not late", "look it up on your platform"];
-  return [];
-}
-
-/** Removes the place of the class's copy from the path of a download. */
-function shortened(text: string): string {
-  return text.replace(/\S*[/\\]downloads[/\\]works[/\\]\w+[/\\]/g, "");
+<p>Add the options to <code>npm run class -- CLASS --student ID</code>. If a grade is right as it is, <code>--accept</code> takes it off this list.</p>`;
 }

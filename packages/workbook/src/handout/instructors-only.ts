@@ -12,7 +12,7 @@ export const instructorsOnly: readonly RegExp[] = [
 /** Commands for instructors alone, by their names in the root's `package.json`. */
 export const instructorScripts: readonly string[] = [
   ...["class", "collect", "forget", "grade-class", "grader", "override", "regrade", "class-trial"],
-  ...["autograder", "report", "export"],
+  ...["autograder", "report", "export", "review"],
   // These commands need files that learners do not have.
   ...["bench", "first-use", "pictures"],
 ];

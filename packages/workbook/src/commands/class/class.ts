@@ -10,24 +10,24 @@ import type {
   Grade,
   Gradebook,
   Job,
-  Look,
   Unused,
   Upload,
 } from "@workbook/classroom";
 import { printable } from "@workbook/diagram";
 import { Command } from "commander";
-import { bold, dim, yellow } from "../../paint.ts";
+import { bold, dim } from "../../paint.ts";
 import { root } from "../../place.ts";
-import { indented } from "../../print.ts";
 import { printData } from "../../print-data.ts";
 import { lateText, reducedIn } from "./export.ts";
 import { type ClassOptions, differencesText, gradeJobs, gradersOf, tasksText, withOptions } from "./grade-class.ts";
-import { giveByHand } from "./override.ts";
+import { acceptGrades, giveByHand, type NoteOptions, noteOnStudent } from "./override.ts";
 import { linesOf, printerOf, type SettingsOptions, settle, shown, taskOf } from "./settle-class.ts";
+import { looksText } from "./student-names.ts";
 
-interface Options extends ClassOptions, SettingsOptions {
+interface Options extends ClassOptions, SettingsOptions, NoteOptions {
   readonly points?: string;
   readonly reason?: string;
+  readonly accept?: boolean;
 }
 
 /** The command. */
@@ -37,7 +37,7 @@ export function classCommand(): Command {
       "Grade a class: give the files that you have downloaded from your platform, and upload the tables that this command fills in. Type it again after any change.",
     )
     .argument("<CLASS>", "the class's folder, such as ../class; a new one is made")
-    .argument("[FILES...]", "downloads: the class list or gradebook, and the submissions. Other files are passed over.")
+    .argument("[FILES...]", "downloads, or their folder: the class list or gradebook, and the submissions")
     .option(
       "--task <NN>",
       "the task that the next options are about, such as 01, or 01-tests for the students' own tests; also that of submissions whose name tells none",
@@ -49,19 +49,26 @@ export function classCommand(): Command {
       "--column <NAME>",
       'its assignment in the gradebook, as in "Homework 1", if the name does not tell the task',
     )
-    .option("--student <NAME>", "the student who gets the extension or the points, by id, address or name")
+    .option("--student <NAME>", "the student whom --due and the next options are for, by id, address or name")
     .option("--points <N>", "points by hand for this student, such as 16/20 or 80%")
     .option("--reason <TEXT>", "the reason for these points, which the student can read")
+    .option("--comment <TEXT>", "a comment for this student's page, which changes no points; an empty text removes it")
+    .option("--handed-in <DATE>", "the time at which this student handed in the work; an empty text removes it")
+    .option("--accept", "take this student off the list of those to look at; without --student, all who are on it")
     .option("--json", "print data for programs, as JSON");
   return withOptions(command).action(run);
 }
 
-async function run(dir: string, files: readonly string[], options: Options): Promise<void> {
-  const { classFolder, lockClass } = await import("@workbook/classroom");
+async function run(dir: string, paths: readonly string[], options: Options): Promise<void> {
+  const { classFolder, expandDownloads, lockClass } = await import("@workbook/classroom");
   const folder = classFolder(resolve(dir));
   requireClass(folder, dir);
-  const missing = files.find((file) => !existsSync(file));
-  if (missing !== undefined) throw new Error(`there is no ${missing}; write the path of your download`);
+  const { student, due, points, comment, handedIn, accept } = options;
+  if (student === undefined && (comment ?? handedIn) !== undefined)
+    throw new Error("--comment and --handed-in need --student NAME");
+  if (student !== undefined && (due ?? points ?? comment ?? handedIn ?? accept) === undefined)
+    throw new Error("--student needs --due DATE for an extension, or --points, --comment, --handed-in or --accept");
+  const files = await expandDownloads(paths);
   const isNew = !existsSync(folder.dir);
   mkdirSync(folder.dir, { recursive: true });
   const unlock = lockClass(folder.dir);
@@ -90,36 +97,46 @@ interface Taken {
 }
 
 async function update(folder: ClassFolder, files: readonly string[], options: Options): Promise<void> {
-  const { collectDownloads, takeTables, takeWorks } = await import("@workbook/classroom");
+  const { collectDownloads, readClass, takeTables, takeWorks, updateNotes } = await import("@workbook/classroom");
   const print = printerOf(options);
-  const isTable = (file: string) => /\.(csv|tsv|txt|xls|json)$/i.test(file);
-  const { notes, unused: others } = takeTables(folder, files.filter(isTable));
+  const task = options.student === undefined ? options.task : undefined;
+  // A new class has no grades yet, and this command may repair one that cannot be read.
+  const before = await (async () => readClass(folder.dir))().catch(() => undefined);
+  if (options.accept) await acceptGrades(folder, options);
+  const isTable = (file: string) => /\.(csv|tsv|txt|xlsx?|ods|numbers|json)$/i.test(file);
+  const { notes, unused: others } = takeTables(folder, files.filter(isTable), task);
   print(linesOf(...notes));
-  await settle(folder, options);
+  await settle(folder, options, unusedText(others));
   const works = files.filter((file) => !isTable(file));
-  const { kept, unused } = await takeWorks(folder, works, options.student === undefined ? options.task : undefined);
-  const taken = { notes, collected: kept.map(({ path }) => basename(path)), unused: [...others, ...unused] };
-  print(unusedText(taken.unused));
+  const { kept, unused } = await takeWorks(folder, works, task);
   const show = process.stderr.isTTY;
-  await collectDownloads(folder, (id) => void (show && process.stderr.write(`\r\x1b[K${id}`)));
+  const early = await collectDownloads(folder, (id) => void (show && process.stderr.write(`\r\x1b[K${id}`)));
   if (show) process.stderr.write("\r\x1b[K");
-  print(linesOf(...taken.collected.map((name) => `collected: ${name}`)));
+  const collected = kept.flatMap(({ path }) => (early.some(({ file }) => file === path) ? [] : basename(path)));
+  const isGiven = ({ file }: Unused) => files.some((given) => basename(given) === basename(file));
+  const taken = { notes, collected, unused: [...others, ...unused, ...early.filter(isGiven)] };
+  print(unusedText(taken.unused) + linesOf(...collected.map((name) => `collected: ${name}`)));
   if (!existsSync(folder.collected)) {
     print("The class is ready. After the deadline, download all submissions, and type the command with this file.\n");
     if (options.json)
       printData("class-update", { ...taken, uploads: [], problems: [], grades: [], empty: [], look: [] });
     return;
   }
-  const hasChanged = await grade(folder, options);
+  const who = options.student && (await noteOnStudent(folder, options, options.student));
+  const hasChanged = await grade(folder, options, before);
   if (hasChanged === undefined) return;
   if (!hasChanged && notes.length + kept.length === 0)
-    print(`${options.due === undefined ? "Nothing" : "No grade"} has changed since the last time.\n`);
+    print(`${options.due || who || options.accept ? "No grade" : "Nothing"} has changed since the last time.\n`);
   await publish(folder, options, taken);
+  // The instructor has just decided on this grade, so its change is listed only this once.
+  if (who && (options.points ?? options.due ?? options.handedIn)) updateNotes(folder, [{ ...who, change: undefined }]);
 }
 
 /** Grades what has no verdict yet, and writes the table of grades. Returns whether it has changed; `undefined` if it was stopped. */
-async function grade(folder: ClassFolder, options: Options): Promise<boolean | undefined> {
-  const { ClassToGrade, differences, writeWhole } = await import("@workbook/classroom");
+async function grade(folder: ClassFolder, options: Options, earlier?: ClassData): Promise<boolean | undefined> {
+  const { ClassToGrade, describeChanges, differences, readClass, updateNotes, writeWhole } = await import(
+    "@workbook/classroom"
+  );
   const print = printerOf(options);
   const toGrade = new ClassToGrade(root, folder.dir);
   const before = toGrade.published();
@@ -138,8 +155,11 @@ async function grade(folder: ClassFolder, options: Options): Promise<boolean | u
   if (options.points !== undefined) await givePoints(folder, options, before);
   const gradebook = toGrade.gradebook(level);
   const changed = differences(before, gradebook).filter((one) => one.before || one.after?.status !== "missing");
+  // The notes come first, so that an interrupted command loses no change.
+  if (before) updateNotes(folder, describeChanges(before, readClass(folder.dir, gradebook), earlier));
   writeWhole(folder.gradebook, `${JSON.stringify(gradebook, null, 1)}\n`);
-  if (before && changed.length > 0) print(differencesText(changed));
+  const gone = changed.filter(({ after }) => !after);
+  if (gone.length > 0) print(differencesText(gone));
   return changed.length > 0;
 }
 
@@ -158,16 +178,7 @@ async function publish(folder: ClassFolder, { json }: Options, taken: Taken): Pr
   const report = writeReport(root, folder.dir);
   const { uploads, problems, empty } = await fillTables(folder);
   const data = readClass(folder.dir);
-  const absent = uploads.flatMap(({ table, file }) =>
-    (table?.absent ?? []).map((student) => {
-      return {
-        student,
-        why: `is not in ${basename(file)}`,
-        next: "if the student is in the course, download the table again",
-      };
-    }),
-  );
-  const look = [...lookAt(data), ...absent];
+  const look = lookAt(data);
   if (json) {
     const files = uploads.map(({ file, how }) => ({ file, how }));
     const { grades } = data.gradebook;
@@ -180,7 +191,7 @@ async function publish(folder: ClassFolder, { json }: Options, taken: Taken): Pr
   const advice =
     "To get a table that you can upload, download the gradebook of your platform, and type the command with it.";
   process.stdout.write(linesOf(...shortened, ...(uploads.length + problems.length === 0 ? [advice] : [])));
-  process.stdout.write(looksText(look, data));
+  process.stdout.write(await looksText(look, data));
 }
 
 async function uploadText({ file, how, table }: Upload, { dir }: ClassFolder): Promise<string> {
@@ -219,19 +230,6 @@ function latenessText(task: string, grades: readonly Grade[]): string {
   const most = Math.max(...days);
   const students = days.length === 1 ? "1 student loses points for" : `${days.length} students lose points for up to`;
   return `${bold(task)}  ${students} ${most} ${most === 1 ? "day" : "days"} of delay\n`;
-}
-
-function looksText(looks: readonly Look[], { students }: ClassData): string {
-  if (looks.length === 0) return "\nThere is nobody whose work you have to look at.\n";
-  const nameOf = (id: string) => `${students.find((one) => one.id === id)?.name ?? "?"} (${id})`;
-  const lines = looks.map(({ student, task, why, next }) => {
-    const who = [student === undefined ? [] : nameOf(student), task ?? []].flat().join(", ");
-    // The report has all reasons, and the collector's advice.
-    const [reason = ""] = student === undefined ? [why] : why.split("; ");
-    const text = who === "" ? printable(reason) : `${yellow(printable(who))}: ${printable(reason)}`;
-    return `${indented(text, 2)}\n${next === "" ? "" : `${indented(`→ ${printable(next)}`, 4)}\n`}`;
-  });
-  return `\n${bold("Look at these students:")}\n${lines.join("")}`;
 }
 
 /** The most files to name that were not used. A whole folder of downloads has many. */

@@ -15,6 +15,7 @@ export const instructorCommands: Readonly<Record<string, () => Promise<Command>>
   override: async () => (await import("./override.ts")).overrideCommand(),
   regrade: async () => (await import("./grade-class.ts")).regradeCommand(),
   report: async () => (await import("./report.ts")).reportCommand(),
+  review: async () => (await import("./review.ts")).reviewCommand(),
 };
 
 /** Locks the grader in a file, which stays with the instructor when the course is handed out, and prints the file's purpose. */

@@ -6,6 +6,7 @@ import type { ClassFolder, Grade, Gradebook, Override } from "@workbook/classroo
 import { Command, InvalidArgumentError } from "commander";
 import { root } from "../../place.ts";
 import { writeWhole } from "../../whole-file.ts";
+import { taskOf } from "./settle-class.ts";
 
 interface Options {
   readonly points?: string;
@@ -72,13 +73,46 @@ export async function giveByHand(
   { student: named, points, reason, by }: ByHand,
   published: Gradebook | undefined,
 ): Promise<{ given: Override; worth: number }> {
-  const { addOverride } = await import("@workbook/classroom");
+  const { addOverride, updateNotes } = await import("@workbook/classroom");
   const student = await studentWith(task, named, folder);
   const worth = published?.grades.find(isMeant({ student, task }))?.worth ?? (await worthOf(task, folder));
   const share = points === undefined ? null : await shareOf(points, worth);
   const given = { at: new Date().toISOString(), by, student, task, points: share, reason };
   addOverride(folder.overrides, given);
+  if (existsSync(folder.notes)) updateNotes(folder, [{ student, task, change: undefined }]);
   return { given, worth };
+}
+
+/** Options of `class` that are about one student. */
+export type NoteOptions = Partial<Readonly<Record<"student" | "task" | "comment" | "handedIn", string>>>;
+
+/** Stores the comment and the hand-in time that the options have for a student. Returns the student's id, and the task. */
+export async function noteOnStudent(folder: ClassFolder, options: NoteOptions, named: string) {
+  const { parseClassTime, readHandIns, taskNamed, updateNotes } = await import("@workbook/classroom");
+  const { comment, handedIn } = options;
+  const task = taskNamed(root, await taskOf(folder, options.task));
+  const who = { student: await studentWith(task, named, folder), task };
+  const { collection, settings } = readHandIns(folder);
+  const { hash } = collection.submissions.find(isMeant(who))!;
+  if (handedIn && !hash) throw new Error(`--handed-in: ${named} has no work for ${task}; give its download first`);
+  const time = handedIn ? { at: parseClassTime(handedIn, settings), hash } : undefined;
+  if (handedIn !== undefined) updateNotes(folder, [{ ...who, handedIn: time }]);
+  if (comment !== undefined) updateNotes(folder, [{ ...who, comment }]);
+  return who;
+}
+
+/** Accepts the reasons that the last command listed. It runs before anything is collected, so that no new reason is accepted unseen. */
+export async function acceptGrades(folder: ClassFolder, options: NoteOptions): Promise<void> {
+  const { lookAt, readClass, taskNamed, updateNotes } = await import("@workbook/classroom");
+  const [data, only] = [readClass(folder.dir), options.task && taskNamed(root, options.task)];
+  const id = options.student && (await studentWith(only ?? data.tasks[0]!, options.student, folder));
+  const looks = lookAt(data).filter((one) => one.student === (id ?? one.student) && one.task === (only ?? one.task));
+  const notes = data.gradebook.grades.flatMap(({ student, task }) => {
+    const reasons = looks.flatMap((one) => (one.student === student && one.task === task ? one.why : []));
+    const accepted = [...(data.noteFor(student, task)?.accepted ?? []), ...reasons];
+    return reasons.length === 0 ? [] : { student, task, accepted };
+  });
+  updateNotes(folder, notes);
 }
 
 /** Finds the id of a student whose work was collected. The student may have left the class since. */

@@ -14,7 +14,6 @@ export interface SettingsOptions {
   readonly late?: string;
   readonly column?: string;
   readonly student?: string;
-  readonly points?: string;
   readonly json?: boolean;
 }
 
@@ -27,13 +26,14 @@ export function printerOf({ json }: Pick<SettingsOptions, "json">): Print {
 }
 
 /** Makes sure that the class has a list of students and a task, and takes the changes that the options name. */
-export async function settle(folder: ClassFolder, options: SettingsOptions): Promise<void> {
+export async function settle(folder: ClassFolder, options: SettingsOptions, unused = ""): Promise<void> {
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY && !options.json;
   if (!existsSync(folder.roster)) {
     if (!isTerminal)
       throw new Error(
-        `the class needs the list of its students. Download it, or the gradebook of Canvas, and type: npm run class -- ${shown(folder.dir)} FILE`,
+        `${unused}the class needs the list of its students. Download it, or the gradebook of Canvas, and type: npm run class -- ${shown(folder.dir)} FILE`,
       );
+    process.stdout.write(unused);
     await askForList(folder);
   }
   const isNew = !existsSync(folder.settings);
@@ -52,10 +52,8 @@ export async function settle(folder: ClassFolder, options: SettingsOptions): Pro
 }
 
 async function takeOptions(folder: ClassFolder, options: SettingsOptions): Promise<void> {
-  const { due, worth, late, column, student, points } = options;
-  if ([options.task, due, worth, late, column, student].every((one) => one === undefined)) return;
-  if (student !== undefined && due === undefined && points === undefined)
-    throw new Error("--student needs --due DATE for an extension, or --points N and --reason TEXT");
+  const { due, worth, late, column, student } = options;
+  if ([student ? undefined : options.task, due, worth, late, column].every((one) => one === undefined)) return;
   const { changeSettings } = await import("@workbook/classroom");
   // The advice on an unclear gradebook names the task before the assignment, as the command `export` expects it.
   const [, of, name] = /^(\d\d(?:-[\w-]+)?)=(.+)$/s.exec(column ?? "") ?? [];

@@ -1,0 +1,117 @@
+/** The way from the paths that an instructor types to the collected work: which files they name, and which assignment each download is from. */
+import { existsSync, realpathSync, statSync, utimesSync } from "node:fs";
+import { homedir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { exerciseIds, findRoot } from "@workbook/grading";
+import {
+  type ClassFolder,
+  type ClassSettings,
+  collectClass,
+  collectionSchema,
+  exerciseOf,
+  grouped,
+  listUploads,
+  namesAt,
+  readClassSettings,
+  readData,
+  taskIn,
+  taskNamed,
+  writeData,
+} from "@workbook/intake";
+import { type Download, downloadsOf, type Unused } from "./downloads.ts";
+import { findNamedTask } from "./exports/worksheet.ts";
+import { readHandIns } from "./hand-ins.ts";
+
+const root = findRoot(import.meta.dirname);
+
+/**
+ * Expands the patterns that the shell left alone, and replaces each folder of downloads by its files. A folder of submissions stays.
+ * @throws Error when a path names nothing
+ */
+export async function expandDownloads(paths: readonly string[]): Promise<string[]> {
+  const files: string[] = [];
+  for (const given of paths) {
+    const found = matchPattern(given.replace(/^~(?=[/\\])/, homedir()));
+    if (found.length === 0) throw new Error(`there is no ${given}; write the path of your download`);
+    for (const path of found) {
+      const inner =
+        statSync(path).isDirectory() && (await listUploads(path)).length === 0 ? matchPattern(join(path, "*")) : [];
+      const hasAssignment = (await Promise.all(inner.map(listUploads))).some((uploads) => uploads.length > 0);
+      const hasOnlyTables = inner.length > 0 && inner.every((file) => /\.(csv|xlsx?|ods|json|pdf)$/i.test(file));
+      files.push(...(hasAssignment || hasOnlyTables ? inner : [path]));
+    }
+  }
+  return files;
+}
+
+function matchPattern(path: string): string[] {
+  if (existsSync(path)) return [path];
+  if (!/[*?]/.test(path)) return [];
+  const source = basename(path).replace(/[^\w]/g, (sign) => ({ "*": ".*", "?": "." })[sign] ?? `\\${sign}`);
+  const pattern = new RegExp(`^(?!\\.)${source}$`);
+  return matchPattern(dirname(path))
+    .filter((folder) => statSync(folder).isDirectory())
+    .flatMap((folder) => namesAt(folder).flatMap((name) => (pattern.test(name) ? join(folder, name) : [])))
+    .filter((file) => existsSync(file));
+}
+
+/** The names of the uploads in the platform's earlier downloads, by task. */
+type Earlier = ReadonlyMap<string, readonly string[]>;
+
+/**
+ * Finds the task of a platform's download. Students upload the wrong archive, and instructors give old downloads again with a new `--task`, so
+ * neither the names of the uploads nor that option decide alone.
+ */
+function findAssignment({ path, at, task }: Download, uploads: string[], earlier: Earlier, settings: ClassSettings) {
+  const [ids, own, told] = [exerciseIds(root), new Set(uploads), task && taskNamed(root, task)];
+  const [named] =
+    [...grouped(uploads, (name) => taskIn(name, ids))].find(([, all]) => all.length * 2 > uploads.length) ?? [];
+  const [again] = [...earlier].findLast(([, names]) => names.some((name) => own.has(name))) ?? [];
+  const tasks = Object.keys(settings.tasks);
+  const titled = tasks.find((one) => one === findNamedTask(path, settings));
+  const isFirst = named && !earlier.has(named) && (tasks.includes(named) || named > (told ?? ""));
+  const awaited = tasks.find((one) => !earlier.has(one) && Date.parse(settings.tasks[one]!.due ?? "") < at);
+  const found = titled ?? (isFirst || again === named ? named : undefined) ?? told ?? again ?? awaited ?? named;
+  // The same archives are handed in for an exercise and for its tests.
+  return told && exerciseOf(told) === exerciseOf(found!) ? told : found;
+}
+
+/**
+ * Collects the work in all downloads again, the oldest first, so that a new class list or deadline counts for each.
+ * @returns the downloads that belong to no task of the class
+ */
+export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<Unused[]> {
+  const settings = readClassSettings(folder.settings, () => {});
+  const [tasks, earlier, unused] = [Object.keys(settings.tasks), new Map<string, string[]>(), [] as Unused[]];
+  const works = downloadsOf(folder).filter(({ kind, task }) => {
+    return kind === "works" && (task === undefined || tasks.includes(taskNamed(root, task)));
+  });
+  const found: { tasks: string[]; strangers: { source: string; why: string }[] }[] = [];
+  for (const download of works) {
+    const { path, task } = download;
+    const from = realpathSync(path);
+    const uploads = await listUploads(from);
+    const own = uploads.length === 0 ? undefined : findAssignment(download, uploads, earlier, settings);
+    const isKnown = own !== undefined && tasks.includes(own);
+    if (own !== undefined && !isKnown && works.length > 1) {
+      unused.push({ file: path, why: `is for ${own}, which the class does not have yet` });
+      continue;
+    }
+    if (isKnown) earlier.set(own, [...(earlier.get(own) ?? []), ...uploads]);
+    const { submissions, strangers } = await collectClass(folder.dir, from, onStudent, isKnown ? own : task, isKnown);
+    found.push({ tasks: submissions.flatMap((one) => (one.source.startsWith(from) ? one.task : [])), strangers });
+  }
+  if (found.length === 0) return unused;
+  const why = 'is the worksheet of another assignment; if it is for this class, add --column "NAME OF ASSIGNMENT"';
+  unused.push(...readHandIns(folder).worksheets.flatMap(({ table, task }) => (task ? [] : { file: table.file, why })));
+  // A later download for the same task has all submissions again.
+  const strangers = found.flatMap(({ tasks, strangers }, place) => {
+    const later = found.slice(place + 1).flatMap((one) => one.tasks);
+    return tasks.length > 0 && tasks.every((task) => later.includes(task)) ? [] : strangers;
+  });
+  writeData(folder.collected, { ...readData(folder.collected, collectionSchema), strangers });
+  // A student can have handed in after the last download, so its time counts, and not that of this command.
+  const last = new Date(works.at(-1)!.at);
+  utimesSync(folder.collected, last, last);
+  return unused;
+}

@@ -1,0 +1,66 @@
+/** The collected work with the best known times: the instructor's own, then those in Moodle's worksheets, then those of the collector. */
+import { statSync } from "node:fs";
+import {
+  type Attempt,
+  type ClassFolder,
+  collectionSchema,
+  exerciseOf,
+  grouped,
+  readClassSettings,
+  readData,
+  readRoster,
+  settingsFor,
+  sharesDeadline,
+} from "@workbook/intake";
+import { downloadsOf } from "./downloads.ts";
+import { readDownloaded } from "./exports/downloaded-table.ts";
+import { findWorksheetTask, readRecords } from "./exports/worksheet.ts";
+import { finderOf } from "./grade/make-gradebook.ts";
+import { readNotes } from "./notes.ts";
+
+type Row = ReturnType<typeof readRecords>[0];
+
+/** A worksheet and the submissions that were downloaded within this time show the same state of Moodle. */
+const visitMs = 10 * 60_000;
+const keptDownload = /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/;
+
+/** Reads the settings, the students and the collected work, with the times and extensions that Moodle and the instructor know. */
+export function readHandIns(folder: ClassFolder) {
+  const [settings, students] = [readClassSettings(folder.settings), readRoster(folder.roster)];
+  const known = { settings, students, collection: readData(folder.collected, collectionSchema) };
+  const worksheets = downloadsOf(folder).flatMap(({ kind, path, at }) => {
+    const table = kind === "worksheet" && readDownloaded(path);
+    return table ? { table, at, task: findWorksheetTask(table, known) } : [];
+  });
+  const all = worksheets.flatMap(({ table, at, task }) => (task ? readRecords(table, task, known, at) : []));
+  const rows = grouped(all, ({ student, task }) => `${student} ${task}`);
+  // Tests that are due with their exercise come in the same upload.
+  const rowsFor = (id: string, task: string) =>
+    rows.get(`${id} ${task}`) ?? rows.get(`${id} ${sharesDeadline(settings, task) ? exerciseOf(task) : task}`) ?? [];
+  const [noteFor, collectedAt] = [finderOf(readNotes(folder)), statSync(folder.collected).mtimeMs];
+  /** The time at which a source was downloaded, if the class keeps the download; or else that of the last collection. */
+  const downloadTime = (source: string) =>
+    statSync(keptDownload.exec(source)?.[0] ?? "", { throwIfNoEntry: false })?.mtimeMs ?? collectedAt;
+  const rowFor = (student: string, task: string) => rowsFor(student, task).at(-1);
+  for (const submission of known.collection.submissions) {
+    const { student, task, attempts = [], status } = submission;
+    const [entered, until] = [noteFor(student, task)?.handedIn, rowFor(student, task)?.extension];
+    for (const [index, work] of status === "collected" ? [...attempts, submission].entries() : []) {
+      const recorded = findTime(rowsFor(student, task), work, downloadTime(work.source), index > 0);
+      const handedIn = work.hash === entered?.hash ? entered.at : recorded;
+      if (handedIn) Object.assign(work, { handedIn, markedLate: undefined });
+    }
+    const due = until && settingsFor(settings, student).tasks[task]?.due;
+    if (due && Date.parse(until) > Date.parse(due)) (settings.tasks[task]!.extensions ??= {})[student] = until;
+  }
+  return { ...known, worksheets, rowFor, noteFor, downloadTime };
+}
+
+/** Finds Moodle's time of an attempt. A worksheet from before or after the download can show another attempt. */
+function findTime(rows: readonly Row[], work: Attempt, downloaded: number, isResubmitted: boolean): string | undefined {
+  const row = rows.findLast(
+    ({ at, handedIn = "" }) => at <= downloaded + visitMs || Date.parse(handedIn) <= downloaded,
+  );
+  const isStale = row && row.at < downloaded - visitMs && (isResubmitted || Date.parse(work.handedIn ?? "") > row.at);
+  return isStale ? undefined : row?.handedIn;
+}

@@ -1,0 +1,175 @@
+/**
+ * The list of students to look at. It keeps one invariant: a student is listed, with the reason and the next step, whenever the grade depends on
+ * anything but the behaviour of code that was clearly handed in on time. Work that is plainly late or plainly missing is only counted.
+ */
+import { findUpload, grouped, isTests, lastOnTime, settingsFor } from "@workbook/intake";
+import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
+import { unloadable } from "./exports/results-files.ts";
+import { fillKeptTables } from "./exports/uploads.ts";
+import type { Gradebook } from "./grade/gradebook.ts";
+import { type ClassData, isHandedInSince, pointsOf, standingOf, standingsOfGrades } from "./graded-class.ts";
+import type { Note } from "./notes.ts";
+import { countedAttempt } from "./report/student-page.ts";
+
+/** Work at which an instructor has to look, with the reason and the next step. Without a student, nobody knows whose work it is. */
+export interface Look {
+  readonly student?: string;
+  readonly task?: string;
+  readonly why: string;
+  readonly next: string;
+}
+
+type Reasons = Iterable<readonly [why: string, next: keyof typeof nextSteps]>;
+type Graded = ReturnType<typeof standingsOfGrades>[0];
+
+const nextSteps = {
+  page: "check the student's page before you upload",
+  files: "check the files on the student's page; ask for a new upload, or give points by hand",
+  code: "look at the code, and give points by hand",
+  draft: "if the draft should not count, give points by hand",
+  time: "look up the time on your platform, and enter it with --handed-in",
+  deadline: "check the deadline and the time zone in class.json, or give an extension with --due",
+  download: "download the worksheet and the submissions again, or give an extension with --due",
+  groups: "download the list of groups, and type the command with it",
+  members: "give all members the same extension, hand-in time or points",
+  keep: "to keep the platform's grade, give it by hand with --points",
+  table: "if the student is in the course, download the table again",
+};
+const afterPoints = "new work arrived after you gave points by hand, and those points still count";
+
+/** Lists the grades that need a decision, apart from those that the instructor has accepted, and the work that was not taken. */
+export function lookAt(data: ClassData): Look[] {
+  const standings = standingsOfGrades(data);
+  const fileKey = ({ student, task, submission }: Graded) =>
+    `${task} ${(submission?.hash && submission.source) || student}`;
+  const groups = grouped(standings, fileKey);
+  const columns = fillKeptTables(data).filled.flatMap(({ columns, absent }) =>
+    columns.map((one) => ({ ...one, absent })),
+  );
+  const students = standings.flatMap((one) => {
+    const { student, task, grade } = one;
+    const reasons = [...checkGrade(one, data, groups.get(fileKey(one))!), ...checkUpload(one, columns)];
+    if (!grade.override) reasons.push(...checkWork(one), ...checkMissing(one, data), ...checkTime(one, data));
+    const all = [
+      ...(grade.override ? [] : checkRefusal(one)),
+      ...reasons.map(([why, next]) => [why, nextSteps[next]] as const),
+    ];
+    const accepted = data.noteFor(student, task)?.accepted ?? [];
+    return all.flatMap(([why, next]) => (accepted.includes(why) ? [] : { student, task, why, next }));
+  });
+  const strangers = data.collection.strangers.map(({ source, why }) => {
+    const [reason = "", ...next] = why.split("; ");
+    return { why: `${shortened(source)}: ${reason}`, next: next.join("; ") };
+  });
+  return [...students, ...strangers];
+}
+
+/** @param group all who have handed in the same file */
+function* checkGrade({ student, task, grade, submission }: Graded, data: ClassData, group: Graded[]): Reasons {
+  const isNewer = grade.override && Date.parse(submission?.handedIn ?? "") > Date.parse(grade.override.at);
+  const change = data.noteFor(student, task)?.change ?? (isNewer && afterPoints);
+  if (change) yield [change, "page"];
+  const points = [...new Set(group.map(({ grade }) => grade.final))];
+  if (points.length > 1) yield [`the group has different grades for one file: ${points.join(", ")}`, "members"];
+}
+
+function* checkUpload(
+  { student, task }: Graded,
+  columns: readonly (FilledColumn & Pick<ReturnedTable, "absent">)[],
+): Reasons {
+  const own = columns.filter((one) => one.task === task);
+  for (const { before, after } of own.flatMap(({ replaced }) => replaced.filter((one) => one.student === student)))
+    yield [`the upload replaces ${before} on the platform with ${after || "no grade"}`, "keep"];
+  // Moodle writes a worksheet for each group.
+  if (own[0] && own.every(({ absent }) => absent.includes(student))) yield ["is not in the upload", "table"];
+}
+
+function checkRefusal({ task, grade, isOld, refusals }: Graded): [why: string, next: string][] {
+  if (isOld && ["refused", "fault"].includes(grade.status))
+    return [["handed in again since: grade the class again", ""]];
+  if (grade.status !== "refused") return [];
+  const again = `let the student type npm run pack -- ${task.slice(0, 2)}, and upload the archive`;
+  // Work that was not taken is there already, and only the instructor can say whose it is.
+  const [, advice = again] = /(?:this student's: [^;]*|not installed); (.*)$/.exec(refusals.at(-1) ?? "") ?? [];
+  return [[refusals.map(shortened).join("; ") || "nothing could be collected", `${advice}; or give points by hand`]];
+}
+
+/** The collector's remarks that leave no doubt about which files were meant. Any other remark is listed. */
+const harmless = /was taken as |files were left out|^(kept from an|the platform marks|it is not known|these are the)/;
+
+function* checkWork({ task, grade, submission, result, records, isOld, gap }: Graded): Reasons {
+  if (grade.status === "fault" && !isOld) yield [`no verdict: ${result?.sentence}`, "code"];
+  if (grade.status !== "graded" || !submission || gap === "not due") return;
+  const { lacks, leftOut, source } = countedAttempt(submission, grade);
+  const isBroken = unloadable(records) || (isTests(task) && grade.points === 0);
+  if (lacks) yield [`the work lacks ${lacks.join(" and ")}`, "files"];
+  else if (records.every(({ status }) => status === "not-started")) yield ["handed in the unchanged starter", "files"];
+  else if (isBroken) yield [`the work does not run: ${records[0]?.message}`, "files"];
+  for (const { path, why } of leftOut)
+    if (!/^is (no TypeScript source|a file of the course)$/.test(why)) yield [`${path} was left out: ${why}`, "files"];
+  const kept = submission.problems.includes("kept from an earlier collection") ? ", so earlier work counts" : "";
+  // Blackboard and Brightspace pack all attempts of a student, and date each.
+  const isDated = (problem: string) => problem.endsWith("; the newest was taken") && findUpload(source)?.clock;
+  for (const problem of submission.problems)
+    if (!harmless.test(problem) && !isDated(problem)) yield [shortened(problem) + kept, "files"];
+}
+
+function* checkMissing({ student, task, grade, gap }: Graded, data: ClassData): Reasons {
+  if (grade.status !== "missing" || gap) return;
+  const row = data.rowFor(student, task);
+  if (row?.mayNotBeMissing) yield [`gets 0 for missing work, but Moodle says "${row.status}"`, "download"];
+  if (data.collection.strangers.some(({ why }) => why.includes("name of a group")))
+    yield ["gets 0 for missing work, but can be in a group whose upload was not taken", "groups"];
+}
+
+function* checkTime({ student, task, grade, submission }: Graded, data: ClassData): Reasons {
+  if (grade.status !== "graded" || !submission) return;
+  const [row, { tasks, late }] = [data.rowFor(student, task), data.settings];
+  if (row?.isDraft) yield [`was graded, but Moodle says "${row.status}"`, "draft"];
+  const { hash, source, handedIn = "", markedLate, problems } = countedAttempt(submission, grade);
+  if (data.noteFor(student, task)?.handedIn?.hash === hash) return;
+  if (row?.handedIn && row.handedIn !== submission.handedIn)
+    return yield ["the worksheet and the submissions show different attempts", "download"];
+  if (late.percentADay === 0 && late.closedAfterDays === undefined) return;
+  const [due, ownDue] = [tasks[task]?.due, settingsFor(data.settings, student).tasks[task]?.due];
+  const isAfter = (ms: number, deadline?: string) => deadline !== undefined && ms > lastOnTime(deadline, 0);
+  const [isLate, isPastDue] = [grade.lateDays > 0, isAfter(Date.parse(handedIn), due)];
+  const platform = findUpload(source)?.platform;
+  if (grade.isTimeUnknown) yield ["the time of the hand-in is not known, so the work is not late", "time"];
+  else if (row?.handedIn) {
+    const isDisputed = row.isLate ? !isPastDue && due === ownDue : isLate && row.isLate === false;
+    if (isDisputed) yield [`counts as ${isLate ? "late" : "on time"}, but Moodle says "${row.status}"`, "deadline"];
+  } else if (markedLate) {
+    const isGuessed = isLate ? problems.some((one) => one.startsWith("the platform marks")) : !isPastDue;
+    if (isGuessed && (!due || isAfter(data.downloadTime(source), ownDue)))
+      yield [`Canvas does not say how late the work is, so it counts as ${isLate ? "1 day late" : "on time"}`, "time"];
+  } else if (isLate && (platform === "Canvas" || platform === "Moodle"))
+    yield [`is late by the dates of the files, which ${platform} does not confirm`, "time"];
+}
+
+/**
+ * Describes how new grades differ from the published ones.
+ * @param before the class before anything was collected, which tells the grades that were empty
+ */
+export function describeChanges(published: Gradebook, now: ClassData, before: ClassData | undefined): Note[] {
+  return published.grades.flatMap((old) => {
+    const { student, task, override } = old;
+    const standing = standingOf(now, student, task);
+    const { grade, submission, gap } = standing;
+    // After an interrupted command, a 0 that was published looks "not graded".
+    const oldGap = before && standingOf(before, student, task).gap;
+    if (!grade || (oldGap && oldGap !== "not graded" && old.final === 0)) return [];
+    const isNewWork = isHandedInSince(old, submission, published.grader) || old.status !== grade.status;
+    const note = { student, task, accepted: undefined };
+    if (override && override.at === grade.override?.at && isNewWork) return { ...note, change: afterPoints };
+    const regraded = old.points === grade.points ? "a deadline, a time or a setting changed" : "it was graded again";
+    const cause = override?.at !== grade.override?.at ? "points by hand" : isNewWork ? "new work came" : regraded;
+    const points = pointsOf(standing) ?? `empty (${gap})`;
+    return points === old.final ? [] : { ...note, change: `changed from ${old.final} to ${points}: ${cause}` };
+  });
+}
+
+/** Removes the place of the class's copy from the path of a download. */
+function shortened(text: string): string {
+  return text.replace(/\S*[/\\]downloads[/\\]works[/\\]\w+[/\\]/g, "");
+}

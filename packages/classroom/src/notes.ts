@@ -1,0 +1,36 @@
+/** Notes on single grades, in `notes.json`: what the instructor has entered, and what the instructor has yet to see. */
+import { existsSync } from "node:fs";
+import { type ClassFolder, readData, writeData } from "@workbook/intake";
+import { z } from "zod";
+
+const noteSchema = z.strictObject({
+  student: z.string(),
+  task: z.string(),
+  /** A comment for the student's page. */
+  comment: z.string().optional(),
+  /** A hand-in time that the instructor has entered. It holds only for the work with this hash. */
+  handedIn: z.strictObject({ at: z.iso.datetime({ offset: true }), hash: z.string() }).optional(),
+  /** The last change since the grade was first published. */
+  change: z.string().optional(),
+  /** Reasons to look at the grade that the instructor has accepted. */
+  accepted: z.array(z.string()).optional(),
+});
+const notesSchema = z.strictObject({ schema: z.literal("workbook.notes/1"), notes: z.array(noteSchema) });
+
+/** The note on one student's grade for one task. */
+export type Note = z.infer<typeof noteSchema>;
+
+/** Reads all notes of a class. */
+export function readNotes({ notes }: ClassFolder): Note[] {
+  return existsSync(notes) ? readData(notes, notesSchema).notes : [];
+}
+
+/** Merges fields into the notes. A field that is `undefined` is removed. */
+export function updateNotes(folder: ClassFolder, changes: readonly Note[]): void {
+  const notes = new Map<string, Note>();
+  for (const note of [...readNotes(folder), ...changes]) {
+    const key = `${note.student} ${note.task}`;
+    notes.set(key, { ...notes.get(key), ...note });
+  }
+  if (changes.length > 0) writeData(folder.notes, { schema: "workbook.notes/1", notes: [...notes.values()] });
+}

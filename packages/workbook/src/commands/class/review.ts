@@ -1,0 +1,55 @@
+/** `review`: opens the solutions of a task, or one student's work beside the reference. */
+import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { findExercises } from "@workbook/grading";
+import { Command } from "commander";
+import { root } from "../../place.ts";
+import { print, show } from "../../print.ts";
+import { type ClassOptions, gradeJobs, gradersOf, withOptions } from "./grade-class.ts";
+import { linesOf } from "./settle-class.ts";
+
+/** The command. */
+export function reviewCommand(): Command {
+  const command = new Command("review")
+    .description("Open an exercise's reference, alternative solutions and known bugs, or one student's work.")
+    .argument("<NN>", "the exercise's number")
+    .argument("[DIR]", "a student's folder or archive, which is graded in the sandbox");
+  return withOptions(command).action(review);
+}
+
+async function review(number: string, dir: string | undefined, options: ClassOptions): Promise<void> {
+  const { solutionsPage, writeWhole } = await import("@workbook/classroom");
+  const [task = ""] = findExercises(root, [number]);
+  if (dir !== undefined && !existsSync(dir)) throw new Error(`there is no ${dir}; give a student's folder or archive`);
+  const work = dir && realpathSync(dir);
+  const page = work ? await gradeWork(task, work, options) : solutionsPage(root, task);
+  if (page === undefined) return;
+  const file = join(root, ".workbook", "review", `${task}${work ? `-${basename(work)}` : ""}.html`);
+  writeWhole(file, page);
+  if (process.stdout.isTTY) await show(pathToFileURL(file).href);
+  else print(`${pathToFileURL(file)}\n`);
+}
+
+/** Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was stopped. */
+async function gradeWork(task: string, path: string, options: ClassOptions): Promise<string | undefined> {
+  const { ClassToGrade, classFolder, collectClass, reviewPage, writeWhole } = await import("@workbook/classroom");
+  const folder = classFolder(mkdtempSync(join(tmpdir(), "workbook-review-")));
+  const settings = { schema: "workbook.class/1", name: basename(path), tasks: { [task]: {} } };
+  try {
+    writeWhole(folder.settings, JSON.stringify(settings));
+    writeWhole(folder.roster, `id,name,source\nwork,Review,"${pathToFileURL(path)}"\n`);
+    const { status, problems } = (await collectClass(folder.dir, folder.dir, undefined, task)).submissions[0]!;
+    if (status !== "collected") throw new Error(linesOf(`${path} has no work for ${task}`, ...problems).trimEnd());
+    print(linesOf(...problems));
+    const [toGrade, graders] = [new ClassToGrade(root, folder.dir), await gradersOf(options, true)];
+    if (!(await gradeJobs(toGrade, toGrade.jobs(), graders, 0))) return undefined;
+    const gradebook = toGrade.gradebook(graders.manner.level);
+    const { points, key } = gradebook.grades[0]!;
+    print(linesOf(`${task}: ${toGrade.results.get(key)?.sentence || `${points} of 100 points`}`));
+    return reviewPage(root, folder.dir, gradebook);
+  } finally {
+    rmSync(folder.dir, { recursive: true, force: true });
+  }
+}

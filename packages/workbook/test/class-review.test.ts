@@ -1,0 +1,46 @@
+/**
+ * The command `review`, with the real grader.
+ *
+ * @module-tag thorough
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { readMutants, readVariants } from "@workbook/grading";
+import { expect, onTestFinished, test } from "vitest";
+import { root } from "../src/place.ts";
+import { inThisProcess } from "./command.ts";
+
+const task = "00-warm-up";
+
+async function review(...words: string[]) {
+  const { code, out, err } = await inThisProcess("review", "00", ...words);
+  expect(code, err).toBe(0);
+  const file = fileURLToPath(/^file:.*/m.exec(out)![0]);
+  const page = readFileSync(file, "utf8");
+  rmSync(file);
+  return { out, page };
+}
+
+test("without a folder, the page has the reference, its notes, each alternative solution and each known bug", async () => {
+  const { page } = await review();
+  for (const text of ["this.shipped.add(id);", "Why this shape", "How many orders can your number hold?"])
+    expect(page).toContain(text);
+  const count = (text: string) => page.split(text).length - 1;
+  expect(count("--mutant ")).toBe(readMutants(root, task).length);
+  expect(count("<details><summary>")).toBe(readMutants(root, task).length + readVariants(root, task).length);
+});
+
+test("a student's folder gets its score, then its numbered lines beside the reference, then one run for its one bug", async () => {
+  const dir = mkdtempSync(join(tmpdir(), "student-"));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  expect((await inThisProcess("review", "00", dir)).err).toContain(`has no work for ${task}`);
+  cpSync(join(root, "solutions", task, "src"), dir, { recursive: true });
+  writeFileSync(join(dir, "shop.ts"), readFileSync(join(dir, "shop.ts"), "utf8").replace("this.shipped.add(id);", ""));
+  const { out, page } = await review(dir, "--level", "D", "--i-trust-this-code");
+  expect(out).toContain(`${task}: 30 of 100 points`);
+  expect(page).toMatch(/30 of 100<\/h2>.*<td class="line">18<\/td>.*<h3>once, heard, hasty<\/h3>/s);
+  expect(page.match(/<img /g)).toHaveLength(1);
+  expect((await inThisProcess("review", "00", dir, "--level", "D")).err).toContain("--i-trust-this-code");
+});
