@@ -25,7 +25,7 @@ import { readHandIns } from "./hand-ins.ts";
 const root = findRoot(import.meta.dirname);
 
 /**
- * Expands the patterns that the shell left alone, and replaces each folder of downloads by its files. A folder of submissions stays.
+ * Expands the patterns that the shell left alone, and replaces each folder of downloads by its files. Any other folder stays, beside its tables.
  * @throws Error when a path names nothing
  */
 export async function expandDownloads(paths: readonly string[]): Promise<string[]> {
@@ -38,7 +38,9 @@ export async function expandDownloads(paths: readonly string[]): Promise<string[
         statSync(path).isDirectory() && (await listUploads(path)).length === 0 ? matchPattern(join(path, "*")) : [];
       const hasAssignment = (await Promise.all(inner.map(listUploads))).some((uploads) => uploads.length > 0);
       const hasOnlyTables = inner.length > 0 && inner.every((file) => /\.(csv|xlsx?|ods|json|pdf)$/i.test(file));
-      files.push(...(hasAssignment || hasOnlyTables ? inner : [path]));
+      files.push(
+        ...(hasAssignment || hasOnlyTables ? inner : [path, ...inner.filter((file) => /\.(csv|xlsx)$/i.test(file))]),
+      );
     }
   }
   return files;

@@ -260,10 +260,15 @@ export async function takeWorks(folder: ClassFolder, files: readonly string[], n
   const why = `can hold code or tests; add its task, as in --task ${unclear} or --task ${unclear}-tests`;
   const holdsWork = workFinder(folder);
   const [kept, unused]: [Download[], Unused[]] = [[], []];
-  for (const file of files) {
+  // The archives in a folder can hold work even if their names say nothing.
+  const opened = async (path: string) =>
+    statSync(path).isDirectory() && archivesAt(path)[0] && !(await holdsWork(path)) ? archivesAt(path) : [path];
+  const archivesAt = (dir: string) => namesAt(dir).flatMap((name) => (/\.zip$/i.test(name) ? join(dir, name) : []));
+  for (const file of (await Promise.all(files.map(opened))).flat()) {
     const uploads = await listUploads(file);
     const isEssay = uploads.length > 1 && uploads.every((name) => /\.(pdf|docx?|odt)$/i.test(name));
-    if (isEssay || !(await holdsWork(file))) unused.push({ file });
+    // The class's own archives of feedback look like downloads.
+    if (isEssay || /-feedback\.zip$/.test(file) || !(await holdsWork(file))) unused.push({ file });
     else if (holdsCourses(file)) kept.push(...keep(folder, "works", file));
     else if (unclear && !keptAs(folder, "works", file).known) unused.push({ file, why });
     else kept.push(...keep(folder, "works", file, task));

@@ -41,6 +41,7 @@ test("work that does not load, lacks a file or has several copies is named, and 
     { ...code(30, first, `old/${first}/src/`), ...code(100, first, `working/${first}/src/`) },
     { ...code(30), ...code(100, first, "my/final/version/") },
     { "customer.ts": "// earns 10" },
+    { "shop.ts": 'import "./base/shop.ts";', "base/shop.ts": "// earns 100", "customer.ts": "//" },
   ];
   const uploads = await Promise.all(works.map(async (files, at) => [onCanvas(at, "work.zip"), await zip(files)]));
   download(11, {
@@ -54,6 +55,7 @@ test("work that does not load, lacks a file or has several copies is named, and 
     has("working/"),
     has("my/final/version/shop.ts"),
     has("lacks shop.ts"),
+    "",
   ]);
   expect(points()[0]).toBe(20);
 });
@@ -197,4 +199,24 @@ test.each(["", "Grades.xlsx"])("a class list in Downloads/%s that is a spreadshe
   rmSync(join(dir, "class.json"));
   writeFileSync(join(downloads, "Grades.xlsx"), await zip({ "xl/workbook.xml": "" }));
   expect((await inThisProcess("class", dir, join(downloads, name))).err).toMatch(/Grades\.xlsx: .*save it as CSV/);
+});
+
+test("a folder with a class list and other archives works, and the class's own feedback is no download", async () => {
+  const { dir, downloads, download } = course();
+  download(11, { "list.csv": "id,name\nann,Ann Lee\n", "all.zip": await zip({ "Ann Lee/work.zip": right }) });
+  expect((await type(dir, downloads)).points()).toEqual([20]);
+  const graded = await gradedCourse();
+  graded.download(12, {
+    [`${first}-feedback.zip`]: readFileSync(join(graded.dir, "exports", "canvas", `${first}-feedback.zip`)),
+  });
+  const { collected, look } = await graded.update();
+  expect([collected, look]).toEqual([[], []]);
+});
+
+test("a task whose grades are in no upload is named", async () => {
+  const { download, update } = await gradedCourse();
+  const next = await zip({ [onCanvas(0, `${second}.zip`, 9100)]: await zip(code(50, second)) });
+  download(21, { "Grades.csv": gradebook(["", ""]).replace("Two-phase commit", "Homework 2"), "next.zip": next });
+  expect((await update(...secondTask)).problems).toEqual([has(`no upload has the grades of ${second}`)]);
+  expect((await update("--task", "01", "--column", "Homework 2")).problems).toEqual([]);
 });

@@ -131,6 +131,8 @@ export async function type(dir: string, ...words: string[]) {
   prepared.mockRestore();
   expect(code, err).toBe(0);
   const data = JSON.parse(out) as {
+    collected: string[];
+    problems: string[];
     grades: Grade[];
     look: Look[];
     empty: { student: string; task: string }[];

@@ -43,6 +43,10 @@ export async function fillTables(folder: ClassFolder) {
   const data = readClass(dir);
   const { filled, problems } = fillKeptTables(data);
   const tables = written(dir, filled);
+  const graded = new Set(data.gradebook.grades.flatMap(({ task, status }) => (status === "graded" ? task : [])));
+  for (const task of tables.length > 0 ? graded : [])
+    if (!tables.some(({ columns }) => columns.some((one) => one.task === task)))
+      problems.push(`no upload has the grades of ${task}; download its table, or name its assignment with --column`);
   const uploads: Upload[] = tables.map((table, index) => ({ file: table.file, how: filled[index]!.how, table }));
   for (const [platform, how] of Object.entries(feedbackSteps)) {
     const own = tables.filter(({ participants }, index) => participants && filled[index]!.file.startsWith(platform));

@@ -88,7 +88,7 @@ export function graderHash(root: string, task: string): string {
   const packages = namesAt(join(root, "packages")).filter((name) => !apart.includes(name));
   const folders = [
     ...packages.map((name) => `packages/${name}/src`),
-    ...namesAt(join(root, "solutions")).map((name) => `solutions/${name}/src`),
+    ...namesAt(join(root, "solutions")).flatMap((name) => (name === "README.md" ? [] : `solutions/${name}/src`)),
     ...["given", "test", "grading", "exercise.json"].map((name) => `exercises/${exercise}/${name}`),
     // Tests are judged by the right and the wrong protocols.
     ...(isTests(task) ? ["mutants.diff", "variants.diff", "variants"] : []).map(

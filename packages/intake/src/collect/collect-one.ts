@@ -139,6 +139,9 @@ async function findCopies(entries: readonly Entry[], folder: string, { contents 
   for (const { path, read } of entries) {
     const file = isSourceName(path) && folderOf(path) !== folder && meantFile(nameOf(path), starter);
     if (!file || isGiven(path) || /(^|\/)(packages|docs)\//.test(path) || (taskOf(path) ?? task) !== task) continue;
+    // A module that the work imports is a part of it.
+    const imported = `./${path.replace(folder, "").slice(0, -3)}`;
+    if ([...contents.values()].some((text) => text.includes(imported))) continue;
     const copy = await read(2 ** 20).catch(() => undefined);
     if (copy && ![contents, starter].some((files) => isSameText(copy, files.get(file)))) copies.push(printable(path));
   }

@@ -46,6 +46,8 @@ export async function writeDownloads(root: string, folder: string, course: Inven
 }
 
 const pointsOfTask = 20;
+/** Platforms number the uploads and the participants of each assignment anew. */
+const offsetFor = (task: string) => 1000 * Number.parseInt(task, 10);
 
 /** The parts of a name as a platform has them: the first one, and the family's. */
 function partsOf(name: string): readonly [first: string, last: string] {
@@ -73,12 +75,14 @@ function canvasTables({ students }: InventedCourse, title: string): Record<strin
   return { "2026-12-02T1010_Grades-DS101.csv": `\ufeff${text}\n` };
 }
 
-function moodleTables({ students, uploads }: InventedCourse, title: string): Record<string, string> {
+function moodleTables({ students, uploads, task }: InventedCourse, title: string): Record<string, string> {
   const address = (name: string) => `${loginOf(name)}@example.org`;
   const people = students.map((name) => [...partsOf(name), address(name)].map((cell) => `"${cell}"`).join());
   const rows = students.map((name, index) => {
-    const state = uploads.some(({ student }) => student === index) ? "Submitted for grading" : "No submission";
-    return `"Participant ${8101 + index}","${name}",${address(name)},"${state}",,"${pointsOfTask.toFixed(2)}",Yes,-,-,`;
+    const own = uploads.find(({ student }) => student === index);
+    const state = own ? `Submitted for grading${own.isLate ? " - 5 hours late" : ""}` : "No submission";
+    const time = own?.at.toLocaleString("en-GB", { dateStyle: "full", timeStyle: "short" }) ?? "-";
+    return `"Participant ${8101 + offsetFor(task) + index}","${name}",${address(name)},"${state}",,"${pointsOfTask.toFixed(2)}",Yes,"${time}",-,`;
   });
   const header =
     'Identifier,"Full name","Email address",Status,Grade,"Maximum grade","Grade can be changed","Last modified (submission)","Last modified (grade)","Feedback comments"';
@@ -97,8 +101,8 @@ async function submissionsOf({ platform, students, task, uploads }: InventedCour
     const person = platform === "canvas" ? loginOf(`${last}${first}`) : name;
     const place =
       platform === "canvas"
-        ? `${person}_${isLate ? "LATE_" : ""}${5101 + student}_${90210 + index}_${archive}`
-        : `${person}_${8101 + student}_assignsubmission_file/${archive}`;
+        ? `${person}_${isLate ? "LATE_" : ""}${5101 + student}_${90210 + offsetFor(task) + index}_${archive}`
+        : `${person}_${8101 + offsetFor(task) + student}_assignsubmission_file/${archive}`;
     all.addBuffer(isForeign ? Buffer.from("Rar!\x1a\x07\x00") : await packed(task, work, at), place);
   }
   return bytesOf(all);

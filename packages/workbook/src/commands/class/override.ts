@@ -104,6 +104,7 @@ export async function noteOnStudent(folder: ClassFolder, options: NoteOptions, n
 /** Accepts the reasons that the last command listed. It runs before anything is collected, so that no new reason is accepted unseen. */
 export async function acceptGrades(folder: ClassFolder, options: NoteOptions): Promise<void> {
   const { lookAt, readClass, taskNamed, updateNotes } = await import("@workbook/classroom");
+  if (!existsSync(folder.gradebook)) throw new Error("--accept: there are no grades yet; type the command without it");
   const [data, only] = [readClass(folder.dir), options.task && taskNamed(root, options.task)];
   const id = options.student && (await studentWith(only ?? data.tasks[0]!, options.student, folder));
   const looks = lookAt(data).filter((one) => one.student === (id ?? one.student) && one.task === (only ?? one.task));
