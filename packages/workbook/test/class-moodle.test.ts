@@ -119,3 +119,11 @@ test("without an email column, the second assignment has the same students, also
   ]);
   expect(read(`exports/moodle/${second}.csv`)).toContain('Participant 812,Bo Ek,"Submitted for grading",10,');
 });
+
+test("a worksheet that takes no points still has times, and stops no grading", async () => {
+  const { download, update } = course();
+  const text = worksheet([{ status: "Submitted for grading - 1 day late", on: 11 }]).replace("20.00", "Pass or fail");
+  download(12, { [sheet]: text, [all]: await handedIn(0) });
+  const { points, problems } = await update();
+  expect([points(), problems]).toEqual([[18], [has("has no column for points")]]);
+});

@@ -5,6 +5,7 @@
 import {
   encoded,
   type GradebookForm,
+  grouped,
   monthsNamed,
   People,
   type Person,
@@ -135,10 +136,9 @@ export function studentsIn(table: DownloadedTable, students: readonly Student[],
     const one = people.find(personOf(row));
     return "student" in one ? { row, ...one } : [];
   });
+  const rowsOf = grouped(found, ({ student }) => student);
   const only = found.filter((one) =>
-    found.every(
-      (other) => other === one || other.student !== one.student || (other.by === "name" && one.by !== "name"),
-    ),
+    rowsOf.get(one.student)!.every((other) => other === one || (other.by === "name" && one.by !== "name")),
   );
   return new Map(only.map(({ row, student }) => [row, student]));
 }

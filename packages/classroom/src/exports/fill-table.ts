@@ -135,7 +135,7 @@ export function worksheetWith(data: ClassData, task: string, file: string, tell:
       `${file} is no grading worksheet of Moodle, which names a participant on each line; download it again`,
     );
   const column = gradeColumnIn(table);
-  const { students, isAnonymous } = matchRows(table, task, data);
+  const { students, isAnonymous } = matchRows(table, task, data, column.index);
   if (students.size === 0)
     tell(
       `${file} names no student of the class. If Moodle hides the names, collect its own download of the submissions, which has the same numbers.`,

@@ -41,10 +41,9 @@ export function findNamedTask(file: string, { tasks }: ClassSettings): string | 
   return named ?? taskWithin(name, Object.keys(tasks))?.task;
 }
 
-/** Finds the students of the rows. In an anonymous assignment, only the names of the submissions identify them. */
-export function matchRows(table: DownloadedTable, task: string, known: Known) {
-  const { index } = gradeColumnIn(table);
-  const named = studentsIn(table, known.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, index) }));
+/** Finds the students of the rows by their cells before the column `end`. In an anonymous assignment, only the names of the submissions identify them. */
+export function matchRows(table: DownloadedTable, task: string, known: Known, end: number) {
+  const named = studentsIn(table, known.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, end) }));
   const handed = participantsIn(known, task);
   const ids = new Map(known.students.map(({ id }) => [handed.get(id)?.number, id]));
   const rows = table.rows.slice(1).filter((row) => ids.has(participantIn(row)));
@@ -59,7 +58,7 @@ export function readRecords(table: DownloadedTable, task: string, known: Known, 
   const timeColumn = stems.findIndex((stem, index) => stem && stems.includes(stem, index + 1));
   const statusColumn = table.header.findIndex((name) => roleOf(name) === "standing");
   const hasOverdue = table.rows.some((row) => /overdue/.test(row[statusColumn] ?? ""));
-  return [...matchRows(table, task, known).students].map(([row, student]) => {
+  return [...matchRows(table, task, known, statusColumn).students].map(([row, student]) => {
     const [status = "", time = ""] = [row[statusColumn], row[timeColumn]];
     const dated = status.split(" - ").findLast((part) => /\d{4}/.test(part));
     const extension = parseLastDate(dated, known.settings);
