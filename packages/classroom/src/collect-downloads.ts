@@ -66,12 +66,15 @@ type Earlier = ReadonlyMap<string, readonly string[]>;
  */
 function findAssignment({ path, at, task }: Download, uploads: string[], earlier: Earlier, settings: ClassSettings) {
   const [ids, own, told] = [exerciseIds(root), new Set(uploads), task && taskNamed(root, task)];
-  const [named] =
-    [...grouped(uploads, (name) => taskIn(name, ids))].find(([, all]) => all.length * 2 > uploads.length) ?? [];
+  // Blackboard adds a text file to each attempt.
+  const works = uploads.filter((name) => !name.endsWith(".txt"));
+  const votes = [...grouped(works, (name) => taskIn(name, ids))].filter(([task]) => task);
+  const [named, voters = []] = votes.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
   const [again] = [...earlier].findLast(([, names]) => names.some((name) => own.has(name))) ?? [];
   const tasks = Object.keys(settings.tasks);
   const titled = tasks.find((one) => one === findNamedTask(path, settings));
-  const isFirst = named && !earlier.has(named) && (tasks.includes(named) || named > (told ?? ""));
+  const isMajority = named && voters.length * 2 > works.length;
+  const isFirst = isMajority && !earlier.has(named) && (tasks.includes(named) || named > (told ?? ""));
   const awaited = tasks.find((one) => !earlier.has(one) && Date.parse(settings.tasks[one]!.due ?? "") < at);
   const found = titled ?? (isFirst || again === named ? named : undefined) ?? told ?? again ?? awaited ?? named;
   // The same archives are handed in for an exercise and for its tests.

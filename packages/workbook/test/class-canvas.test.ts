@@ -220,3 +220,16 @@ test("a task whose grades are in no upload is named", async () => {
   expect((await update(...secondTask)).problems).toEqual([has(`no upload has the grades of ${second}`)]);
   expect((await update("--task", "01", "--column", "Homework 2")).problems).toEqual([]);
 });
+
+test("a new download of the first assignment stays with it, although few uploads name their task", async () => {
+  const { download, update } = course();
+  const uploads = { [onCanvas(0, archive)]: right, [onCanvas(1, "shop.ts")]: "// earns 50" };
+  download(11, { "Grades.csv": gradebook(["", "", ""]), "a.zip": await zip(uploads) });
+  await update();
+  download(21, { "b.zip": await zip({ ...uploads, [onCanvas(2, "shop.ts")]: "// earns 30" }) });
+  const { points } = await update(...secondTask);
+  expect([points(), points(second)]).toEqual([
+    [20, 10, 6],
+    [null, null, null],
+  ]);
+});

@@ -158,7 +158,8 @@ function requirements(records: readonly ToldRecord[]): Html {
 
 /**
  * Writes a section for each mistake, with the run that shows it. A mistake without a run appears once for all its requirements, and
- * an instructor sees only the shortest run that violates each property. Of a mistake that fails only concealed requirements, students see the instructor's comment alone.
+ * an instructor sees only the shortest run that violates each property. Of a mistake that fails only concealed requirements,
+ * students see the instructor's comment alone.
  */
 function failureSections(records: readonly RequirementRecord[], report: Report, reader: Reader): Html[] {
   const failures = records.filter(({ status }) => status === "failed" || status === "error");
