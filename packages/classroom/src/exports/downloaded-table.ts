@@ -5,6 +5,7 @@
 import {
   encoded,
   type GradebookForm,
+  grouped,
   monthsNamed,
   People,
   type Person,
@@ -46,12 +47,12 @@ export function readDownloaded(file: string, tell: Tell = () => {}) {
    * Writes the table with the contents that `rows` have now.
    * @param reads the separators of a platform that reads UTF-8 alone: a spreadsheet may have saved the table in another form
    */
-  const bytes = (reads?: readonly string[]): Buffer => {
+  const bytes = (reads?: readonly string[], isKept = (_column: number) => true): Buffer => {
     const to = reads && !reads.includes(separator) ? reads[0]! : separator;
     const written = lines.map(({ cells, end }, place) => {
       // A spreadsheet can leave out the last cells of a row.
       const now = Array.from(rows[place]!, (content, index) => cellWith(content ?? "", cells[index] ?? "", to));
-      return now.join(to) + end;
+      return now.filter((_, index) => isKept(index)).join(to) + end;
     });
     if (reads && encoding !== "utf-8") return Buffer.from(written.join(""));
     return encoded({ encoding, text: (marked.startsWith("\ufeff") ? "\ufeff" : "") + written.join("") });
@@ -135,10 +136,9 @@ export function studentsIn(table: DownloadedTable, students: readonly Student[],
     const one = people.find(personOf(row));
     return "student" in one ? { row, ...one } : [];
   });
+  const rowsOf = grouped(found, ({ student }) => student);
   const only = found.filter((one) =>
-    found.every(
-      (other) => other === one || other.student !== one.student || (other.by === "name" && one.by !== "name"),
-    ),
+    rowsOf.get(one.student)!.every((other) => other === one || (other.by === "name" && one.by !== "name")),
   );
   return new Map(only.map(({ row, student }) => [row, student]));
 }
