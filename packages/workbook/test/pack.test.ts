@@ -58,7 +58,7 @@ it("a learner's tests go along with the files that they import, and are not take
   const file = join(dir, "handed-in", "ann.zip");
   await writeArchive(file, task, new Map([["shop.ts", Buffer.from("ann")]]), tests);
   expect(readFileSync(file, "latin1")).toContain(`${task}/test/more/once.ts`);
-  expect((await collected(dir))?.files.map(({ path }) => path)).toEqual(["shop.ts"]);
+  expect((await collected(dir))?.files.map(({ path }) => path)).toEqual(["customer.ts", "shop.ts"]);
 });
 
 it("a test's imports go along however they are spelled, also from a file in UTF-16", () => {
