@@ -17,7 +17,7 @@ import {
   taskIn,
   taskNamed,
   writeData,
-} from "@workbook/intake";
+} from "@workbook/intake/internal";
 import { type Download, downloadsOf, type Unused } from "./downloads.ts";
 import { findNamedTask } from "./exports/worksheet.ts";
 import { readHandIns } from "./hand-ins.ts";

@@ -36,7 +36,7 @@ import {
   taskWithin,
   workFinder,
   writeWhole,
-} from "@workbook/intake";
+} from "@workbook/intake/internal";
 import { type GradebookKind, readDownloaded } from "./exports/downloaded-table.ts";
 import { hashOf } from "./grade/results.ts";
 

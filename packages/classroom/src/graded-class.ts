@@ -9,7 +9,7 @@ import {
   memoized,
   readData,
   settingsFor,
-} from "@workbook/intake";
+} from "@workbook/intake/internal";
 import { countedPoints, type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
 import { attemptsAt, counted, finderOf, latenessOf, rounded } from "./grade/make-gradebook.ts";
 import { keyOf, Results } from "./grade/results.ts";

@@ -16,9 +16,7 @@ export {
   collectClass,
   collectedSubmissionSchema,
   collectionSchema,
-  grouped,
   isInRoster,
-  parseClassTime,
   readClassSettings,
   readData,
   readRoster,
@@ -39,7 +37,7 @@ export { type Attack, attacks, type Canaries, withAttack } from "./attacks.ts";
 export { type AutograderOptions, autograderFiles } from "./autograder/archive.ts";
 export type { Platform } from "./autograder/run/platforms.ts";
 export { changeSettings, type Forgetting, forgetStudent, lockClass, type SettingsChange } from "./change-class.ts";
-export { collectDownloads, expandDownloads } from "./collect-downloads.ts";
+export { collectDownloads } from "./collect-downloads.ts";
 export {
   type Download,
   downloadsOf,
@@ -83,12 +81,9 @@ export {
   resultSchema,
 } from "./grade/results.ts";
 export { type ClassData, type Gap, readClass } from "./graded-class.ts";
-export { readHandIns } from "./hand-ins.ts";
-export { describeChanges, type Look, lookAt } from "./look-at.ts";
-export { updateNotes } from "./notes.ts";
+export { type Look, lookAt } from "./look-at.ts";
 export type { CsvManner } from "./released.ts";
 export { commentOn } from "./report/clusters.ts";
 export { instructorSite } from "./report/page.ts";
-export { solutionsPage } from "./report/sources.ts";
 export { handInText } from "./report/student-page.ts";
-export { reviewPage, writeReport } from "./report/write-report.ts";
+export { writeReport } from "./report/write-report.ts";

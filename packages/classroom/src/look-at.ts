@@ -2,7 +2,7 @@
  * The list of students to look at. It keeps one invariant: a student is listed, with the reason and the next step, whenever the grade depends on
  * anything but the behaviour of code that was clearly handed in on time. Work that is plainly late or plainly missing is only counted.
  */
-import { findUpload, grouped, isTests, lastOnTime, settingsFor } from "@workbook/intake";
+import { findUpload, grouped, isTests, lastOnTime, settingsFor } from "@workbook/intake/internal";
 import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { unloadable } from "./exports/results-files.ts";
 import { fillKeptTables } from "./exports/uploads.ts";

@@ -9,7 +9,6 @@ export {
   attemptNames,
   type ClassSettings,
   classSettingsSchema,
-  parseClassTime,
   readClassSettings,
   settingsFor,
   sharesDeadline,
@@ -18,10 +17,9 @@ export {
 } from "./class-settings.ts";
 export { collectClass, workFinder } from "./collect/collect.ts";
 export { collectOne } from "./collect/collect-one.ts";
-export { listUploads } from "./collect/find-sources.ts";
 export { filesOf } from "./collect/kept-attempts.ts";
 export { type Identified, People, type Person, studentNamed } from "./collect/people.ts";
-export { findUpload, type GradebookForm, platforms } from "./collect/platforms.ts";
+export { type GradebookForm, platforms } from "./collect/platforms.ts";
 export { openSource } from "./collect/source.ts";
 export { readStarter, starterFolder } from "./collect/starter.ts";
 export {
@@ -33,14 +31,14 @@ export {
   collectionSchema,
   takenFileSchema,
 } from "./collection.ts";
-export { grouped, memoized } from "./lists.ts";
+export { grouped } from "./lists.ts";
 export { daysLate, isPast, lastMoment, lastOnTime, zoneHere } from "./read/class-clock.ts";
 export { roleOf } from "./read/column-words.ts";
 export { readData, readWritten, writtenJson } from "./read/json.ts";
 export { monthsNamed } from "./read/moment.ts";
-export { isParticipant, isSameId } from "./read/student-id.ts";
+export { isSameId } from "./read/student-id.ts";
 export { separatorLine } from "./read/table.ts";
-export { exerciseOf, isTests, taskCalled, taskIn, taskNamed, taskWithin } from "./read/task-name.ts";
+export { exerciseOf, isTests, taskCalled, taskNamed, taskWithin } from "./read/task-name.ts";
 export { encoded, readMarkedText, readText, type Tell, tellOnTerminal } from "./read/text.ts";
 export {
   isInRoster,

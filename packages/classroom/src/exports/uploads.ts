@@ -3,7 +3,7 @@ import { existsSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { findRoot } from "@workbook/grading";
-import { type ClassFolder, classFolder, findUpload, platforms, writeWhole } from "@workbook/intake";
+import { type ClassFolder, classFolder, findUpload, platforms, writeWhole } from "@workbook/intake/internal";
 import { ZipFile } from "yazl";
 import { downloadsOf } from "../downloads.ts";
 import { type ClassData, readClass, type Standing, standingOf } from "../graded-class.ts";

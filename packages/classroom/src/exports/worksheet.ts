@@ -10,7 +10,7 @@ import {
   roleOf,
   type Student,
   taskWithin,
-} from "@workbook/intake";
+} from "@workbook/intake/internal";
 import { type Column, type DownloadedTable, participantIn, refuseDates, studentsIn } from "./downloaded-table.ts";
 
 /** The parts of a class that identify a worksheet. */

@@ -97,18 +97,15 @@ function layOut(from: string, copy: string, exercise: string, files: HandedInTes
  * @throws Error when the task has no protocols
  */
 export async function judgeTests(
-  { exercise, files: all, requirement, isOfOthers, ...settings }: TestsSettings,
+  { exercise, files, requirement, isOfOthers, ...settings }: TestsSettings,
   onProgress: (text: string) => void,
   signal: AbortSignal,
 ): Promise<TestsGrade> {
   const { root, processes = 1 } = settings;
   const protocols = protocolsOf(root, exercise);
-  // Plain unit tests call the learner's own code, so they can't be run against other protocols.
-  const files = all.filter((file) => !isPlainTest(file));
   if (isOfOthers) await requireWalls();
   const packages = await buildPackages(root);
-  const built =
-    files.length === 0 ? [] : await buildTests(root, packages, files, isOfOthers ? [withinExercise(files)] : []);
+  const built = await buildRequirements(root, packages, files, isOfOthers);
   const targets = protocols.map((box) => ({ target: box.target, requirement, depth: depthFor(box) }));
   const opened = protocols.map(async (box) => {
     return {
@@ -137,6 +134,12 @@ export async function judgeTests(
   } finally {
     await Promise.all(judges.map((judge) => judge.end()));
   }
+}
+
+/** Leaves out plain unit tests. They call the learner's own code, so they can't be run against other protocols. */
+async function buildRequirements(root: string, packages: string, all: readonly string[], isOfOthers = false) {
+  const files = all.filter((file) => !isPlainTest(file));
+  return files.length === 0 ? [] : buildTests(root, packages, files, isOfOthers ? [withinExercise(all)] : []);
 }
 
 /** @throws Error when the task has no protocols */

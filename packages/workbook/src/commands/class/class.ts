@@ -60,7 +60,7 @@ export function classCommand(): Command {
 }
 
 async function run(dir: string, paths: readonly string[], options: Options): Promise<void> {
-  const { classFolder, expandDownloads, lockClass } = await import("@workbook/classroom");
+  const { classFolder, expandDownloads, lockClass } = await import("@workbook/classroom/internal");
   const folder = classFolder(resolve(dir));
   requireClass(folder, dir);
   const { student, due, points, comment, handedIn, accept } = options;
@@ -97,7 +97,9 @@ interface Taken {
 }
 
 async function update(folder: ClassFolder, files: readonly string[], options: Options): Promise<void> {
-  const { collectDownloads, readClass, takeTables, takeWorks, updateNotes } = await import("@workbook/classroom");
+  const { collectDownloads, readClass, takeTables, takeWorks, updateNotes } = await import(
+    "@workbook/classroom/internal"
+  );
   const print = printerOf(options);
   const task = options.student === undefined ? options.task : undefined;
   // A new class has no grades yet, and this command may repair one that cannot be read.
@@ -135,7 +137,7 @@ async function update(folder: ClassFolder, files: readonly string[], options: Op
 /** Grades what has no verdict yet, and writes the table of grades. Returns whether it has changed; `undefined` if it was stopped. */
 async function grade(folder: ClassFolder, options: Options, earlier?: ClassData): Promise<boolean | undefined> {
   const { ClassToGrade, describeChanges, differences, readClass, updateNotes, writeWhole } = await import(
-    "@workbook/classroom"
+    "@workbook/classroom/internal"
   );
   const print = printerOf(options);
   const toGrade = new ClassToGrade(root, folder.dir);

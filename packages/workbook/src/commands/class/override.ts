@@ -73,7 +73,7 @@ export async function giveByHand(
   { student: named, points, reason, by }: ByHand,
   published: Gradebook | undefined,
 ): Promise<{ given: Override; worth: number }> {
-  const { addOverride, updateNotes } = await import("@workbook/classroom");
+  const { addOverride, updateNotes } = await import("@workbook/classroom/internal");
   const student = await studentWith(task, named, folder);
   const worth = published?.grades.find(isMeant({ student, task }))?.worth ?? (await worthOf(task, folder));
   const share = points === undefined ? null : await shareOf(points, worth);
@@ -88,7 +88,7 @@ export type NoteOptions = Partial<Readonly<Record<"student" | "task" | "comment"
 
 /** Stores the comment and the hand-in time that the options have for a student. Returns the student's id, and the task. */
 export async function noteOnStudent(folder: ClassFolder, options: NoteOptions, named: string) {
-  const { parseClassTime, readHandIns, taskNamed, updateNotes } = await import("@workbook/classroom");
+  const { parseClassTime, readHandIns, taskNamed, updateNotes } = await import("@workbook/classroom/internal");
   const { comment, handedIn } = options;
   const task = taskNamed(root, await taskOf(folder, options.task));
   const who = { student: await studentWith(task, named, folder), task };
@@ -103,7 +103,7 @@ export async function noteOnStudent(folder: ClassFolder, options: NoteOptions, n
 
 /** Accepts the reasons that the last command listed. It runs before anything is collected, so that no new reason is accepted unseen. */
 export async function acceptGrades(folder: ClassFolder, options: NoteOptions): Promise<void> {
-  const { lookAt, readClass, taskNamed, updateNotes } = await import("@workbook/classroom");
+  const { lookAt, readClass, taskNamed, updateNotes } = await import("@workbook/classroom/internal");
   if (!existsSync(folder.gradebook)) throw new Error("--accept: there are no grades yet; type the command without it");
   const [data, only] = [readClass(folder.dir), options.task && taskNamed(root, options.task)];
   const id = options.student && (await studentWith(only ?? data.tasks[0]!, options.student, folder));

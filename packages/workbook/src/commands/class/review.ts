@@ -7,6 +7,7 @@ import { findExercises } from "@workbook/grading";
 import { Command } from "commander";
 import { root } from "../../place.ts";
 import { print, show } from "../../print.ts";
+import { stateFolder } from "../../state-folder.ts";
 import { type ClassOptions, gradeJobs, gradersOf, withOptions } from "./grade-class.ts";
 import { linesOf } from "./settle-class.ts";
 
@@ -20,13 +21,13 @@ export function reviewCommand(): Command {
 }
 
 async function review(number: string, dir: string | undefined, options: ClassOptions): Promise<void> {
-  const { solutionsPage, writeWhole } = await import("@workbook/classroom");
+  const { solutionsPage, writeWhole } = await import("@workbook/classroom/internal");
   const [task = ""] = findExercises(root, [number]);
   if (dir !== undefined && !existsSync(dir)) throw new Error(`there is no ${dir}; give a student's folder or archive`);
   const work = dir && realpathSync(dir);
   const page = work ? await gradeWork(task, work, options) : solutionsPage(root, task);
   if (page === undefined) return;
-  const file = join(root, ".workbook", "review", `${task}${work ? `-${basename(work)}` : ""}.html`);
+  const file = join(stateFolder(root), "review", `${task}${work ? `-${basename(work)}` : ""}.html`);
   writeWhole(file, page);
   if (process.stdout.isTTY) await show(pathToFileURL(file).href);
   else print(`${pathToFileURL(file)}\n`);
@@ -34,7 +35,9 @@ async function review(number: string, dir: string | undefined, options: ClassOpt
 
 /** Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was stopped. */
 async function gradeWork(task: string, path: string, options: ClassOptions): Promise<string | undefined> {
-  const { ClassToGrade, classFolder, collectClass, reviewPage, writeWhole } = await import("@workbook/classroom");
+  const { ClassToGrade, classFolder, collectClass, reviewPage, writeWhole } = await import(
+    "@workbook/classroom/internal"
+  );
   const folder = classFolder(mkdtempSync(join(tmpdir(), "workbook-review-")));
   const settings = { schema: "workbook.class/1", name: basename(path), tasks: { [task]: {} } };
   try {

@@ -22,7 +22,7 @@ export function withName(id: string, name: string | undefined): string {
 /** Lists the students to look at. Those with the same next step stand together, and those with the same reason share a line. */
 export async function looksText(looks: readonly Look[], { students }: ClassData): Promise<string> {
   if (looks.length === 0) return "\nThere is nobody whose work you have to look at.\n";
-  const { grouped } = await import("@workbook/classroom");
+  const { grouped } = await import("@workbook/classroom/internal");
   const names = new Map(students.map(({ id, name }) => [id, name]));
   const lines = [...grouped(looks, ({ next }) => next)].flatMap(([next, own]) => {
     const reasons = [...grouped(own, ({ task, why }) => (task ? `${task}: ${why}` : why))].map(([why, same]) => {
