@@ -88,7 +88,7 @@ describe("a handout", () => {
     expect(named(/npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
     expect(named(/npm run ([\w:-]+)/g, textOf("docs/COMMANDS.md")).filter((name) => !(name in scripts))).toEqual([]);
     expect(named(/\]\(([^):]+)\)/g).filter((path) => !shown.includes(path))).toEqual([]);
-    expect(readme).not.toMatch(/--solution|npm test|instructors/);
+    expect(readme).not.toMatch(/--solution|tests the workbook itself|instructors/);
   });
 
   it("its package.json and lock file know no solution", () => {
