@@ -53,7 +53,15 @@ export function readHandIns(folder: ClassFolder) {
     const due = until && settingsFor(settings, student).tasks[task]?.due;
     if (due && Date.parse(until) > Date.parse(due)) (settings.tasks[task]!.extensions ??= {})[student] = until;
   }
-  return { ...known, worksheets, rowFor, noteFor, downloadTime };
+  return {
+    ...known,
+    worksheets,
+    /** A student's row for a task in the newest worksheet of Moodle. */
+    rowFor,
+    /** The instructor's note on a student's grade for a task. */
+    noteFor,
+    downloadTime,
+  };
 }
 
 /** Finds Moodle's time of an attempt. A worksheet from before or after the download can show another attempt. */

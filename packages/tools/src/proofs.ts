@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { exerciseIds, type RequirementRecord } from "@workbook/grading";
-import { smokeTest } from "@workbook/grading/smoke-test";
+import { smokeTest } from "@workbook/grading/self-test";
 import { version } from "@workbook/workbook";
 import type { Fact } from "./fact.ts";
 import { progress } from "./screen.ts";
@@ -17,11 +17,12 @@ import { rememberedTasks, taskId } from "./turbo.ts";
  */
 const proofTasks = {
   quick: ["prove"],
-  "quick-variants": ["prove", "prove-rest"],
+  gate: ["prove", "prove-rest"],
+  release: ["prove-variants"],
   full: ["prove", "prove-rest", "prove-variants"],
 } as const;
 /** The depth of a proof. */
-export type ProofDepth = keyof typeof proofTasks;
+type ProofDepth = keyof typeof proofTasks;
 
 /** Receives the result of each exercise, and the progress meanwhile. */
 export interface ProofListener {

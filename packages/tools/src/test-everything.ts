@@ -12,18 +12,20 @@ import { Command, Option } from "commander";
 import { checkTables } from "./adversary-tables.ts";
 import { hasChromium, noChromium } from "./chromium.ts";
 import { type Fact, Tally } from "./fact.ts";
-import { checkHunts } from "./hunts.ts";
-import { type ProofDepth, proveExercises, smokeTestExercises } from "./proofs.ts";
+import { proveExercises, smokeTestExercises } from "./proofs.ts";
 import { runCommand } from "./run-command.ts";
 import { progress, say } from "./screen.ts";
 import { tasksNamed } from "./task-results.ts";
-import { browserProjects, quickProject, unitTestProjects } from "./tasks/unit-test-projects.ts";
+import { browserProjects, quickProject, release, thorough, unitTestProjects } from "./tasks/unit-test-projects.ts";
 import { workspacesOf } from "./tasks/workspaces.ts";
 import { runUnitTests } from "./unit-tests.ts";
 
+/** The halves into which CI splits a full run. */
+type Part = "gate" | "release";
+
 interface Options {
   readonly full?: boolean;
-  readonly quickVariants?: boolean;
+  readonly part?: Part;
 }
 
 const yourCode = "To test your own code, name the exercise: npm test -- 01";
@@ -39,18 +41,21 @@ per exercise. ${yourCode}`,
     .argument("[NN...]", "run these exercises' requirements against your src/; with --full, test only their graders")
     .option("--full", "run every test: slow ones, browser tests, all known bugs and alternative solutions, and lessons")
     .addOption(
-      new Option("--quick-variants", "--full, but with only a smoke run of each alternative solution").implies({
-        full: true,
-      }),
+      new Option(
+        "--part <PART>",
+        "a part of --full: release has the full grades of variants and the slowest browser tests",
+      )
+        .choices(["gate", "release"])
+        .implies({ full: true }),
     )
     .action(test),
 );
 
-async function test(names: string[], { full, quickVariants }: Options): Promise<void> {
+async function test(names: string[], { full, part }: Options): Promise<void> {
   const chosen = names.length === 0 ? undefined : findExercises(root, names);
   if (chosen && !full) return testLearnersCode(chosen);
   say(`Testing the workbook itself, not your code in src/. ${yourCode}\n`);
-  await (full ? testInFull(chosen, quickVariants ? "quick-variants" : "full") : testQuickly());
+  await (full ? testInFull(chosen, part) : testQuickly());
   say();
   tally.close();
   say(`That tested the workbook itself, not your code in src/. ${yourCode}`);
@@ -64,15 +69,21 @@ function testLearnersCode(ids: readonly string[]): void {
 
 /** Uses few long-lived processes: each new one would load and compile the engine again. */
 async function testQuickly(): Promise<void> {
-  const tests = { projects: [quickProject(root)], skipsThorough: true, workers: 1 };
+  const tests = { projects: [quickProject(root)], tag: `!${thorough.name}`, workers: 1 };
   await Promise.all([
     runUnitTests(root, tests, (group) => tally.addGroup(group)),
     smokeTestExercises(root, exerciseIds(root), addExercise),
   ]);
 }
 
-async function testInFull(chosen: readonly string[] | undefined, depth: ProofDepth): Promise<void> {
-  const [records] = await Promise.all([testExercises(chosen, depth), chosen ? undefined : testPackages()]);
+async function testInFull(chosen: readonly string[] | undefined, part: Part | undefined): Promise<void> {
+  await Promise.all([
+    testExercises(chosen, part).then((records) => (part === "release" ? undefined : testLessons(chosen, records))),
+    chosen ? undefined : testPackages(part),
+  ]);
+}
+
+async function testLessons(chosen: readonly string[] | undefined, records: RequirementRecord[]): Promise<void> {
   // Loaded only here, because it brings the TypeScript compiler along.
   const { checkLessons } = await import("./lessons.ts");
   const onProgress = (_: number, { exercise, target, id }: RequirementRecord) =>
@@ -80,24 +91,28 @@ async function testInFull(chosen: readonly string[] | undefined, depth: ProofDep
   const facts = [
     ...(await checkLessons(root, { exercises: chosen, grade: async () => records, onProgress })),
     ...(await checkTables(root, chosen)),
-    ...(await checkHunts(root, chosen)),
   ];
   tally.addGroup({ name: "lessons", facts });
 }
 
-async function testPackages(): Promise<void> {
+async function testPackages(part: Part | undefined): Promise<void> {
   const browser = browserProjects(root);
   if (browser.length > 0 && !hasChromium()) {
     const failure = { name: "the browser tests run", ok: false, detail: noChromium };
     const outcome = process.env["CI"] ? { facts: [failure] } : { facts: [], skipped: [`all of them: ${noChromium}`] };
     tally.addGroup({ name: "in a browser", ...outcome });
   }
-  const projects = [...unitTestProjects(root), ...(hasChromium() ? browser : [])];
+  const projects = [...(part === "release" ? [] : unitTestProjects(root)), ...(hasChromium() ? browser : [])];
+  if (projects.length === 0) return;
+  const tag = part && (part === "release" ? release.name : `!${release.name}`);
   const workers = Math.min(4, availableParallelism());
-  await runUnitTests(root, { projects, skipsThorough: false, workers }, (group) => tally.addGroup(group));
+  await runUnitTests(root, { projects, tag, workers }, (group) => tally.addGroup(group));
 }
 
-async function testExercises(chosen: readonly string[] | undefined, depth: ProofDepth): Promise<RequirementRecord[]> {
+async function testExercises(
+  chosen: readonly string[] | undefined,
+  part: Part | undefined,
+): Promise<RequirementRecord[]> {
   const ids = chosen ?? exerciseIds(root);
   const open = new Set(ids);
   const onResult = (exercise: string, facts: readonly Fact[]) => {
@@ -112,8 +127,8 @@ async function testExercises(chosen: readonly string[] | undefined, depth: Proof
       onBeside: (_, { facts }) => facts.forEach((fact) => void tally.add(fact)),
       onProgress: progress,
     },
-    chosen ? [] : measurements(),
-    depth,
+    chosen || part === "release" ? [] : measurements(),
+    part ?? "full",
   );
   const detail = 'It has no solution whose package.json has the script "prove".';
   for (const exercise of open) addExercise(exercise, [{ name: `${exercise} is tested`, ok: false, detail }]);

@@ -12,13 +12,13 @@ import {
 } from "vitest/node";
 import type { Fact, Group } from "./fact.ts";
 import { progress } from "./screen.ts";
-import { browserFolder, thorough } from "./tasks/unit-test-projects.ts";
+import { browserFolder } from "./tasks/unit-test-projects.ts";
 
 /** The tests to run. */
 export interface UnitTests {
   readonly projects: readonly TestProjectInlineConfiguration[];
-  /** True to leave out the tests that are tagged as slow. */
-  readonly skipsThorough: boolean;
+  /** Only the tests with this tag; or, after a `!`, only those without it. */
+  readonly tag?: string | undefined;
   /** The number of test files that run at the same time. */
   readonly workers: number;
 }
@@ -33,8 +33,8 @@ export async function runUnitTests(root: string, tests: UnitTests, onGroup: (gro
       watch: false,
       projects: [...tests.projects],
       maxWorkers: tests.workers,
-      tagsFilter: tests.skipsThorough ? [`!${thorough.name}`] : [],
-      reporters: [new PackageReporter(root, tests.skipsThorough, onGroup)],
+      tagsFilter: tests.tag ? [tests.tag] : [],
+      reporters: [new PackageReporter(root, tests.tag, onGroup)],
     },
     {},
     { stdout: discard(), stderr: discard() },
@@ -53,14 +53,14 @@ function discard(): Writable {
 
 class PackageReporter implements Reporter {
   private readonly root: string;
-  private readonly skipsThorough: boolean;
+  private readonly tag: string | undefined;
   private readonly onGroup: (group: Group) => void;
   /** The packages that are still running: the files that have not ended, and the results of the others. */
   private readonly open = new Map<string, { files: Set<string>; facts: Fact[]; skipped: string[] }>();
 
-  constructor(root: string, skipsThorough: boolean, onGroup: (group: Group) => void) {
+  constructor(root: string, tag: string | undefined, onGroup: (group: Group) => void) {
     this.root = root;
-    this.skipsThorough = skipsThorough;
+    this.tag = tag;
     this.onGroup = onGroup;
   }
 
@@ -88,8 +88,7 @@ class PackageReporter implements Reporter {
       const title = `${file} > ${test.fullName}`;
       if (state === "passed") group.facts.push({ name: title, ok: true });
       else if (state !== "skipped") group.facts.push(toFact(title, errors));
-      else if (!(this.skipsThorough && test.tags.includes(thorough.name)))
-        group.skipped.push(`${file} > ${outermostSkipped(test)}`);
+      else if (this.isSelected(test)) group.skipped.push(`${file} > ${outermostSkipped(test)}`);
     }
     group.files.delete(file);
     if (group.files.size > 0) return;
@@ -103,6 +102,11 @@ class PackageReporter implements Reporter {
       this.onGroup({ name, facts: [...facts, ...lost], skipped });
     }
     if (unhandled.length > 0) this.onGroup({ name: "outside any test", facts: [toFact("an error", unhandled)] });
+  }
+
+  /** Vitest also reports the tests that the tag has filtered out as skipped. */
+  private isSelected({ tags }: TestCase): boolean {
+    return this.tag === undefined || tags.includes(this.tag.replace("!", "")) !== this.tag.startsWith("!");
   }
 
   private locate(moduleId: string): { name: string; file: string } {

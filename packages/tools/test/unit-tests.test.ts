@@ -17,7 +17,7 @@ it("each package is reported once, with what failed, hung or was skipped", async
   const projects = [{ test: { name: "toy", root, globals: true, tags: [thorough] } }];
   const groups: Group[] = [];
   const { exitCode } = process;
-  await runUnitTests(root, { projects, skipsThorough: true, workers: 1 }, (group) => groups.push(group));
+  await runUnitTests(root, { projects, tag: "!thorough", workers: 1 }, (group) => groups.push(group));
   process.exitCode = exitCode;
   const summary = groups.map(({ name, facts, skipped }) => ({
     name,

@@ -10,7 +10,7 @@ import { findRoot, homeOf } from "@workbook/sandbox";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { GradeSettings, RequirementRecord } from "../../src/index.ts";
 import { type Fact, prove, runRequirements } from "../../src/run/index.ts";
-import { smokeTest } from "../../src/run/smoke-test.ts";
+import { smokeTest } from "../../src/run/self-test.ts";
 
 const project = findRoot(import.meta.dirname);
 const warmUp = "00-warm-up";

@@ -13,6 +13,9 @@ export const browserFolder = "packages/tools/test/browser";
 /** The tag of slow tests: `@module-tag thorough` in a file's first comment, or `{ tags: "thorough" }` on a test or a suite. */
 export const thorough = { name: "thorough", description: "slow: left to npm test -- --full" };
 
+/** The tag of the slowest browser tests, which CI runs with the release checks instead of on each push. */
+export const release = { name: "release", description: "very slow: left to .ci/release" };
+
 /** Long enough that only a test that hangs runs into it, even on a slow and busy machine. */
 const timeoutMs = 20 * 60_000;
 
@@ -56,6 +59,7 @@ export function quickProject(root: string): TestProjectInlineConfiguration {
 export function browserProjects(root: string): TestProjectInlineConfiguration[] {
   if (!existsSync(join(root, browserFolder))) return [];
   const { test } = defineProject(root, browserProject, browserFolder, ["**/*.test.ts"], []);
+  // They come first, so that the run doesn't end with one busy processor.
   return [{ test: { ...test, fileParallelism: false, sequence: { groupOrder: 1 } } }];
 }
 
@@ -81,7 +85,8 @@ function defineProject(root: string, name: string, folder: string, include: stri
       hookTimeout: timeoutMs,
       // Files that share a process load their modules once, which halves the time.
       isolate: false,
-      tags: [thorough],
+      tags: [thorough, release],
+      sequence: { groupOrder: 2 },
       // Tests compare what commands print, in a terminal and in CI alike.
       env: { NO_COLOR: "1" },
       globalSetup: fileURLToPath(new URL("temporary-folder.ts", import.meta.url)),

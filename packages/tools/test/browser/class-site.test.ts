@@ -1,4 +1,8 @@
-/** The site of a class's edition has what a learner needs to solve the tasks, and nothing that gives them away. */
+/**
+ * The site of a class's edition has what a learner needs to solve the tasks, and nothing that gives them away.
+ *
+ * @module-tag release
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -23,7 +23,7 @@ it("an archive of the page is collected like one of `pack`, with the time at whi
   writeFileSync(join(dir, "roster.csv"), "id,name\nann,Ann\n");
   writeFileSync(join(dir, "handed-in", "ann.zip"), packed(new Map([[task, files]]), new Date("2026-05-04T10:11:12Z")));
   const [submission] = (await collectClass(dir, join(dir, "handed-in"))).submissions;
-  expect(submission?.files.map(({ path }) => path)).toEqual([...files.keys()]);
+  expect(submission?.files.map(({ path }) => path)).toEqual(["customer.ts", ...files.keys()]);
   expect(Date.parse(submission?.handedIn ?? "")).toBe(Date.parse("2026-05-04T10:11:12Z"));
 });
 

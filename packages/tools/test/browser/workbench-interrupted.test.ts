@@ -1,4 +1,8 @@
-/** A reader loses nothing when the page is loaded again in the middle of a grade, or when the site gets a new version meanwhile. */
+/**
+ * A reader loses nothing when the page is loaded again in the middle of a grade, or when the site gets a new version meanwhile.
+ *
+ * @module-tag release
+ */
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/site/built-site.ts";

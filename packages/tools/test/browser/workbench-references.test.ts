@@ -1,6 +1,8 @@
 /**
  * Each reference gets all points on the lesson's page, with the command line's report. Some references take minutes, so they are graded only
  * on demand: `TASKS=all npx vitest run --project browser workbench-references`, or `TASKS="05 15"` for some of them.
+ *
+ * @module-tag release
  */
 import { join } from "node:path";
 import { findExercises } from "@workbook/grading";

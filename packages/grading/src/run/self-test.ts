@@ -1,22 +1,22 @@
 /**
- * Internal: a quick sample of the grader's self-test, for `npm test`. The visible requirements grade the reference, the starter and a few
- * mutants of each exercise.
+ * Internal: the parts of a grader's self-test that `npm test` and CI run by themselves.
  *
  * @packageDocumentation
  */
 import { readFileSync } from "node:fs";
 import { describeTarget, type GradedTarget, placeOf, type RequirementRecord } from "@workbook/judge";
-import { isFolder, readMutants, solutionFolder } from "@workbook/sandbox";
+import { isFolder, readMutants, readVariants, solutionFolder } from "@workbook/sandbox";
 import type { OnRecord } from "./grade-run.ts";
-import { type Fact, smokeFactsOf } from "./proof-facts.ts";
+import { type Fact, factsOf, smokeFactsOf } from "./proof-facts.ts";
 import type { ProofSettings } from "./prove.ts";
 import { isCourseFile, requirementFiles, statesRequirement } from "./requirement-files.ts";
-import { runFiles } from "./run-requirements.ts";
+import { runCourseRequirements, runFiles } from "./run-requirements.ts";
 
 const mutantsPerExercise = 3;
 
 /**
- * Tests all exercises in one grade, so that they share the processes in which V8 has already optimized the engine.
+ * Grades the reference, the starter and a few mutants by the visible requirements. All exercises are in one grade, so that they share
+ * the processes in which V8 has already optimized the engine.
  *
  * @param onResult receives the results of each exercise as soon as they are complete
  */
@@ -45,7 +45,21 @@ export async function smokeTest(
     onRecord(record);
   });
   closeUpTo();
-  for (const detail of errors) onResult("*", [{ name: "the requirements run", ok: false, detail }]);
+  if (errors.length > 0) onResult("*", errors.map(toFailure));
+}
+
+/** Grades each variant of an exercise in full. */
+export async function testVariants(settings: ProofSettings, exercise: string, onRecord?: OnRecord): Promise<Fact[]> {
+  const variants = readVariants(settings.root, exercise).map(({ name }) => ({
+    target: { kind: "variant", name } as const,
+  }));
+  const { records, errors } = await runCourseRequirements({ ...settings, targets: { [exercise]: variants } }, onRecord);
+  const names = new Set(variants.map(({ target }) => describeTarget(target)));
+  return [...factsOf(settings.root, exercise, records, names), ...errors.map(toFailure)];
+}
+
+function toFailure(detail: string): Fact {
+  return { name: "the requirements run", ok: false, detail };
 }
 
 function visibleFiles(root: string, id: string): string[] {
