@@ -109,7 +109,9 @@ export function worksFor(root: string, task: string): Work[] {
 function broken(reference: Readonly<Record<string, string>>): Work[] {
   const [first = "", ...rest] = Object.keys(reference);
   const nothing = { kind: "nothing" } as const;
-  const { [first]: text = "", ...others } = reference;
+  const text = reference[first] ?? "";
+  // The warm-up's first file has nothing to do in it, so the starter's would take its place.
+  const others = Object.fromEntries(Object.entries(reference).slice(0, -1));
   return [
     { name: "broken:syntax", files: { ...reference, [first]: `${text}\nclass {` }, expected: nothing },
     { name: "broken:no-file", files: others, expected: nothing },
