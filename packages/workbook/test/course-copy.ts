@@ -8,7 +8,7 @@ import { root } from "../src/place.ts";
 
 /** Copies the course as a clone, or as `workbook init` installs it. Returns the learner's folder. */
 export function copyCourse(form: "a clone" | "an installed course"): string {
-  const home = realpathSync(mkdtempSync(join(tmpdir(), "course-")));
+  const home = realpathSync(mkdtempSync(join(tmpdir(), "My course (ü) & [a] ")));
   const course = form === "a clone" ? home : join(home, "node_modules", packageName);
   const listed = execFileSync("git", ["ls-files", "-z", "-co", "--exclude-standard"], { cwd: root, encoding: "utf8" });
   // Without a lock file, no command tries to install packages. The rest is the work of whoever owns this clone, or not needed.

@@ -28,9 +28,10 @@ export function defineExercise(id: string): ViteUserConfig {
 export function defineCourse(others: readonly TestProjectConfiguration[] = []): ViteUserConfig {
   const ids = exerciseIds(root);
   const exercises = ids.map((id) => {
-    const file = join(home, "exercises", id, "vitest.config.ts");
+    // Vitest reads this as a glob, and the folders above may have brackets in their names.
+    const file = `exercises/${id}/vitest.config.ts`;
     // An exercise that was written for an earlier version has no such file.
-    return existsSync(file) ? file : defineExercise(id);
+    return existsSync(join(home, file)) ? file : defineExercise(id);
   });
   const { server, test } = defineWatch(ownWorkSettings(ids), others.length > 0 ? [join(home, "packages")] : []);
   return { plugins: [scorePlugin()], server, test: { ...test, root: home, projects: [...exercises, ...others] } };
