@@ -5,13 +5,14 @@
 import type { LoadedCluster } from "@workbook/compiler/standalone";
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
 import { inProcessExecutor, isSame, LocalState, type Plain, Sandbox } from "@workbook/harness";
+import { keepKeyOrder } from "@workbook/harness/internal";
 import { nodeHostEnvironment } from "@workbook/sandbox/node-host";
 
 /** @param isSearch true for an exhaustive search, which has no clock and no source of randomness */
 export function createExecutor(cluster: Cluster, loaded: LoadedCluster, isSearch: boolean): LiveExecutor {
   const copy = open(loaded.evaluation);
-  const randomNodes = new Set<string>();
-  const original = open(evaluateOriginal(cluster, loaded.evaluation, isSearch ? randomNodes : undefined));
+  const guessingNodes = new Set<string>();
+  const original = open(evaluateOriginal(cluster, loaded.evaluation, isSearch ? guessingNodes : undefined));
   const verify = async (node: string, step: LiveStep, runOriginal: () => LiveStep | Promise<LiveStep>) => {
     rejectSharedChange(node, loaded.findSharedChange());
     if (step.failure) return;
@@ -28,7 +29,8 @@ export function createExecutor(cluster: Cluster, loaded: LoadedCluster, isSearch
     const [result] = (await copy.execute([request])) as [StepResult];
     if (isSearch) rejectUnsearchable(request.node, result);
     await verify(request.node, result, async () => (request.fresh ? result : (await original.execute([request]))[0]!));
-    if (randomNodes.has(request.node)) await rejectRandomOrder(request, copy);
+    if (guessingNodes.has(request.node)) await rejectGuessedOrder(request, copy);
+    keepKeyOrder(result.effects);
     return avoidGuesses(result);
   };
   return {
@@ -63,15 +65,16 @@ function open(evaluation: Evaluation): LiveExecutor {
 
 /**
  * In a search, the copy gets a constant wherever it may read the time or a random number. The original gets the same.
- * @param randomNodes in a search, collects the nodes that ask for a random number
+ * @param guessingNodes in a search, collects the nodes that use such a constant for a delay
  */
-function evaluateOriginal({ nodes }: Cluster, { limits }: Evaluation, randomNodes?: Set<string>): Evaluation {
+function evaluateOriginal({ nodes }: Cluster, { limits }: Evaluation, guessingNodes?: Set<string>): Evaluation {
   const adapt = (ctx: Context): Context => {
-    const random = () => {
-      randomNodes?.add(ctx.id);
-      return ctx.random();
+    const guess = (value: number, isForDelay = false) => {
+      if (isForDelay) guessingNodes?.add(ctx.id);
+      return value;
     };
-    return randomNodes ? { ...ctx, now: () => 0, random } : ctx;
+    const constants = { now: () => guess(0, limits?.stillClock), random: () => guess(ctx.random(), true) };
+    return guessingNodes ? { ...ctx, ...constants } : ctx;
   };
   return {
     sandbox: new Sandbox(),
@@ -107,8 +110,8 @@ function rejectUnsearchable(node: string, { draws, readsClock, effective }: Step
     );
 }
 
-/** A search orders a node's timers by their lengths, and tries only one length for a random delay. */
-async function rejectRandomOrder({ node, history, input }: StepRequest, executor: LiveExecutor): Promise<void> {
+/** A search orders a node's timers by their lengths, and tries only one length for a delay that depends on chance or the clock. */
+async function rejectGuessedOrder({ node, history, input }: StepRequest, executor: LiveExecutor): Promise<void> {
   const [run, local] = [executor.begin(), new LocalState(0, [])];
   for (const next of [...history, input]) {
     local.receive(next);
@@ -117,7 +120,7 @@ async function rejectRandomOrder({ node, history, input }: StepRequest, executor
   run.close();
   if (local.expirable().length < local.timers.length)
     throw new Error(
-      `${node} has a random delay while another of its timers is running, and explore can't tell which ends first. Pass the delay as a parameter of the cluster and check each order, or use simulate`,
+      `${node} has a random delay, or one that depends on ctx.now(), while another of its timers is running, and explore can't tell which ends first. Pass the delay as a parameter of the cluster and check each order, or use simulate`,
     );
 }
 

@@ -57,20 +57,38 @@ export function assertIsolation(
   );
   if (untimed && level === "strict serializability")
     throw new TypeError(`${untimed.id} needs beganAt and endedAt, because ${level} depends on real time`);
+  requireUniqueValues(history);
   const anomalies = checkIsolation(history).anomalies.filter(({ name }) => !permits(level, name));
   const lines = anomalies.map(({ name, sentence }) => `  ${name}: ${sentence}`);
   if (lines.length > 0) throw new ViolationError(`The history violates ${level}:\n${lines.join("\n")}`, level);
-  const keys = history.transactions.flatMap(findBlindWrites).filter((key) => !history.versions?.[key]);
-  const [unordered] = keys.sort().filter((key, index) => key === keys[index + 1]);
+  const unordered = findRepeated(
+    history.transactions.flatMap(findBlindWrites).filter((key) => !history.versions?.[key]),
+  );
   if (unordered !== undefined)
     throw new Error(`The order of the writes to ${unordered} is unknown, which can hide anomalies. ${orderAdvice}`);
 }
 
 const orderAdvice = "List its values in versions, read it before each write, or append to a list";
 
-/** The keys that a transaction may have written without reading them first. */
+function requireUniqueValues({ transactions }: History): void {
+  const writes = transactions.flatMap(({ operations }) =>
+    operations.flatMap((one) =>
+      one.kind === "write" || one.kind === "append" ? [`${JSON.stringify(one.value)} is written to ${one.key}`] : [],
+    ),
+  );
+  const repeated = findRepeated(writes);
+  if (repeated)
+    throw new TypeError(
+      `${repeated} twice, so a read can't tell which write it saw. Record unique values, such as "100 by t1"`,
+    );
+}
+
+const findRepeated = (texts: string[]) => texts.sort().find((text, index) => text === texts[index + 1]);
+
+/** The keys that a transaction may have written without first reading a value, which would put its write after that value's. */
 function findBlindWrites({ outcome, operations }: Transaction): string[] {
-  const firstUses = new Map(operations.toReversed().map(({ key, kind }) => [key, kind]));
+  const uses = operations.filter((one) => one.kind !== "read" || one.value !== null);
+  const firstUses = new Map(uses.toReversed().map(({ key, kind }) => [key, kind]));
   return outcome === "aborted" ? [] : [...firstUses.keys()].filter((key) => firstUses.get(key) === "write");
 }
 

@@ -1,4 +1,5 @@
 /** Properties as predicates on what the nodes have emitted and decided, and their translation into a monitor for the engine. */
+import { findOuterWrite } from "@workbook/compiler/standalone";
 import type { Always, Goal, Monitor, Observed, Plain } from "@workbook/harness";
 import * as z from "zod";
 
@@ -142,7 +143,12 @@ export class Observer {
     };
     this.properties = { always: [], sometimes: [], eventually: [] };
     for (const property of properties) {
-      const { kind, name } = property;
+      const { kind, name, holds } = property;
+      const variable = findOuterWrite(holds);
+      if (variable)
+        throw new TypeError(
+          `The predicate of "${name}" changes ${variable}, which is outside it, and would mix up different runs. Compute what you need from its argument, which has the whole run so far`,
+        );
       const reached = (seen: unknown) => this.evaluate(property, seen as Seen);
       const check = (seen: unknown) => !reached(seen) && `"${name}" is violated${describeSeen(seen as Seen)}`;
       if (kind === "always") this.properties.always.push({ kind, name, monitor, check });

@@ -21,6 +21,11 @@ export class ViolationError extends Error {
   get svg(): string | undefined {
     return this.#svg;
   }
+
+  /** @hidden Keeps the picture out of the error that a test runner prints. */
+  toJSON(): object {
+    return { name: this.name, message: this.message, property: this.property };
+  }
 }
 
 /** Some of the harness's messages assume an exercise, with its given message types and its lesson. */

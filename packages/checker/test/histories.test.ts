@@ -60,3 +60,25 @@ test("writes in an unknown order have no verdict, because a stale read could pas
   );
   assertIsolation({ transactions, versions: { x: [1, 2] } }, "serializability");
 });
+
+/** Transactions that run one after another, each given as the values that it reads from x and writes to it. */
+function serial(...steps: { read?: number | null; write?: number }[]): History {
+  const transactions = steps.map(({ read, write }, at) => ({
+    ...{ id: `t${at}`, outcome: "committed" as const, beganAt: 10 * at, endedAt: 10 * at + 5 },
+    operations: [
+      ...(read === undefined ? [] : [{ kind: "read", key: "x", value: read } as const]),
+      ...(write === undefined ? [] : [{ kind: "write", key: "x", value: write } as const]),
+    ],
+  }));
+  return { transactions };
+}
+
+test("reading an empty key doesn't order a write before a blind one", () => {
+  const history = serial({ read: null, write: 1 }, { write: 2 }, { read: 1 });
+  expect(() => assertIsolation(history, "strict serializability")).toThrow("order of the writes to x");
+});
+
+test("a value that is written twice has no verdict, because a read can't tell which write it saw", () => {
+  const history = serial({ write: 100 }, { read: 100, write: 70 }, { read: 70, write: 100 });
+  expect(() => assertIsolation(history, "serializability")).toThrow(/^100 is written to x twice.*unique/);
+});

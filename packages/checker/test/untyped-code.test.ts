@@ -22,7 +22,7 @@ const calling = defineCluster("calling", ([method, ...args]: [string, ...unknown
 const ping = ["server", { type: "ping" }];
 
 const named = defineCluster("named", ({ name }: { name: string; type?: string }) => ({
-  nodes: { node: (ctx) => ({ onStart: () => ctx.emit(1), [name]() {} }) },
+  nodes: { node: (ctx) => ({ onStart: () => ctx.emit(ctx.restarted), [name]() {} }) },
 }));
 
 const validating = defineCluster("validating", () => ({
@@ -46,8 +46,10 @@ describe.for(Object.entries({ explore, simulate }))("%s", ([, check]) => {
     await check(calling(["call", ...ping, { timeoutMs: 100, retry: "until-reply" }]), { properties });
   });
 
-  test.for(["onstart", "onStrat", "onRestart", "on_start", "init"])("rejects a method %s that nothing calls", (name) =>
-    expect(check(named({ name }), { properties })).rejects.toThrow(`nothing ever calls the node's method ${name}`),
+  test.for(["onstart", "onStrat", "onRestart", "on_start", "init", "restart"])(
+    "rejects a method %s that nothing calls",
+    (name) =>
+      expect(check(named({ name }), { properties })).rejects.toThrow(`nothing ever calls the node's method ${name}`),
   );
 
   test("accepts such a handler if its message exists, and any other unused handler", async () => {

@@ -198,9 +198,19 @@ function isObjectOrArray(value: Plain | undefined): value is Extract<Plain, obje
   return typeof value === "object" && value !== null;
 }
 
+const keepsKeyOrder = new WeakSet<object>();
+
+/** Makes `canonical` leave the keys of this data unsorted, so that a search tells it from equal data with another order of keys. */
+export function keepKeyOrder(value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  keepsKeyOrder.add(value);
+  for (const item of Object.values(value)) keepKeyOrder(item);
+}
+
 function orderedKeys(value: object): string[] {
   const keys = Object.keys(value);
-  for (let at = 1; at < keys.length; at++) if (keys[at - 1]! > keys[at]!) return keys.sort();
+  for (let at = 1; at < keys.length; at++)
+    if (keys[at - 1]! > keys[at]!) return keepsKeyOrder.has(value) ? keys : keys.sort();
   return keys;
 }
 

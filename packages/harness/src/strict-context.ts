@@ -1,4 +1,5 @@
 /** Rejects the arguments that a context would ignore, for code that nothing type-checks. A misspelled timeout would hide every retry. */
+import { noteCaptures } from "./captures.ts";
 import type { Context } from "./context.ts";
 import { Refusal } from "./rules.ts";
 
@@ -8,7 +9,7 @@ export function makeStrict(ctx: Context, guard: (check: () => void) => void): Co
     guard(() => {
       if (!isValid) throw new Refusal("plain-data", sentence);
     });
-  return {
+  const strict: Context = {
     ...ctx,
     send(to, message, ...rest: unknown[]) {
       require(rest.length === 0, "ctx.send takes only a node and a message; for a timeout or retries, use ctx.call");
@@ -25,4 +26,8 @@ export function makeStrict(ctx: Context, guard: (check: () => void) => void): Co
       return ctx.call(to, request, options);
     },
   };
+  // A node may keep a method, as in `({ send }) => …`. Without a label, it would count as hidden state.
+  for (const [name, member] of [...Object.entries(strict), ...Object.entries(ctx.log)])
+    if (typeof member === "function") noteCaptures(member, `ctx ${name}`, "", () => undefined);
+  return strict;
 }

@@ -56,15 +56,20 @@ const clockNodes = /^(MemberExpression|ObjectPattern|CallExpression)$/;
 /** Functions that read an object's fields without naming them. */
 const reflectiveReaders = /^(values|entries|keys|stringify|getOwnPropert.*|ownKeys)$/;
 
-/** Runs the analysis on the nodes for which `isOwn` holds. */
+/**
+ * Runs the analysis on the nodes for which `isOwn` holds.
+ *
+ * @param hasUnseenReaders true if code outside the program, such as a test's predicate, may read the fields of plain data
+ */
 export function findLimits(
   program: Program,
   scopes: ScopeManager,
   isOwn: (node: Node) => boolean,
+  hasUnseenReaders = false,
 ): Limits & CodeLimits {
   const syntax = new SyntaxIndex(program, scopes);
   return {
-    ...new SaturationAnalysis(program, syntax, isOwn).run(program),
+    ...new SaturationAnalysis(program, syntax, isOwn).run(program, hasUnseenReaders),
     capacities: findCapacities(program, syntax, isOwn),
   };
 }
@@ -86,10 +91,12 @@ class SaturationAnalysis {
     this.clock = new ClockReads(syntax, this.analysis);
   }
 
-  run(program: Program): Limits {
+  run(program: Program, hasUnseenReaders: boolean): Limits {
     full(program, (acornNode) => {
       const node = acornNode as AnyNode;
       if (objectNodes.test(node.type)) this.visitObjectUse(node);
+      for (const name of hasUnseenReaders ? listDataFields(node) : [])
+        this.usageOf(`${plainObjects}.${name}`).dependences.push(unboundedDependence);
       if (clockNodes.test(node.type) && this.isOwn(node)) this.clock.visit(node);
       if (!classNodes.test(node.type) || !this.isOwn(node)) return;
       if (node.type === "PropertyDefinition" && !node.static) this.visitFieldDeclaration(node.key, node.value, node);
@@ -292,6 +299,14 @@ class SaturationAnalysis {
       if (on !== undefined) for (const next of this.cells.get(on)?.dependences ?? []) reachedCells.add(next.on);
     return reachedCells.has(delaySink) && !reachedCells.has(undefined);
   }
+}
+
+/** The fields that an AST node names on an object that may be plain data. An object with handlers is a node. */
+function listDataFields(node: AnyNode): string[] {
+  if (node.type === "MemberExpression") return node.object.type === "ThisExpression" ? [] : [fieldName(node) ?? ""];
+  if (node.type !== "ObjectExpression") return [];
+  const names = node.properties.map((part) => (part.type === "Property" && keyName(part.key)) || "");
+  return names.some((name) => /^on[A-Z]/.test(name)) ? [] : names;
 }
 
 /** The increment in a sum that starts from the named field: `1` in `(record?.attempts ?? 0) + 1`. */

@@ -43,7 +43,7 @@ export function instrument({ code, others = [], program, map, tick, top, pausabl
   const locateOwn = (node: Node) => (isOwn(node) ? locate(node) : undefined);
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
   const captures = exposeCaptures(program, { hook: tick + hookSuffix.captures, scopes, locate: locateOwn, strict });
-  const { variables, unusedTimes, ...limits } = findLimits(program, scopes, isOwn);
+  const { variables, unusedTimes, ...limits } = findLimits(program, scopes, isOwn, strict);
   const awaits = exposeAwaits(program, { hook: awaitsHook, scopes, limits: variables, locate, strict });
   // The walk is post-order and the sort is stable, so where two bodies end at one offset, the inner one closes first.
   full(program, (node) => {

@@ -12,7 +12,7 @@ export function createLifecycleCheck(text: string): (node: object) => void {
         const type = acceptedNames.has(name) ? undefined : startLike.exec(name)?.[1];
         if (type === undefined || typeof Reflect.getOwnPropertyDescriptor(object, name)!.value !== "function") continue;
         const isHandler = /^on[A-Z]/.test(name) && new RegExp(`["'\`]${type}["'\`]`, "i").test(text);
-        if (!isHandler && !text.includes(`.${name}`))
+        if (!isHandler && !new RegExp(`\\.${name}\\b`).test(text))
           throw new Refusal(
             "missing-handler",
             `nothing ever calls the node's method ${name}; use onStart, which runs at the start and after each crash, and ctx.restarted`,

@@ -1,6 +1,6 @@
 /** Internal: compiles a cluster from any project and loads it into this process, for `@workbook/checker`. */
 import { compileFunction } from "node:vm";
-import { type Evaluation, type NodeFactory, Sandbox, stepLimit } from "@workbook/harness";
+import { type Evaluation, type NodeFactory, Refusal, Sandbox, stepLimit } from "@workbook/harness";
 import { awaits, capturesOf, noteCaptures } from "@workbook/harness/internal";
 import { createErrorLocator, findWriteSite, type NodePart } from "../bundle/source-map.ts";
 import { hookSuffix } from "../instrument/insertions.ts";
@@ -10,6 +10,7 @@ import { createLifecycleCheck } from "./lifecycle-names.ts";
 import { isNative, SharedState } from "./shared-state.ts";
 
 export { type ClusterBundle, compileCluster } from "./compile-cluster.ts";
+export { findOuterWrite } from "./outer-writes.ts";
 
 /** An instrumented cluster, evaluated once. */
 export interface LoadedCluster {
@@ -50,6 +51,7 @@ export function loadCluster(bundle: ClusterBundle, name: string, params: unknown
   const checkLifecycle = createLifecycleCheck(bundle.code + JSON.stringify(params));
   const create: Evaluation["create"] = (id, ctx) => {
     const node = nodes[id]!(ctx);
+    requireNode(id, node);
     checkLifecycle(node);
     return node;
   };
@@ -58,6 +60,16 @@ export function loadCluster(bundle: ClusterBundle, name: string, params: unknown
     findSharedChange: () => shared.findChange(),
     changes: (part) => findWriteSite(bundle, part),
   };
+}
+
+/** Rejects a value without handlers, which would make a node that silently does nothing. */
+function requireNode(id: string, node: unknown): void {
+  const kind = node instanceof Promise ? "a promise" : typeof node === "function" ? "a function" : undefined;
+  if (kind === undefined && typeof node === "object" && node !== null) return;
+  throw new Refusal(
+    "missing-handler",
+    `the factory of ${id} returned ${kind ?? node}; return an object with handlers, and do any waiting in its onStart`,
+  );
 }
 
 /** Records a cluster's function. The result stands in for the definition, which a module may call to export a finished cluster. */

@@ -2,7 +2,7 @@
  * A snapshot of everything that exists before any node starts: top-level variables, static fields, and what the cluster's factories have
  * captured. That isn't part of any node's state, so a search is sound only as long as no step changes it.
  */
-import { isGeneratorFunction } from "node:util/types";
+import { isDate, isGeneratorFunction, isMap, isSet } from "node:util/types";
 import { isShared, privateMark } from "@workbook/harness";
 import { capturesOf, noteCaptures } from "@workbook/harness/internal";
 
@@ -27,7 +27,7 @@ export class SharedState {
 
   /** Watches the properties that are added to a built-in object which the code mentions, such as `Symbol.count`. */
   watchBuiltIn(name: string): void {
-    const read = () => Object.entries(Reflect.get(globalThis, name)).flat();
+    const read = () => Object.entries(Reflect.get(globalThis, name) ?? {}).flat();
     this.cells.push({ path: name, read, saved: read() });
   }
 
@@ -94,7 +94,7 @@ function readContents(object: object): unknown[] {
   const contents: unknown[] = [];
   for (const key of isCode ? Object.keys(object) : Reflect.ownKeys(object))
     contents.push(key, Reflect.getOwnPropertyDescriptor(object, key)!.value);
-  if (object instanceof Map || object instanceof Set) for (const entry of object.entries()) contents.push(...entry);
-  if (object instanceof Date) contents.push(object.getTime());
+  if (isMap(object) || isSet(object)) for (const entry of object.entries()) contents.push(...entry);
+  if (isDate(object)) contents.push(object.getTime());
   return contents;
 }

@@ -3,7 +3,7 @@
  * so that a protocol can share a file with its tests.
  */
 import { type AnyNode, type Program, parse } from "acorn";
-import { recursive } from "acorn-walk";
+import { base, recursive } from "acorn-walk";
 import { analyze } from "eslint-scope";
 
 /** A statement that mentions one of these names belongs to the tests. */
@@ -32,7 +32,7 @@ export function sliceCluster(code: string, name: string): string | undefined {
     for (const other of statements) {
       // A statement such as `routes.set("a", "b")` declares nothing, but may initialize a variable.
       const mayInitialize = other.declares.length === 0 && !tests.has(other);
-      const variables = mayInitialize ? other.uses.filter((used) => isData(used, statements)) : other.declares;
+      const variables = mayInitialize ? listReachableData(other, statements) : other.declares;
       if (variables.some((variable) => uses.includes(variable))) kept.add(other);
     }
   return statements
@@ -53,6 +53,15 @@ function findTests(statements: readonly Statement[]): Set<Statement> {
   for (const { declares } of tests)
     for (const other of statements) if (other.uses.some((name) => declares.includes(name))) tests.add(other);
   return tests;
+}
+
+/** The data that a statement uses, directly or through the helpers that it names, as in `register("a", "b")`. */
+function listReachableData({ uses }: Statement, statements: readonly Statement[]): string[] {
+  const reached = new Set(uses);
+  for (const name of reached)
+    for (const { declares, uses } of isData(name, statements) ? statements : [])
+      if (declares.includes(name)) for (const used of uses) reached.add(used);
+  return [...reached].filter((name) => isData(name, statements));
 }
 
 /** False for globals, the checker's functions and clusters, which no statement initializes. */
@@ -80,9 +89,12 @@ function definesCluster(statement: AnyNode, name: string, code: string): boolean
   let isFound = false;
   recursive(statement, undefined, {
     Function: () => {},
-    CallExpression: ({ callee, arguments: [first] }) => {
+    CallExpression: (call, state, visit) => {
+      const { callee } = call;
+      const [first] = call.arguments;
       const isDefinition = code.slice(callee.start, callee.end).endsWith("defineCluster");
       isFound ||= isDefinition && first?.type === "Literal" && first.value === name;
+      base.CallExpression!(call, state, visit);
     },
   });
   return isFound;
