@@ -130,7 +130,7 @@ export function conditionsOf(hunt: KeptHunt, others: readonly string[]): readonl
     describeBudget(name as keyof Faults, budget),
   );
   const allowedFaults = [...(network === "forgetless" ? ["lost, duplicated or delayed messages"] : []), ...faults];
-  const names = others.length < 2 ? others.join() : `${others.slice(0, -1).join(", ")} and ${others.at(-1)}`;
+  const names = others.length < 2 ? others.join() : `${others.slice(0, -1).join(", ")} or ${others.at(-1)}`;
   return [
     ...(others.length === 0 ? [] : [`The bug isn't in ${names}, which the exercise provides.`]),
     allowedFaults.length === 0

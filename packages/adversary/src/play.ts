@@ -109,10 +109,15 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
     holds: verdict === "holds",
     broken: failingTrace?.violation?.sentence,
     isOwn: request.choices !== undefined,
-    others: trace.steps.flatMap(({ choice, node, code: learnerCode }) =>
-      choice.kind === "start" && !learnerCode ? [node!] : [],
+    others: listProvidedNodes(
+      request.faults ? (await replayRun(code.bundle, recordedRun, code.surroundings)).trace : trace,
     ),
   };
+}
+
+/** The nodes that never enter the code under test. A provided node may call it only later, so a hunt passes its whole counterexample. */
+function listProvidedNodes({ nodes, steps }: Trace): string[] {
+  return nodes.filter((id) => !steps.some(({ node, code }) => node === id && code));
 }
 
 /**

@@ -103,3 +103,7 @@ describe("the offered hunts", () => {
     expect(stdout).not.toMatch(/The code is in|Which one\?/);
   });
 });
+
+it("doesn't rule out a provided node that calls the buggy code only after its start", () => {
+  expect(played("16-3", "q\n").stdout).toContain("The bug isn't in T1 or T2, which the exercise provides.");
+});
