@@ -98,9 +98,9 @@ export class BrowserGrader {
     return playedRun;
   }
 
-  /** Aborts the current grade, and starts a fresh worker for the next. */
+  /** Aborts the current grade, and starts a fresh worker for the next. A replay in flight goes on. */
   restart(): void {
-    this.close();
+    for (const worker of this.workers) worker.end();
     this.prepare();
   }
 
