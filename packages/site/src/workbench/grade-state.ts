@@ -2,7 +2,7 @@
 
 import { findCurrentStep } from "@workbook/grading/citation";
 import { computed, shallowReactive, shallowRef } from "vue";
-import { type Files, fingerprint, isStringRecord } from "./drafts.ts";
+import { type Files, fingerprint, isStringRecord, withoutLabels } from "./drafts.ts";
 import type { RequirementInfo, RequirementResult, WorkbenchExercise } from "./messages.ts";
 import { type Schedule, toSchedule } from "./schedules.ts";
 import { readStored, writeStored } from "./storage.ts";
@@ -103,7 +103,7 @@ export class GradeState {
   constructor(name: string, exercise: WorkbenchExercise) {
     this.storageName = `${name}:grade`;
     this.exercise = exercise;
-    this.exerciseHash = fingerprint(JSON.stringify([exercise.version, exercise.given, exercise.tests]));
+    this.exerciseHash = fingerprint(JSON.stringify([exercise.version, withoutLabels(exercise.given), exercise.tests]));
     const stored = readStored(this.storageName) as StoredGrade | undefined;
     if (!stored || !isStringRecord(stored.files)) return;
     this.exerciseChanged.value = stored.task !== this.exerciseHash;
