@@ -12,7 +12,6 @@ export interface CourseExercise extends ExerciseHunts {
   /** Its number and title. */
   readonly text: string;
   readonly link: string;
-  readonly isSolved: boolean;
 }
 
 export interface CatalogExercise extends CourseExercise {
@@ -22,11 +21,14 @@ export interface CatalogExercise extends CourseExercise {
 }
 
 /** Adds the stored progress to the exercises. */
-export function readCatalog(exercises: readonly CourseExercise[]): readonly CatalogExercise[] {
+export function readCatalog(
+  exercises: readonly CourseExercise[],
+  isSolved: (id: string) => boolean,
+): readonly CatalogExercise[] {
   const [finished, attempts, unlockedIds] = [readFinishedHunts(), readAttempts(), readUnlockedExercises()];
   return exercises.map((exercise) => ({
     ...exercise,
-    showsCode: exercise.isSolved || unlockedIds.includes(exercise.id),
+    showsCode: isSolved(exercise.id) || unlockedIds.includes(exercise.id),
     offered: exercise.offered.map((hunt) => {
       const id = { exercise: exercise.id, number: hunt.number };
       const name = formatHuntName(id);

@@ -3,7 +3,7 @@
 import { formatDay, type HuntId, pickHuntOfTheDay } from "@workbook/adversary/internal";
 import { type DefaultTheme, useData } from "vitepress";
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";
-import { listExercises, readProgress } from "../theme/progress.ts";
+import { listExercises, progressById } from "../theme/progress.ts";
 import { errorMessage } from "../util.ts";
 import { watchStorage } from "../workbench/storage.ts";
 import { type CatalogExercise, type CourseExercise, findNextHunt, readCatalog } from "./catalog.ts";
@@ -28,15 +28,17 @@ const today = computed(() => pickHuntOfTheDay(catalog.value?.flatMap(({ offered 
 
 onMounted(async () => {
   addEventListener("hashchange", () => (hash.value = location.hash), { signal: listeners.signal });
+  watchStorage(() => updateCatalog(), listeners.signal);
   try {
-    const exercises = await loadExercises();
-    catalog.value = readCatalog(exercises);
-    watchStorage(() => (catalog.value = readCatalog(exercises)), listeners.signal);
+    const hunts = await loadList();
+    const links = listExercises(theme.value).filter(({ id }) => id in hunts);
+    updateCatalog(links.map((link) => ({ ...link, ...hunts[link.id]! })));
   } catch (error) {
     [problem.value, isLoading.value] = [errorMessage(error), false];
   }
 });
 onBeforeUnmount(() => listeners.abort());
+watch(progressById, () => updateCatalog());
 
 watch([hash, () => catalog.value !== undefined], async ([, isListed], _, onCleanup) => {
   if (!isListed) return;
@@ -57,12 +59,8 @@ watch([hash, () => catalog.value !== undefined], async ([, isListed], _, onClean
   if (isCurrent) isLoading.value = false;
 });
 
-async function loadExercises(): Promise<CourseExercise[]> {
-  const links = listExercises(theme.value);
-  const [hunts, progress] = await Promise.all([loadList(), readProgress(links)]);
-  return links
-    .filter(({ id }) => id in hunts)
-    .map((link) => ({ ...link, ...hunts[link.id]!, isSolved: progress.get(link.id)?.passed === true }));
+function updateCatalog(exercises: readonly CourseExercise[] | undefined = catalog.value): void {
+  catalog.value = exercises && readCatalog(exercises, (id) => progressById.value.get(id)?.passed === true);
 }
 
 /** @throws Error when the hash names a hunt that doesn't exist */
@@ -77,7 +75,7 @@ function findLinkedHunt(): HuntId | undefined {
 
 function showCode(id: string): void {
   unlockExercise(id);
-  catalog.value = readCatalog(catalog.value!);
+  updateCatalog();
 }
 </script>
 

@@ -4,6 +4,7 @@ import { describeBug, guesses, movesOf, resultOf } from "@workbook/adversary";
 import { formatHuntName } from "@workbook/adversary/internal";
 import { withBase } from "vitepress";
 import { computed, nextTick, onMounted, ref, watch } from "vue";
+import CopyButton from "../adversary/copy-button.vue";
 import type { CatalogExercise, CatalogHunt } from "./catalog.ts";
 import HuntBoard from "./hunt-board.vue";
 import HuntCode from "./hunt-code.vue";
@@ -20,13 +21,13 @@ const { session, exercise, day } = defineProps<{
 defineEmits<{ unlock: [] }>();
 const { run, protocol, par, violation, result, moves, wrongGuesses } = session;
 const runningLine = ref<string>();
-const copyLabel = ref("Copy the result");
 const steps = ref<HTMLElement>();
 const stage = computed(() => {
   if (result.value) return "fix";
   return violation.value !== undefined || session.revealsCounterexample ? "find" : "break";
 });
 const summary = computed(() => result.value && resultOf(day ? `of ${day}` : session.name, result.value, par));
+const url = new URL(withBase(`/hunts#${session.name}`), location.href).href;
 
 onMounted(focusStep);
 watch(stage, focusStep);
@@ -36,16 +37,6 @@ async function focusStep(): Promise<void> {
   await nextTick();
   steps.value?.querySelector("h1")?.focus({ preventScroll: true });
   scrollTo({ top: 0 });
-}
-
-async function copyResult(): Promise<void> {
-  const url = new URL(withBase(`/hunts#${session.name}`), location.href);
-  try {
-    await navigator.clipboard.writeText(`${summary.value}. ${url.href}`);
-    copyLabel.value = "Copied";
-  } catch {
-    copyLabel.value = "The browser doesn't allow copying";
-  }
 }
 </script>
 
@@ -94,7 +85,7 @@ async function copyResult(): Promise<void> {
             <p class="tip">{{ summary }}.</p>
             <div class="acts">
               <a class="go" :href="nextHunt ? `#${formatHuntName(nextHunt)}` : '#all'">{{ nextHunt ? "Next hunt" : "All hunts" }}</a>
-              <button type="button" @click="copyResult">{{ copyLabel }}</button>
+              <CopyButton :text="`${summary}. ${url}`">Copy the result</CopyButton>
             </div>
           </div>
         </li>

@@ -32,11 +32,6 @@ export function listExercises({ sidebar }: DefaultTheme.Config): readonly Exerci
     });
 }
 
-/** Reads the progress in every exercise that the learner has started, by id. */
-export async function readProgress(exercises: readonly ExerciseLink[]): Promise<ReadonlyMap<string, Progress>> {
-  return mergeProgress(exercises, await fetchDashboardProgress());
-}
-
 /** Keeps `progressById` and the sidebar current, whichever tab or terminal grades. Call this once, from the theme's `setup`. */
 export function trackProgress(): void {
   const { theme } = useData<DefaultTheme.Config>();

@@ -95,7 +95,8 @@ export function watchOtherTabs(name: string, onChange: () => void, signal: Abort
 
 /** Listens for changes to any value, in this tab or another, until the signal aborts. */
 export function watchStorage(onChange: () => void, signal?: AbortSignal): void {
-  for (const type of ["storage", changeEvent]) addEventListener(type, onChange, signal && { signal });
+  // A page in the back/forward cache misses `storage` events.
+  for (const type of ["storage", "pageshow", changeEvent]) addEventListener(type, onChange, signal && { signal });
 }
 
 /** Requests persistent storage, which the browser doesn't evict. Returns whether it was granted. */

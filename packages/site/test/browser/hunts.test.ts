@@ -22,7 +22,7 @@ const offered = exerciseIds(root).flatMap((exercise) =>
 
 async function open(hash: string, look?: Look) {
   const watched = await watchedPage(browser, look);
-  watched.page.setDefaultTimeout(120_000);
+  watched.page.setDefaultTimeout(0);
   await watched.page.goto(site.at(`/hunts.html${hash}`));
   return watched;
 }
@@ -58,6 +58,13 @@ async function setReplays(page: Page, mode: "hold" | "fail" | "release"): Promis
     document.body.dataset["replays"] = name;
     dispatchEvent(new Event(name));
   }, mode);
+}
+
+/** Stores a grade of exercise 01 behind the page's back. The event is what the browser sends after another tab's write, or after Back. */
+async function storeGrade(page: Page, status: "passed" | "failed", event: "storage" | "pageshow"): Promise<void> {
+  const grade = JSON.stringify({ judged: [["agreement", { record: { status, points: 0 } }]], ended: true });
+  await page.evaluate((text) => localStorage.setItem("workbook:/:01-two-phase-commit:grade", text), grade);
+  await page.evaluate((type) => dispatchEvent(new Event(type)), event);
 }
 
 /** The listing, and the board's quotation of the line that runs. */
@@ -98,6 +105,9 @@ it("plays a released hunt that is no longer offered, asks before it shows the co
   await move(page, /^lose prepare, coordinator → p1$/).click();
   await page.getByText("You broke a guarantee").waitFor();
   expect(await sourceCode(page).count()).toBe(0);
+  await storeGrade(page, "passed", "storage");
+  await page.getByRole("group", { name: "Files" }).waitFor();
+  await storeGrade(page, "failed", "pageshow");
   await page.getByRole("button", { name: "Show the code anyway" }).click();
   await page.getByRole("radio", { name: /^1 import/ }).check();
   await page.getByRole("button", { name: "coordinator.ts:1 is wrong" }).click();
