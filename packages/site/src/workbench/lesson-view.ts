@@ -1,4 +1,5 @@
 /** Switches a lesson between the split view (one step at a time, beside the editor) and a single page. */
+import type { Router } from "vitepress";
 import { nextTick, ref, watch } from "vue";
 import { readStored, writeStored } from "./storage.ts";
 
@@ -53,7 +54,7 @@ export async function openExperiment(name: string): Promise<void> {
 }
 
 /** Calls back whenever the URL's anchor may have changed, and restores the view on the way to and from an experiment. */
-export function watchHistory(onChange: () => void, signal: AbortSignal): void {
+export function watchHistory(router: Router, onChange: () => void, signal: AbortSignal): void {
   const { pathname } = location;
   const onPopState = ({ state }: PopStateEvent) => {
     if (location.pathname !== pathname) return;
@@ -63,6 +64,10 @@ export function watchHistory(onChange: () => void, signal: AbortSignal): void {
   };
   addEventListener("popstate", onPopState, { signal });
   addEventListener("hashchange", onChange, { signal });
+  // Enter on a search result goes through the router, which fires neither event.
+  router.onAfterRouteChange = () => {
+    if (!signal.aborted && location.pathname === pathname) onChange();
+  };
 }
 
 /** Switches back to the split view for all lessons, and opens this one's editor. */

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** A lesson's split view: one part of its text at a time, the learner's code, and a run on the board, side by side. */
+import { useRouter } from "vitepress";
 import {
   type Component,
   computed,
@@ -39,6 +40,7 @@ const [phoneWidth, twoColumnWidth] = [860, 1180];
 const FirstMinute = defineAsyncComponent(() => import("../first-minute/first-minute.vue"));
 
 const { exercise } = defineProps<{ exercise: string }>();
+const router = useRouter();
 const position = new LessonPosition();
 const { parts, part, steps, anchor } = position;
 const lesson = ref<HTMLElement>();
@@ -75,7 +77,7 @@ onMounted(async () => {
   position.read();
   isSplitView.value = opensInSplitView(anchor.value, parts.value[0]?.anchors[0]);
   applyLayout(isSplitView.value);
-  watchHistory(() => position.read(), listeners.signal);
+  watchHistory(router, () => position.read(), listeners.signal);
   addEventListener("resize", () => (windowWidth.value = innerWidth), { signal: listeners.signal });
   const isStarted = wasEditorOpen(exercise) || readStored(`${exercise}:grade`) !== undefined;
   if ((isSplitView.value && isStarted) || wasReloadedFor(`${exercise}:task`)) void reopen();
@@ -128,6 +130,7 @@ async function loadEditor(): Promise<void> {
 /** Opens the editor for a reader who returns. Unless the URL names a part, they continue where they left off. */
 async function reopen(): Promise<void> {
   await loadEditor();
+  if (listeners.signal.aborted) return;
   if (bench.value && anchor.value === "") position.goTo(findOpenStep().anchors[0]!, "replaceState");
 }
 
@@ -135,7 +138,7 @@ async function reopen(): Promise<void> {
 async function write(): Promise<void> {
   const from = isSplitView.value ? part.value?.kind : "task";
   await loadEditor();
-  if (!bench.value || from === "step" || from === "section") return;
+  if (listeners.signal.aborted || !bench.value || from === "step" || from === "section") return;
   const isNew = from === "opening" && bench.value.results.stage.value === "none";
   goTo((isNew && parts.value.find(({ kind }) => kind === "task")) || findOpenStep());
 }
