@@ -31,7 +31,8 @@ const title = computed(() => {
 const openCount = computed(() => step.requirements.length - step.passedCount);
 /** The editor follows the run only once the learner steps through it. Until then, it stays at the code that they wrote. */
 const isFollowed = shallowRef(false);
-let isClosed = false;
+/** Only the latest search for a run may show its result. */
+let latestSearch = 0;
 
 async function listCandidates(): Promise<(readonly [Origin, ReplayRequest])[]> {
   const own = bench.results.findFailingSchedule(step);
@@ -50,19 +51,24 @@ function isEvidence(origin: Origin, { run, holds, broken }: ReplayedRun): boolea
   return isJudged && (origin === "script" || run.told.some(({ code }) => code.length > 0));
 }
 
-onMounted(async () => {
+/** Shows the first candidate that applies to the current code. */
+async function findRun(): Promise<void> {
+  const search = ++latestSearch;
+  // Until the search ends, the page mustn't claim that there is no schedule.
+  if (!isOutdated.value) shown.value = undefined;
   for (const [origin, request] of await listCandidates()) {
-    if (isClosed) return;
+    if (search !== latestSearch) return;
     const run = new LiveRun((latest) => bench.replay(latest));
     await run.begin(request);
-    if (run.playedRun.value && isEvidence(origin, run.playedRun.value)) return void (shown.value = { origin, run });
+    if (search === latestSearch && run.playedRun.value && isEvidence(origin, run.playedRun.value))
+      return void (shown.value = { origin, run });
   }
-  shown.value = null;
-});
-watch(bench.compiledFiles, () => shown.value?.run.rerun());
-onBeforeUnmount(() => {
-  isClosed = true;
-});
+  if (search === latestSearch) shown.value = null;
+}
+
+onMounted(findRun);
+watch(bench.compiledFiles, () => (shown.value ? shown.value.run.rerun() : findRun()));
+onBeforeUnmount(() => latestSearch++);
 
 function describe(origin: Origin, { departsAt, addedSteps, holds, isOwn }: ReplayedRun): string {
   if (isOwn) return `You're now exploring your own run${holds ? ", and nothing goes wrong in it" : ""}.`;

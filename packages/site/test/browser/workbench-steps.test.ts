@@ -50,6 +50,14 @@ describe("a step that passes", () => {
     await outcome.getByText("Your edit breaks this run").waitFor(forever);
     expect(await summary.textContent()).toContain("You've changed your files since they got 100 of 100 points.");
     expect(await page.locator(".solved, .holds, .path > .passed").count()).toBe(0);
+
+    // No schedule can be replayed on code that doesn't compile, so the step tries again after the next edit.
+    await replaceLine(bench, "clear()", "      this.shipped.add(id;");
+    await page.getByRole("link", { name: "Next step" }).click();
+    await heading(page, "A reply can be lost");
+    await outcome.getByText("Replaying the failing schedule").waitFor({ state: "detached", ...forever });
+    await replaceLine(bench, "add(id;", answer);
+    await outcome.getByText(/Replayed on your code|Your code takes a different path/).waitFor(forever);
     expect(complaints).toEqual([]);
     await page.close();
   });
