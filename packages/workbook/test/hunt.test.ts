@@ -58,7 +58,7 @@ describe("the hunts of an exercise", () => {
     const { moves, promise } = parOf(huntsOf(root, exercise)[0]!);
     const { stdout, status } = played("01-1", `nonsense\n${"h\n".repeat(moves + 2)}y\nnowhere:1\nq\n`);
     expect(status).toBe(0);
-    expect(stdout).toContain(`"nonsense" isn't a move`);
+    expect(stdout).toContain(`"nonsense" isn't a move: type a move's number, b, h, c or q`);
     expect(stdout).toContain(`In the run you're looking for, ${promise}.`);
     expect(stdout).toMatch(
       /You broke a guarantee[\s\S]*"nowhere:1" isn't a line of this protocol; the files are coordinator.ts, participant.ts/,
@@ -94,11 +94,15 @@ describe("the offered hunts", () => {
     );
   });
 
-  it("include the hunt of the day, whose code isn't shown without asking", () => {
+  it("include the hunt of the day", () => {
     const before = pickHuntOfTheDay(offered)!;
-    const { stdout } = played("today", `${"h\n".repeat(14)}n\n`);
+    const { stdout } = played("today", "q\n");
     // The date may change meanwhile.
     expect([before, pickHuntOfTheDay(offered)!].map(formatHuntName)).toContain(/Hunt (\d+-\d+)/.exec(stdout)![1]);
+  });
+
+  it("don't show their code without asking", () => {
+    const { stdout } = played("01", `${"h\n".repeat(14)}n\n`);
     expect(stdout).toMatch(/You broke a guarantee[\s\S]*Show it anyway\? \(y\/n\)/);
     expect(stdout).not.toMatch(/The code is in|Which one\?/);
   });

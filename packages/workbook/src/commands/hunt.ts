@@ -292,7 +292,8 @@ class Hunt {
       if (hint) return printLine(green(hint));
       printLine("A shortest run begins like this:");
       this.choices = addHintedMove(this.par, this.choices);
-    } else printLine(red(`"${answer}" isn't a move: type a move's number, b, h or q`));
+    } else
+      printLine(red(`"${answer}" isn't a move: type a move's number, b, h${this.hunt.protocol ? ", c" : ""} or q`));
   }
 }
 
