@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readTracks } from "@workbook/grading/course";
 import type { DefaultTheme } from "vitepress";
+import apiTitles from "./typedoc/titles.json" with { type: "json" };
 
 interface Page {
   readonly text: string;
@@ -77,30 +78,26 @@ function groupPages(root: string, text: string, pages: readonly Page[]): { text:
 /** The sidebar of the API reference has a group for each section of its entry page. */
 export const apiSidebar: DefaultTheme.SidebarItem[] = [
   { items: [{ text: "API reference", link: "/api/" }] },
-  apiGroup("Writing nodes", {
-    "Context and log": "harness/context",
-    "Nodes and handlers": "harness/node",
-    Messages: "harness/message",
-  }),
-  apiGroup("Checking your own protocol", {
-    defineCluster: "checker/cluster",
-    "always, sometimes, eventually": "checker/properties",
-    explore: "checker/explore",
-    simulate: "checker/simulate",
-    "Recorded histories": "checker/histories",
-  }),
-  apiGroup("Writing an exercise", {
-    Requirements: "grading/grading-core/requirement",
-    Searches: "grading/grading-core/test-case",
-    Clusters: "harness/cluster",
-    Faults: "harness/faults",
-    "Invariants and goals": "harness/property",
-    "Standard properties": "properties",
-  }),
+  apiGroup("Writing nodes", ["harness/context", "harness/node", "harness/message"]),
+  apiGroup("Checking your own protocol", [
+    "checker/cluster",
+    "checker/properties",
+    "checker/explore",
+    "checker/simulate",
+    "checker/histories",
+  ]),
+  apiGroup("Writing an exercise", [
+    "grading/grading-core/requirement",
+    "grading/grading-core/test-case",
+    "harness/cluster",
+    "harness/faults",
+    "harness/property",
+    "properties",
+  ]),
 ];
 
-function apiGroup(title: string, pages: Readonly<Record<string, string>>): DefaultTheme.SidebarItem {
-  return { text: title, items: Object.entries(pages).map(([text, page]) => ({ text, link: `/api/${page}` })) };
+function apiGroup(title: string, pages: readonly (keyof typeof apiTitles)[]): DefaultTheme.SidebarItem {
+  return { text: title, items: pages.map((page) => ({ text: apiTitles[page], link: `/api/${page}` })) };
 }
 
 /** One group for each track. The previous and next links on a lesson follow this order. */

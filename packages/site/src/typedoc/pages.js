@@ -15,6 +15,7 @@ import { MarkdownPageEvent } from "typedoc-plugin-markdown";
 import { audiences, isPublic, itemsFor } from "./audiences.js";
 import { movedAnchors, renderBreadcrumbs, renderOverview } from "./overview.js";
 import { ReferenceTheme } from "./theme.js";
+import titles from "./titles.json" with { type: "json" };
 import { validateComments } from "./validation.js";
 
 /** These items come first on their pages, followed by the others that learners need, and then the rest. */
@@ -52,6 +53,7 @@ export function load(app) {
   app.renderer.on(MarkdownPageEvent.END, (page) => {
     page.contents = renderFrontMatter(app.renderer.router, page.model, packages) + page.contents;
     if (page.model.isProject()) page.contents = finishEntryPage(page.contents);
+    else page.contents = page.contents.replace(/^# .*/m, (heading) => renderTitle(page.model) ?? heading);
   });
 }
 
@@ -157,6 +159,18 @@ function moveInternalsLast(page) {
   // TypeDoc numbers equal anchors, such as those of `always` and `Always`, in this order. VitePress does in the order of the page.
   page.children = page.groups.flatMap(({ children }) => children);
   page.childrenIncludingDocuments = [...page.children];
+}
+
+/**
+ * The heading of a public page of the three APIs: its entry in titles.json, or else its file's name in words. Other pages keep their path
+ * as their title, and the anchor is made from the path either way.
+ */
+function renderTitle({ name, children = [] }) {
+  const [, file] = /^(?:harness|checker|grading|properties)\/(?:.*\/)?(.+)$/.exec(name) ?? [];
+  const words =
+    file && children.some(isPublic) ? file[0].toUpperCase() + file.slice(1).replaceAll("-", " ") : undefined;
+  const title = titles[name] ?? words;
+  return title && `# ${title} {#${name.replaceAll("/", "-")}}`;
 }
 
 /**

@@ -45,6 +45,16 @@ describe("the API reference", () => {
     await page.close();
   });
 
+  it.each([
+    ["harness/context", "Context and log", "harness-context"],
+    ["checker/explore", "explore", "checker-explore"],
+    ["properties/atomic-commit", "Atomic commit", "properties-atomic-commit"],
+  ])("titles the page %s %j, and keeps the title's anchor", (path, title, anchor) => {
+    const html = readPage(`/api/${path}.html`);
+    expect(html).toContain(`<title>${title} |`);
+    expect(html).toMatch(new RegExp(`<h1 id="${anchor}"[^>]*>${title} <`));
+  });
+
   it("gives the interface Log and the property ctx.log an anchor each", () => {
     expect(readPage("/api/harness/context.html")).toMatch(/<h5 id="property-log".*<h3 id="log"/s);
   });
