@@ -2,7 +2,8 @@
  * The site's search: VitePress's full-text search, plus exact keywords. Full text alone ranks a glossary entry or a passing mention above
  * the lesson on a topic, so a section can also be filed under a whole query, such as "2PC" or "ctx.send".
  *
- * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that come next.
+ * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that come next. The
+ * beginning of an API name has its marker twice, as in `==settim`, and ranks below every whole keyword.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,12 +18,12 @@ export const searchOptions = {
   tokenize(query: string): string[] {
     const words = query.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
     const keyword = words.join("+").replace(/s$/, "");
-    return keyword ? [...words, `=${keyword}`, `~${keyword}`] : words;
+    return keyword ? [...words, ...["==", "~~", "=", "~"].map((marker) => marker + keyword)] : words;
   },
   prefix: (term: string) => !/^[=~]/.test(term),
   // Among short words and acronyms, one letter's difference is another word.
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
-  boostTerm: (term: string) => ({ "=": 1e12, "~": 1e6 })[term[0]!] ?? 1,
+  boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[/^[=~]*/.exec(term)![0]] ?? 1,
   boostDocument(url: string): number {
     if (url.includes("/api/")) return 0.01;
     return url.includes("/exercises/") ? 4 : /\/(mutants|architecture|engine|hacking)/.test(url) ? 0.3 : 1;
@@ -130,11 +131,28 @@ function addApiKeywords(html: string, terms: readonly string[]): string {
       owner = name;
       // A search for "decision" means neither the type `Decision` nor the function `decisions`.
       const resemblesTerm = terms.some((term) => term !== name && toKeyword(term) === toKeyword(name));
-      return resemblesTerm ? markup : `${markup} ${(call ? bestFor : nextFor)(name)} `;
+      return resemblesTerm ? markup : `${markup} ${listNameKeywords(name, call ? bestFor : nextFor).join(" ")} `;
     }
-    const qualifiedNames = [`${owner}.${name}`, ...(prefixes[owner] ? [prefixes[owner] + name] : [])];
+    const prefix = prefixes[owner];
+    const qualifiedNames = [bestFor(`${owner}.${name}`), ...(prefix ? listNameKeywords(prefix + name, bestFor) : [])];
     // A member such as `timeout` is an ordinary word, and `setTimer` isn't.
-    const bareNames = /[A-Z]/.test(name) ? [prefixes[owner] ? bestFor(name) : nextFor(name)] : [];
-    return `${markup} ${[...qualifiedNames.map(bestFor), ...bareNames].join(" ")} `;
+    const bareNames = /[A-Z]/.test(name) ? listNameKeywords(name, prefix ? bestFor : nextFor) : [];
+    return `${markup} ${[...qualifiedNames, ...bareNames].join(" ")} `;
   });
+}
+
+/** The keywords for an API name, whole and half typed. */
+function listNameKeywords(name: string, keywordFor: (query: string) => string): string[] {
+  const beginnings = Array.from(name, (_, length) => name.slice(0, length)).filter((text) => isTelling(text, name));
+  return [keywordFor(name), ...beginnings.map(keywordFor).map((keyword) => keyword[0] + keyword)];
+}
+
+/**
+ * True if the beginning of a name is unlikely to be that of an ordinary word. It must reach into the name's second word, as `commitP` does,
+ * or be most of a function's only word, as `simul` is.
+ */
+function isTelling(beginning: string, name: string): boolean {
+  if (/^[a-z]+$/.test(name)) return beginning.length >= 5 && 2 * beginning.length > name.length;
+  // A keyword has no plural, so `commitS` would stand for "commit".
+  return /.[A-Z]|\.\w/.test(beginning.replace(/s$/i, ""));
 }

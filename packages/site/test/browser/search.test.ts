@@ -61,6 +61,14 @@ const apiNames = {
   requirement: "requirement",
   Context: "context",
   NodeId: "nodeid",
+  setTim: "settimer",
+  settim: "settimer",
+  "ctx.setT": "settimer",
+  "ctx.log.fo": "force",
+  defineClu: "definecluster",
+  assertIs: "assertisolation",
+  RequirementT: "requirementtools",
+  simul: "simulate",
 };
 
 describe("the search", () => {
@@ -75,11 +83,14 @@ describe("the search", () => {
     expect((await search(query))[0]).toMatch(new RegExp(`^/api/.*#${anchor}(-\\d+)?$`));
   });
 
-  it.each(["quorum", "vote", "timeout", "decision"])("finds for the word %j lessons, and no API page", async (word) => {
-    const urls = await search(word);
-    expect(urls[0]).toMatch("/exercises/");
-    expect(urls.join()).not.toContain("/api/");
-  });
+  it.each(["quorum", "vote", "timeout", "decision", "commi"])(
+    "finds for the word %j lessons, and no API page",
+    async (word) => {
+      const urls = await search(word);
+      expect(urls[0]).toMatch("/exercises/");
+      expect(urls.join()).not.toContain("/api/");
+    },
+  );
 
   it.each([
     ["glossary", "/glossary.html"],
@@ -96,6 +107,19 @@ describe("the search", () => {
 
   it("doesn't find the internals of packages", async () => {
     expect(await search("steppingExecutor")).toEqual([]);
+  });
+
+  it("shows the part of the open lesson that Enter chooses", async () => {
+    const { page: lesson } = await watchedPage(visit.browser);
+    const heading = (name: string) => lesson.locator(".split").getByRole("heading", { level: 1, name });
+    await lesson.goto(visit.site.at("/exercises/00-warm-up/#step-2-a-reply-can-be-lost"));
+    await heading("A reply can be lost").waitFor({ timeout: 0 });
+    await lesson.getByRole("button", { name: "Search" }).click();
+    await lesson.locator("#localsearch-input").fill("warm-up");
+    await lesson.locator('.result.selected[href*="00-warm-up"]').waitFor({ timeout: 0 });
+    await lesson.keyboard.press("Enter");
+    await heading("Warm-up: one missing line").waitFor({ timeout: 0 });
+    await lesson.close();
   });
 
   it("opens a term that it has found in the glossary", async () => {
