@@ -6,7 +6,7 @@ import { javascript } from "@codemirror/lang-javascript";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter } from "@codemirror/lint";
 import { Compartment, EditorState, type Extension, Prec } from "@codemirror/state";
-import { EditorView, type KeyBinding, keymap } from "@codemirror/view";
+import { Decoration, EditorView, type KeyBinding, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { type Mark, runningLine, showMarks, showRunning, toOffset } from "./editor-marks.ts";
@@ -27,6 +27,7 @@ const theme = EditorView.theme({
   ".cm-scroller": { fontFamily: "var(--vp-font-family-mono)", lineHeight: "1.5" },
   ".cm-gutters": { color: "var(--vp-c-text-3)", backgroundColor: "var(--vp-c-bg-soft)", border: "none" },
   ".cm-activeLine, .cm-activeLineGutter": { backgroundColor: "var(--vp-c-default-soft)" },
+  ".cm-line > *, .cm-line::after": { textIndent: "0" },
   ".cm-cursor": { borderLeftColor: "var(--vp-c-text-1)" },
   "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground": {
     backgroundColor: "var(--vp-c-brand-soft)",
@@ -65,6 +66,19 @@ const multilineInput = EditorView.domEventHandlers({
   },
 });
 
+/** Indents the rest of a wrapped line one level deeper than its start. Lines with tabs are left alone, since it would move their stops. */
+const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
+  const lines = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1));
+  const decorations = lines.flatMap(({ from, text }) => {
+    if (text.trim() === "" || text.includes("\t")) return [];
+    const width = text.search(/\S/) + 2;
+    // CodeMirror's own padding is 6px.
+    const style = `padding-left: calc(6px + ${width}ch); text-indent: -${width}ch`;
+    return Decoration.line({ attributes: { style } }).range(from);
+  });
+  return Decoration.set(decorations);
+});
+
 export interface EditorFile {
   /** The path as a tab shows it. */
   readonly path: string;
@@ -74,7 +88,6 @@ export interface EditorFile {
 
 export interface EditorSettings {
   onChange(path: string, text: string): void;
-  onCursorMove?(path: string, line: number): void;
   /** Called for Ctrl+Enter, and for Cmd+Enter on a Mac. */
   onGrade(): void;
   /** Called for Ctrl+S, and for Cmd+S on a Mac. */
@@ -169,9 +182,8 @@ export class Editor {
   }
 
   private createState({ path, text, readOnly }: EditorFile): EditorState {
-    const listener = EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
+    const listener = EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged) this.settings.onChange(path, state.doc.toString());
-      if (selectionSet) this.settings.onCursorMove?.(path, state.doc.lineAt(state.selection.main.head).number);
     });
     const attributes = EditorView.contentAttributes.of({
       "aria-label": readOnly ? `${path}, read-only` : path,
@@ -189,6 +201,7 @@ export class Editor {
       theme,
       syntaxHighlighting(highlighting),
       EditorView.lineWrapping,
+      hangingIndent,
     ];
     // The cursor starts at the first `todo`.
     const selection = { anchor: Math.max(0, text.search(/(?<=^ *)todo\(/m)) };
