@@ -25,7 +25,8 @@ export const searchOptions = {
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
   boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[/^[=~]*/.exec(term)![0]] ?? 1,
   boostDocument(url: string): number {
-    if (url.includes("/api/")) return 0.01;
+    // The checker's `explore` and `simulate` come before their namesakes in the engines.
+    if (url.includes("/api/")) return /\/api\/(explorer|simulator)/.test(url) ? 0.001 : 0.01;
     return url.includes("/exercises/") ? 4 : /\/(mutants|architecture|engine|hacking)/.test(url) ? 0.3 : 1;
   },
 };
