@@ -1,6 +1,8 @@
 /**
  * The analysis of harmless fields is sound: on generated nodes, a search observes the same with it as without it. The search is a small
  * one of this file, because the explorer audits its merges and would repair some of the errors that this test looks for.
+ *
+ * @module-tag thorough
  */
 import { parse } from "acorn";
 import { analyze } from "eslint-scope";

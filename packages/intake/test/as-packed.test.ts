@@ -1,4 +1,8 @@
-/** Work as platforms and people pack it reaches the right student, task and attempt, or a message says what to do. */
+/**
+ * Work as platforms and people pack it reaches the right student, task and attempt, or a message says what to do.
+ *
+ * @module-tag thorough
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
