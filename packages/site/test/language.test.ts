@@ -40,7 +40,7 @@ it.for(ids)("%s: the starter and the reference have no type errors", (id) => {
   expect(queries.findProblems(createProject(id, readReference(root, id)!))).toEqual([]);
 });
 
-it.for(ids)("%s: the learner's first test and the course's tests have no type errors", { tags: "release" }, (id) => {
+it.for(ids)("%s: the learner's first test and the course's tests have no type errors", (id) => {
   const tests = { ...read(id, "test"), "mine.test.ts": firstTest(root, id) };
   expect(startService(id, "tests").findProblems(createProject(id, read(id, "starter"), tests))).toEqual([]);
 });

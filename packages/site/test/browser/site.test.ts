@@ -53,7 +53,9 @@ describe("the course site", () => {
     expect(listPages().flatMap(brokenLinks)).toEqual([]);
   });
 
-  it("opens each page without complaint, and shows it well in a narrow window by day and in a wide one by night", async () => {
+  it("opens each page without complaint, and shows it well in a narrow window by day and in a wide one by night", {
+    tags: "release",
+  }, async () => {
     // One window for all: to open a window takes a browser longer than to show a page.
     const reader = await watchedPage(browser, looks[0]);
     const troubles: string[] = [];
