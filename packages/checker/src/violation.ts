@@ -1,5 +1,5 @@
 /** The error for a counterexample. */
-import { simplifyFields } from "@workbook/compiler/standalone";
+import { frozenWrite, simplifyFields } from "@workbook/compiler/standalone";
 import { toSvg, toText } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
 
@@ -35,7 +35,7 @@ function reword(sentence: string): string {
     .replace(/; for a hash, canonical.*/, "")
     .replace(/returns nothing; return the reply/, 'returned undefined; return a reply, such as null or "ok"')
     .replace(/; add on\w*[^\w,][^,]*, or make sure.*/, "; write the message's type in camelCase, or use onMessage")
-    .replace(/TypeError: .*(not extensible|read only property|Cannot delete).*/, `$&. ${frozenAdvice}`);
+    .replace(new RegExp(`TypeError: .*(${frozenWrite.source}).*`), `$&. ${frozenAdvice}`);
 }
 
 const frozenAdvice = "Messages, log records and parameters are frozen; to change one, copy it first";

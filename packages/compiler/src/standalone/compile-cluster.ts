@@ -25,7 +25,7 @@ export const defineName = "__defineCluster";
 const inertExports = "always sometimes eventually explore simulate assertIsolation assertLinearizable ViolationError";
 
 /** Matches the errors that V8 throws for a change to a frozen object. */
-const frozenWrite = /not extensible|read only property|Cannot delete/;
+export const frozenWrite = /not extensible|read only property|Cannot delete/;
 
 /** A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook. */
 export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits"> & {
