@@ -130,6 +130,10 @@ export const violationSchema = z.object({
   step: z.number().int().nonnegative(),
   /** Nodes that wait forever, and what each of them waits for, when the violation is one of liveness. */
   waits: z.array(z.object({ node: nodeId, for: z.string() })).optional(),
+  /** How a goal was missed: the run is `stuck` without it, or no run reaches it (`unreached`). Absent for other violations, and in older traces. */
+  kind: z.enum(["stuck", "unreached"]).optional(),
+  /** The index of the first step of one turn of a loop that can repeat forever. The turn runs to the last step. */
+  loopFrom: z.number().int().nonnegative().optional(),
 });
 /** A violated property, as recorded in a trace. */
 export type TraceViolation = z.infer<typeof violationSchema>;
