@@ -18,6 +18,8 @@ export interface Advice {
   readonly rules: readonly { readonly number: number; readonly rule: string; readonly place: string }[];
   /** The hint's name. */
   readonly hint?: string | undefined;
+  /** The broken guarantee as a sentence. It takes the place of the rules and the hint when the run doesn't show which rule is broken. */
+  readonly guarantee?: string | undefined;
 }
 
 /** True if the code failed to load, as it does with a syntax error or a bad import. No search has run then. */

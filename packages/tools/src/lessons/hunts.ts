@@ -14,6 +14,7 @@ import {
   readBlackBoxes,
   readMutants,
 } from "@workbook/grading";
+import { guarantees } from "@workbook/grading/guarantees";
 import type { CheckResult } from "@workbook/grading/run";
 import { openRunJudge } from "@workbook/grading/run";
 import type { RecordedRun } from "@workbook/grading-core";
@@ -24,7 +25,6 @@ import { hashOfSteps } from "@workbook/token/internal";
 import { version } from "@workbook/workbook";
 import { toResult } from "../cli/tally.ts";
 import { Grades } from "./grades.ts";
-import { guarantees } from "./guarantees.ts";
 import { findStaleMeasurement, measureHunt } from "./measure-hunt.ts";
 
 type Hunts = Readonly<Record<string, KeptHunt>>;

@@ -1,6 +1,6 @@
 /**
- * The guarantee at stake in a hunt, in plain words, by the name of its property. It says what must hold, and nothing about the bug. A hunt
- * whose property isn't listed describes the violation instead.
+ * Internal: each guarantee in plain words, by the name of its property. It says what must hold, and nothing about the bug, so it suits a hunt,
+ * and a failure whose run doesn't show which rule is broken.
  */
 export const guarantees: Readonly<Record<string, string>> = {
   // The warm-up.
