@@ -23,6 +23,10 @@ const section = z.record(z.string(), z.union([choice, z.array(choice)])).optiona
 export const labelTableSchema = z.strictObject({
   /** What sentences call a node: `"payment": "the payment service"`. */
   nodes: z.record(z.string(), z.string()).optional(),
+  /** The nodes that run only the course's code, by class or by name. Reports don't list the changes of their fields. */
+  provided: z.array(z.string()).optional(),
+  /** The classes of provided nodes that misbehave on purpose, or stand in for a learner's node. Each entry completes "It's scripted to …". */
+  scripted: z.record(z.string(), z.string()).optional(),
   messages: section,
   records: section,
   emits: section,
