@@ -48,7 +48,7 @@ function formatField(value: Plain, itemTemplate: string | undefined, style: Styl
 }
 
 /** The value at a path such as `event.type`. A path through a list yields a list. */
-function lookUp(path: string, { value, names }: Scope): Plain | undefined {
+export function lookUp(path: string, { value, names }: Scope): Plain | undefined {
   if (path === ".") return value;
   const keys = path.split(".");
   return keys.reduce(readField, Object.hasOwn(names, keys[0]!) ? names : value);

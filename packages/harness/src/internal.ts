@@ -57,3 +57,11 @@ export type { StepFollower } from "./outcome.ts";
 export { keepKeyOrder } from "./plain.ts";
 export { neverReached } from "./property.ts";
 export type { RunToJudge, RunVerdict } from "./search-result.ts";
+export {
+  parseTablesFile,
+  readTablesSection,
+  selectTables,
+  type TableDeclaration,
+  type TablesByClass,
+  type TablesFile,
+} from "./table-declarations.ts";

@@ -34,6 +34,8 @@ export const labelTableSchema = z.strictObject({
   violations: section,
   /** The fields that are never used to tell two values apart. */
   ignore: z.array(z.string()).optional(),
+  /** The tables that diagrams draw of each class of nodes. The compiler copies them from `given/tables.json`. */
+  tables: z.json().optional(),
 });
 /**
  * How diagrams label and narrate messages, log records, observations and timers, each by its `type` or name. Whatever the table doesn't

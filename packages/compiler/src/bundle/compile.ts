@@ -1,7 +1,7 @@
 /** The compiler's pipeline: bundles a submission into one function body with esbuild, parses that, analyses it and instruments it. */
 import { decodedMappings, encodedMap, type SourceMapSegment, TraceMap } from "@jridgewell/trace-mapping";
 import type { LabelTable } from "@workbook/harness";
-import { parseLabelTable } from "@workbook/harness/internal";
+import { parseLabelTable, parseTablesFile, selectTables } from "@workbook/harness/internal";
 import { parse } from "acorn";
 import type { BuildFailure } from "esbuild";
 import type { CodeLimits } from "../analysis/counter-saturation.ts";
@@ -38,7 +38,7 @@ export interface Bundle {
   readonly texts?: Readonly<Record<string, string>>;
   /** Present if the code records which of its functions run. */
   readonly parts?: Fingerprints;
-  /** The contents of `given/labels.json`. It doesn't affect the code, so the hash doesn't cover it. */
+  /** The contents of `given/labels.json` and `given/tables.json`. They don't affect the code, so the hash doesn't cover them. */
   readonly labels?: LabelTable;
 }
 
@@ -96,9 +96,15 @@ export async function compile(
   return embedSources(bundle, urls, texts);
 }
 
-function readLabels({ exerciseId, findGiven }: Sources): Pick<Bundle, "labels"> {
-  const file = findGiven("labels.json");
-  return file ? { labels: parseLabelTable(file.read(), `exercises/${exerciseId}/given/labels.json`) } : {};
+function readLabels({ exerciseId, findGiven, isReference = false }: Sources): Pick<Bundle, "labels"> {
+  const parseGiven = <Parsed>(name: string, parseText: (text: string, file: string) => Parsed) => {
+    const file = findGiven(name);
+    return file && parseText(file.read(), `exercises/${exerciseId}/given/${name}`);
+  };
+  const labels = parseGiven("labels.json", parseLabelTable);
+  const tablesFile = parseGiven("tables.json", parseTablesFile);
+  if (!tablesFile) return labels ? { labels } : {};
+  return { labels: { ...labels, tables: selectTables(tablesFile, isReference) as LabelTable["tables"] } };
 }
 
 async function bundleModules(sources: Sources, { build }: Toolchain) {

@@ -25,6 +25,8 @@ export interface Sources {
   readonly findGiven: FindFile;
   /** Present for targets that may import the reference solution. */
   readonly findReference?: FindFile;
+  /** True for the reference solution and its mutants, whose state has the shapes that `given/tables.json` describes. */
+  readonly isReference?: boolean;
   hasOwnFolder(path: string): boolean;
   /** Opens a module outside the exercise that a given file imports, by its absolute path. */
   openDependency(file: string): SourceFile;

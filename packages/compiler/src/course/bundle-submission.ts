@@ -67,6 +67,7 @@ export function openSources(root: string, exerciseId: string, target: Target): S
     findOwn: (path) => overlay.get(path) ?? findInFolder(path),
     findGiven: createFileFinder(givenFolder),
     ...(target.kind !== "submission" && target.kind !== "starter" && { findReference: createFileFinder(folder) }),
+    isReference: target.kind === "solution" || target.kind === "mutant",
     hasOwnFolder: (path) => isFolder(join(folder, path)),
     openDependency: (file) => openFile(file, relative(root, file).split(sep).join("/")),
   };

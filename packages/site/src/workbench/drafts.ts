@@ -113,7 +113,11 @@ function prefixPaths(folder: string, texts: Readonly<Record<string, string>>): [
   return Object.entries(texts).map(([path, text]) => [`${folder}/${path}`, text]);
 }
 
-/** The given files that concern a learner. `labels.json` only words the diagrams. */
-export function withoutLabels({ "labels.json": _, ...given }: CourseFiles["given"]): CourseFiles["given"] {
+/** The given files that concern a learner. `labels.json` and `tables.json` only concern the diagrams. */
+export function withoutLabels({
+  "labels.json": _labels,
+  "tables.json": _tables,
+  ...given
+}: CourseFiles["given"]): CourseFiles["given"] {
   return given;
 }

@@ -1,0 +1,65 @@
+/**
+ * Table declarations: plain data that tells diagrams how to draw a node's state. docs/HACKING.md explains them. The label table carries them
+ * as opaque JSON, so that a page that draws no tables doesn't load this schema.
+ */
+import * as z from "zod";
+
+const cellRuleSchema = z.union([
+  z.string(),
+  z.strictObject({ when: z.record(z.string(), z.json()), label: z.string() }),
+]);
+
+const tableSchema = z.strictObject({
+  title: z.string().min(1),
+  /** The only node of the class that has this table. */
+  node: z.string().optional(),
+  /** The path of a list, a map or an object, whose items become the rows. `$log` is the node's log. Without it, the node is the only row. */
+  rows: z.string().optional(),
+  /** A template. The items for which it yields the same text become one row, in which the later fields win. */
+  merge: z.string().optional(),
+  /** Makes one row of those with the same first cell, by adding up their other cells. */
+  sum: z.boolean().optional(),
+  /** The templates of the cells, by the column's heading. The first one that fits wins. */
+  columns: z
+    .record(z.string(), z.union([cellRuleSchema, z.array(cellRuleSchema)]))
+    .refine((columns) => Object.keys(columns).length > 0, "A table needs at least one column"),
+});
+/** How to draw one table. */
+export type TableDeclaration = z.infer<typeof tableSchema>;
+
+/** `changes` is a table of the fields that change in the run, and `log` is one of the log's records. */
+const tablesByClassSchema = z.record(z.string(), z.array(z.union([z.enum(["changes", "log"]), tableSchema])));
+/** The tables of each class of nodes, by its name. */
+export type TablesByClass = z.infer<typeof tablesByClassSchema>;
+
+const tablesFileSchema = z.strictObject({
+  /** The classes whose state has the same shape in every run. */
+  provided: tablesByClassSchema.optional(),
+  /** The classes whose state a solution shapes. These tables fit only the reference and its mutants. */
+  reference: tablesByClassSchema.optional(),
+});
+/** The contents of `given/tables.json`. */
+export type TablesFile = z.infer<typeof tablesFileSchema>;
+
+/**
+ * Parses the JSON text of `given/tables.json`.
+ * @throws Error that names the file and the entry that is wrong
+ */
+export function parseTablesFile(text: string, file: string): TablesFile {
+  try {
+    return tablesFileSchema.parse(JSON.parse(text));
+  } catch (error) {
+    const problem = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+    throw new Error(`${file} doesn't declare valid tables (see "Tables" in docs/HACKING.md):\n${problem}`);
+  }
+}
+
+/** The `tables` section of a target's label table. A learner's classes have the reference's names, but other fields. */
+export function selectTables({ provided, reference }: TablesFile, isReference: boolean): TablesByClass {
+  return { ...provided, ...(isReference && reference) };
+}
+
+/** Reads the `tables` section of a label table. A trace can come from anywhere, so a section that isn't valid declares nothing. */
+export function readTablesSection(section: unknown): TablesByClass {
+  return tablesByClassSchema.safeParse(section).data ?? {};
+}
