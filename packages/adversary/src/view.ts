@@ -62,7 +62,7 @@ export async function lookAt(
 ): Promise<Look> {
   const starts = Object.keys(board.cluster.nodes).map((node): Choice => ({ kind: "start", node }));
   const choices = requestedChoices.length > 0 ? requestedChoices : starts;
-  const view = await viewOf(await Position.after(board, choices.slice(0, above)), code);
+  const view = await describePosition(await Position.after(board, choices.slice(0, above)), code);
   if (choices.length <= above) return { choices, view, whole: runOnBoard(view.trace) };
   const finalPosition = await Position.after(board, choices);
   return { choices, view, whole: runOnBoard(finalPosition.run.trace(findEarliest(finalPosition.violations()))) };
@@ -70,6 +70,12 @@ export async function lookAt(
 
 /** Computes the view of a position. */
 export async function viewOf(position: Position, code: PlayedCode, theme?: Theme): Promise<View> {
+  const view = await describePosition(position, code);
+  return theme && position.choices.length > 0 ? { ...view, svg: toSvg(view.trace, { theme, width: 720 }) } : view;
+}
+
+/** The view without a picture, so that a page with a board doesn't load the code that draws one. */
+async function describePosition(position: Position, code: PlayedCode): Promise<View> {
   const { aim } = position.board.game;
   const blockedNodes = aim.kind === "block" ? await waitingForEver(position) : [];
   const violations = position.violations();
@@ -83,7 +89,7 @@ export async function viewOf(position: Position, code: PlayedCode, theme?: Theme
     lights: listLights(position, blockedNodes),
     won,
     trace,
-    svg: theme && position.choices.length > 0 ? toSvg(trace, { theme, width: 720 }) : "",
+    svg: "",
     token: encodeToken(toToken(position, code, violation)),
   };
 }
