@@ -1,0 +1,114 @@
+/**
+ * Finds the nodes that are stuck or wrong in a failing run, which diagrams mark in red. The node that takes the last step is often
+ * innocent: a run gets stuck long before it ends, and a provided observer only reports what others did. Where the run doesn't tell, no
+ * node is marked.
+ */
+import type { NodeId, Trace, TraceViolation } from "@workbook/harness";
+import { classifyMiss } from "@workbook/harness/internal";
+import { printable } from "./printable.ts";
+import { isProvided } from "./roles.ts";
+import { labelRun } from "./run-labels.ts";
+
+/** The nodes that are stuck or wrong, in the order of their lanes. Empty if the run doesn't tell. */
+export function findNodesAtFault(trace: Trace): NodeId[] {
+  const { violation, nodes, steps } = trace;
+  if (!violation || classifyViolation(violation) === "unreached") return [];
+  const { node, failure } = steps[violation.step] ?? {};
+  if (node !== undefined && failure !== undefined) return [node];
+  if (violation.waits?.length) return nodes.filter((id) => violation.waits!.some((wait) => wait.node === id));
+  const suspects = isStuck(violation) ? findSubjects(trace) : findOffenders(trace, violation);
+  return nodes.filter((id) => suspects.includes(id) && !isProvided(trace, id));
+}
+
+/** True for a liveness failure, which no single step causes. */
+export function isStuck(violation: TraceViolation): boolean {
+  return classifyViolation(violation) === "stuck";
+}
+
+/**
+ * The indexes of the steps to mark in red: the one that violates a safety property, or the last one that each stuck node handled.
+ */
+export function findStepsAtFault(trace: Trace): number[] {
+  const { violation, steps } = trace;
+  if (!violation || classifyViolation(violation) === "unreached") return [];
+  if (!isStuck(violation)) return [Math.min(violation.step, steps.length - 1)];
+  return findNodesAtFault(trace)
+    .map((node) => findLastHandler(trace, node))
+    .filter((step) => step >= 0);
+}
+
+/** The index of the last step up to the violation in which a node ran its code, or -1. */
+export function findLastHandler({ steps, violation }: Trace, id: NodeId): number {
+  const end = violation?.step ?? steps.length;
+  return steps.findLastIndex(
+    ({ node, choice }, index) => node === id && index <= end && !passiveKinds.includes(choice.kind),
+  );
+}
+
+/** The steps of a node in which none of its code runs. */
+const passiveKinds: readonly string[] = ["crash", "pause", "resume", "retransmit"];
+
+function classifyViolation(violation: TraceViolation): TraceViolation["kind"] {
+  return violation.kind ?? (violation.waits ? "stuck" : classifyMiss(violation));
+}
+
+/** The nodes that violate a safety property. Of two that decide differently, either may be the wrong one, so both count. */
+function findOffenders(trace: Trace, { step }: TraceViolation): NodeId[] {
+  const named = listMentions(trace).map(({ node }) => node);
+  const decisions = trace.steps.flatMap(({ node = "", effects }) =>
+    effects.flatMap((effect) => (effect.kind === "decide" && named.includes(node) ? [{ node, ...effect }] : [])),
+  );
+  if (new Set(decisions.map(({ decision }) => decision)).size > 1) return decisions.map(({ node }) => node);
+  if (onlyReports(trace, step)) return [];
+  const actor = trace.steps[step]?.node;
+  if (actor !== undefined && named.includes(actor)) return [actor];
+  const subjects = findSubjects(trace);
+  return subjects.length > 0 || actor === undefined ? subjects : [actor];
+}
+
+/** Whether a node without a log reports what a reply has told it, as a client does. The reply may be what is wrong. */
+function onlyReports({ steps, messages }: Trace, step: number): boolean {
+  const { choice, effects = [], log } = steps[step] ?? {};
+  const input = choice?.kind === "deliver" ? messages.find(({ number }) => number === choice.message) : undefined;
+  return input?.kind === "reply" && !log?.records.length && effects.some(({ kind }) => kind === "emit");
+}
+
+/** The nodes with which the violation's sentence begins: one name, or a list of names. */
+function findSubjects(trace: Trace): NodeId[] {
+  const sentence = printable(trace.violation!.sentence);
+  const subjects: NodeId[] = [];
+  let position = 0;
+  for (const { node, start, end } of listMentions(trace)) {
+    const separator = sentence.slice(position, start);
+    if (subjects.length === 0 ? start > 0 : !/^(,| and) $/.test(separator)) break;
+    subjects.push(node);
+    position = end;
+  }
+  return subjects;
+}
+
+interface Mention {
+  readonly node: NodeId;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Where the violation's sentence names a node, by its id or by its name in the label table, in order. */
+function listMentions(trace: Trace): Mention[] {
+  const labels = labelRun(trace);
+  // An id wins over another node's name.
+  const nodesByName = new Map([
+    ...trace.nodes.map((node) => [labels.node(node), node] as const),
+    ...trace.nodes.map((node) => [printable(node), node] as const),
+  ]);
+  const names = [...nodesByName.keys()]
+    .sort((one, other) => other.length - one.length)
+    .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+  // `T1` isn't named in `T1.2`, nor `order` in `order-1`.
+  const pattern = new RegExp(`(?<![\\w.-])(?:${names.join("|")})(?![\\w-]|\\.\\w)`, "g");
+  return [...printable(trace.violation!.sentence).matchAll(pattern)].map(({ 0: name, index }) => ({
+    node: nodesByName.get(name)!,
+    start: index,
+    end: index + name.length,
+  }));
+}

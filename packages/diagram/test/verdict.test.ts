@@ -1,0 +1,83 @@
+import type { Context, Trace, TraceViolation } from "@workbook/harness";
+import { describe, expect, it } from "vitest";
+import { findNodesAtFault, findStepsAtFault } from "../src/verdict.ts";
+import { deliver, record } from "./support/record.ts";
+import * as runs from "./support/runs.ts";
+
+class Auditor {
+  onReport(): void {}
+}
+
+/** Steps 4 to 7: the coordinator gets a vote, p1 commits, p10 aborts, and the provided auditor gets a report. */
+async function failWith(violation: Omit<TraceViolation, "property">): Promise<Trace> {
+  const nodes = {
+    coordinator: (ctx: Context) => ({
+      onVote: () => {
+        for (const to of ["p1", "p10"]) ctx.send(to, { type: "decision" });
+        ctx.send("auditor", { type: "report" });
+      },
+    }),
+    p1: (ctx: Context) => ({
+      onStart: () => ctx.send("coordinator", { type: "vote" }),
+      onDecision: () => ctx.decide("commit"),
+    }),
+    p10: (ctx: Context) => ({ onDecision: () => ctx.decide("abort") }),
+    auditor: () => new Auditor(),
+  };
+  const trace = await record(nodes, deliver(0, 1, 2, 3), { violation: { property: "a property", ...violation } });
+  return { ...trace, labels: { provided: ["Auditor"], nodes: { p10: "the last participant" } } };
+}
+
+describe("a liveness failure", () => {
+  it.each([
+    ["coordinator never decides", ["coordinator"], [4]],
+    ["the coordinator never decides", ["coordinator"], [4]],
+    ["the last participant never replies", ["p10"], [6]],
+    ["p10 receives a decision from coordinator and never acknowledges it", ["p10"], [6]],
+    ["coordinator, p1 and p10 never finish", ["coordinator", "p1", "p10"], [4, 5, 6]],
+    ["p1.2 never ends", [], []],
+    ["the order never reaches p1", [], []],
+    ["the auditor never gets a total", [], []],
+  ])("marks who is stuck, and not the last step: %s", async (sentence, nodes, steps) => {
+    const trace = await failWith({ sentence, step: 7, kind: "stuck" });
+    expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([nodes, steps]);
+  });
+
+  it("is recognized in an older trace, which doesn't store its kind", async () => {
+    const sentence = "coordinator never decides: no message is in flight and no timer is running";
+    expect(findStepsAtFault(await failWith({ sentence, step: 5 }))).toEqual([4]);
+  });
+
+  it("marks the nodes that wait, and not the one that they wait for", async () => {
+    const trace = await runs.blocked();
+    expect(findNodesAtFault(trace)).toEqual(trace.violation!.waits!.map(({ node }) => node));
+  });
+});
+
+describe("a safety failure", () => {
+  it.each([
+    ["p1 committed, but p10 aborted", 6, ["p1", "p10"]],
+    ["coordinator sent a decision, but p1 didn't log it", 5, ["p1"]],
+    ["coordinator decided too early", 5, ["coordinator"]],
+    ["the charge took effect twice", 5, ["p1"]],
+    ["the auditor finds 230 instead of 200", 7, []],
+  ])("marks who is wrong, and never a provided observer: %s", async (sentence, step, nodes) => {
+    const trace = await failWith({ sentence, step });
+    expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([nodes, [step]]);
+  });
+});
+
+it("a client that only reports what a reply told it isn't marked, even if it runs the learner's code", async () => {
+  const nodes = {
+    auditor: (ctx: Context) => ({ onStart: async () => ctx.emit(await ctx.call("shard", { type: "get" })) }),
+    shard: () => ({ onGet: () => 230 }),
+  };
+  const violation = { property: "a right total", sentence: "the auditor finds 230 instead of 200", step: 3 };
+  const trace = await record(nodes, deliver(0, 1), { violation });
+  expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], [3]]);
+});
+
+it("a goal that no run reaches marks nothing", async () => {
+  const trace = await failWith({ sentence: "p1 never votes No", step: 5, kind: "unreached" });
+  expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], []]);
+});
