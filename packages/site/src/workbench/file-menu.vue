@@ -95,6 +95,7 @@ function add(): void {
 <template>
   <details class="file-menu">
     <summary>Your files</summary>
+    <slot />
     <p>
       <button type="button" @click="downloadExercise()">Download</button>
       <button type="button" @click="downloadAll()">Download all exercises</button>

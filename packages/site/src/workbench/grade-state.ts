@@ -120,11 +120,11 @@ export class GradeState {
     this.viewedIndex.value = index;
   }
 
-  /** The schedule that last broke one of a step's requirements that now pass, preferring one from a search to one from fuzzing. */
-  findFailingSchedule({ requirements }: StepResult): Schedule | undefined {
+  /** The schedules that last broke those of a step's requirements that now pass: from searches first, then from fuzzing. */
+  listFailingSchedules({ requirements }: StepResult): Schedule[] {
     const passed = requirements.filter(({ id }) => this.byId.get(id)?.record.status === "passed");
     const schedules = passed.flatMap(({ id }) => this.schedules[id] ?? []);
-    return schedules.find(({ isTimed }) => !isTimed) ?? schedules[0];
+    return schedules.sort((one, other) => Number(one.isTimed) - Number(other.isTimed));
   }
 
   begin(files: Files): void {

@@ -14,14 +14,11 @@ export function summarizeGrade({ results, isReady, isOutdated, problem, experime
       ? "Fixed: the failing run is gone, and the checker found no other."
       : "The bug is still there. Here's a run that shows it:";
   if (stage.value === "ended") {
-    const verdict =
-      passedCount.value === count
-        ? `All ${count} requirements pass`
-        : `${passedCount.value} of ${count} requirements pass`;
+    const verdict = passedCount.value === count ? "All requirements pass" : "Your score";
     const hiddenNote = outOf.value < 100 ? ` Hidden requirements account for the other ${100 - outOf.value}.` : "";
     return `${verdict}: ${points.value} of ${outOf.value} points.${hiddenNote}`;
   }
   if (exerciseChanged.value) return "This exercise has changed since you last graded it. Grade it again.";
   if (!isReady.value) return problem.value ? "" : "Loading the checker…";
-  return `${count} requirements. Click Grade to check your code against them.`;
+  return `Click Grade to check your code.${experiment ? "" : " Your files are saved only in this browser."}`;
 }

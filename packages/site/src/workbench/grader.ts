@@ -85,7 +85,7 @@ export class BrowserGrader {
     const playedRun = new Promise<PlayedRun>((resolve, reject) => {
       const timer = setTimeout(() => {
         this.stopReplayWorker();
-        reject(new Error("one of its steps never finishes"));
+        reject(new Error("one of its handlers never finishes"));
       }, replayTimeoutMs);
       port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
         if (data.kind !== "replayed" && data.kind !== "error") return;

@@ -16,7 +16,7 @@ const isPassed = (part: LessonPart) => resultOf(part)?.isPassed === true && !ben
       <slot v-if="part === current && $slots.default" :result="resultOf(part)" />
       <a v-else :href="linkTo(part)" :aria-current="part === current ? 'step' : undefined">
         {{ part.title }}
-        <span v-if="resultOf(part)?.requirements.length" class="points">{{ resultOf(part)!.passedCount }} of {{ resultOf(part)!.requirements.length }}</span>
+        <span v-if="isPassed(part)" class="state"><span class="visually-hidden">passes</span></span>
       </a>
     </li>
   </ol>

@@ -7,7 +7,7 @@ import MessageText from "./message-text.vue";
 import type { ReplayedRun, ReplayRequest } from "./messages.ts";
 import RunBoard from "./run-board.vue";
 import { fetchMetadata } from "./run-in-picture.ts";
-import { toSchedule } from "./schedules.ts";
+import { hasFaultsOf, toSchedule } from "./schedules.ts";
 import type { RunningLine } from "./source-locations.ts";
 import type { Workbench } from "./workbench.ts";
 
@@ -35,8 +35,11 @@ const isFollowed = shallowRef(false);
 let latestSearch = 0;
 
 async function listCandidates(): Promise<(readonly [Origin, ReplayRequest])[]> {
-  const own = bench.results.findFailingSchedule(step);
   const lesson = picture === undefined ? undefined : await fetchMetadata(picture);
+  // An earlier step's bug can break this step's requirements too, in a run that has nothing to do with this step.
+  const own = bench.results
+    .listFailingSchedules(step)
+    .find(({ token }) => !lesson?.token || hasFaultsOf(token, lesson.token));
   const script = step.requirements.map(({ id }) => bench.results.byId.get(id)?.record).find((one) => one?.trace);
   return [
     ...(own ? [["own", own] as const] : []),
@@ -75,8 +78,8 @@ function describe(origin: Origin, { departsAt, addedSteps, holds, isOwn }: Repla
   if (origin === "script") return `This is ${origins.script}${isOutdated.value ? " before your edit" : ""}.`;
   const outcome = holds ? " The property that was violated now holds." : "";
   if (departsAt !== undefined)
-    return `Your code takes a different path, so from step ${departsAt} on, ${origins[origin]} no longer applies as it was. This is what happens instead.${outcome}`;
-  const rest = addedSteps ? `, then ${addedSteps} more ${addedSteps === 1 ? "step" : "steps"} without faults` : "";
+    return `Your code takes a different path, so from event ${departsAt} on, ${origins[origin]} no longer applies as it was. This is what happens instead.${outcome}`;
+  const rest = addedSteps ? `, then ${addedSteps} more ${addedSteps === 1 ? "event" : "events"} without faults` : "";
   return `Replayed on your code: ${origins[origin]}${rest}.${outcome}`;
 }
 </script>

@@ -23,7 +23,7 @@ onMounted(() => {
     cursor = rows;
     const [path = "", line] = code[0]?.place.split(":") ?? [];
     const { number } = run?.rows[rows - 1] ?? {};
-    const note = number === undefined ? "start" : `step ${number}`;
+    const note = number === undefined ? "start" : `event ${number}`;
     emit("line", line === undefined ? undefined : { path, line: Number(line), note });
     if (isDragged) void liveRun.selectRow(rows);
   };

@@ -22,6 +22,11 @@ const count = (number: number, one: string, several = `${one}s`) =>
 
 <template>
   <section class="solved" aria-label="What was proved">
+    <div class="acts">
+      <a v-if="next" class="go" :href="withBase(next.link)">Next: {{ next.text.replace(/^\d+ /, "") }}</a>
+      <a v-else class="go" :href="withBase('/course.html')">Back to the course</a>
+      <button v-if="bench.tests?.files.isStarter.value" type="button" @click="$emit('tests')">Write tests that catch bugs</button>
+    </div>
     <dl>
       <template v-if="proof.searches > 0">
         <dt>Proved</dt>
@@ -48,11 +53,6 @@ const count = (number: number, one: string, several = `${one}s`) =>
         </dd>
       </template>
     </dl>
-    <div class="acts">
-      <a v-if="next" class="go" :href="withBase(next.link)">Next: {{ next.text.replace(/^\d+ /, "") }}</a>
-      <a v-else class="go" :href="withBase('/course.html')">Back to the course</a>
-      <button v-if="bench.tests?.files.isStarter.value" type="button" @click="$emit('tests')">Write tests that catch bugs</button>
-    </div>
     <ReferenceChanges v-if="hasReference(id)" :exercise="id" :files="bench.files.texts.value" />
   </section>
 </template>

@@ -9,7 +9,7 @@ export interface SourceLocation {
 
 /** The line that the board's current step runs. */
 export interface RunningLine extends SourceLocation {
-  /** A label such as `step 4`. */
+  /** A label such as `event 4`. */
   readonly note: string;
 }
 

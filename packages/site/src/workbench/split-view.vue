@@ -199,10 +199,10 @@ function onClick(event: MouseEvent): void {
           <p v-if="part.facts" class="tip facts" v-html="part.facts" />
           <p v-if="part.kind === 'step'" class="tip standing">
             Step {{ steps.indexOf(part) + 1 }} of {{ steps.length }}
-            <template v-if="result?.requirements.length">
-              · <span class="points">{{ result.passedCount }} of {{ result.requirements.length }}</span>
-              {{ bench!.isOutdated.value && result.passedCount > 0 ? "passed before your edit" : "requirements pass" }}
+            <template v-if="result?.isPassed">
+              · <span class="state">{{ bench!.isOutdated.value ? "passed before your edit" : "passes" }}</span>
             </template>
+            <template v-else-if="result && bench!.results.stage.value === 'ended' && !bench!.isOutdated.value"> · doesn't pass yet</template>
           </p>
           <div class="vp-doc" v-html="part.text" />
           <template v-if="boardPlace === 'text' && part.kind !== 'task'">

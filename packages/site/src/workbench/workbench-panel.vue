@@ -41,6 +41,7 @@ const tabs = computed(() =>
   ),
 );
 const editorHost = ref<HTMLElement>();
+const resultsPane = ref<HTMLElement>();
 const section = ref<HTMLElement>();
 const summary = computed(() => summarizeGrade(bench));
 const hint = computed(() => hints.find(({ name }) => name === failure.value?.record.hint));
@@ -55,8 +56,18 @@ const dashboard = findDashboard();
 const preferredPort = dashboard?.port === location.port ? undefined : dashboard?.port;
 
 function save(): void {
-  saveNotice.value = saveError.value ? "" : `Saved at ${new Date().toLocaleTimeString()}.`;
+  saveNotice.value = saveError.value ? "" : `Saved at ${new Date().toLocaleTimeString()}, in this browser only.`;
 }
+
+/** The results scroll rather than take the editor's room, so what opens may be out of view. */
+function revealOpened({ target }: Event): void {
+  if ((target as HTMLDetailsElement).open) (target as Element).scrollIntoView({ block: "nearest" });
+}
+
+// A new verdict starts at the top, wherever the learner had scrolled to.
+watch([summary, () => failure.value?.record.id, compileError, saveError, atTests], () =>
+  resultsPane.value?.scrollTo(0, 0),
+);
 
 // Request persistent storage on the first edit, when there is something to lose.
 const hasNothing = () => isStarter.value && tests?.files.isStarter.value !== false;
@@ -82,20 +93,6 @@ onBeforeUnmount(() => {
   <section ref="section" tabindex="-1" class="workbench" :aria-label="experiment ? 'An experiment' : 'Your protocol'">
     <div class="writing">
       <p v-if="experiment"><MessageText :text="experiment.introduction" /></p>
-      <div v-else-if="courseChanges" class="news">
-        <p v-for="text in describeCourseChanges(courseChanges)" :key="text">{{ text }}</p>
-        <button type="button" @click="files.acknowledge()">Got it</button>
-      </div>
-      <p v-if="preferredPort" class="news">
-        Port {{ preferredPort }} was in use when the dashboard started, so this site has a different URL. Your earlier work is still saved under the
-        usual one. To get back to it, stop the program that's using the port and restart the dashboard.
-      </p>
-      <div v-if="isStarter && otherCoursesDrafts.size > 0" class="news">
-        <p>You've already worked on this exercise in another course on this host.</p>
-        <button v-for="[course, draft] in otherCoursesDrafts" :key="course" type="button" @click="files.adopt(draft)">
-          Copy my files from {{ decodeURIComponent(course) }}
-        </button>
-      </div>
       <div class="tools">
         <div class="files" role="group" aria-label="Files">
           <button v-for="file in tabs" :key="file.path" type="button" :aria-pressed="file.path === path" @click="path = file.path">
@@ -109,7 +106,7 @@ onBeforeUnmount(() => {
         <button v-else type="button" class="grade" @click="bench.grade()">Grade</button>
       </div>
       <div ref="editorHost" class="editor" />
-      <div class="results">
+      <div ref="resultsPane" class="results" @toggle.capture="revealOpened">
         <p v-if="compileError && isOutdated && !atTests" class="mistake"><LinkedMessage :message="compileError" @go="openFiles.goTo($event)" /></p>
         <p v-if="saveError === 'newer'" class="broken" role="alert">
           Your files were saved by a newer version of this page, and this version can't read them. Reload the page. Until you do, your edits won't be saved.
@@ -132,6 +129,20 @@ onBeforeUnmount(() => {
             <HintLevels v-if="hint" :key="hint.name" :hint="hint" label="Hint" />
           </div>
         </template>
+        <div v-if="courseChanges && !experiment" class="news">
+          <p v-for="text in describeCourseChanges(courseChanges)" :key="text">{{ text }}</p>
+          <button type="button" @click="files.acknowledge()">Got it</button>
+        </div>
+        <p v-if="preferredPort" class="news">
+          Port {{ preferredPort }} was in use when the dashboard started, so this site has a different URL. Your earlier work is still saved under the
+          usual one. To get back to it, stop the program that's using the port and restart the dashboard.
+        </p>
+        <div v-if="isStarter && otherCoursesDrafts.size > 0" class="news">
+          <p>You've already worked on this exercise in another course on this host.</p>
+          <button v-for="[course, draft] in otherCoursesDrafts" :key="course" type="button" @click="files.adopt(draft)">
+            Copy my files from {{ decodeURIComponent(course) }}
+          </button>
+        </div>
         <div class="drawers">
           <template v-if="!atTests">
             <details v-if="!experiment?.requirementId && requirements.length > 0">
@@ -147,18 +158,22 @@ onBeforeUnmount(() => {
               <FileChanges :before="starter" :after="texts" />
             </details>
           </template>
-          <FileMenu v-if="!experiment" :bench="bench" :at-tests="atTests" @tests="openFiles.showTests()" />
-          <button v-else type="button" @click="bench.replaceFiles(starter)">Start over</button>
+          <FileMenu v-if="!experiment" :bench="bench" :at-tests="atTests" @tests="openFiles.showTests()">
+            <p v-if="!saveError">
+              Your files are saved only in this browser.
+              <template v-if="!isPersistent">It may delete them if you don't visit for a week, or when you close a private window.</template>
+            </p>
+          </FileMenu>
+          <details>
+            <summary>Shortcuts</summary>
+            <p>
+              Press Ctrl+Enter to grade, Ctrl+Space to complete, Ctrl+I to describe a name, and F8 for the next error.
+              <span :id="helpId">To leave the editor with the keyboard, press Escape and then Tab.</span>
+            </p>
+          </details>
+          <button v-if="experiment" type="button" @click="bench.replaceFiles(starter)">Start over</button>
+          <span class="keys" role="status">{{ saveNotice }}</span>
         </div>
-        <p class="keys">
-          Press Ctrl+Enter to grade, Ctrl+Space to complete, Ctrl+I to describe a name, and F8 for the next error. <span :id="helpId">To leave the editor with the keyboard, press Escape and then Tab.</span>
-          <template v-if="!experiment && !saveError">
-            Your files are saved only in this browser.
-            <template v-if="!isPersistent">It may delete them if you don't visit for a week, or when you close a private window.</template>
-            {{ " " }}<button type="button" class="place" @click="bench.download()">Download them</button>
-          </template>
-          {{ " " }}<span role="status">{{ saveNotice }}</span>
-        </p>
       </div>
     </div>
     <slot name="divider" />

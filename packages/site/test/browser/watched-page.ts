@@ -13,13 +13,14 @@ export interface WatchedPage {
 /** The window in which a page is shown. */
 export interface Look {
   readonly width?: number;
+  readonly height?: number;
   readonly colorScheme?: "light" | "dark";
 }
 
 /** Opens an empty page that is watched from its beginning: in a window of its own, or as another tab of a context. */
 export async function watchedPage(browser: Browser | BrowserContext, look: Look = {}): Promise<WatchedPage> {
-  const { width = 1280, colorScheme = "light" } = look;
-  const window = { viewport: { width, height: 900 }, colorScheme };
+  const { width = 1280, height = 900, colorScheme = "light" } = look;
+  const window = { viewport: { width, height }, colorScheme };
   const page = "newContext" in browser ? await browser.newPage(window) : await browser.newPage();
   const complaints: string[] = [];
   const departures: string[] = [];

@@ -35,7 +35,7 @@ describe("the workbench", () => {
     expect(await bench.locator("li.passed").count()).toBeGreaterThan(0);
     await replaceLine(bench, "id === 3", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText("All 4 requirements pass").waitFor({ timeout: 0 });
+    await summary.getByText("All requirements pass").waitFor({ timeout: 0 });
     await page.close();
   });
 
@@ -45,13 +45,13 @@ describe("the workbench", () => {
     for (const line of [`${answer} // once`, `${answer} // twice`]) {
       await replaceLine(bench, line.includes("once") ? "todo(" : "// once", line);
       await bench.getByRole("button", { name: "Grade" }).click();
-      await summary.getByText("All 4 requirements pass").waitFor({ timeout: 0 });
+      await summary.getByText("All requirements pass").waitFor({ timeout: 0 });
     }
     await page.unroute("**/*");
     await page.reload();
     await openedWorkbench(page);
     expect(await bench.locator(".cm-line", { hasText: "// twice" }).count()).toBe(1);
-    expect(await summary.textContent()).toContain("All 4 requirements pass");
+    expect(await summary.textContent()).toContain("All requirements pass");
     await page.close();
   });
 

@@ -21,14 +21,17 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary, complaints, departures } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All 4 requirements pass: 100 of 100 points.").waitFor({ timeout: 0 });
+    await summary.getByText("All requirements pass: 100 of 100 points.").waitFor({ timeout: 0 });
     expect(await bench.locator("li.passed").count()).toBe(4);
     expect(await bench.getByText("Next: Two-phase commit").count()).toBe(1);
     await page.reload();
     await openedWorkbench(page);
-    expect(await summary.textContent()).toContain("All 4 requirements pass");
+    expect(await summary.textContent()).toContain("All requirements pass");
     expect(await bench.locator("li.passed").count()).toBe(4);
-    expect(await page.locator(".you > .path .points").allTextContents()).toEqual(["2 of 2", "1 of 1", "1 of 1"]);
+    expect(await page.locator(".you > .path .state").allTextContents()).toEqual(["passes", "passes", "passes"]);
+    const counts = page.locator(".split").getByText(/\d+ of \d+/);
+    const scores = counts.filter({ visible: true, hasNotText: /^\s*(Step|Event) \d/ });
+    expect(await scores.allTextContents()).toEqual(["All requirements pass: 100 of 100 points."]);
     expect(await page.evaluate(() => localStorage.getItem("workbook:/:00-warm-up"))).toContain(answer.trim());
     await keep(page, "workbench-1280-light");
     expect([...complaints, ...departures]).toEqual([]);
@@ -40,7 +43,7 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390, colorScheme: "dark" });
     await replaceLine(bench, "todo(", "");
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText(/[12] of 4 requirements pass/).waitFor({ timeout: 0 });
+    await summary.getByText(/^Your score: \d\d of 100 points/).waitFor({ timeout: 0 });
     expect(await bench.locator(".failure").textContent()).toContain('shop did the same thing twice: {"shipped":1}');
     const time = bench.getByRole("slider", { name: "Time" });
     await time.press("End", { timeout: 0 });
@@ -128,7 +131,7 @@ describe("the workbench on a lesson's page", () => {
     await summary.getByText("Stopped after checking 0 of 4 requirements.").waitFor({ timeout: 0 });
     await replaceLine(bench, "indexOf", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await summary.getByText("All 4 requirements pass").waitFor({ timeout: 0 });
+    await summary.getByText("All requirements pass").waitFor({ timeout: 0 });
     await page.close();
   });
 
@@ -210,7 +213,7 @@ describe("the workbench on a lesson's page", () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("requirements pass").waitFor({ timeout: 0 });
+    await summary.getByText("Your score").waitFor({ timeout: 0 });
     const time = bench.getByRole("slider", { name: "Time" });
     await time.press("Home", { timeout: 0 });
     await bench

@@ -20,31 +20,54 @@ const heading = (page: Page, name: string) => page.getByRole("heading", { level:
 const countViolated = (page: Page) =>
   page.locator(".split").getByText("is violated here").filter({ visible: true }).count();
 
+/** Opens everything below the editor that can be opened, and closes it again. Meanwhile, the code and the score must stay in view. */
+async function expectRoomForCode(page: Page): Promise<void> {
+  const results = page.locator(".split .results");
+  const toggleAll = (open: boolean) =>
+    results.locator("details").evaluateAll((all, open) => all.map((one) => one.toggleAttribute("open", open)), open);
+  for (const open of [true, false]) {
+    await toggleAll(open);
+    await results.evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
+    const lines = await page.locator(".split .cm-scroller").evaluate((code) => {
+      code.scrollTo(0, 0);
+      const { bottom } = code.getBoundingClientRect();
+      return [...code.querySelectorAll(".cm-line")].filter((line) => line.getBoundingClientRect().bottom <= bottom)
+        .length;
+    });
+    expect(lines).toBeGreaterThanOrEqual(20);
+    const [pane, score] = [(await results.boundingBox())!, (await results.locator(".summary").boundingBox())!];
+    expect(score.y).toBeGreaterThanOrEqual(pane.y);
+    expect(pane.y + pane.height).toBeLessThanOrEqual(720);
+  }
+}
+
 describe("a step that passes", () => {
   it("replays the schedule that broke it, also after a reload, and is no pass for edited code", async () => {
-    const { page, bench, summary, complaints } = await openLesson(browser, site, { width: 1440 });
+    const { page, bench, summary, complaints } = await openLesson(browser, site, { width: 1280, height: 720 });
     const outcome = bench.locator(".outcome");
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("1 of 4 requirements pass").waitFor(forever);
+    await summary.getByText("Your score: 30 of 100 points.").waitFor(forever);
     expect(await countViolated(page)).toBe(1);
     await bench.locator(".failure summary").click();
     await bench.getByRole("button", { name: "Give me a bigger hint" }).click();
     expect(await bench.locator(".failure .hint code").count()).toBeGreaterThan(0);
     expect(await bench.locator(".results").textContent()).not.toContain("`");
+    await expectRoomForCode(page);
 
     await replaceLine(bench, "clear()", answer);
     await page.keyboard.press("Control+Enter");
     for (const colorScheme of ["light", "dark"] as const) {
-      await summary.getByText("All 4 requirements pass").waitFor(forever);
+      await summary.getByText("All requirements pass").waitFor(forever);
       await outcome.getByText(/Replayed on your code: the schedule that broke your earlier.* holds/).waitFor(forever);
       await bench.locator(".holds").getByRole("slider", { name: "Time" }).waitFor(forever);
       expect(await countViolated(page)).toBe(0);
       expect(await findA11yViolations(page)).toEqual([]);
-      await keep(page, `solved-1440-${colorScheme}`);
+      await keep(page, `solved-1280-${colorScheme}`);
       await page.emulateMedia({ colorScheme: "dark" });
       if (colorScheme === "light") await page.reload();
     }
+    await expectRoomForCode(page);
 
     await replaceLine(bench, answer, "      this.shipped.clear();");
     await outcome.getByText("Your edit breaks this run").waitFor(forever);
@@ -62,12 +85,28 @@ describe("a step that passes", () => {
     await page.close();
   });
 
+  it("replays the lesson's schedule if the code failed without the step's fault", async () => {
+    const { page, bench, summary } = await openLesson(browser, site);
+    await replaceLine(bench, "todo(", '      throw new Error("not yet");');
+    await page.keyboard.press("Control+Enter");
+    await summary.getByText("Your score").waitFor(forever);
+    await replaceLine(bench, "not yet", answer);
+    await page.keyboard.press("Control+Enter");
+    await summary.getByText("All requirements pass").waitFor(forever);
+    await page.getByRole("link", { name: "Next step" }).click();
+    await heading(page, "A reply can be lost");
+    const outcome = bench.locator(".outcome");
+    await outcome.getByText("the schedule that broke").waitFor(forever);
+    expect(await outcome.textContent()).toContain("the lesson's buggy code");
+    await page.close();
+  });
+
   it("replays the lesson's schedule if the code never failed, and the exercise says what was proved", async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390 });
     const outcome = bench.locator(".outcome");
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await summary.getByText("All 4 requirements pass").waitFor(forever);
+    await summary.getByText("All requirements pass").waitFor(forever);
     await outcome.getByText("Replayed on your code: the schedule that broke the lesson's").waitFor(forever);
     const solved = bench.getByRole("region", { name: "What was proved" });
     const states = await page.evaluate(() => {

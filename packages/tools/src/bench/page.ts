@@ -137,7 +137,7 @@ function pressGrade(page: Page): Promise<{ readonly seconds: number; readonly su
     return new Promise((resolve) => {
       const checkSummary = () => {
         const text = summary.textContent ?? "";
-        if (/ requirements pass|^Stopped/.test(text))
+        if (/^(All requirements pass|Your score|Stopped)/.test(text))
           resolve({ seconds: (performance.now() - startMs) / 1_000, summary: text });
       };
       new MutationObserver(checkSummary).observe(summary, { characterData: true, childList: true, subtree: true });
