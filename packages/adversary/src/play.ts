@@ -80,7 +80,7 @@ export async function playRun(code: PlayedCode, request: RunRequest): Promise<Pl
 export async function makeRun(code: PlayedCode, request: RunRequest): Promise<PlayedTrace> {
   const { violation, ...recordedRun } = decodeToken(request.token);
   const runToReplay = request.choices ? { ...recordedRun, choices: [...request.choices], hash: "" } : recordedRun;
-  const { trace, departure } = await replayRun(code.bundle, runToReplay, code.surroundings);
+  const { trace, departure, isSame } = await replayRun(code.bundle, runToReplay, code.surroundings);
   const choices = trace.steps.map(({ choice }) => choice);
   const runToCheck = { ...recordedRun, choices, ...(request.faults || !request.choices ? { violation } : {}) };
   const { verdict, isLost } = request.faults
@@ -90,7 +90,8 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
   const choicesAboveLine = choices.slice(0, choicesInRows(choices, request.rows ?? choices.length));
   // A single call of a function can't be rechecked, so its recorded violation is used.
   const recordedViolation = request.faults && !request.choices ? violation : undefined;
-  const rawViolation = typeof verdict === "object" ? verdict : recordedViolation;
+  const rawViolation =
+    typeof verdict === "object" ? keepLoop(verdict, isSame ? violation : undefined) : recordedViolation;
   const finalViolation = rawViolation && request.faults ? simplifyViolation(rawViolation) : rawViolation;
   const failingTrace =
     finalViolation &&
@@ -113,6 +114,12 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
       request.faults ? (await replayRun(code.bundle, recordedRun, code.surroundings)).trace : trace,
     ),
   };
+}
+
+/** Adds the loop that was recorded for the same run and property. A verdict may know of none, or of a longer one. */
+function keepLoop(verdict: TraceViolation, recorded: TraceViolation | undefined): TraceViolation {
+  const isSameFailure = recorded?.property === verdict.property && recorded.step === verdict.step;
+  return isSameFailure && recorded.loopFrom !== undefined ? { ...verdict, loopFrom: recorded.loopFrom } : verdict;
 }
 
 /** The nodes that never enter the code under test. A provided node may call it only later, so a hunt passes its whole counterexample. */

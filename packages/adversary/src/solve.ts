@@ -1,5 +1,5 @@
 /** Solves a game with the model checker. */
-import { explore } from "@workbook/explorer";
+import { exploreWithoutGoals } from "@workbook/explorer/internal";
 import type { Choice } from "@workbook/harness";
 import type { Board } from "./position.ts";
 
@@ -31,7 +31,7 @@ export async function solve(board: Board): Promise<Solution> {
 /** Searches every schedule for a shortest one that wins the game. The protocol may withstand all of them. */
 export async function attack({ game, cluster, executor }: Board): Promise<Solution | Withstood> {
   const { aim } = game;
-  const { violation, coverage, outcome } = await explore(cluster, {
+  const { violation, coverage, outcome } = await exploreWithoutGoals(cluster, {
     executor,
     network: "multiset",
     faults: game.faults,

@@ -14,7 +14,7 @@ import {
 import { expiryChoice } from "@workbook/harness/internal";
 import { UnsoundMerge } from "./audit.ts";
 import type { ClusterSystem } from "./cluster-system.ts";
-import type { ViolationSite } from "./findings.ts";
+import type { Continuation, ViolationSite } from "./findings.ts";
 import type { PropertyViolation } from "./monitors.ts";
 import type { Move } from "./move.ts";
 
@@ -24,6 +24,8 @@ export interface Evidence {
   readonly failure: PropertyViolation;
   readonly waits?: TraceViolation["waits"];
   readonly describe?: ViolationSite["describe"];
+  readonly kind?: ViolationSite["kind"];
+  readonly continuation?: Continuation | undefined;
 }
 
 /**
@@ -37,12 +39,12 @@ export async function buildCounterexample(
   conditions: Conditions,
   executor: Executor,
   system: ClusterSystem,
-  { moves, failure, waits, describe }: Evidence,
+  { moves, failure, waits, describe, kind, continuation }: Evidence,
 ): Promise<Violation> {
   const run = new Run({ cluster, executor, network: conditions.network, crashCuts: conditions.crashCuts });
   const choices: Choice[] = [];
   let { property, sentence } = failure;
-  for (const move of moves) {
+  for (const move of [...moves, ...(continuation?.moves ?? [])]) {
     const choice = toChoice(move, system, run);
     choices.push(choice);
     const before = run.observed.length;
@@ -52,10 +54,21 @@ export async function buildCounterexample(
     ({ property, sentence } = system.describeNondeterminism(move));
     break;
   }
-  if (describe && property === failure.property) sentence = describe(run);
+  const isAsFound = property === failure.property;
+  if (describe && isAsFound) sentence = describe(run);
   const step = Math.max(0, choices.length - 1);
-  const trace = run.trace({ property, sentence, step, ...(waits ? { waits } : {}) });
-  return { property, sentence, choices, steps: stepsAfterStarts(choices), trace };
+  const details = isAsFound && { ...(kind && { kind }), ...locateContinuation(moves.length, continuation) };
+  const trace = run.trace({ property, sentence, step, ...(waits ? { waits } : {}), ...details });
+  const stem = isAsFound ? choices.slice(0, moves.length) : choices;
+  return { property, sentence, choices, steps: stepsAfterStarts(stem), trace };
+}
+
+function locateContinuation(
+  stemLength: number,
+  { moves, loopFrom }: Continuation = { moves: [] },
+): Pick<TraceViolation, "stuckAt" | "loopFrom"> {
+  if (moves.length === 0) return {};
+  return { stuckAt: Math.max(0, stemLength - 1), ...(loopFrom !== undefined && { loopFrom: stemLength + loopFrom }) };
 }
 
 /** A move as a choice of this run. */

@@ -22,7 +22,7 @@ import {
   validateConditions,
 } from "./exploration.ts";
 import type { ViolationSite } from "./findings.ts";
-import { type BlockedState, checkLiveness } from "./liveness.ts";
+import { type BlockedState, checkLiveness, checkNonBlocking } from "./liveness.ts";
 import { longestHistory } from "./long-history.ts";
 import type { Monitors } from "./monitors.ts";
 import { eventsByStatus, type PossibleEvent } from "./move.ts";
@@ -52,7 +52,22 @@ const outcomes = { finished: "exhausted", bound: "bounded", asked: "stopped" } a
  * @throws Refusal when the executor cannot load the nodes
  * @throws Error when the conditions contradict themselves
  */
-export async function explore(cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
+export function explore(cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
+  return exploreWith(checkLiveness, cluster, options);
+}
+
+/** Like {@link explore}, without `eventually` and `possible`. A page that only calls this one doesn't download their algorithms. */
+export function exploreWithoutGoals(
+  cluster: Cluster,
+  options: Omit<ExploreOptions, "eventually" | "possible">,
+): Promise<Exploration> {
+  return exploreWith(checkNonBlocking, cluster, options);
+}
+
+/** The checks that need the complete state graph. */
+type GraphCheck = typeof checkNonBlocking;
+
+async function exploreWith(checkGraph: GraphCheck, cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
   validateConditions(options);
   const effort: ExecutionCounts = { executions: 0, audits: 0 };
   const unmergeable = new Set<number>();
@@ -64,7 +79,7 @@ export async function explore(cluster: Cluster, options: ExploreOptions): Promis
     const system = new ClusterSystem(cluster, { monitors, executor: state, unmergeable, effort, maxExecutions });
     return new Attempt(cluster, options, system, state, notes);
   };
-  const search = () => retryAfterAudit(unmergeable, begin, (attempt) => attempt.run(unmergeable), state);
+  const search = () => retryAfterAudit(unmergeable, begin, (attempt) => attempt.run(unmergeable, checkGraph), state);
   try {
     return await search();
   } catch (error) {
@@ -108,11 +123,11 @@ class Attempt {
     this.asymmetryNotes = asymmetryNotes;
   }
 
-  async run(unmergeable: ReadonlySet<number>): Promise<Exploration> {
+  async run(unmergeable: ReadonlySet<number>, checkGraph: GraphCheck): Promise<Exploration> {
     const { options, monitors, system, asymmetryNotes } = this;
     const symmetry = this.createReduction();
     const search = await this.search(symmetry);
-    const { evidence, blocked } = this.check(search);
+    const { evidence, blocked } = await this.check(search, checkGraph);
     const violation = evidence && (await this.replay(evidence));
     const outcome = violation ? "violated" : outcomes[search.stopReason ?? "finished"];
     const unreached = monitors.unreached("sometimes");
@@ -187,12 +202,18 @@ class Attempt {
   }
 
   /** Checks safety first, and liveness only if the search visited every state. */
-  private check(search: Search): { evidence?: Evidence | undefined; blocked?: Evidence | undefined } {
+  private async check(
+    search: Search,
+    checkGraph: GraphCheck,
+  ): Promise<{ evidence?: Evidence | undefined; blocked?: Evidence | undefined }> {
     const { violation } = search.findings;
-    if (violation) return { evidence: buildEvidence(search, violation) };
+    if (violation) return { evidence: await buildEvidence(search, violation) };
     if (search.stopReason || search.findings.todos.size > 0) return {};
-    const { site, permitted } = checkLiveness(search, this.monitors, this.system.nodes, this.options);
-    return { evidence: site && buildEvidence(search, site), blocked: permitted && buildEvidence(search, permitted) };
+    const { site, permitted } = checkGraph(search, this.monitors, this.system.nodes, this.options);
+    return {
+      evidence: site && (await buildEvidence(search, site)),
+      blocked: permitted && (await buildEvidence(search, permitted)),
+    };
   }
 
   private replay(evidence: Evidence): Promise<Violation> {
@@ -235,10 +256,17 @@ function findRunWithoutGoals(search: Search, [goal, ...others]: readonly string[
   const otherGoalsText =
     others.length === 0 ? "" : `; the same is true of ${others.map((other) => `"${other}"`).join(" and of ")}`;
   const sentence = `${describeUnreached(goal)}, and this run ends without it${otherGoalsText}`;
-  return search.retrace({ state: end.state, failure: { property: goal, sentence } });
+  return { ...search.retrace({ state: end.state, failure: { property: goal, sentence } }), kind: "unreached" };
 }
 
-function buildEvidence(search: Search, violation: ViolationSite & Partial<BlockedState>): Evidence {
-  const { waits, describe } = violation;
-  return { ...search.retrace(violation), describe, ...(waits ? { waits: [...waits] } : {}) };
+async function buildEvidence(search: Search, violation: ViolationSite & Partial<BlockedState>): Promise<Evidence> {
+  const { waits, describe, kind, continueFrom } = violation;
+  const { vector, ...stem } = search.retrace(violation);
+  return {
+    ...stem,
+    describe,
+    kind,
+    continuation: await continueFrom?.(vector),
+    ...(waits ? { waits: [...waits] } : {}),
+  };
 }

@@ -1,7 +1,15 @@
 /** What a search finds besides states: transition counts, `todo`s, the closest violation and the closest terminal state. */
-import type { Run } from "@workbook/harness";
+import type { Run, TraceViolation } from "@workbook/harness";
 import type { PropertyViolation } from "./monitors.ts";
 import type { Move } from "./move.ts";
+import type { StateVector } from "./state-vector.ts";
+
+/** The moves that follow the stem of a liveness counterexample. */
+export interface Continuation {
+  readonly moves: readonly Move[];
+  /** The index of the move from which the rest can repeat forever. */
+  readonly loopFrom?: number;
+}
 
 /** A violation: either at `state`, or on the `move` that leaves it. */
 export interface ViolationSite {
@@ -10,6 +18,9 @@ export interface ViolationSite {
   readonly move?: Move | undefined;
   /** The message for the run that is shown. Under symmetry, its nodes may have other names than those of `state`. */
   readonly describe?: ((run: Run) => string) | undefined;
+  readonly kind?: TraceViolation["kind"];
+  /** Continues the run from the vector in which its stem ends. */
+  readonly continueFrom?: (end: StateVector) => Promise<Continuation>;
 }
 
 /** A violation, with its distance from the initial state. */

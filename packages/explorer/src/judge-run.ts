@@ -8,6 +8,7 @@ import { EffectiveState, retryAfterAudit } from "./audit.ts";
 import { ClusterSystem } from "./cluster-system.ts";
 import { toChoice } from "./counterexample.ts";
 import { createMonitors, defaultStates, type ExploreOptions } from "./exploration.ts";
+import { isFaultFree, keyOf } from "./lasso.ts";
 import { checkLiveness } from "./liveness.ts";
 import type { Monitors } from "./monitors.ts";
 import { Search } from "./search.ts";
@@ -55,17 +56,24 @@ class RunChecker {
     const search = this.createSearch();
     const missedGoals = new Set(options.sometimes);
     let vector: StateVector = { words: search.initialState, length: search.initialState.length };
+    // The step that first left each state since the last fault.
+    const departures = new Map<string, number>();
     for (const [step, choice] of run.choices.entries()) {
       const key = choiceKey(choice, replay);
       const moves = await search.movesFrom(vector);
       const next = moves.find(({ move }) => choiceKey(toChoice(move, system, replay), replay) === key);
       if (!next) return undefined;
       if (next.failure) return { ...next.failure, step };
+      if (!isFaultFree(next.move)) departures.clear();
+      else if (!departures.has(keyOf(vector))) departures.set(keyOf(vector), step);
       vector = next.vector;
       for (const goal of missedGoals) if (this.isReached(goal, vector, search)) missedGoals.delete(goal);
       await replay.perform(choice);
     }
-    return run.judgesEnd ? this.checkTerminal(vector, search, missedGoals, replay) : "holds";
+    const verdict = run.judgesEnd ? await this.checkTerminal(vector, search, missedGoals, replay) : "holds";
+    const loopFrom = departures.get(keyOf(vector));
+    const isLasso = typeof verdict === "object" && verdict.kind === "stuck" && loopFrom !== undefined;
+    return isLasso ? { ...verdict, loopFrom } : verdict;
   }
 
   /** Explores all fault-free continuations, and checks the state that they start from. */
@@ -89,10 +97,11 @@ class RunChecker {
     const { site } = checkLiveness(continuation, monitors, system.nodes, options, 0);
     if (site) {
       const sentence = site.describe?.(replay) ?? site.failure.sentence;
-      return { ...site.failure, sentence, step, ...(site.waits ? { waits: [...site.waits] } : {}) };
+      const { failure, waits, kind } = site;
+      return { ...failure, sentence, step, ...(waits && { waits: [...waits] }), ...(kind && { kind }) };
     }
     const [goal] = findings.end?.state === 0 ? missedGoals : [];
-    return goal ? { property: goal.name, sentence: endsWithout(goal.name), step } : "holds";
+    return goal ? { property: goal.name, sentence: endsWithout(goal.name), step, kind: "unreached" } : "holds";
   }
 
   private isReached(goal: Goal, { words }: StateVector, { layout }: Search): boolean {

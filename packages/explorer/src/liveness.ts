@@ -21,13 +21,20 @@ import {
 import { describeStuck, nameWaitingNodes, stuckBecause } from "@workbook/harness/internal";
 import type { ExploreOptions } from "./exploration.ts";
 import type { ViolationSite } from "./findings.ts";
+import { continueFairly, turnOnce } from "./lasso.ts";
 import type { Monitors } from "./monitors.ts";
 import { isDelivery, MoveClass } from "./move.ts";
 import { findFairComponents } from "./scc.ts";
 import type { Search } from "./search.ts";
 
+/** The closest state that violates a liveness property, and the closest one in which nodes are blocked with permission. */
+export interface LivenessResult {
+  readonly site?: (ViolationSite & Partial<BlockedState>) | undefined;
+  readonly permitted?: BlockedState | undefined;
+}
+
 /**
- * Finds the closest state that violates a liveness property, and the closest one in which nodes are blocked with permission.
+ * Checks `nonBlocking`, `eventually` and `possible`, in this order.
  *
  * @param onlyState reports a violation only if it's in this state
  */
@@ -37,14 +44,9 @@ export function checkLiveness(
   nodes: readonly NodeId[],
   options: ExploreOptions,
   onlyState?: number,
-): {
-  readonly site?: (ViolationSite & Partial<BlockedState>) | undefined;
-  readonly permitted?: BlockedState | undefined;
-} {
-  const { nonBlocking, deciders = nodes, mayBlock, possible = [], eventually = [] } = options;
-  const { forbidden, permitted } = nonBlocking
-    ? checkBlocking(search, monitors, { among: nonBlocking, deciders, mayBlock })
-    : {};
+): LivenessResult {
+  const { possible = [], eventually = [] } = options;
+  const { site: forbidden, permitted } = checkNonBlocking(search, monitors, nodes, options);
   const isInScope = ({ state }: ViolationSite) => onlyState === undefined || state === onlyState;
   if (forbidden && isInScope(forbidden)) return { site: forbidden, permitted };
   for (const [goals, checkGoal] of [
@@ -57,6 +59,16 @@ export function checkLiveness(
     }
   }
   return { permitted };
+}
+
+/** Checks `nonBlocking` alone. */
+export function checkNonBlocking(
+  search: Search,
+  monitors: Monitors,
+  nodes: readonly NodeId[],
+  { nonBlocking, deciders = nodes, mayBlock }: ExploreOptions,
+): LivenessResult {
+  return nonBlocking ? checkBlocking(search, monitors, { among: nonBlocking, deciders, mayBlock }) : {};
 }
 
 function markGoalStates(search: Search, monitors: Monitors, goal: Goal): Uint8Array {
@@ -76,7 +88,8 @@ function checkPossible(search: Search, monitors: Monitors, goal: Goal): Violatio
   const canReachGoal = incoming.reachableFrom(markGoalStates(search, monitors, goal));
   const state = findNearest(search, (candidate) => !canReachGoal[candidate]);
   if (state === undefined) return undefined;
-  return stuckViolation(search, monitors, goal, state, stuckBecause.deadEnd);
+  const site = stuckViolation(search, monitors, goal, state, stuckBecause.deadEnd);
+  return { ...site, continueFrom: (end) => continueFairly(search, end) };
 }
 
 /** The nearest state from which a fair run without a further fault never reaches the goal. */
@@ -86,15 +99,18 @@ function checkEventually(search: Search, monitors: Monitors, goal: Goal): Violat
   const deadlockState = findNearest(search, (state) => !goalStates[state] && outgoing.hasOnlySelfLoops(state));
   const onCycle = new Uint8Array(goalStates.length);
   const nonGoalStates = goalStates.map((isGoal) => 1 - isGoal);
-  for (const component of findFairComponents(outgoing, nonGoalStates))
-    for (const state of component) onCycle[state] = 1;
+  const components = findFairComponents(outgoing, nonGoalStates);
+  for (const component of components) for (const state of component) onCycle[state] = 1;
   const livelockState = findNearest(search, (state) => onCycle[state] === 1);
   const state = [deadlockState, livelockState]
     .filter((candidate) => candidate !== undefined)
     .sort((a, b) => (search.isCloser(a, b) ? -1 : 1))[0];
   if (state === undefined) return undefined;
   const deadlockReason = outgoing.begin(state) === outgoing.end(state) ? stuckBecause.quiet : stuckBecause.idle;
-  return stuckViolation(search, monitors, goal, state, state === deadlockState ? deadlockReason : stuckBecause.cycle);
+  const reason = state === deadlockState ? deadlockReason : stuckBecause.cycle;
+  const states = new Set(components.find((component) => component.includes(state)));
+  const site = stuckViolation(search, monitors, goal, state, reason);
+  return { ...site, continueFrom: (end) => turnOnce(search, end, { outgoing, states, entry: state }) };
 }
 
 function stuckViolation(search: Search, monitors: Monitors, goal: Goal, state: number, reason: string): ViolationSite {
@@ -106,7 +122,12 @@ function stuckViolation(search: Search, monitors: Monitors, goal: Goal, state: n
     const finalState = events.reduce((before, event) => monitor.observe(before, event), monitor.initial(trace.nodes));
     return nameWaitingNodes(name, describeStuck(goal, finalState, reason), trace);
   };
-  return { state, failure: { property: name, sentence: describeStuck(goal, monitorState, reason) }, describe };
+  return {
+    state,
+    failure: { property: name, sentence: describeStuck(goal, monitorState, reason) },
+    describe,
+    kind: "stuck",
+  };
 }
 
 function findNearest(search: Search, matches: (state: number) => boolean): number | undefined {
@@ -130,13 +151,8 @@ export interface BlockedState extends ViolationSite {
   readonly waits: NonNullable<TraceViolation["waits"]>;
 }
 
-/** The nearest states with a blocked node: one where blocking is forbidden, and one where `mayBlock` permits it. */
-interface BlockingResult {
-  readonly forbidden?: BlockedState | undefined;
-  readonly permitted?: BlockedState | undefined;
-}
-
-function checkBlocking(search: Search, monitors: Monitors, options: BlockingOptions): BlockingResult {
+/** Finds the nearest states with a blocked node: one where blocking is forbidden, and one where `mayBlock` permits it. */
+function checkBlocking(search: Search, monitors: Monitors, options: BlockingOptions): LivenessResult {
   const viewAt = createViewReader(search, monitors);
   const incoming = search.graph.incoming(search.table.size, MoveClass.progress, MoveClass.early);
   const canDecide = new Map(
@@ -160,7 +176,7 @@ function checkBlocking(search: Search, monitors: Monitors, options: BlockingOpti
       (excuse === 0 && first !== 0 ? findNearestQuiescent(search, isBlocked, blockedProcesses) : undefined) ?? first;
     return describeBlocking(search, viewAt(state), state, blockedIn(state));
   };
-  return { forbidden: findBlocked(0), permitted: excusedStates && findBlocked(1) };
+  return { site: findBlocked(0), permitted: excusedStates && findBlocked(1) };
 }
 
 /**

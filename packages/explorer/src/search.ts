@@ -136,8 +136,8 @@ export class Search {
     }
   }
 
-  /** Reconstructs the path to a violation, and returns its moves and the property that it violates. */
-  retrace({ state, move, failure }: ViolationSite): { moves: Move[]; failure: PropertyViolation } {
+  /** Reconstructs the path to a violation, and returns its moves, the property that it violates, and the vector of `state`. */
+  retrace({ state, move, failure }: ViolationSite): { moves: Move[]; failure: PropertyViolation; vector: StateVector } {
     const moves: Move[] = [];
     let vector = copyOf(this.table.read(0));
     for (const next of this.pathTo(state)) {
@@ -148,11 +148,12 @@ export class Search {
     if (!move)
       return {
         moves,
+        vector,
         failure: failure.property === neverSettles ? findStuckHandler(this.system, vector.words)! : failure,
       };
     // Under symmetry, this run may end in a permutation of the state in which the violation was seen, so node names can differ.
     const last = this.findViolatingMove(vector);
-    return { moves: [...moves, last.move], failure: last.failure };
+    return { moves: [...moves, last.move], failure: last.failure, vector };
   }
 
   private pathTo(state: number): number[] {

@@ -10,11 +10,13 @@ import {
   type Cluster,
   type Executor,
   playback,
+  type RunOptions,
   type StepRequest,
   type StepResult,
   stepsAfterStarts,
   type Violation,
 } from "@workbook/harness";
+import { showStuckRun } from "@workbook/simulator/internal";
 import { describeGrowth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
 import { formatCount } from "./numbers.ts";
@@ -30,7 +32,7 @@ const clockStalls = { rounds: 2_500, defaultMs: 60_000 };
 const traceLimits = { steps: 4_000, logRecords: 200_000, beginning: 400 };
 /** Reading a node's fields re-executes its history, so a trace has them only for histories up to this length. */
 const maxHistoryWithFields = 100;
-/** How many steps of a failed recovery are shown. */
+/** How many steps of a failed recovery are shown, unless its repeating part ends elsewhere. */
 const recoveryStepsShown = 12;
 
 /** A search that stopped at its bound, and what is needed to run its code. */
@@ -116,7 +118,6 @@ class RandomTester {
   /** Replays a failed run to get its trace. */
   async buildViolation(run: LongRun): Promise<Violation> {
     const { cluster, spec, executor } = this.search;
-    const choices = run.walk.choices.slice(0, countShownSteps(run));
     const liveRun = executor.begin();
     const step = async (request: StepRequest): Promise<StepResult> => {
       const { effects, failure } = await liveRun.step(request.node, request.input);
@@ -125,9 +126,7 @@ class RandomTester {
     };
     const steppingExecutor: Executor = { execute: (requests) => Promise.all(requests.map(step)) };
     const options = { cluster, network: "multiset", crashCuts: spec.crashCuts, executor: steppingExecutor } as const;
-    const violation = { ...run.walk.checker.violation!, step: choices.length - 1 };
-    const trace = await playback(options, choices, violation).finally(() => liveRun.close());
-    return { ...run.walk.checker.violation!, choices, steps: stepsAfterStarts(choices), trace };
+    return showRun(options, run).finally(() => liveRun.close());
   }
 
   private async run(plan: RunPlan): Promise<LongRun> {
@@ -143,6 +142,17 @@ class RandomTester {
     if (this.runs % 25 === 0 || plan.rounds > shortRuns.rounds) await platform().turn();
     return run;
   }
+}
+
+async function showRun(options: RunOptions, run: LongRun): Promise<Violation> {
+  const { walk, stuckAt } = run;
+  const failure = walk.checker.violation!;
+  const usualLength = countShownSteps(run);
+  if (stuckAt !== undefined && usualLength === countFailureSteps(run))
+    return showStuckRun(options, { choices: walk.choices, calmFrom: stuckAt, usualLength, failure });
+  const choices = walk.choices.slice(0, usualLength);
+  const trace = await playback(options, choices, { ...failure, step: choices.length - 1 });
+  return { property: failure.property, sentence: failure.sentence, choices, steps: stepsAfterStarts(choices), trace };
 }
 
 /** For each number in the code that may limit retries, the timeouts needed to exceed it. A retry may need two: call and backoff. */

@@ -178,7 +178,7 @@ export class LongRun {
   private checkGoal(goal: Goal): PropertyFailure | undefined {
     const state = this.walk.checker.stateOf(goal.monitor);
     if (goal.reached(state)) return undefined;
-    return { property: goal.name, sentence: describeStuck(goal, state, this.reason) };
+    return { property: goal.name, sentence: describeStuck(goal, state, this.reason), kind: "stuck" };
   }
 
   private checkNonBlocking(): PropertyFailure | undefined {
@@ -190,7 +190,7 @@ export class LongRun {
       return up && !decision && (deciders?.includes(id) ?? true) && (nonBlocking === "all" || crashes === 0);
     });
     const sentence = `${node?.id} is blocked, and never decides: ${this.reason}`;
-    return node && { property: "non-blocking", sentence };
+    return node && { property: "non-blocking", sentence, kind: "stuck" };
   }
 }
 

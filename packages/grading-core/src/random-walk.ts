@@ -2,7 +2,15 @@
  * A random walk through the state space that a search would explore: the same choices, under the same fault budgets. The nodes stay alive
  * between steps, so a walk can be far longer than any run of a search.
  */
-import { type Choice, type Cluster, type Faults, isCrashPoint, type LiveRun, prefixOf } from "@workbook/harness";
+import {
+  type Choice,
+  type Cluster,
+  type Faults,
+  isCrashPoint,
+  type LiveRun,
+  prefixOf,
+  type TraceViolation,
+} from "@workbook/harness";
 import { ClusterModel, choicesOf, FaultBudgets, givesTurn, locateChoice, makeChoice } from "@workbook/harness/internal";
 import type { PropertyChecker } from "@workbook/simulator/internal";
 
@@ -10,6 +18,7 @@ import type { PropertyChecker } from "@workbook/simulator/internal";
 export interface PropertyFailure {
   readonly property: string;
   readonly sentence: string;
+  readonly kind?: TraceViolation["kind"];
 }
 
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */

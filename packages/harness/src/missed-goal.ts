@@ -3,7 +3,7 @@ import type { NodeId } from "./plain.ts";
 import { type ClusterView, clusterMonitor, type Goal, neverReached } from "./property.ts";
 import type { Trace, TraceStep, TraceViolation } from "./trace.ts";
 
-/** Why a run stays stuck. Diagrams recognize a liveness failure by this text, because a trace doesn't store the kind of its property. */
+/** Why a run stays stuck. */
 export const stuckBecause = {
   quiet: "no message is in flight and no timer is running",
   idle: "the messages and timers that remain change nothing",
@@ -13,6 +13,7 @@ export const stuckBecause = {
   late: (ms: number) => `the checker waited ${ms.toLocaleString("en-US")} ms after the last fault`,
 } as const;
 
+/** Recognizes a liveness failure in a trace or a token that is older than the violation's `kind`. */
 const stuckEnding =
   /: (no message is in flight|the messages and timers that remain|after [^,]+, (the same steps can|no schedule changes)|the checker waited)[^:]*$/;
 
@@ -49,7 +50,9 @@ function neverHappens(goal: string): string {
 export function classifyMiss({
   property,
   sentence,
-}: Pick<TraceViolation, "property" | "sentence">): "stuck" | "unreached" | undefined {
+  kind,
+}: Pick<TraceViolation, "property" | "sentence" | "kind">): TraceViolation["kind"] {
+  if (kind) return kind;
   if (sentence.startsWith(describeUnreached(property)) || sentence === endsWithout(property)) return "unreached";
   const isStoredByEarlierRelease = [neverReached(property), `${property} never comes`].some((start) =>
     sentence.startsWith(start),

@@ -20,7 +20,7 @@ export interface Violation {
   readonly sentence: string;
   /** The adversary's choices, starts included. */
   readonly choices: readonly Choice[];
-  /** The number of choices after the plain starts at the beginning, which every run has. */
+  /** The number of choices after the plain starts at the beginning. Of a liveness failure, only the stem counts, and not what follows it. */
   readonly steps: number;
   readonly trace: Trace;
 }

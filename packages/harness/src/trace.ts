@@ -132,6 +132,8 @@ export const violationSchema = z.object({
   waits: z.array(z.object({ node: nodeId, for: z.string() })).optional(),
   /** How a goal was missed: the run is `stuck` without it, or no run reaches it (`unreached`). Absent for other violations, and in older traces. */
   kind: z.enum(["stuck", "unreached"]).optional(),
+  /** The index of the step that loses a goal, if the run goes on to show what follows. The steps up to it are the run's stem. */
+  stuckAt: z.number().int().nonnegative().optional(),
   /** The index of the first step of one turn of a loop that can repeat forever. The turn runs to the last step. */
   loopFrom: z.number().int().nonnegative().optional(),
 });

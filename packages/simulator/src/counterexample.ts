@@ -2,12 +2,13 @@
  * Turns a failing seed into a short counterexample that can be replayed anywhere. Shrinking is delta debugging (Zeller and Hildebrandt's
  * ddmin): remove moves for as long as the rest still fails in the same way.
  */
-import { type Cluster, playback, Run, stepsAfterStarts } from "@workbook/harness";
+import { type Cluster, playback, Run, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
 import { nameWaitingNodes, type RunToJudge, type RunVerdict } from "@workbook/harness/internal";
 import { isPlainStart, type ScriptedMove } from "./move.ts";
 import type { PropertyFailure } from "./property-checker.ts";
 import { type Recording, type SeedResult, SeedRunner } from "./seed-runner.ts";
 import { completeConfig, type SampledViolation, type SimulateOptions } from "./simulation.ts";
+import { showStuckRun } from "./stuck-run.ts";
 
 /** The default event budget for shrinking one failure. */
 const defaultShrinkingEvents = 3_000_000;
@@ -68,21 +69,29 @@ async function shrinkRecording(
 async function replayViolation(
   cluster: Cluster,
   options: SimulateOptions,
-  { moves, healingStart, result }: Recording,
+  shrunk: Recording,
   original: Recording,
 ): Promise<SampledViolation | undefined> {
-  const { property } = result.violation!;
-  const end = result.failedAtEnd ? healingStart + maxShownMoves : moves.length;
-  const choices = moves.slice(0, end > maxMoves ? maxShownMoves : end).map(({ choice }) => choice);
   try {
-    const playbackTrace = await playback(runOptions(cluster, options), choices);
-    const sentence = nameWaitingNodes(property, result.violation!.sentence, playbackTrace);
-    const trace = { ...playbackTrace, violation: { property, sentence, step: Math.max(0, choices.length - 1) } };
     const foundSteps = stepsAfterStarts(original.moves.map(({ choice }) => choice));
-    return { property, sentence, choices, steps: stepsAfterStarts(choices), trace, seed: result.seed, foundSteps };
+    return { ...(await showRecording(runOptions(cluster, options), shrunk)), seed: shrunk.result.seed, foundSteps };
   } catch {
     return undefined;
   }
+}
+
+async function showRecording(options: RunOptions, { moves, healingStart, result }: Recording): Promise<Violation> {
+  const failure = result.violation!;
+  const allChoices = moves.map(({ choice }) => choice);
+  const end = result.failedAtEnd ? healingStart + maxShownMoves : moves.length;
+  if (result.failedAtEnd && end <= maxMoves)
+    return showStuckRun(options, { choices: allChoices, calmFrom: healingStart, usualLength: end, failure });
+  const choices = allChoices.slice(0, end > maxMoves ? maxShownMoves : end);
+  const trace = await playback(options, choices);
+  const { property, kind } = failure;
+  const sentence = nameWaitingNodes(property, failure.sentence, trace);
+  const violation = { property, sentence, step: Math.max(0, choices.length - 1), ...(kind && { kind }) };
+  return { property, sentence, choices, steps: stepsAfterStarts(choices), trace: { ...trace, violation } };
 }
 
 /** The violation for two runs of one seed that differ. It has no run to show, because the next one could differ again. */
@@ -125,9 +134,9 @@ export async function judgeSimulatedRun(
   const seed = choices.find((choice) => choice.kind === "start")?.seed ?? 0;
   const { result } = await new SeedRunner(cluster, options).replay(seed, moves, judgesEnd);
   if (result.violation) {
-    const { property } = result.violation;
+    const { property, kind } = result.violation;
     const sentence = nameWaitingNodes(property, result.violation.sentence, run.trace());
-    return { property, sentence, step: Math.max(0, choices.length - 1) };
+    return { property, sentence, step: Math.max(0, choices.length - 1), ...(kind && { kind }) };
   }
   return choices.length === maxShownMoves ? undefined : "holds";
 }

@@ -1,10 +1,11 @@
 /** Runtime verification of one run: monitors fold the observed events, and properties are checked after every change or at the end. */
-import type { Always, Effect, Goal, Input, Monitor, NodeId, Observed } from "@workbook/harness";
+import type { Always, Effect, Goal, Input, Monitor, NodeId, Observed, TraceViolation } from "@workbook/harness";
 import { describeStuck, stuckBecause } from "@workbook/harness/internal";
 
 export interface PropertyFailure {
   readonly property: string;
   readonly sentence: string;
+  readonly kind?: TraceViolation["kind"];
   /** True if the failure needs a very large number of similar events, so that shrinking gains nothing. */
   readonly lengthy?: boolean;
 }
@@ -128,7 +129,7 @@ export class PropertyChecker {
   /** The violation of a goal that is not reached after all faults have healed. */
   describeMissedGoal(goal: Goal, ending: RunEnding, healingMs: number): PropertyFailure {
     const reason = ending === "quiet" ? stuckBecause.quiet : stuckBecause.late(healingMs);
-    return { property: goal.name, sentence: describeStuck(goal, this.stateOf(goal.monitor), reason) };
+    return { property: goal.name, sentence: describeStuck(goal, this.stateOf(goal.monitor), reason), kind: "stuck" };
   }
 
   stateOf(monitor: Goal["monitor"]): unknown {

@@ -1,4 +1,4 @@
-/** Internal: the per-step hash in a token, which shows where a replay diverges from the recorded run. */
+/** Internal: the per-step hash in a token, which shows where a replay diverges from the recorded run, and a token's stem. */
 import { canonical, type Plain, type TraceStep } from "@workbook/harness";
 import type { Token } from "./index.ts";
 
@@ -26,4 +26,17 @@ export function departureFrom(
   if (/^[0-9a-f]*$/.test(hash)) return undefined;
   const currentHash = hashOfSteps(steps);
   return steps.findIndex((_, index) => !hash.startsWith(currentHash.slice(0, 2 * index + 2)));
+}
+
+/** The token of a run's stem: a liveness counterexample without the steps that only show what follows. Other runs stay as they are. */
+export function cutToStem(token: Token): Token {
+  if (token.violation?.stuckAt === undefined) return token;
+  const { stuckAt, loopFrom: _, ...violation } = token.violation;
+  const choices = token.choices.slice(0, stuckAt + 1);
+  return {
+    ...token,
+    choices,
+    hash: token.hash.slice(0, 2 * choices.length),
+    violation: { ...violation, step: stuckAt },
+  };
 }

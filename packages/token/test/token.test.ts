@@ -1,4 +1,5 @@
 import { decodeToken, encodeToken, type Token } from "@workbook/token";
+import { cutToStem } from "@workbook/token/internal";
 import { describe, expect, it } from "vitest";
 
 const token: Token = {
@@ -26,6 +27,14 @@ describe("a token", () => {
   it.each([0, 1, 2, 3])("of any length is read back: %i letters more", (more) => {
     const longer = { ...token, hash: "x".repeat(more) };
     expect(decodeToken(encodeToken(longer))).toEqual(longer);
+  });
+
+  it("is cut to its stem if it goes on to show a loop, and otherwise stays as it is", () => {
+    const violation = { property: "an answer", sentence: "nobody answers", step: 1 };
+    const lasso = { ...token, hash: "GGHHIIJJ", violation: { ...violation, step: 3, stuckAt: 1, loopFrom: 2 } };
+    const stem = { ...token, hash: "GGHH", choices: token.choices.slice(0, 2), violation };
+    expect(cutToStem(decodeToken(encodeToken(lasso)))).toEqual(stem);
+    expect(cutToStem(token)).toEqual(token);
   });
 
   it("is one word that a shell, a mail and an address leave alone", () => {

@@ -112,10 +112,10 @@ export function failureSignature(record: RequirementRecord, isLoadFailure = fals
   const { exercise, id: requirement, message, run } = record;
   if (!run)
     return [exercise, isLoadFailure ? "load failure" : `requirement ${requirement}`, ...findThrown(message)].join("\n");
-  const { property = "", id = property } = run.violation ?? {};
+  const { property = "", id = property, stuckAt = Infinity } = run.violation ?? {};
   const details = breaksRule(run)
     ? [...run.steps.slice(-1).map((step) => stepShape(step, run)), ...findThrown(message)]
-    : run.steps.map((step) => stepShape(step, run));
+    : run.steps.slice(0, stuckAt + 1).map((step) => stepShape(step, run));
   return [exercise, toOriginalWording(id), ...details].join("\n");
 }
 

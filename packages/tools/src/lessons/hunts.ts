@@ -21,7 +21,7 @@ import type { RecordedRun } from "@workbook/grading-core";
 import type { Choice, Faults } from "@workbook/harness";
 import { budgetsOf } from "@workbook/harness/internal";
 import { decodeToken, encodeToken } from "@workbook/token";
-import { hashOfSteps } from "@workbook/token/internal";
+import { cutToStem, hashOfSteps } from "@workbook/token/internal";
 import { version } from "@workbook/workbook";
 import { toResult } from "../cli/tally.ts";
 import { Grades } from "./grades.ts";
@@ -174,9 +174,9 @@ class HuntPlayer {
     return { ...hunt, run };
   }
 
-  /** The hunt for the violation in a run. If the run violates another property earlier, it ends there. */
+  /** The hunt for the violation in a run's stem. If the run violates another property earlier, it ends there. */
   async toHunt(run: string): Promise<KeptHunt> {
-    const token = decodeToken(run);
+    const token = cutToStem(decodeToken(run));
     const { violation, ...bareToken } = token;
     const { faults } = await this.code.judge(token);
     const { verdict } = await this.code.judge(bareToken);

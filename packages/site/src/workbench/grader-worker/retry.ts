@@ -3,7 +3,8 @@ import { Position } from "@workbook/adversary";
 import { boardWith, type PlayedCode, playRun } from "@workbook/adversary/play";
 import { type Choice, canonical, type Faults, none, type Plain, stepsAfterStarts } from "@workbook/harness";
 import { budgetsOf, isProgress } from "@workbook/harness/internal";
-import { decodeToken, type Token } from "@workbook/token";
+import { decodeToken, encodeToken, type Token } from "@workbook/token";
+import { cutToStem } from "@workbook/token/internal";
 import type { ReplayedRun, ReplayRequest } from "../messages.ts";
 import { identifyMessages, type Schedule } from "../schedules.ts";
 
@@ -12,8 +13,10 @@ const maxAddedSteps = 12;
 /** Crashed nodes may come back. */
 const repairs: Faults = { ...none, restarts: Number.POSITIVE_INFINITY };
 
-export async function retrySchedule(code: PlayedCode, request: ReplayRequest & Schedule): Promise<ReplayedRun> {
-  const token = decodeToken(request.token);
+export async function retrySchedule(code: PlayedCode, original: ReplayRequest & Schedule): Promise<ReplayedRun> {
+  // Correct code leaves the loop that follows the stem, which is no departure from the schedule.
+  const token = cutToStem(decodeToken(original.token));
+  const request = { ...original, token: encodeToken(token) };
   const played = await playRun(code, request);
   const retried = { ...played, departsAt: findDeparture(played, token, request.messages), addedSteps: 0 };
   const added = played.holds ? await continueRun(code, token, played.choices) : [];

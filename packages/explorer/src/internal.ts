@@ -1,0 +1,2 @@
+/** Internal: what other packages of the workbook need beyond the public API. */
+export { exploreWithoutGoals } from "./explore.ts";

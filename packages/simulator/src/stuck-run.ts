@@ -1,0 +1,141 @@
+/**
+ * Chooses how much to show of a random run that missed a goal. After its last fault, such a run may go on for thousands of steps, of which
+ * a reader needs one turn of the part that repeats.
+ */
+import {
+  type Choice,
+  type Executor,
+  envelopeKey,
+  type NodeId,
+  Run,
+  type RunOptions,
+  type StepResult,
+  stepsAfterStarts,
+  type Trace,
+  type TraceViolation,
+  type Violation,
+} from "@workbook/harness";
+import { nameWaitingNodes } from "@workbook/harness/internal";
+
+/** How many steps after the last fault are searched for the part that repeats. */
+const maxCalmSteps = 200;
+
+/** A run that ends without its goal. */
+export interface StuckRun {
+  readonly choices: readonly Choice[];
+  /** The number of choices before faults stop. */
+  readonly calmFrom: number;
+  /** The number of choices to show, unless the repeating part ends elsewhere. */
+  readonly usualLength: number;
+  readonly failure: Pick<TraceViolation, "property" | "sentence" | "kind">;
+}
+
+/** The cluster between two steps. */
+interface Snapshot {
+  /** Equal for equal states, apart from the time. It's `undefined` if a node's state can't be inspected. */
+  readonly key: string | undefined;
+  /** The messages in flight and the running timers. */
+  readonly pending: ReadonlySet<object>;
+}
+
+/** The steps after the last fault: what each one does, and the state before it. One more snapshot follows the last step. */
+interface CalmPhase {
+  readonly actions: readonly string[];
+  readonly snapshots: readonly Snapshot[];
+}
+
+/** Plays a run back up to the end of its first loop, or else until every action that recurs has been shown once. */
+export async function showStuckRun(options: RunOptions, stuckRun: StuckRun): Promise<Violation> {
+  const { calmFrom, usualLength, failure } = stuckRun;
+  const { trace: wholeTrace, ...phase } = await playCalmPhase(options, stuckRun);
+  const loop = findLoop(phase);
+  const length = loop ? calmFrom + loop.end : Math.max(usualLength, calmFrom + findEndOfFirstTurn(phase.actions));
+  const stemLength = Math.min(usualLength, loop ? calmFrom + loop.start : length);
+  const choices = stuckRun.choices.slice(0, length);
+  const messages = wholeTrace.messages.filter(({ sentAt }) => sentAt < length);
+  const trace = { ...wholeTrace, steps: wholeTrace.steps.slice(0, length), messages };
+  const { property, kind } = failure;
+  const sentence = nameWaitingNodes(property, failure.sentence, trace);
+  const violation = {
+    property,
+    sentence,
+    step: Math.max(0, choices.length - 1),
+    ...(kind && { kind }),
+    ...(stemLength < choices.length && { stuckAt: Math.max(0, stemLength - 1) }),
+    ...(loop && { loopFrom: calmFrom + loop.start }),
+  };
+  const steps = stepsAfterStarts(choices.slice(0, stemLength));
+  return { property, sentence, choices, steps, trace: { ...trace, violation } };
+}
+
+async function playCalmPhase(
+  options: RunOptions,
+  { choices, calmFrom }: StuckRun,
+): Promise<CalmPhase & { readonly trace: Trace }> {
+  const lastResults = new Map<NodeId, StepResult>();
+  const execute: Executor["execute"] = async (requests) => {
+    const results = await options.executor.execute(requests);
+    for (const [index, { node }] of requests.entries()) lastResults.set(node, results[index]!);
+    return results;
+  };
+  const run = new Run({ ...options, executor: { execute } });
+  for (const choice of choices.slice(0, calmFrom)) await run.perform(choice);
+  const actions: string[] = [];
+  const snapshots = [takeSnapshot(run, lastResults)];
+  for (const choice of choices.slice(calmFrom, calmFrom + maxCalmSteps)) {
+    actions.push(describeAction(choice, run));
+    await run.perform(choice);
+    snapshots.push(takeSnapshot(run, lastResults));
+  }
+  return { actions, snapshots, trace: run.trace() };
+}
+
+/** What a choice does, without the values that may differ from turn to turn. */
+function describeAction(choice: Choice, { flight }: Run): string {
+  if (!("message" in choice))
+    return [choice.kind, "node" in choice && choice.node, "name" in choice && choice.name].join();
+  const { from, to, body } = flight.find(choice.message);
+  return [choice.kind, from, to, body !== null && typeof body === "object" && "type" in body && body["type"]].join();
+}
+
+function takeSnapshot({ model, flight }: Run, lastResults: ReadonlyMap<NodeId, StepResult>): Snapshot {
+  const messages = [...flight.all()];
+  const states = model.nodes.map(({ id, status, identity }) => {
+    const memory = status === "up" || status === "paused" ? describeMemory(lastResults.get(id)!) : "";
+    return memory === undefined ? undefined : [identity, memory];
+  });
+  const envelopes = messages.map(({ envelope }) => envelopeKey(envelope)).sort();
+  const timers = model.nodes.flatMap(({ local }) => local.timers);
+  const key = states.includes(undefined) ? undefined : JSON.stringify([states, envelopes]);
+  return { key, pending: new Set([...messages, ...timers]) };
+}
+
+/** Everything that decides what a node does next; `undefined` if that includes the time or something hidden. */
+function describeMemory(result: StepResult): string | undefined {
+  const { fields, readsClock, mergeable, waiting, draws } = { ...result, ...result.effective };
+  const state = mergeable ? fields : waiting;
+  return state === undefined || readsClock ? undefined : `${draws} ${state}`;
+}
+
+/**
+ * The first stretch of steps that returns to its state and is fair: it leaves no message or timer waiting, and the rest of the run does
+ * nothing that it doesn't.
+ */
+function findLoop({ actions, snapshots }: CalmPhase): { start: number; end: number } | undefined {
+  if (snapshots.at(-1)!.pending.size === 0) return undefined;
+  for (const [end, { key, pending }] of snapshots.entries()) {
+    if (key === undefined) continue;
+    const start = snapshots.slice(0, end).findLastIndex((earlier, at) => {
+      if (earlier.key !== key || [...earlier.pending].some((item) => pending.has(item))) return false;
+      const turn = new Set(actions.slice(at, end));
+      return actions.slice(end).every((action) => turn.has(action));
+    });
+    if (start >= 0) return { start, end };
+  }
+  return undefined;
+}
+
+/** The number of steps after which every action that recurs has been taken once. */
+function findEndOfFirstTurn(actions: readonly string[]): number {
+  return 1 + actions.findLastIndex((action, at) => actions.indexOf(action) === at && actions.includes(action, at + 1));
+}
