@@ -13,7 +13,15 @@ type Failure = Pick<RequirementRecord, "status" | "run">;
  * without a verdict. Within each kind, the shorter run comes first.
  */
 export function comparePlainness(one: Failure, other: Failure): number {
-  return rankKind(one) - rankKind(other) || (one.run?.steps.length ?? 0) - (other.run?.steps.length ?? 0);
+  return rankPlainness(one) - rankPlainness(other);
+}
+
+/** More events than any run has. */
+const kindWeight = 2 ** 32;
+
+/** A failure's place in that order, as a number that can be stored without its run. */
+export function rankPlainness(failure: Failure): number {
+  return rankKind(failure) * kindWeight + (failure.run?.steps.length ?? 0);
 }
 
 function rankKind({ status, run }: Failure): number {

@@ -69,17 +69,17 @@ export class GradeState {
   });
   /** The id of the failed requirement that the reader has chosen. */
   readonly selectedId = shallowRef<string>();
-  /** The requirements that don't pass: the current step's visible ones first, then those with the simplest runs, then in step order. */
+  /** The requirements that don't pass, as on the command line: the visible ones by step, then the hidden ones, and the plainest first. */
   readonly failures = computed(() => {
-    const inStepOrder = [...this.steps.value.flatMap(({ requirements }) => requirements), ...this.requirements.value];
-    const results = inStepOrder.flatMap(({ id }) => this.byId.get(id) ?? []);
-    const failures = [...new Set(results)].filter(({ record }) => record.status !== "passed");
-    const current = this.steps.value[this.currentStep.value]?.requirements.filter(
-      ({ visibility }) => visibility !== "hidden",
-    );
-    const rank = ({ record, isTimed }: RequirementResult) =>
-      (current?.some(({ id }) => id === record.id) ? 0 : 2) + Number(isTimed ?? false);
-    return failures.sort((one, other) => rank(one) - rank(other));
+    const { steps } = this.exercise;
+    const results = this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []);
+    const findStage = ({ record: { id, visibility } }: RequirementResult) =>
+      visibility === "hidden" ? steps.length : steps.findIndex(({ requirements }) => id in requirements);
+    const rank = ({ record, plainness = 0 }: RequirementResult) =>
+      record.status === "not-started" ? Number.MAX_SAFE_INTEGER : plainness;
+    return results
+      .filter(({ record }) => record.status !== "passed")
+      .sort((one, other) => findStage(one) - findStage(other) || rank(one) - rank(other));
   });
   /** The one failure that the page shows: the chosen one, or else one of the open step. During a grade, the first to arrive stays. */
   readonly failure = computed(() => {
@@ -159,7 +159,7 @@ export class GradeState {
       task: this.exerciseHash,
       files: Object.fromEntries(this.files.value),
       requirements: this.requirements.value,
-      judged: [...this.byId].map(([id, { record, isTimed }]) => [id, { record, isTimed }]),
+      judged: [...this.byId].map(([id, { record, isTimed, plainness }]) => [id, { record, isTimed, plainness }]),
       ended: this.stage.value === "ended",
       schedules: this.schedules,
     } satisfies StoredGrade);

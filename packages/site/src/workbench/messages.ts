@@ -143,8 +143,10 @@ export interface RequirementResult {
   readonly record: Omit<RequirementRecord, "run">;
   /** The counterexample. It isn't stored with a grade, because it can be replayed. */
   readonly run?: NarratedRun | undefined;
-  /** True if fuzzing found the run. Such runs mix many faults, so simpler ones are shown first. */
+  /** True if fuzzing found the run. Such runs mix many faults, so simpler ones are replayed first. */
   readonly isTimed?: boolean | undefined;
+  /** Of two failures, the one with the lower number is easier to understand. Grades that earlier versions stored don't have it. */
+  readonly plainness?: number | undefined;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for. */
 import { narrateRun } from "@workbook/diagram";
 import { cite, type Outline } from "@workbook/grading/citation";
+import { rankPlainness } from "@workbook/grading/plainest";
 import {
   createTestCases,
   judge,
@@ -89,7 +90,8 @@ async function gradeRequirement({ index, depth }: Extract<ToGrader, { kind: "gra
   const { run, ...record } = await judge(testCase, body, new AbortController().signal);
   const isTimed = run?.steps.some(({ choice }) => choice.at !== undefined);
   const hint = cite(outline, { ...record, run })?.hint ?? record.hint;
-  post({ kind: "graded", index, record: { ...record, hint }, run: run && narrateRun(run), isTimed });
+  const plainness = rankPlainness({ ...record, run });
+  post({ kind: "graded", index, record: { ...record, hint }, run: run && narrateRun(run), isTimed, plainness });
 }
 
 function post(message: FromGrader): void {

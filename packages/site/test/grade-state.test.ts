@@ -1,0 +1,54 @@
+/** Which of a grade's failures a lesson's page shows. */
+import { rankPlainness } from "@workbook/grading/plainest";
+import type { RequirementRecord } from "@workbook/grading-core";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { GradeState } from "../src/workbench/grade-state.ts";
+import type { WorkbenchExercise } from "../src/workbench/messages.ts";
+
+function failAfter(length: number, loopFrom?: number) {
+  const violation = { property: "a right total", sentence: "the total is wrong", loopFrom };
+  return { status: "failed", run: { steps: Array.from({ length }), violation } };
+}
+
+const outcomes = {
+  todo: { status: "not-started" },
+  livelock: failAfter(5, 3),
+  long: failAfter(30),
+  short: failAfter(20),
+  hidden: { ...failAfter(2), visibility: "hidden" },
+  later: failAfter(1),
+};
+const records = Object.entries(outcomes).map(
+  ([id, outcome]) => ({ id, title: id, points: 0, visibility: "public", ...outcome }) as RequirementRecord,
+);
+const steps = [
+  { requirements: { todo: 1, livelock: 1, long: 1, short: 1, hidden: 1 } },
+  { requirements: { later: 2 } },
+];
+const exercise = { steps, version: "1", given: {}, tests: [] } as unknown as WorkbenchExercise;
+
+beforeEach(() => {
+  const values = new Map<string, string>();
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => values.get(key) ?? null,
+    setItem: values.set.bind(values),
+  });
+  vi.stubGlobal("location", { port: "" });
+  vi.stubGlobal("document", { cookie: "" });
+  vi.stubGlobal("dispatchEvent", () => true);
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+it("shows the plainest failure of the open step, also after a reload", () => {
+  const graded = new GradeState("19", exercise);
+  graded.requirements.value = records;
+  graded.begin(new Map());
+  for (const record of records) graded.receive({ record, plainness: rankPlainness(record) });
+  graded.end("ended");
+  for (const state of [graded, new GradeState("19", exercise)]) {
+    state.viewStep(0);
+    expect(state.failure.value?.record.id).toBe("short");
+    const ids = state.failures.value.map(({ record }) => record.id);
+    expect(ids).toEqual(["short", "long", "livelock", "todo", "later", "hidden"]);
+  }
+});
