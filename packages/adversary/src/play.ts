@@ -166,7 +166,7 @@ async function extendRun(code: PlayedCode, token: Token, lostGoal: TraceViolatio
   }
   const choices = [...position.choices];
   const { trace } = await replayRun(code.bundle, { ...token, choices, hash: "" }, code.surroundings);
-  const sentence = lostGoal.sentence.replace("after this run", `after step ${stepsAfterStarts(token.choices)}`);
+  const sentence = lostGoal.sentence.replace("after this run", `after event ${stepsAfterStarts(token.choices)}`);
   return { ...trace, violation: { ...lostGoal, sentence, step: choices.length - 1 } };
 }
 

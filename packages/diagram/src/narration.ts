@@ -40,7 +40,7 @@ export function narrate(trace: Trace): NarratedRow[] {
 /** The complete narration: a numbered text per row, followed by the violation and the waiting nodes. */
 export function story(trace: Trace): string[] {
   const rows = narrate(trace).map(({ number, time, text }) => {
-    const name = number === undefined ? "Start" : `Step ${number}`;
+    const name = number === undefined ? "Start" : `Event ${number}`;
     return `${name}${time === undefined ? "" : `, at ${time}`}: ${text}`;
   });
   return [...rows, ...conclusion(trace)];

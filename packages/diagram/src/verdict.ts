@@ -31,14 +31,25 @@ export function isStuck(violation: TraceViolation): boolean {
 export function findStepsAtFault(trace: Trace): number[] {
   const { violation, steps } = trace;
   if (!violation || classifyViolation(violation) === "unreached") return [];
-  if (!isStuck(violation)) return [Math.min(violation.step, steps.length - 1)];
-  return findNodesAtFault(trace)
-    .map((node) => findLastHandler(trace, node))
-    .filter((step) => step >= 0);
+  return isStuck(violation) ? findHandlersAtFault(trace) : [Math.min(violation.step, steps.length - 1)];
+}
+
+/**
+ * The indexes of the steps whose code to cite: the last handler of each node at fault. A stuck node that has lost a message since may be
+ * waiting for it, so its handler isn't cited.
+ */
+export function findHandlersAtFault(trace: Trace): number[] {
+  const { steps, messages, violation } = trace;
+  return findNodesAtFault(trace).flatMap((node) => {
+    const handler = findLastHandler(trace, node);
+    const lost = new Set(steps.slice(handler + 1).flatMap((step) => step.lost));
+    const isStarved = isStuck(violation!) && messages.some(({ number, to }) => to === node && lost.has(number));
+    return handler < 0 || isStarved ? [] : [handler];
+  });
 }
 
 /** The index of the last step up to the violation in which a node ran its code, or -1. */
-export function findLastHandler({ steps, violation }: Trace, id: NodeId): number {
+function findLastHandler({ steps, violation }: Trace, id: NodeId): number {
   const end = violation?.step ?? steps.length;
   return steps.findLastIndex(
     ({ node, choice }, index) => node === id && index <= end && !passiveKinds.includes(choice.kind),

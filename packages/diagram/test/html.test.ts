@@ -64,7 +64,7 @@ describe("a page", () => {
     expect(items.map(({ text }) => text)).toEqual(story(trace));
     expect(narrateRun(trace).told.map(({ name }) => name)).toEqual([
       "Start",
-      ...Array.from({ length: 9 }, (_, step) => `Step ${step + 1} of 9`),
+      ...Array.from({ length: 9 }, (_, step) => `Event ${step + 1} of 9`),
     ]);
   });
 });
@@ -106,7 +106,7 @@ describe("beside the board, for each row, stand", () => {
   it("where the property is violated, and who waits for ever", async () => {
     const broken = async (run: () => Promise<Trace>) => narrateRun(await run()).told.flatMap(({ broken }) => broken);
     const { told } = narrateRun(await runs.splitDecision());
-    expect(told[9]!.broken).toEqual(["AC1 is violated here: agreement"]);
+    expect(told[9]!.broken).toEqual(["p1 committed, p2 aborted"]);
     expect(await broken(runs.splitDecision)).toHaveLength(1);
     expect(await broken(runs.blocked)).toContain("p1 waits for coordinator, which is down.");
   });

@@ -10,7 +10,7 @@ about("a run in words", () => {
     const sentences = await told(runs.splitDecision);
     expect(sentences.map((sentence) => sentence.split(":")[0])).toEqual([
       "Start",
-      ...Array.from({ length: 9 }, (_, index) => `Step ${index + 1}`),
+      ...Array.from({ length: 9 }, (_, index) => `Event ${index + 1}`),
       "AC1 (agreement) is violated",
     ]);
     expect(sentences.at(-1)).toBe("AC1 (agreement) is violated: p1 committed, p2 aborted.");
@@ -115,11 +115,11 @@ about("a run in words", () => {
       "night wakes up, replaces its log with “dawn”, and writes “egg n=1” to its log. night writes “egg n=2” to its log",
     ],
   ])("tells %s", async (_, run, row, sentence) => {
-    expect((await told(run))[row]).toBe(`Step ${row}: ${sentence}.`);
+    expect((await told(run))[row]).toBe(`Event ${row}: ${sentence}.`);
   });
 
   it("tells when a step happened, where virtual time was kept", async () => {
-    expect((await told(runs.timed))[2]).toMatch(/^Step 2, at 31 ms: The coordinator receives “vote yes” from p1/);
+    expect((await told(runs.timed))[2]).toMatch(/^Event 2, at 31 ms: The coordinator receives “vote yes” from p1/);
   });
 
   it("holds no control character", async () => {

@@ -109,7 +109,7 @@ describe("the widths of a diagram in text", () => {
 
     it("is told in words where lanes would stand too close", async () => {
       const text = toText(await runs.manyNodes(9));
-      expect(text).toContain("Step 1: p1 receives “prepare” from the coordinator");
+      expect(text).toContain("Event 1: p1 receives “prepare” from the coordinator");
       expect(text).not.toContain("│");
     });
 

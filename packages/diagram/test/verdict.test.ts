@@ -48,6 +48,13 @@ describe("a liveness failure", () => {
     expect(findStepsAtFault(await failWith({ sentence, step: 5 }))).toEqual([4]);
   });
 
+  it("doesn't mark the last step of a node that has lost a message since", async () => {
+    const trace = await failWith({ sentence: "coordinator never decides", step: 7, kind: "stuck" });
+    const drop = { choice: { kind: "drop", message: 0 }, effects: [], sent: [], lost: [0], printed: [] };
+    const starved = { ...trace, steps: [...trace.steps, drop] } as Trace;
+    expect([findNodesAtFault(starved), findStepsAtFault(starved)]).toEqual([["coordinator"], []]);
+  });
+
   it("marks the nodes that wait, and not the one that they wait for", async () => {
     const trace = await runs.blocked();
     expect(findNodesAtFault(trace)).toEqual(trace.violation!.waits!.map(({ node }) => node));

@@ -5,6 +5,7 @@ import {
   createLabel,
   createLaneGap,
   createLaneLine,
+  createLoopBracket,
   createMeasure,
   createMessageLine,
   createRowCaption,
@@ -19,7 +20,7 @@ import type { MessageChip, MoveAnchor } from "./future.ts";
 import { describeState, headHeight, shortenState } from "./lanes.ts";
 import { type Drawing, Motion, type Values } from "./motion.ts";
 import { MoveButtons } from "./move-buttons.ts";
-import { type Label, lowRow, originKey } from "./past.ts";
+import { type Label, listNotes, lowRow, originKey } from "./past.ts";
 import type { ArrowOnBoard, RowOnBoard } from "./run.ts";
 import { layOutScene, type NodeAt, type PlacedArrow, type Position, type Scene } from "./scene.ts";
 import { boardStyle } from "./style.ts";
@@ -35,12 +36,16 @@ export interface BoardOptions {
   readonly noteOf?: (node: NodeAt) => string | undefined;
   /** The available height. Default: the window's. With 0, the board is as tall as its run. */
   readonly height?: () => number;
+  /** True to put the captions beside the marks where there's no room for a column of them. */
+  readonly keepsCaptions?: boolean;
 }
 
 /** Renders a board into a host element. */
 export class RunBoard {
   /** The position of the "now" line, in pixels from the top. */
   now = 0;
+  /** The top of the last row above that line. */
+  rowTop = 0;
   private readonly host: HTMLElement;
   private readonly root: ShadowRoot;
   private readonly options: BoardOptions;
@@ -77,12 +82,16 @@ export class RunBoard {
     this.futureBackground = html("div", { class: "dawn" }, this.board);
     this.lineLayer = { into: svg("svg", { "aria-hidden": "true" }, this.board), now: () => this.nowY };
     this.labelLayer = svg("svg", { "aria-hidden": "true" }, this.board);
+    // The host's children lie over the first row.
+    html("slot", {}, this.board);
     this.heads = html("div", { class: "heads" }, this.board);
     this.timeLine = new TimeLine(this.board, (rows) => options.onTime?.(rows));
     this.dock = html("div", { class: "dock", role: "group", "aria-label": "Your move" }, this.root);
     this.liveRegion = html("div", { class: "live", "aria-live": "polite" }, this.root);
     this.observer = new ResizeObserver(() => {
-      if (this.position.run.lanes.length > 0 && Math.abs(host.clientWidth - this.width) > 1) this.draw();
+      if (this.position.run.lanes.length === 0 || Math.abs(host.clientWidth - this.width) <= 1) return;
+      this.draw();
+      this.scrollToMark();
     });
     this.observer.observe(host);
     // If no moves are on offer, clicking a row moves the line there.
@@ -102,7 +111,12 @@ export class RunBoard {
     this.draw();
     if (!hasMoved) return;
     this.liveRegion.textContent = this.describeCurrentRow();
-    const mark = position.run.rows[position.rows - 1]?.marks[0];
+    this.scrollToMark();
+  }
+
+  /** If the board is wider than its host, scrolls sideways to the node that acts. */
+  private scrollToMark(): void {
+    const mark = this.position.run.rows[this.position.rows - 1]?.marks[0];
     if (mark && this.scene?.width > this.width) this.host.scrollLeft = this.scene.laneX(mark.lane) - this.width / 2;
   }
 
@@ -129,9 +143,11 @@ export class RunBoard {
       height,
       measure: this.measure,
       noteOf: this.options.noteOf,
+      keepsCaptions: this.options.keepsCaptions,
     });
     this.scene = scene;
     this.now = scene.now;
+    this.rowTop = scene.tops[position.rows - 1] ?? 0;
     this.board.style.height = `${scene.height}px`;
     const isTooWide = scene.width > this.width;
     this.board.style.width = isTooWide ? `${scene.width}px` : "";
@@ -140,8 +156,8 @@ export class RunBoard {
     motion.put("now", { y: scene.now }, {}, () => ({ elements: [], draw: (values) => this.drawNow(values) }));
     for (const [lane, node] of scene.nodes.entries()) this.drawNode(node, lane);
     for (const [index, row] of run.rows.entries()) this.drawRow(row, index);
-    const { par = 0 } = position;
-    if (par >= run.rows.length) this.drawCaption({ caption: `${par} moves are enough`, isBroken: false }, par);
+    this.drawLoop();
+    this.drawPar();
     for (const arrow of scene.arrows) this.drawArrow(arrow);
     for (const label of scene.labels) this.drawLabel(label);
     for (const chip of scene.chips) this.drawChip(chip);
@@ -171,12 +187,10 @@ export class RunBoard {
     this.timeLine.element.style.transform = `translateY(${y! - 11}px)`;
   }
 
-  private drawNode(node: NodeAt, lane: number): void {
+  private drawHead(node: NodeAt, lane: number): void {
     const { scene, motion } = this;
-    const x = scene.laneX(lane);
-    const head = motion.put(`head ${node.node}`, { x }, {}, () => {
+    const head = motion.put(`head ${node.node}`, { x: scene.laneX(lane) }, {}, () => {
       const element = html("div", { class: "thing head" }, this.heads, node.title);
-      element.style.color = colourOf(lane);
       html("small", {}, element);
       return positionedDrawing(
         element,
@@ -189,10 +203,18 @@ export class RunBoard {
     element.classList.toggle("lower", scene.isStaggered && lane % 2 === 1);
     const note = this.options.noteOf?.(node);
     const state = element.lastElementChild!;
-    state.textContent =
-      note ?? (scene.narrow || scene.isCrowded ? shortenState(describeState(node)) : describeState(node));
-    const violatingRow = this.position.run.rows.slice(0, this.position.rows).find(({ isBroken }) => isBroken);
-    state.className = violatingRow?.marks.some((mark) => mark.lane === lane) ? "bad" : note ? "note" : "";
+    const { run, rows } = this.position;
+    const fault = run.rows.slice(0, rows).some(({ isBroken }) => isBroken) ? run.lanes[lane]!.fault : undefined;
+    const status = note ?? (scene.narrow || scene.isCrowded ? shortenState(describeState(node)) : describeState(node));
+    state.textContent = status || (fault ?? "");
+    state.className = fault ? "bad" : note ? "note" : "";
+    element.style.color = fault ? "var(--bad)" : colourOf(lane);
+  }
+
+  private drawNode(node: NodeAt, lane: number): void {
+    const { scene, motion } = this;
+    const x = scene.laneX(lane);
+    this.drawHead(node, lane);
     motion.put(`lane ${node.node}`, { x, bottom: scene.height }, {}, () =>
       createLaneLine(this.lineLayer, headHeight - 8),
     );
@@ -208,15 +230,28 @@ export class RunBoard {
     const { scene, motion } = this;
     this.drawCaption(row, index);
     if (index >= this.position.rows) return;
-    if (row.isBroken)
+    if (row.isAtFault)
       motion.put(`band ${index}`, this.extentOf(index), { h: 0 }, () => createViolationBand(this.lineLayer));
     for (const { lane, kind } of row.marks) {
-      const colour = row.isBroken ? "var(--bad)" : colourOf(lane);
+      const colour = row.isAtFault && this.position.run.lanes[lane]!.fault ? "var(--bad)" : colourOf(lane);
       const target = { ...scene.markAt(index, lane), r: 1 };
       motion.put(`mark ${index} ${lane} ${kind} ${colour}`, target, { r: 0 }, () =>
         createStepMark(this.labelLayer, kind, colour),
       );
     }
+  }
+
+  private drawLoop(): void {
+    const { tops, width } = this.scene;
+    const first = this.position.run.rows.findIndex(({ isInLoop }) => isInLoop);
+    if (first < 0) return;
+    const target = { x: width - 2, from: tops[first]! + 4, to: tops.at(-1)! - 6 };
+    this.motion.put("loop", target, {}, () => createLoopBracket(this.lineLayer.into));
+  }
+
+  private drawPar(): void {
+    const { run, par = 0 } = this.position;
+    if (par >= run.rows.length) this.drawCaption({ caption: `${par} moves are enough`, isBroken: false }, par);
   }
 
   /** The middle and the height of a row, which may lie beyond the end of the run. */
@@ -229,7 +264,7 @@ export class RunBoard {
   private drawCaption(row: Omit<RowOnBoard, "marks">, index: number): void {
     const { scene } = this;
     if (!scene.captions) return;
-    const key = `row ${index} ${row.caption} ${row.change}`;
+    const key = `row ${index} ${row.number} ${row.caption} ${listNotes(row)}`;
     const { y, h } = this.extentOf(index);
     const sprite = this.motion.put(key, { y }, {}, () => createRowCaption(this.board, row));
     const { style, classList } = sprite.elements[0] as HTMLElement;
@@ -237,7 +272,7 @@ export class RunBoard {
     style.height = `${h}px`;
     style.width = `${scene.laneX(0) - 22}px`;
     classList.toggle("later", !isPast);
-    classList.toggle("bad", isPast && row.isBroken);
+    classList.toggle("bad", isPast && row.isAtFault === true);
     classList.toggle("key", row.isKey === true);
     classList.toggle("low", scene.rowHeight < lowRow);
   }
@@ -257,9 +292,9 @@ export class RunBoard {
   private drawLabel(label: Label): void {
     const { row, side, lines, box } = label;
     const target = { x: side === 1 ? box.x : box.x + box.width, y: box.y };
-    const { isBroken } = this.position.run.rows[row]!;
-    const key = JSON.stringify(["label", row, label.slot, side, lines, isBroken]);
-    this.motion.put(key, target, {}, () => createLabel(this.labelLayer, label, isBroken));
+    const { isAtFault = false } = this.position.run.rows[row]!;
+    const key = JSON.stringify(["label", row, label.slot, side, lines, isAtFault]);
+    this.motion.put(key, target, {}, () => createLabel(this.labelLayer, label, isAtFault));
   }
 
   /** The current position of the message that a duplicate splits off from. */
@@ -322,6 +357,6 @@ export class RunBoard {
   private describeCurrentRow(): string {
     const row = this.position.run.rows[this.position.rows - 1];
     if (!row) return "Before the start";
-    return `${row.number === undefined ? "Start" : `Step ${row.number}`}: ${row.caption}`;
+    return `${row.number === undefined ? "Start" : `Event ${row.number}`}: ${row.caption}`;
   }
 }

@@ -3,7 +3,7 @@ import { distance, interpolate, pathData } from "../routes.ts";
 import type { Point } from "../sizes.ts";
 import { limitLength, type Measure } from "./measure.ts";
 import type { Drawing, Values } from "./motion.ts";
-import { type Label, lineHeight } from "./past.ts";
+import { type Label, lineHeight, listNotes } from "./past.ts";
 import type { RowOnBoard } from "./run.ts";
 
 type Attributes = Readonly<Record<string, string>>;
@@ -88,7 +88,15 @@ export function createLaneGap({ into }: LineLayer): Drawing {
   return fadingDrawing(gap, ({ x, from, to }) => gap.setAttribute("d", `M${x} ${from}V${to}`));
 }
 
-/** The background of the row in which a property is violated. */
+/** A bracket around one turn of a loop, with an arrowhead where the next turn would begin. */
+export function createLoopBracket(into: SVGElement): Drawing {
+  const bracket = svg("path", { class: "loop", fill: "none", stroke: "var(--ink)", "stroke-width": "2" }, into);
+  return fadingDrawing(bracket, ({ x, from, to }) =>
+    bracket.setAttribute("d", `M${x! - 12} ${to}H${x}V${from}h-12m5 -4l-5 4l5 4`),
+  );
+}
+
+/** The background of a row at fault. */
 export function createViolationBand({ into }: LineLayer): Drawing {
   const band = svg("rect", { width: "100%", fill: "var(--hurt)" }, into);
   into.prepend(band);
@@ -149,12 +157,12 @@ function splitAt(points: readonly Point[], y: number): [readonly Point[], readon
 }
 
 /** A label, aligned toward the point that it belongs to. Its background hides the lanes behind it. */
-export function createLabel(into: SVGElement, { lines, side, box }: Label, isBroken: boolean): Drawing {
+export function createLabel(into: SVGElement, { lines, side, box }: Label, isAtFault: boolean): Drawing {
   const group = svg("g", { "text-anchor": side === 1 ? "start" : "end" }, into);
   const d = `M0 -1h${side * box.width}v${box.height + 2}H0Z`;
-  svg("path", { d, fill: isBroken ? "var(--hurt)" : "var(--paper)" }, group);
-  for (const [index, { text, lane, isStep }] of lines.entries()) {
-    const attributes = { y: String(12 + index * lineHeight), fill: colourOf(lane), class: isStep ? "step" : "" };
+  svg("path", { d, fill: isAtFault ? "var(--hurt)" : "var(--paper)" }, group);
+  for (const [index, { text, lane, style = "" }] of lines.entries()) {
+    const attributes = { y: String(12 + index * lineHeight), fill: colourOf(lane), class: style };
     svg("text", attributes, group).textContent = text;
   }
   return fadingDrawing(group, ({ x, y }) => group.setAttribute("transform", `translate(${x} ${y})`));
@@ -180,14 +188,12 @@ export function createStepMark(into: SVGElement, kind: string, colour: string): 
 }
 
 /** A row's caption, with the fields that it changed. */
-export function createRowCaption(
-  into: ParentNode,
-  { number, caption, change }: Pick<RowOnBoard, "number" | "caption" | "change">,
-) {
+export function createRowCaption(into: ParentNode, row: Omit<RowOnBoard, "marks">): Drawing {
+  const { number, caption } = row;
   const element = html("div", { class: "thing row", title: caption }, into);
   const line = html("div", {}, element);
   html("b", {}, line, number === undefined ? "" : String(number));
   html("span", {}, line, limitLength(caption));
-  if (change) html("code", {}, element, change);
+  for (const note of listNotes(row)) html("code", {}, element, note);
   return positionedDrawing(element, ({ y }) => `translateY(calc(${y}px - 50%))`);
 }

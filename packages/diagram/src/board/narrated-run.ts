@@ -1,26 +1,36 @@
 /** A run's board, plus what the player shows beside it for each row: narration, code, effects and printed lines. It is plain data. */
 import type { Trace, TraceStep } from "@workbook/harness";
+import { describeChange } from "../changes.ts";
 import { labelOf } from "../labels.ts";
 import { layOut } from "../layout.ts";
-import { conclusion, narrate, violationCaption } from "../narration.ts";
+import { conclusion, narrate } from "../narration.ts";
 import { printable } from "../printable.ts";
+import { describeMisbehavior } from "../roles.ts";
 import type { Row } from "../rows.ts";
-import { type RunOnBoard, runOnBoard } from "./run.ts";
+import { findHandlersAtFault } from "../verdict.ts";
+import { listOwnChanges, type RunOnBoard, runOnBoard } from "./run.ts";
+import { recordTables, type TableHistory } from "./table-history.ts";
+
+type CodeLine = NonNullable<TraceStep["code"]>;
 
 /** What happens in one row. */
 export interface RowDetails {
-  /** The step and its time: `Step 2 of 9, 40 ms`. */
+  /** The event and its time: `Event 2 of 9, 40 ms`. */
   readonly name: string;
   /** The row's narration. */
   readonly text: string;
   /** The lanes of the nodes that took a step. */
   readonly lanes: readonly number[];
   /** The lines at which the steps entered the nodes' own code, if a replay found them. */
-  readonly code: readonly NonNullable<TraceStep["code"]>[];
+  readonly code: readonly CodeLine[];
+  /** In the row at which the run fails, what to show instead of `code`: the last handler of each node at fault, and its row's number. */
+  readonly cited?: readonly (CodeLine & { readonly number?: number })[];
+  /** What a step of a learner's node has changed, by path. */
+  readonly changes?: readonly string[];
   /** The effects in order, including timers and sleeps. */
   readonly effects: readonly string[];
   readonly printed: readonly string[];
-  /** The violated property, and the nodes that wait forever. */
+  /** The verdict, and the nodes that wait forever. */
   readonly broken: readonly string[];
 }
 
@@ -28,34 +38,55 @@ export interface RowDetails {
 export interface NarratedRun extends RunOnBoard {
   /** The details of each row. */
   readonly told: readonly RowDetails[];
+  /** The tables of the nodes that store something. */
+  readonly tables?: readonly TableHistory[];
+  /** A sentence for each node that misbehaves on purpose. */
+  readonly misbehavior?: readonly string[];
 }
 
 /** Builds the player's view model of a trace. */
 export function narrateRun(trace: Trace): NarratedRun {
   const { rows, violation } = layOut(trace);
-  const board = runOnBoard(trace);
   const texts = narrate(trace);
+  const changes = listOwnChanges(trace);
   const count = rows.at(-1)?.number ?? 0;
-  return {
-    ...board,
-    told: rows.map((row, index) => {
-      const steps = row.steps.map((step) => trace.steps[step]!);
-      const name = row.number === undefined ? "Start" : `Step ${row.number} of ${count}`;
-      return {
-        name: row.time === undefined ? name : `${name}, ${row.time}`,
-        text: texts[index]!.text,
-        lanes: activeLanes(row, trace),
-        code: steps.flatMap(({ code }) => code ?? []),
-        effects: steps.flatMap(({ node = "", effects }) =>
-          effects.map((effect) =>
-            steps.length > 1 ? `${printable(node)} ${describeEffect(effect)}` : describeEffect(effect),
-          ),
-        ),
-        printed: steps.flatMap(({ printed }) => printed ?? []),
-        broken: violation?.row === index ? [violationCaption(violation), ...conclusion(trace).slice(1)] : [],
-      };
-    }),
-  };
+  const told = rows.map((row, index): RowDetails => {
+    const steps = row.steps.map((step) => trace.steps[step]!);
+    const name = row.number === undefined ? "Start" : `Event ${row.number} of ${count}`;
+    const changeLines = row.number === undefined ? [] : changes[row.steps[0]!]!.changes.map(describeChange);
+    const details = {
+      name: row.time === undefined ? name : `${name}, ${row.time}`,
+      text: texts[index]!.text,
+      lanes: activeLanes(row, trace),
+      code: steps.flatMap(({ code }) => code ?? []),
+      ...(changeLines.length === 0 ? {} : { changes: changeLines }),
+      effects: listEffects(steps),
+      printed: steps.flatMap(({ printed }) => printed ?? []),
+    };
+    if (violation?.row !== index) return { ...details, broken: [] };
+    return { ...details, broken: [violation.sentence, ...conclusion(trace).slice(1)], cited: citeCode(trace, rows) };
+  });
+  return { ...runOnBoard(trace), told, tables: recordTables(trace, rows), misbehavior: describeMisbehavior(trace) };
+}
+
+/** Nodes of one class often end in the same handler, which is cited once. */
+function citeCode(trace: Trace, rows: readonly Row[]): NonNullable<RowDetails["cited"]> {
+  const lines = findHandlersAtFault(trace)
+    .sort((one, other) => other - one)
+    .flatMap((step) => {
+      const code = trace.steps[step]?.code;
+      const number = rows.find(({ steps }) => steps.includes(step))?.number;
+      return code ? [number === undefined ? code : { ...code, number }] : [];
+    });
+  return lines.filter(({ place }, index) => lines.findIndex((line) => line.place === place) === index);
+}
+
+function listEffects(steps: readonly TraceStep[]): string[] {
+  return steps.flatMap(({ node = "", effects }) =>
+    effects.map((effect) =>
+      steps.length > 1 ? `${printable(node)} ${describeEffect(effect)}` : describeEffect(effect),
+    ),
+  );
 }
 
 function activeLanes({ steps }: Row, { steps: traceSteps, nodes }: Trace): number[] {

@@ -10,17 +10,17 @@ import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
 
 export const lineHeight = 15;
 /** Rows lower than this don't show the fields that a step changed. */
-export const lowRow = 50;
+export const lowRow = 48;
 /** The right edge of the word "now" on its line. */
 export const nowWidth = 52;
 /** The distance from a point to its label: beside its mark, and behind its arrow's head. */
 const [besideMark, behindHead] = [16, 24];
 
-/** The label of a message, or of what a step does. It has the color of a lane. */
+/** The label of a message, or of what a step does, in the color of a lane. Or a row's caption, in ink. */
 interface Text {
   readonly text: string;
   readonly lane: number;
-  readonly isStep?: boolean;
+  readonly style?: "step" | "caption" | "note";
 }
 
 /** The lines of text at a mark, or at the cross of a lost message. */
@@ -47,6 +47,8 @@ export interface Past {
 export interface Grid extends Lanes {
   readonly rowHeight: number;
   readonly measure: Measure;
+  /** True if the captions have no column, and go beside the marks. */
+  readonly hasInlineCaptions: boolean;
 }
 
 interface Slot {
@@ -111,38 +113,32 @@ function approachOf({ sender, receiver }: ArrowOnBoard): Side {
   return sender > receiver ? 1 : -1;
 }
 
-function heightOfCaption({ caption, change, isKey }: RowOnBoard, grid: Grid): number {
+/** The lines under a row's caption. */
+export function listNotes({ change, storesNothing }: Omit<RowOnBoard, "marks">): string[] {
+  return storesNothing ? ["stores nothing"] : (change?.split("\n") ?? []);
+}
+
+function heightOfCaption(row: RowOnBoard, grid: Grid): number {
+  const { caption, isKey } = row;
   const { captions, left, rowHeight, measure } = grid;
   if (!captions) return rowHeight;
   const room = left - 40;
   const widthOf = (line: string) => measure(line, 13, isKey ? 650 : 400);
   // The browser may take one more line for a word that it has to split.
   const lines = [...wrapTo(caption, room, widthOf).lines, ...caption.split(" ").filter((word) => widthOf(word) > room)];
-  const changes = change && rowHeight >= lowRow ? wrapTo(change, room, ({ length }) => length * 7.3).lines : [];
+  const notes = rowHeight < lowRow ? [] : listNotes(row);
+  const changes = notes.flatMap((note) => wrapTo(note, room, ({ length }) => length * 7.3).lines);
   // The rest is room for the word "now", between two rows.
   return Math.max(rowHeight, (lines.length + changes.length) * (rowHeight < lowRow ? lineHeight : 16) + 16);
 }
 
 /** The marks without text share a slot. Each other mark has its own, and so has each message that the step loses. */
-function buildSlots(run: RunOnBoard, row: number, { laneX, gap, captions, width }: Grid): Slot[] {
-  const { rows, arrows } = run;
-  const ending = arrows.filter(({ end }) => end.kind !== "in flight" && end.row === row);
-  const marks = rows[row]!.marks.map(({ lane, label }): Slot => {
-    const arrow = ending.find(({ end }) => end.kind === "delivered" && end.lane === lane);
-    const slot = { owners: [lane], x: laneX(lane), texts: label ? [{ text: label, lane, isStep: true }] : [] };
-    if (!arrow) return slot;
-    const isRepeated = arrows.some(
-      (other) =>
-        other.sentIn === arrow.sentIn &&
-        other.end.kind === "delivered" &&
-        other.end.row < row &&
-        originKey(other) === originKey(arrow),
-    );
-    const message = { text: arrow.label + (isRepeated ? " again" : ""), lane: arrow.sender };
-    // The steeper the arrow, the sooner a sliding label loses touch with it. A step's label stays close to its mark.
-    const reach = Math.min(Math.abs(slot.x - laneX(arrow.sender)) / 2 / (row - arrow.sentIn), label ? 40 : width);
-    return { ...slot, texts: [message, ...slot.texts], approach: approachOf(arrow), reach };
-  });
+function buildSlots(run: RunOnBoard, row: number, grid: Grid): Slot[] {
+  const { laneX, gap, captions, width, hasInlineCaptions } = grid;
+  const ending = run.arrows.filter(({ end }) => end.kind !== "in flight" && end.row === row);
+  const marks = buildMarkSlots(run, row, ending, grid).map((slot) =>
+    hasInlineCaptions ? addCaption(run, row, slot) : slot,
+  );
   const lost = ending
     .filter(({ end }) => end.kind === "lost")
     .map((arrow): Slot => {
@@ -159,18 +155,56 @@ function buildSlots(run: RunOnBoard, row: number, { laneX, gap, captions, width 
   return [...labeled, ...(needsPlainSlot ? [{ owners, x: 0, texts: [] }] : []), ...lost, ...events];
 }
 
+function buildMarkSlots(run: RunOnBoard, row: number, ending: readonly ArrowOnBoard[], { laneX, width }: Grid): Slot[] {
+  return run.rows[row]!.marks.map(({ lane, label }): Slot => {
+    const arrow = ending.find(({ end }) => end.kind === "delivered" && end.lane === lane);
+    const texts: Text[] = label ? [{ text: label, lane, style: "step" }] : [];
+    const slot = { owners: [lane], x: laneX(lane), texts: texts };
+    if (!arrow) return slot;
+    const isRepeated = run.arrows.some(
+      (other) =>
+        other.sentIn === arrow.sentIn &&
+        other.end.kind === "delivered" &&
+        other.end.row < row &&
+        originKey(other) === originKey(arrow),
+    );
+    const message = { text: arrow.label + (isRepeated ? " again" : ""), lane: arrow.sender };
+    // The steeper the arrow, the sooner a sliding label loses touch with it. A step's label stays close to its mark.
+    const reach = Math.min(Math.abs(slot.x - laneX(arrow.sender)) / 2 / (row - arrow.sentIn), label ? 40 : width);
+    return { ...slot, texts: [message, ...slot.texts], approach: approachOf(arrow), reach };
+  });
+}
+
+/**
+ * Adds a row's number and caption to the texts at its mark. To save room, the number stands alone before texts that say what the caption
+ * would: a step's label, or the message of a step that only receives.
+ */
+function addCaption({ rows, arrows }: RunOnBoard, row: number, slot: Slot): Slot {
+  const { number, caption, isKey, storesNothing, marks } = rows[row]!;
+  if (number === undefined) return slot;
+  const prefix = `${isKey ? "•" : ""}${number}.`;
+  const { lane, kind, label } = marks[0]!;
+  const onlyReceives = kind === "arrival" && !arrows.some(({ sentIn }) => sentIn === row);
+  const texts: Text[] =
+    label || (onlyReceives && slot.texts.length > 0)
+      ? slot.texts.map((line, index) => (index === 0 ? { ...line, text: `${prefix} ${line.text}` } : line))
+      : [...slot.texts, { text: `${prefix} ${caption}`, lane: 0, style: "caption" }];
+  if (storesNothing) texts.push({ text: "stores nothing", lane, style: "note" });
+  return { ...slot, texts, reach: Math.min(slot.reach ?? 0, 40) };
+}
+
 /** An event of the network has no mark, so without captions it needs a text. A dropped message has its cross. */
 function describeEvent({ rows, arrows }: RunOnBoard, row: number, ending: readonly ArrowOnBoard[]): Text | undefined {
   const copy = arrows.find(({ copiedIn }) => copiedIn === row);
-  if (copy) return { text: `${copy.label} is duplicated`, lane: copy.sender, isStep: true };
+  if (copy) return { text: `${copy.label} is duplicated`, lane: copy.sender, style: "step" };
   const isDrop = ending.some(({ end }) => end.kind === "lost" && end.reason !== "cut off");
-  return isDrop ? undefined : { text: rows[row]!.caption, lane: 0, isStep: true };
+  return isDrop ? undefined : { text: rows[row]!.caption, lane: 0, style: "step" };
 }
 
 /** Gives each slot the height of its text, and shares out what is left of the row. */
 function stackSlots(slots: readonly Slot[], row: number, top: number, minHeight: number, grid: Grid): PlacedSlot[] {
   const wrappings = slots.map((slot) => wrapSlot(slot, grid));
-  const padding = slots.length > 1 || grid.rowHeight < 44 ? 20 : 28;
+  const padding = slots.length > 1 || grid.rowHeight < 44 || grid.hasInlineCaptions ? 20 : 28;
   const heights = wrappings.map((all) => Math.min(...all.map(({ lines }) => lines.length)) * lineHeight + padding);
   const extra = Math.max(0, minHeight - sum(heights)) / slots.length;
   return slots.map((slot, index) => {
@@ -186,7 +220,11 @@ function wrapSlot({ x, texts, approach = -1 }: Slot, { left, width, measure }: G
     // A wider label would force arrows into long detours.
     return [Math.max(200, width / 3), 140, 90].map((maxWidth) => {
       const limit = Math.min(room, maxWidth);
-      const parts = texts.map(({ text }) => wrapTo(text, limit, (line) => measure(line, 13)));
+      const parts = texts.map(({ text, style }) =>
+        wrapTo(text, limit, (line) =>
+          style === "caption" || style === "note" ? measure(line, 12, 400) : measure(line, 13),
+        ),
+      );
       const lines = parts.flatMap(({ lines }, index) => lines.map((text) => ({ ...texts[index]!, text })));
       const isSplit = parts.some(({ isSplit }) => isSplit);
       const widest = Math.max(0, ...parts.map(({ width }) => width));

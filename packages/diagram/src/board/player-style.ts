@@ -1,11 +1,32 @@
 /** The player's CSS. It is apart from the board's, so that a page with only a board doesn't load it. */
 import { baseStyle } from "./style.ts";
 
-/** The page limits the board's height with `--room`. */
+/** The page limits the height of the board and its tables with `--room`. */
 export const playerStyle = `${baseStyle}
 .player{container-type:inline-size}
 .frame{border:1px solid var(--line);border-radius:8px;overflow:clip;background:var(--paper)}
-.window{max-height:var(--room,min(70vh,680px));overflow:auto;overscroll-behavior:auto}
+.stage{display:flex;flex-direction:column;max-height:var(--room,min(70vh,680px))}
+.window{flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto}
+.unfold{position:absolute;left:0;top:60px;width:100%;min-height:34px;font-size:13px;color:var(--ink);background:var(--paper);border:solid var(--lane);border-width:1px 0;border-style:dashed;border-radius:0;outline-offset:-3px}
+.unfold:hover{background:var(--dawn)}
+.misbehavior{margin-bottom:6px;font-size:13px}
+.misbehavior:empty{display:none}
+.tables{position:relative;flex:none;display:flex;flex-wrap:wrap;gap:4px 12px;max-height:calc(var(--room,min(70vh,680px))*.38);padding:6px 10px;overflow:auto;border-top:1px solid var(--line);outline-offset:-3px}
+.tables:empty{display:none}
+table{align-self:start;border-collapse:collapse;font:11.5px/15px ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
+caption{text-align:left;font:12px/16px system-ui,"Noto Sans",sans-serif;color:var(--soft);border-bottom:2px solid var(--own);white-space:nowrap}
+caption b{color:var(--own)}
+.fresh caption{background:var(--dawn)}
+th+*,td+*{border-left:1px solid var(--line)}
+th,td{padding:0 5px;text-align:left;vertical-align:top;overflow-wrap:anywhere}
+th,td.none{font-weight:400;color:var(--soft)}
+td.changed{box-shadow:inset 0 0 0 1px var(--edge)}
+[data-longest]{display:grid}
+[data-longest]>span,[data-longest]::after{grid-area:1/1}
+[data-longest]::after{content:attr(data-longest);visibility:hidden}
+.legend{display:flex;flex-wrap:wrap;gap:2px 12px;margin-top:10px;font-size:12px;color:var(--soft)}
+.legend li{display:flex;align-items:center;gap:4px}
+.legend svg{flex:none;width:16px;height:16px}
 .beside{padding:10px 16px 16px;border-top:1px solid var(--line);overflow-wrap:anywhere}
 .acts{display:flex;gap:6px;align-items:center}
 button{min-width:40px;min-height:36px;padding:0 10px;font:inherit;font-weight:650;color:var(--on-now);background:var(--now);border:0;border-radius:8px;cursor:pointer}
@@ -20,7 +41,8 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .code{margin-top:10px;padding:6px 10px;background:var(--dawn);border-left:4px solid var(--now)}
 ol.effects{padding-left:20px}
 ul{list-style:none}
-ul.printed{font:13px/1.5 ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
+ul.changes{margin-top:6px;color:var(--soft)}
+ul.changes,ul.printed{font:13px/1.5 ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
 .node{margin-top:12px;padding-left:12px;border-left:3px solid var(--own)}
 .name{font-weight:650;color:var(--own)}
 .none{color:var(--soft)}
@@ -31,9 +53,10 @@ dd{margin:0;min-width:0}
 ol.log{list-style:none}
 details{margin-top:14px}
 summary{cursor:pointer;color:var(--soft)}
+@container (max-width:480px){.beside{padding:8px 12px 12px}.sentence{margin-top:6px;font-size:15px}}
 @container (min-width:900px){
 .frame{display:grid;grid-template-columns:minmax(0,1fr) 380px}
 .beside{max-height:var(--room,min(70vh,680px));overflow:auto;border-top:0;border-left:1px solid var(--line)}
 }
-@media print{.acts{display:none}.window,.beside{max-height:none}}
+@media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}
 `;

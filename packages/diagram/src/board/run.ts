@@ -1,15 +1,20 @@
 /** The board's view model of a run: lanes, captioned rows and messages. It is plain data, so that a page needs no model checker. */
 import type { NodeId, Trace } from "@workbook/harness";
+import { describeChange, listChanges, type StepChanges } from "../changes.ts";
 import { type Arrow, layOutForReader } from "../layout.ts";
 import { captionRow } from "../narration.ts";
+import { isProvided } from "../roles.ts";
 import type { MarkKind, PlacedMark, Row } from "../rows.ts";
 import { indexRun } from "../run-index.ts";
 import { buildSnapshots, type Snapshot } from "../snapshots.ts";
+import { findNodesAtFault, findStepsAtFault, isStuck } from "../verdict.ts";
 
 /** The lane of a node. */
 export interface LaneOnBoard {
   readonly node: NodeId;
   readonly title: string;
+  /** What is the matter with the node when the run fails, if anything. */
+  readonly fault?: "stuck" | "wrong";
   /** The states of the node, in order and without gaps. */
   readonly states: readonly Snapshot[];
   /** The ranges of rows in which it was down or paused. */
@@ -21,9 +26,16 @@ export interface RowOnBoard {
   readonly number?: number;
   /** Its gist in a sentence or two: `p1 votes yes.` */
   readonly caption: string;
-  /** The fields that the step has changed: `yes: 1 → 2`. */
+  /** What a step of a learner's node has changed, one path per line: `yes: 1 → 2`. */
   readonly change?: string;
+  /** True if a learner's node answers a request without storing anything. */
+  readonly storesNothing?: boolean;
+  /** True for the row at which the run fails. */
   readonly isBroken: boolean;
+  /** True for a row in red: the one that violates a safety property, or a stuck node's last. */
+  readonly isAtFault?: boolean;
+  /** True for the rows of one turn of a loop that can repeat forever. */
+  readonly isInLoop?: boolean;
   /** True for the steps of a long failing run that matter most: its faults, and what the violation depends on. */
   readonly isKey?: boolean;
   /** One mark per active lane: the most significant one of the step. */
@@ -58,12 +70,17 @@ export interface RunOnBoard {
 export function runOnBoard(trace: Trace): RunOnBoard {
   const layout = layOutForReader(trace);
   const run = indexRun(trace);
-  const states = trace.nodes.map((id) => buildSnapshots(trace, layout.rows, id));
+  const changes = listOwnChanges(trace);
+  const nodesAtFault = findNodesAtFault(trace);
+  const fault = trace.violation && isStuck(trace.violation) ? "stuck" : "wrong";
+  const stepsAtFault = findStepsAtFault(trace);
+  const { loopFrom = Number.POSITIVE_INFINITY } = trace.violation ?? {};
   return {
-    lanes: layout.lanes.map(({ node, title, idle }, lane) => ({
+    lanes: layout.lanes.map(({ node, title, idle }) => ({
       node,
       title,
-      states: states[lane]!,
+      ...(nodesAtFault.includes(node) ? { fault } : {}),
+      states: buildSnapshots(trace, layout.rows, node),
       gaps: idle.map(({ from, untilRow }) => ({
         from: from.row,
         ...(untilRow === undefined ? {} : { until: untilRow }),
@@ -72,23 +89,28 @@ export function runOnBoard(trace: Trace): RunOnBoard {
     rows: layout.rows.map((row, index) => ({
       ...(row.number === undefined ? {} : { number: row.number }),
       caption: captionRow(row, run),
-      ...describeChanges(row, index, states),
+      ...(row.number === undefined ? {} : summarizeChanges(changes[row.steps[0]!]!)),
       isBroken: layout.violation?.row === index,
+      ...(row.steps.some((step) => stepsAtFault.includes(step)) ? { isAtFault: true } : {}),
+      ...(row.steps[0]! >= loopFrom ? { isInLoop: true } : {}),
       ...(layout.keyRows?.has(index) ? { isKey: true } : {}),
-      marks: [...new Set(row.marks.map(({ lane }) => lane))].map((lane) => ({
-        lane,
-        ...summarizeMarks(
-          row.marks.filter((mark) => mark.lane === lane),
-          row,
-        ),
-      })),
+      marks: summarizeLanes(row),
     })),
-    arrows: layout.arrows.map(({ message, label, from, end, copiedInRow, again }) => ({
-      ...{ message, label, end, again, sender: from.lane, receiver: end.lane, sentIn: from.row },
-      key: [message, from.lane, end.lane, label, again ? end : ""].map((part) => JSON.stringify(part)).join(" "),
-      ...(copiedInRow === undefined ? {} : { copiedIn: copiedInRow }),
-    })),
+    arrows: layout.arrows.map(toArrowOnBoard),
   };
+}
+
+function toArrowOnBoard({ message, label, from, end, copiedInRow, again }: Arrow): ArrowOnBoard {
+  const key = [message, from.lane, end.lane, label, again ? end : ""].map((part) => JSON.stringify(part)).join(" ");
+  const arrow = { message, label, end, again, sender: from.lane, receiver: end.lane, sentIn: from.row, key };
+  return copiedInRow === undefined ? arrow : { ...arrow, copiedIn: copiedInRow };
+}
+
+function summarizeLanes(row: Row): RowOnBoard["marks"] {
+  return [...new Set(row.marks.map(({ lane }) => lane))].map((lane) => {
+    const marks = row.marks.filter((mark) => mark.lane === lane);
+    return { lane, ...summarizeMarks(marks, row) };
+  });
 }
 
 /** The kinds of marks that a board prefers to show, most significant first. */
@@ -110,22 +132,24 @@ function summarizeMarks(marks: readonly PlacedMark[], { number }: Row): Omit<Row
   return label === undefined ? { kind } : { kind, label };
 }
 
-/** The fields that a step changed, if their values are short. */
-function describeChanges(
-  row: Row,
-  index: number,
-  snapshots: readonly (readonly Snapshot[])[],
-): { readonly change?: string } {
-  const lanes = new Set(row.marks.map(({ lane }) => lane));
-  const changes = [...lanes].flatMap((lane) => {
-    const at = snapshots[lane]!.findIndex(({ fromRow }) => fromRow === index);
-    const before = snapshots[lane]![at - 1]?.fields ?? [];
-    return (snapshots[lane]![at]?.fields ?? []).flatMap(({ name, value, changed }) => {
-      const oldValue = before.find((field) => field.name === name)?.value;
-      return changed && oldValue !== undefined && oldValue !== "undefined" && oldValue.length + value.length < 24
-        ? [`${name}: ${oldValue} → ${value}`]
-        : [];
-    });
+/** What each step changed. A provided node's fields aren't the reader's concern, so its steps have no changes. */
+export function listOwnChanges(trace: Trace): StepChanges[] {
+  const ownNodes = trace.nodes.filter((node) => !isProvided(trace, node));
+  return listChanges(trace).map((changes, step) =>
+    ownNodes.includes(trace.steps[step]!.node ?? "") ? changes : { changes: [], storesNothing: false },
+  );
+}
+
+/** A row has room for a few short changes. The player lists all of them for the current row. */
+const maxChanges = 2;
+const maxChangeLength = 48;
+
+function summarizeChanges({ changes, storesNothing }: StepChanges): Pick<RowOnBoard, "change" | "storesNothing"> {
+  if (storesNothing) return { storesNothing };
+  const lines = changes.slice(0, maxChanges).map((change) => {
+    const line = describeChange(change);
+    return line.length <= maxChangeLength && !line.endsWith("…") ? line : `${change.path} changes`;
   });
-  return changes.length === 0 ? {} : { change: changes.slice(0, 2).join(", ") };
+  if (changes.length > maxChanges) lines.push(`and ${changes.length - maxChanges} more`);
+  return lines.length === 0 ? {} : { change: [...new Set(lines)].join("\n") };
 }

@@ -41,6 +41,7 @@ export interface Stage {
   readonly height: number;
   readonly measure: Measure;
   readonly noteOf?: ((node: NodeAt) => string | undefined) | undefined;
+  readonly keepsCaptions?: boolean | undefined;
 }
 
 /** An arrow with its points. A message in flight points to its chip. */
@@ -67,13 +68,8 @@ const chipsMargin = 16;
 
 export function layOutScene(position: Position, stage: Stage): Scene {
   const { run, rows: visibleRows, moves } = position;
-  const { measure } = stage;
   const nodes = run.lanes.map((lane) => nodeAt(lane, visibleRows));
-  const headings = nodes.map((node, lane) => ({
-    title: node.title,
-    states: [stage.noteOf?.(node) ?? describeState(node), ...run.lanes[lane]!.states.map(describeState)],
-  }));
-  const frame = { ...spreadLanes(headings, stage.width, measure), measure };
+  const frame = layOutFrame(run, nodes, stage);
   const messages = run.arrows.flatMap((arrow) => arrowAt(arrow, visibleRows));
   const isAutoHeight = stage.height === 0;
   const { narrow, chipStyle, looseChips } = createChips(messages.filter(isInFlight), moves, isAutoHeight, frame);
@@ -103,6 +99,17 @@ export function layOutScene(position: Position, stage: Stage): Scene {
   return { ...scene, arrows: routeArrows(messages, scene, past) };
 }
 
+/** The lanes, with room for every status that their nodes can have. */
+function layOutFrame({ lanes }: RunOnBoard, nodes: readonly NodeAt[], stage: Stage): Omit<Grid, "rowHeight"> {
+  const { measure, noteOf, keepsCaptions = false } = stage;
+  const headings = nodes.map((node, lane) => {
+    const { states, fault = "" } = lanes[lane]!;
+    return { title: node.title, states: [noteOf?.(node) ?? describeState(node), fault, ...states.map(describeState)] };
+  });
+  const spread = spreadLanes(headings, stage.width, measure);
+  return { ...spread, measure, hasInlineCaptions: keepsCaptions && !spread.captions };
+}
+
 /** The chips have buttons if there's room for them. */
 function createChips(
   inFlight: readonly ArrowOnBoard[],
@@ -124,7 +131,12 @@ function createChips(
 const runLayouts = new WeakMap<RunOnBoard, { key: string; past: Past; inFlightBottom: number }>();
 
 function layOutRun(run: RunOnBoard, grid: Grid) {
-  const key = [grid.width, grid.rowHeight, ...run.lanes.map((_, lane) => grid.laneX(lane))].join();
+  const key = [
+    grid.width,
+    grid.rowHeight,
+    grid.hasInlineCaptions,
+    ...run.lanes.map((_, lane) => grid.laneX(lane)),
+  ].join();
   const known = runLayouts.get(run);
   if (known?.key === key) return known;
   const past = layOutPast(run, grid);

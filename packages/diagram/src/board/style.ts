@@ -38,7 +38,7 @@ button{font:inherit;color:inherit;background:none;border:0;padding:0;cursor:poin
 .row span,.row code{overflow-wrap:anywhere}
 .row div{display:flex;gap:10px}
 .row b{flex:0 0 18px;text-align:right;font-weight:650}
-.row code{padding-left:28px;font:12px/16px ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
+.row code{color:var(--soft);padding-left:28px;font:12px/16px ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
 .row.low{line-height:15px}.row.low code{display:none}
 .row.later{color:var(--soft)}
 .row.key{font-weight:650}.row.key b::before{content:"•";position:absolute;left:1px}
@@ -68,7 +68,8 @@ button{font:inherit;color:inherit;background:none;border:0;padding:0;cursor:poin
 .press{animation:press .45s}
 @keyframes press{40%{transform:scale(.92);filter:brightness(.88)}}
 svg text{font:600 13px system-ui,"Noto Sans",sans-serif}
-.step{font-style:italic}
+.step,svg .note{font-style:italic}
+svg .caption,svg .note{font-size:12px;font-weight:400}
 .dash{stroke-dasharray:2 6;stroke-linecap:round}
 .menu{position:fixed;margin:0;padding:6px;max-width:min(340px,94vw);color:var(--ink);background:var(--card);border:1.5px solid var(--now);border-radius:10px;box-shadow:0 6px 24px #0003}
 .menu button{display:block;width:100%;padding:7px 10px;text-align:left;border-radius:6px}

@@ -34,7 +34,7 @@ const legend = computed(() => {
     offers("drop") && "✗ loses it.",
     offers("duplicate") && "×2 duplicates it.",
     moves.some(({ choice }) => "early" in choice) && "A clock fires a timer.",
-    moves.some(({ cuts }) => cuts.length > 0) && "⚡ crashes a node in the middle of that step.",
+    moves.some(({ cuts }) => cuts.length > 0) && "⚡ crashes a node in the middle of that event.",
   ].filter(Boolean);
 });
 
@@ -56,7 +56,7 @@ function draw(): void {
 }
 
 function withoutCode({ run }: PlayedRun): NarratedRun {
-  return { ...run, told: run.told.map((row) => ({ ...row, code: [] })) };
+  return { ...run, told: run.told.map((row) => ({ ...row, code: [], cited: [] })) };
 }
 
 function onMove(choice: Choice): void {

@@ -19,10 +19,11 @@ onMounted(() => {
   let cursor = 0;
   /** False while the cursor moves only because a new run is being shown. */
   let isDragged = false;
-  const onRow = ({ code }: RowDetails, rows: number) => {
+  const onRow = ({ code, cited }: RowDetails, rows: number) => {
     cursor = rows;
-    const [path = "", line] = code[0]?.place.split(":") ?? [];
-    const { number } = run?.rows[rows - 1] ?? {};
+    // With the verdict, the editor marks the handler of the node at fault, which may have run in an earlier row.
+    const [path = "", line] = (cited ?? code)[0]?.place.split(":") ?? [];
+    const number = cited ? cited[0]?.number : run?.rows[rows - 1]?.number;
     const note = number === undefined ? "start" : `event ${number}`;
     emit("line", line === undefined ? undefined : { path, line: Number(line), note });
     if (isDragged) void liveRun.selectRow(rows);

@@ -77,14 +77,14 @@ describe("the adversary's page", () => {
     // Two messages to each participant, and the answer to each.
     for (let step = 1; step <= 8; step++) {
       await page.keyboard.press("Enter");
-      await page.locator(`[role=slider][aria-valuetext^="Step ${step}:"]`).waitFor({ timeout: 0 });
+      await page.locator(`[role=slider][aria-valuetext^="Event ${step}:"]`).waitFor({ timeout: 0 });
     }
     await page.getByText("There are no moves left. Undo one and try something else.").waitFor({ timeout: 0 });
     expect(await time.evaluate((slider) => slider.matches(":focus"))).toBe(true);
     await page.keyboard.press("ArrowUp");
-    await page.locator('[role=slider][aria-valuetext^="Step 7:"]').waitFor({ timeout: 0 });
+    await page.locator('[role=slider][aria-valuetext^="Event 7:"]').waitFor({ timeout: 0 });
     await page.keyboard.press("End");
-    await page.locator('[role=slider][aria-valuetext^="Step 8:"]').waitFor({ timeout: 0 });
+    await page.locator('[role=slider][aria-valuetext^="Event 8:"]').waitFor({ timeout: 0 });
     await page.close();
   });
 

@@ -31,8 +31,8 @@ export function inspectPicture(svg: string, run: NarratedRun | undefined): strin
 export function inspectBoard(run: NarratedRun, width: number): string[] {
   document.body.innerHTML = `<div style="width:${width}px"></div>`;
   const host = document.querySelector("div")!;
-  let height = 0;
-  const board = new RunBoard(host, { height: () => height });
+  const options = { height: (): number => 0, keepsCaptions: true };
+  const board = new RunBoard(host, options);
   const inspect = (rows: number, moves: readonly Move[], where: string) => {
     board.show({ run, rows, moves });
     const drawing = host.shadowRoot!.querySelector(".board")!;
@@ -42,7 +42,7 @@ export function inspectBoard(run: NarratedRun, width: number): string[] {
   const defects = run.rows.flatMap((_, row) => inspect(row + 1, [], ""));
   const middle = Math.ceil(run.rows.length / 2);
   defects.push(...inspect(middle, inventMoves(run), " with moves"));
-  height = 700;
+  Object.assign(options, { height: () => 700, keepsCaptions: false });
   defects.push(...inspect(middle, inventMoves(run), " in a game"));
   board.close();
   return defects;

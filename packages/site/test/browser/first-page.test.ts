@@ -97,7 +97,7 @@ describe("the first page, before the reader acts", () => {
     context.on("request", (request) => files.add(findFile(request.url())));
     const page = await context.newPage();
     await page.goto(site.at("/"));
-    await page.locator('[role=slider][aria-valuetext^="Step 6:"]').waitFor({ timeout: 0 });
+    await page.locator('[role=slider][aria-valuetext^="Event 6:"]').waitFor({ timeout: 0 });
     await page.waitForLoadState("networkidle", { timeout: 0 });
     expect([...files].join()).toMatch(/worker/);
     const sizes = [...files].map((file) => (file ? gzipSync(readFileSync(file)).length : 0));

@@ -7,6 +7,7 @@ import { inProcessExecutor, macrotaskEnvironment, sourceOf, type Trace } from "@
 import { build } from "esbuild";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { countingRun } from "../../../diagram/test/support/counting-run.ts";
 import { launch } from "../../src/testing/launch-chromium.ts";
 import { hasty, hastyOptions } from "./hasty.ts";
 
@@ -40,7 +41,7 @@ async function open(run: Trace = trace, by: BrowserContext = reader): Promise<{ 
 }
 
 const where = (page: Page) => page.locator(".where").textContent();
-const last = () => `Step ${trace.steps.length - 3} of ${trace.steps.length - 3}`;
+const last = () => `Event ${trace.steps.length - 3} of ${trace.steps.length - 3}`;
 
 describe("the page of a run", () => {
   it("goes from step to step by keys and by buttons, and not beyond the ends", async () => {
@@ -51,10 +52,10 @@ describe("the page of a run", () => {
     await page.keyboard.press("ArrowLeft");
     expect(await where(page)).toBe("Start");
     await page.keyboard.press("ArrowRight");
-    await page.getByRole("button", { name: "Step forward" }).click();
-    expect(await where(page)).toMatch(/^Step 2 of/);
-    await page.getByRole("button", { name: "Step back" }).click();
-    expect(await where(page)).toMatch(/^Step 1 of/);
+    await page.getByRole("button", { name: "Next event" }).click();
+    expect(await where(page)).toMatch(/^Event 2 of/);
+    await page.getByRole("button", { name: "Previous event" }).click();
+    expect(await where(page)).toMatch(/^Event 1 of/);
     await page.keyboard.press("End");
     await page.keyboard.press("ArrowRight");
     expect(await where(page)).toBe(last());
@@ -69,10 +70,10 @@ describe("the page of a run", () => {
     await page.getByRole("button", { name: "Play" }).click();
     expect(await where(page)).toBe("Start");
     await page.clock.runFor(2000);
-    expect(await where(page)).toMatch(/^Step 1 of/);
+    expect(await where(page)).toMatch(/^Event 1 of/);
     await page.getByRole("button", { name: "Pause" }).click();
     await page.clock.runFor(10_000);
-    expect(await where(page)).toMatch(/^Step 1 of/);
+    expect(await where(page)).toMatch(/^Event 1 of/);
     await page.getByRole("button", { name: "Play" }).click();
     await page.clock.runFor(60_000);
     expect(await where(page)).toBe(last());
@@ -82,7 +83,7 @@ describe("the page of a run", () => {
   it("goes to the step of a row that is clicked", async () => {
     const { page } = await open();
     await page.locator("div.row").nth(2).click();
-    expect(await where(page)).toMatch(/^Step 2 of/);
+    expect(await where(page)).toMatch(/^Event 2 of/);
   });
 
   it("goes where the line is dragged", async () => {
@@ -93,8 +94,8 @@ describe("the page of a run", () => {
     await page.mouse.down();
     await page.mouse.move(x, y + height);
     await page.mouse.up();
-    expect(await where(page)).toMatch(/^Step 1 of/);
-    expect(await line.getAttribute("aria-valuetext")).toMatch(/^Step 1: p2 /);
+    expect(await where(page)).toMatch(/^Event 1 of/);
+    expect(await line.getAttribute("aria-valuetext")).toMatch(/^Event 1: p2 /);
   });
 
   it("describes the step, marks what comes later, and shows each node as it then is", async () => {
@@ -164,6 +165,71 @@ describe("the page of a run", () => {
       const { violations } = await page.evaluate(() => axe.run());
       expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`)).toEqual([]);
     }
+  });
+});
+
+describe("the player of a long run", () => {
+  let longPage: string;
+  beforeAll(async () => {
+    longPage = toHtml(await countingRun());
+  });
+  const show = async (width: number, style = "") => {
+    const page = await reader.newPage();
+    await page.setViewportSize({ width, height: 720 });
+    await page.setContent(longPage.replace("<main", `<main style="${style}"`));
+    await page.locator(".where").waitFor({ state: "attached" });
+    return page;
+  };
+  /** Resolves once the "now" line is within the board's window. */
+  const waitForLine = (page: Page) =>
+    page.waitForFunction(() => {
+      const view = document.querySelector("main")!.shadowRoot!.querySelector(".window")!;
+      const line = view.shadowRoot!.querySelector(".rule")!.getBoundingClientRect();
+      const { top, bottom } = view.getBoundingClientRect();
+      return line.top > top && line.bottom <= bottom;
+    });
+
+  it("keeps the current event in view when it's created hidden, and when it's resized", async () => {
+    const page = await show(1280, "display:none");
+    await page.locator("main").evaluate((main) => main.removeAttribute("style"));
+    await waitForLine(page);
+    await page.setViewportSize({ width: 360, height: 500 });
+    await waitForLine(page);
+    expect(await where(page)).toBe("Event 30 of 30");
+  });
+
+  it("folds the opening events, until the reader asks for them or goes there", async () => {
+    const page = await show(1280);
+    const unfold = page.getByRole("button", { name: "Show events 1 to 16" });
+    expect(await page.locator("div.row b").allTextContents()).not.toContain("16");
+    await unfold.click();
+    expect(await page.locator("div.row b").allTextContents()).toContain("16");
+    expect([await where(page), await unfold.count()]).toEqual(["Event 30 of 30", 0]);
+    const other = await show(1280);
+    await other.keyboard.press("Home");
+    expect([await where(other), await other.locator("div.row").count()]).toEqual(["Start", 31]);
+  });
+
+  it("has tables that follow the current event, mark what changed, and never move", async () => {
+    const page = await show(360);
+    const tables = page.getByRole("group", { name: "What the nodes store" });
+    const measure = () =>
+      tables.locator("td").evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().toJSON()));
+    const boxes = await measure();
+    await page.keyboard.press("ArrowLeft");
+    expect(await tables.locator("caption").textContent()).toContain("counter");
+    expect(await tables.locator(".changed").allTextContents()).toEqual(["15"]);
+    expect(await page.getByRole("list", { name: "What changed" }).textContent()).toBe("count: 14 → 15");
+    await page.keyboard.press("Home");
+    expect(await tables.locator("td").last().textContent()).toBe("0");
+    expect(await tables.locator(".changed").count()).toBe(0);
+    expect(await measure()).toEqual(boxes);
+  });
+
+  it("has captions and a legend on a narrow board", async () => {
+    const page = await show(360);
+    expect((await page.locator("svg .caption").allTextContents()).join(" ")).toContain("29. The counter sends “pong”.");
+    expect(await page.getByRole("list", { name: "Legend" }).textContent()).toContain("stuck or wrong");
   });
 });
 

@@ -195,7 +195,7 @@ describe("the workbench on a lesson's page", () => {
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
     const run = bench.locator(".showing");
-    await run.getByText("is violated here").waitFor({ timeout: 0 });
+    await run.locator(".details .broken").waitFor({ timeout: 0 });
     await bench.locator(".cm-running").waitFor({ timeout: 0 });
     const lesson = page.getByRole("region", { name: "The lesson" });
     const [step, code, board] = await Promise.all(
@@ -205,7 +205,7 @@ describe("the workbench on a lesson's page", () => {
     expect(code!.x + code!.width).toBeLessThanOrEqual(board!.x);
     await replaceLine(bench, "clear()", answer);
     await run.getByText("With your change, this run passes").waitFor({ timeout: 0 });
-    expect(await run.getByText("is violated here").count()).toBe(0);
+    expect(await run.locator(".details .broken").count()).toBe(0);
     await page.close();
   });
 
@@ -222,7 +222,7 @@ describe("the workbench on a lesson's page", () => {
       .click({ timeout: 0 });
     await bench.getByText("You're now exploring your own run").waitFor({ timeout: 0 });
     await bench.getByRole("button", { name: "Back to the failing run" }).click();
-    await bench.locator(".showing").getByText("is violated here").waitFor({ timeout: 0 });
+    await bench.locator(".showing").locator(".details .broken").waitFor({ timeout: 0 });
     await page.close();
   });
 

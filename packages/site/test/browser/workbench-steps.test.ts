@@ -18,7 +18,7 @@ visitLesson((visit) => {
 
 const heading = (page: Page, name: string) => page.getByRole("heading", { level: 1, name }).waitFor(forever);
 const countViolated = (page: Page) =>
-  page.locator(".split").getByText("is violated here").filter({ visible: true }).count();
+  page.locator(".split").locator(".details .broken").filter({ visible: true }).count();
 
 /** Opens everything below the editor that can be opened, and closes it again. Meanwhile, the code and the score must stay in view. */
 async function expectRoomForCode(page: Page): Promise<void> {

@@ -1,0 +1,132 @@
+/** The player's panel about the current row: the verdict, the narration, what changed, the code, the effects and the nodes' states. */
+import { labelOf } from "../labels.ts";
+import { printable } from "../printable.ts";
+import type { Snapshot } from "../snapshots.ts";
+import { colourOf, html } from "./drawings.ts";
+import type { NarratedRun } from "./narrated-run.ts";
+
+export class RowPanel {
+  private readonly details: HTMLElement;
+  private readonly isBrief: boolean;
+  /** True if the reader expanded the nodes that took no step. */
+  private showsAll = false;
+  /** True if the reader expanded the effects and nodes in brief mode. */
+  private showsMore = false;
+
+  /** @param isBrief true to collapse the effects and nodes */
+  constructor(into: HTMLElement, isBrief: boolean) {
+    this.details = html("div", { class: "details" }, into);
+    this.isBrief = isBrief;
+  }
+
+  /** Shows the last of a run's first `rows` rows. */
+  show(run: NarratedRun, rows: number): void {
+    const { details } = this;
+    const { text, broken, effects, printed, lanes } = run.told[rows - 1]!;
+    details.replaceChildren();
+    for (const message of broken) html("p", { class: "broken" }, details, `✗ ${printable(message)}`);
+    html("p", { class: "sentence" }, details, printable(text));
+    renderChanges(run, rows - 1, details);
+    renderCode(run, rows - 1, details);
+    const container = this.isBrief
+      ? renderCollapsible("Effects and nodes", details, this.showsMore, (isOpen) => (this.showsMore = isOpen))
+      : details;
+    renderList("ol", "Effects, in order", effects, container);
+    renderList("ul", "Printed", printed, container);
+    this.renderNodes(run, rows, lanes, container);
+  }
+
+  /** The nodes' states at the line. */
+  private renderNodes(run: NarratedRun, rows: number, activeLanes: readonly number[], into: HTMLElement): void {
+    for (const lane of activeLanes) renderNode(run, rows, lane, into);
+    const others = [...run.lanes.keys()].filter((lane) => !activeLanes.includes(lane));
+    if (others.length === 0) return;
+    const title = others.length === 1 ? "The other node" : `The other ${others.length} nodes`;
+    const rest = renderCollapsible(title, into, this.showsAll, (isOpen) => (this.showsAll = isOpen));
+    for (const lane of others) renderNode(run, rows, lane, rest);
+  }
+}
+
+function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLElement): void {
+  const lines = rows[row]!.storesNothing ? ["stores nothing"] : (told[row]!.changes ?? []);
+  if (lines.length === 0) return;
+  const list = html("ul", { class: "changes", "aria-label": "What changed" }, into);
+  for (const line of lines) html("li", {}, list, printable(line));
+}
+
+/** With the verdict, the code is that of the nodes at fault, which may have run it in an earlier row. */
+function renderCode({ rows, told }: NarratedRun, row: number, into: HTMLElement): void {
+  const { cited, code } = told[row]!;
+  const current = rows[row]!.number;
+  for (const { text, place, number } of cited ?? code.map((line) => ({ ...line, number: current }))) {
+    const line = html("p", { class: "code" }, into);
+    const when = number === undefined ? "at the start" : `in event ${number}`;
+    html("code", {}, line, printable(text));
+    html("small", {}, line, printable(number === current ? place : `${place}, ${when}`));
+  }
+}
+
+function renderList(kind: "ol" | "ul", title: string, items: readonly string[], into: HTMLElement): void {
+  if (items.length === 0) return;
+  html("p", { class: "title" }, into, title);
+  const list = html(kind, { class: title.split(",")[0]!.toLowerCase() }, into);
+  for (const item of items) html("li", {}, list, printable(item));
+}
+
+function renderNode(run: NarratedRun, rows: number, lane: number, into: HTMLElement): void {
+  const { title, states } = run.lanes[lane]!;
+  const state = states.findLast(({ fromRow }) => fromRow < rows);
+  if (!state) return;
+  const isNew = state.fromRow === rows - 1;
+  const attributes = { class: "node", role: "group", "aria-label": title, style: `--own:${colourOf(lane)}` };
+  const node = html("div", attributes, into);
+  const head = html("p", { class: "name" }, node, title);
+  html("small", {}, head, [describeStatus(state), printable(state.kind)].filter((word) => word !== "").join(" · "));
+  if (state.status === "down") html("p", { class: "none" }, node, "its fields are lost");
+  else renderFields(state, isNew, node);
+  if (state.status !== "not started") renderLog(state, isNew, node);
+}
+
+/** A collapsible section that keeps its state from row to row. */
+function renderCollapsible(
+  title: string,
+  into: HTMLElement,
+  isOpen: boolean,
+  onToggle: (isOpen: boolean) => void,
+): HTMLElement {
+  const section = html("details", isOpen ? { open: "" } : {}, into);
+  // The `toggle` event fires in a later task, by which time a key press or playback may have replaced the section.
+  html("summary", {}, section, title).onclick = () => onToggle(!section.open);
+  return section;
+}
+
+function describeStatus({ status, memory: { decision, forgotten } }: Snapshot): string {
+  if (decision === undefined) return status;
+  return `${status} · decided ${decision}${forgotten ? ", forgotten" : ""}`;
+}
+
+function renderFields({ fields }: Snapshot, isNew: boolean, into: HTMLElement): void {
+  if (fields.length === 0) return;
+  const list = html("dl", {}, into);
+  for (const { name, value, changed } of fields) {
+    const line = html("div", isNew && changed ? { class: "changed" } : {}, list);
+    html("dt", {}, line, printable(name));
+    const text = html("dd", {}, line);
+    html("code", {}, text, printable(value));
+    if (isNew && changed) html("small", {}, text, "changed");
+  }
+}
+
+function renderLog({ log }: Snapshot, isNew: boolean, into: HTMLElement): void {
+  if (log.length === 0) {
+    html("p", { class: "none" }, into, "empty log");
+    return;
+  }
+  html("p", { class: "none" }, into, "log");
+  const list = html("ol", { class: "log" }, into);
+  for (const { record, forced, isNew: isAdded } of log) {
+    const line = html("li", isNew && isAdded ? { class: "changed" } : {}, list);
+    html("code", {}, line, labelOf(record));
+    html("small", {}, line, forced ? "forced" : "not forced");
+  }
+}

@@ -1,0 +1,62 @@
+/** The tables of each node throughout a run, as plain data. A lesson's picture embeds it, so a table is stored only when it changes. */
+import type { NodeId, Trace } from "@workbook/harness";
+import type { Row } from "../rows.ts";
+import { crashesIn } from "../run-index.ts";
+import { type StateTable, tablesAfter } from "../tables.ts";
+
+/** A table's content from one row of the run on. */
+export interface TableVersion {
+  readonly fromRow: number;
+  /** The names of the columns, and then the table's rows. Empty while the node doesn't have this table. */
+  readonly cells: readonly (readonly string[])[];
+  /** The positions in `cells` that this row of the run changed. */
+  readonly changed: readonly (readonly [line: number, column: number])[];
+}
+
+/** One table of one lane. */
+export interface TableHistory {
+  readonly lane: number;
+  readonly title: string;
+  readonly versions: readonly TableVersion[];
+}
+
+/** The tables of all lanes, in order. One that stays empty for the whole run is left out. */
+export function recordTables(trace: Trace, rows: readonly Row[]): TableHistory[] {
+  return trace.nodes.flatMap((node, lane) =>
+    [...recordVersions(trace, rows, node)].map(([title, versions]) => ({ lane, title, versions })),
+  );
+}
+
+function recordVersions(trace: Trace, rows: readonly Row[], node: NodeId): Map<string, TableVersion[]> {
+  const histories = new Map<string, TableVersion[]>();
+  const filled = new Set<string>();
+  for (const [fromRow, { steps }] of rows.entries()) {
+    const step = steps.findLast((index) => trace.steps[index]!.node === node && trace.steps[index]!.log);
+    if (step === undefined) continue;
+    const tables = new Map(tablesAfter(trace, node, step).map((table) => [table.title, table]));
+    // A crash doesn't add tables, which would take up room for the whole run.
+    const isDown = crashesIn(trace.steps[step]!);
+    for (const title of new Set([...histories.keys(), ...(isDown ? [] : tables.keys())])) {
+      const versions = histories.get(title) ?? [];
+      const table = tables.get(title);
+      const version = table ? toVersion(table, fromRow) : { fromRow, cells: isDown ? downCells : [], changed: [] };
+      if (JSON.stringify(version.cells) !== JSON.stringify(versions.at(-1)?.cells)) versions.push(version);
+      if (table?.rows.length) filled.add(title);
+      histories.set(title, versions);
+    }
+  }
+  return new Map([...histories].filter(([title]) => filled.has(title)));
+}
+
+/** What a table of a node's fields says while the node is down. */
+const downCells = [[], ["down"]];
+
+function toVersion({ columns, rows }: StateTable, fromRow: number): TableVersion {
+  return {
+    fromRow,
+    cells: [columns, ...rows.map((row) => row.map(({ text }) => text))],
+    changed: rows.flatMap((row, index) =>
+      row.flatMap(({ isChanged }, column) => (isChanged ? [[index + 1, column] as const] : [])),
+    ),
+  };
+}
