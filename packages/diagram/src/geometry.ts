@@ -2,7 +2,8 @@
  * The pixel geometry of the SVG diagram. Rows are stacked from top to bottom, and so are the slots within a row. Each slot's text is set
  * so that it is in the way of as few arrows as possible, and the arrows are then routed around the texts.
  */
-import { type Arrow, describeContext, isStub, type Layout } from "./layout.ts";
+import type { Annotations } from "./annotations.ts";
+import { type Arrow, isStub, type Layout } from "./layout.ts";
 import { clip, wrap, wrapWithin } from "./printable.ts";
 import { bendingCost, cheapest, createRouter, type Segment } from "./routes.ts";
 import type { MarkPosition } from "./rows.ts";
@@ -23,10 +24,11 @@ export interface PlacedSlot extends Point {
 /** The position of everything in a diagram. */
 export interface Geometry extends Pick<LaneGrid, "laneX"> {
   readonly width: number;
+  /** The height down to the nodes' final states. The tables and the legend come below. */
   readonly height: number;
   /** The wrapped violation message, at the very top. */
   readonly sentence: readonly string[];
-  /** The lines below it: the violated property, the step and the cluster. */
+  /** The lines below it: the violated property, the cluster and the scripted nodes. */
   readonly context: readonly string[];
   /** The top of the boxes with the nodes' names. */
   readonly headerTop: number;
@@ -48,19 +50,27 @@ export interface Geometry extends Pick<LaneGrid, "laneX"> {
 }
 
 /** Computes all positions. The diagram grows beyond `preferredWidth` if its lanes need more room. */
-export function computeGeometry(layout: Layout, preferredWidth: number, heading = true): Geometry {
+export function computeGeometry(
+  layout: Layout,
+  annotations: Annotations,
+  preferredWidth: number,
+  heading = true,
+): Geometry {
   const names = layout.lanes.map(({ title }) => clip(title, 40));
   const grid = laneGrid(names, preferredWidth);
   const { width, gap, laneX } = grid;
-  const { sentence, context } = wrapHeading(layout, width);
+  const { sentence, context } = wrapHeading(layout, annotations, width);
   const headingHeight = sentence.length * sizes.largeLine + context.length * sizes.line + 12;
   const headerTop = sizes.margin + (heading ? headingHeight : 0);
-  const { tops, slotAt, bottom, boxes } = setTexts(layout, grid, headerTop + sizes.header + 6);
-  const endings = layout.lanes.map(({ ending }) => wrap(ending, Math.floor((gap - 8) / sizes.character)));
+  const rows = buildSlots(layout, annotations, grid);
+  const { tops, slotAt, bottom, boxes } = setTexts(layout, rows, headerTop + sizes.header + 6);
+  const endings = layout.lanes.map(({ ending }) =>
+    ending === "" ? [] : wrap(ending, Math.floor((gap - 8) / sizes.character)),
+  );
   const footerTop = bottom + 8;
   return {
     width,
-    height: footerTop + sizes.header + Math.max(1, ...endings.map((lines) => lines.length)) * sizes.line + sizes.margin,
+    height: footerTop + sizes.header + Math.max(0, ...endings.map((lines) => lines.length)) * sizes.line + sizes.margin,
     sentence,
     context,
     headerTop,
@@ -79,11 +89,14 @@ export function computeGeometry(layout: Layout, preferredWidth: number, heading 
 }
 
 /** The lines of text above the picture. */
-function wrapHeading(layout: Layout, width: number): Pick<Geometry, "sentence" | "context"> {
+function wrapHeading(layout: Layout, { remarks }: Annotations, width: number): Pick<Geometry, "sentence" | "context"> {
   const sentence = layout.violation?.sentence;
+  const context = layout.violation ? `expected: ${layout.violation.property} · ${layout.heading}` : layout.heading;
   return {
     sentence: sentence === undefined ? [] : wrapWithin(sentence, Math.floor((width - 40) / sizes.largeCharacter), 5),
-    context: wrapWithin(describeContext(layout), Math.floor((width - 2 * sizes.margin) / sizes.character), 3),
+    context: [context, ...remarks].flatMap((text) =>
+      wrapWithin(text, Math.floor((width - 2 * sizes.margin) / sizes.character), 3),
+    ),
   };
 }
 
@@ -99,8 +112,7 @@ const passes = 3;
 /** The cost of another line of text, in the units of `bendingCost`. */
 const lineCost = 7;
 
-function setTexts(layout: Layout, grid: LaneGrid, top: number) {
-  const rows = buildSlots(layout, grid);
+function setTexts(layout: Layout, rows: readonly Slot[][], top: number) {
   const slots = rows.flat();
   const attempt = (settings: readonly Setting[]) => {
     const stacked = stackRows(rows, new Map(slots.map((slot, index) => [slot, settings[index]!])), top);

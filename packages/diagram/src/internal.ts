@@ -1,2 +1,4 @@
 /** Exports for the project's other packages. They aren't part of the public API, and can change in any version. */
+
+export { findClassName } from "./roles.ts";
 export { labelRun } from "./run-labels.ts";

@@ -2,8 +2,8 @@
  * What the rows of the SVG diagram consist of. Everything in a row has a slot of its own, below the previous one, so no two texts can
  * overlap. A slot offers several settings of its text: on either side of its point, and wrapped to several widths.
  */
+import type { Annotations } from "./annotations.ts";
 import { type Arrow, fullArrowLabel, isStub, type Layout, type WaitingNode } from "./layout.ts";
-import { violationCaption } from "./narration.ts";
 import { displayWidth, wrapWithin } from "./printable.ts";
 import type { MarkPosition, PlacedMark } from "./rows.ts";
 import { type LaneGrid, type Side, sizes, textWidth } from "./sizes.ts";
@@ -37,7 +37,9 @@ export const slotKeys = {
   /** The point at which the network made a duplicate. */
   copy: ({ message }: Arrow) => `copy ${message}`,
   banner: (row: number) => `banner ${row}`,
-  violation: "violation",
+  verdict: "verdict",
+  loop: "loop",
+  note: (step: number) => `note ${step}`,
   wait: (index: number) => `wait ${index}`,
 };
 
@@ -45,15 +47,18 @@ export const slotKeys = {
 const maxLines = 16;
 const margin = 9;
 
-/** The slots of each row, from top to bottom. The waiting nodes, if any, make one more row. */
-export function buildSlots(layout: Layout, grid: LaneGrid): Slot[][] {
+/** The slots of each row, from top to bottom. The waiting nodes and the verdict on a stuck run make one more row. */
+export function buildSlots(layout: Layout, { notes, loop, verdict }: Annotations, grid: LaneGrid): Slot[][] {
   const stubs = new Map(layout.arrows.filter(isStub).map((arrow) => [slotKeys.mark(arrow.from), arrow]));
   const tips = new Map(layout.arrows.map((arrow) => [slotKeys.tip(arrow), arrow]));
   const rows = layout.rows.map(({ marks }) =>
-    marks.map((mark, index): Slot => {
+    marks.flatMap((mark, index): Slot[] => {
       const [key, x] = [slotKeys.mark(mark), grid.laneX(mark.lane)];
       const settings = settingsOfMark(mark, (mark.kind === "send" ? stubs : tips).get(key), grid);
-      return { key, x, settings, margin: index > 0 && marks[index - 1]!.lane !== mark.lane ? margin : 0 };
+      const slot = { key, x, settings, margin: index > 0 && marks[index - 1]!.lane !== mark.lane ? margin : 0 };
+      const note = notes.get(mark.step);
+      if (note === undefined || mark !== findNoteAnchor(marks, mark.step)) return [slot];
+      return [slot, { key: slotKeys.note(mark.step), x, settings: settingsBeside(note, x, grid), margin: 0 }];
     }),
   );
   for (const arrow of layout.arrows) {
@@ -66,9 +71,16 @@ export function buildSlots(layout: Layout, grid: LaneGrid): Slot[][] {
   }
   for (const [row, { banner }] of layout.rows.entries())
     if (banner !== undefined) rows[row]!.push(slotAcross(slotKeys.banner(row), banner, grid));
-  const { violation } = layout;
-  if (violation) rows[violation.row]?.push(slotAcross(slotKeys.violation, `✗ ${violationCaption(violation)}`, grid));
-  return layout.waits.length === 0 ? rows : [...rows, layout.waits.map((wait, index) => waitSlot(wait, index, grid))];
+  if (loop) rows[loop.fromRow]!.unshift(slotAcross(slotKeys.loop, loop.text, grid));
+  rows.push(layout.waits.map((wait, index) => waitSlot(wait, index, grid)));
+  if (verdict) rows[verdict.row]?.push(slotAcross(slotKeys.verdict, verdict.text, grid));
+  return rows.at(-1)!.length === 0 ? rows.slice(0, -1) : rows;
+}
+
+/** The mark that a step's note follows. The note comes before the step's last messages, so that their arrows needn't avoid it. */
+function findNoteAnchor(marks: readonly PlacedMark[], step: number): PlacedMark | undefined {
+  const own = marks.filter((mark) => mark.step === step);
+  return own.findLast(({ kind }) => kind !== "send") ?? own[0];
 }
 
 /** The text goes below the arrows to the nodes that it waits for. */

@@ -79,6 +79,19 @@ const rules: Readonly<Record<string, string>> = {
   ".wait .line": "stroke:var(--crash);stroke-dasharray:2 4",
   ".wait .tip": "fill:var(--crash)",
   ".wait .beside": "fill:var(--crash)",
+  ".head.faulty": "fill:var(--breach);stroke:var(--crash);stroke-width:2",
+  "text.faulty": "fill:var(--crash)",
+  ".note": "font-style:italic",
+  ".repeats": "fill:var(--timer);font-weight:bold",
+  ".loop": "stroke:var(--timer);stroke-width:1.5;stroke-dasharray:6 3;fill:none",
+  ".section,.meaning,.cell.top text": "fill:var(--muted)",
+  ".caption": "font-weight:bold",
+  ".cell rect": "fill:var(--ground);stroke:var(--faint)",
+  ".cell.top rect": "fill:var(--row)",
+  ".rule": "stroke:var(--faint)",
+  ".sample": "stroke:var(--message);stroke-width:1.5",
+  ".sample.dashed": "stroke-dasharray:3 4",
+  ".sample.dotted": "stroke:var(--lane);stroke-dasharray:1.5 5",
 };
 
 /** The style sheet, scoped so that it can't affect the surrounding page. */

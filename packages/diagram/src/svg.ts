@@ -1,5 +1,6 @@
 /** Renders a trace as an SVG space-time diagram: a lane per node, time going down, and messages as arrows. */
 import type { Trace } from "@workbook/harness";
+import { type Annotations, annotate } from "./annotations.ts";
 import { narrateRun } from "./board/narrated-run.ts";
 import { computeGeometry, type Geometry, type PlacedLine } from "./geometry.ts";
 import { type Arrow, fullArrowLabel, isStub, type Lane, type Layout, layOutForReader } from "./layout.ts";
@@ -9,7 +10,9 @@ import { pathData } from "./routes.ts";
 import type { PlacedMark } from "./rows.ts";
 import { nameWidth, type Point, sizes, textWidth } from "./sizes.ts";
 import { slotKeys } from "./slots.ts";
+import { drawLegend } from "./svg-legend.ts";
 import { arrowHead, drawCross, drawGlyph, styleSheet, svgAttributes, type Theme } from "./svg-shapes.ts";
+import { drawTables } from "./svg-tables.ts";
 
 /** Options for a picture. */
 export interface SvgOptions {
@@ -33,16 +36,19 @@ export interface SvgOptions {
 export function toSvg(trace: Trace, options: SvgOptions = {}): string {
   const { width = 680, theme = "auto", heading = true, playable = false } = options;
   const layout = layOutForReader(trace);
-  const geometry = computeGeometry(layout, width, heading);
+  const annotations = annotate(trace, layout);
+  const geometry = computeGeometry(layout, annotations, width, heading);
+  const tables = drawTables(trace, annotations.lanesAtFault, geometry.height, geometry.width);
+  const legend = drawLegend(layout, annotations, tables.bottom, geometry.width);
   return element(
     "svg",
-    svgAttributes(geometry.width, geometry.height),
+    svgAttributes(geometry.width, legend.bottom),
     element("title", {}, escaped(titleOf(layout))),
     heading ? element("desc", {}, escaped(story(trace).join(" "))) : "",
     playable ? element("metadata", {}, serializeRun(trace)) : "",
     element("style", {}, styleSheet(theme)),
-    element("rect", { class: "ground", width: geometry.width, height: geometry.height }),
-    rowsMarkup(layout, geometry),
+    element("rect", { class: "ground", width: geometry.width, height: legend.bottom }),
+    rowsMarkup(layout, annotations, geometry),
     partitionsMarkup(layout, geometry),
     ...layout.lanes.map((lane, index) => laneLine(lane, index, geometry)),
     barsMarkup(layout, geometry),
@@ -51,8 +57,12 @@ export function toSvg(trace: Trace, options: SvgOptions = {}): string {
     marksMarkup(layout, geometry),
     waitsMarkup(layout, geometry),
     heading ? headingMarkup(geometry) : "",
-    layout.violation ? captionMarkup(layout.violation.row, geometry) : "",
-    ...layout.lanes.map((_, lane) => nameMarkup(lane, geometry, layout.rows.length - 1)),
+    annotationsMarkup(layout, annotations, geometry),
+    ...layout.lanes.map((_, lane) =>
+      nameMarkup(lane, annotations.lanesAtFault.has(lane), geometry, layout.rows.length - 1),
+    ),
+    tables.markup,
+    legend.markup,
   );
 }
 
@@ -65,7 +75,7 @@ function titleOf({ heading, violation }: Layout): string {
   return violation ? `${violation.sentence} (${heading})` : heading;
 }
 
-/** The heading: the violation's message, the step and the cluster. */
+/** The heading: the violation's message and the run's context. */
 function headingMarkup(geometry: Geometry): string {
   let y = sizes.margin;
   const lines = geometry.sentence.map((line, index) => {
@@ -79,9 +89,17 @@ function headingMarkup(geometry: Geometry): string {
   return [...lines, ...context].join("");
 }
 
-function captionMarkup(row: number, geometry: Geometry): string {
-  const { lines } = geometry.slotAt(slotKeys.violation);
-  return element("g", { "data-row": row }, textMarkup("broken", lines));
+/** The notes, the verdict, and a bracket along one turn of the loop. */
+function annotationsMarkup({ rows }: Layout, { notes, loop }: Annotations, geometry: Geometry): string {
+  const texts = [
+    ...[...notes.keys()].map((step) => textMarkup("note", geometry.slotAt(slotKeys.note(step)).lines)),
+    textMarkup("broken", geometry.slotAt(slotKeys.verdict).lines),
+    textMarkup("repeats", geometry.slotAt(slotKeys.loop).lines),
+  ];
+  if (!loop) return texts.join("");
+  const top = geometry.rowTop(loop.fromRow) + 1;
+  const d = `M${sizes.margin} ${top}H${geometry.width - 3}V${geometry.rowBottom(rows.length - 1)}H${sizes.margin}`;
+  return texts.join("") + element("path", { class: "loop", d });
 }
 
 function textMarkup(className: string, lines: readonly PlacedLine[]): string {
@@ -93,12 +111,12 @@ function textMarkup(className: string, lines: readonly PlacedLine[]): string {
 // The background: rows, lanes, partitions, and the nodes' names and final states.
 
 /** The rows' backgrounds and numbers. */
-function rowsMarkup(layout: Layout, geometry: Geometry): string {
+function rowsMarkup(layout: Layout, { rowsAtFault }: Annotations, geometry: Geometry): string {
   return layout.rows
     .map((row, index) => {
       const y = geometry.rowTop(index);
       const height = geometry.rowBottom(index) - y;
-      const isViolating = layout.violation?.row === index;
+      const isViolating = rowsAtFault.has(index);
       const isKey = !isViolating && layout.keyRows?.has(index);
       const shade = isViolating ? " violated" : index % 2 === 0 ? " even" : "";
       const box = element("rect", { class: `row${shade}`, "data-row": index, x: 0, y, width: geometry.width, height });
@@ -150,14 +168,15 @@ function laneLine({ idle }: Lane, index: number, geometry: Geometry): string {
 }
 
 /** A node's name above and below the rows, the latter with its final state. */
-function nameMarkup(lane: number, geometry: Geometry, row: number): string {
+function nameMarkup(lane: number, isAtFault: boolean, geometry: Geometry, row: number): string {
   const name = geometry.names[lane]!;
   const [x, width] = [geometry.laneX(lane), nameWidth(name)];
   // A long ending on the first or last lane would overflow the diagram.
   const clampX = (half: number) => Math.min(Math.max(x, half + 2), geometry.width - half - 2);
+  const tone = isAtFault ? " faulty" : "";
   const box = (y: number) =>
-    element("rect", { class: "head", x: x - width / 2, y, width, height: sizes.header, rx: 5 }) +
-    element("text", { class: "name", x, y: y + 16 }, escaped(name));
+    element("rect", { class: `head${tone}`, x: x - width / 2, y, width, height: sizes.header, rx: 5 }) +
+    element("text", { class: `name${tone}`, x, y: y + 16 }, escaped(name));
   const ending = geometry.endingOf(lane).map((line, index) => {
     const y = geometry.footerTop + sizes.header + (index + 1) * sizes.line;
     const attributes = { class: "muted ending", "data-row": row, x: clampX(textWidth(line) / 2), y };

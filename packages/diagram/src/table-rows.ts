@@ -25,6 +25,8 @@ export interface KeyedTable {
   readonly rows: readonly KeyedRow[];
   /** Where the rows come from: the log, declared fields, or the fields that change. */
   readonly source: "log" | "fields" | "changes";
+  /** The types of the requests that only read it. */
+  readonly readBy?: readonly string[] | undefined;
 }
 
 /** What becomes a row. */
@@ -48,7 +50,7 @@ const cellStyle: Style = {
 
 /** Returns no table if the node lacks the field that has the rows. An item whose first cell is empty gets no row. */
 export function fillDeclaredTable(state: NodeState, declaration: TableDeclaration): KeyedTable | undefined {
-  const { title, rows: path, merge, sum, columns } = declaration;
+  const { title, rows: path, merge, sum, readBy, columns } = declaration;
   const items = listItems(state, path);
   if (!items) return undefined;
   const rows = (merge === undefined ? items : mergeItems(items, merge)).flatMap((item) => {
@@ -59,7 +61,13 @@ export function fillDeclaredTable(state: NodeState, declaration: TableDeclaratio
   const headings = Object.keys(columns).map(printable);
   const keyedRows =
     path === undefined ? rows.map((cells) => ({ key: "", cells })) : keyByFirstCell(sum ? sumRows(rows) : rows);
-  return { title: printable(title), columns: headings, rows: keyedRows, source: path === "$log" ? "log" : "fields" };
+  return {
+    title: printable(title),
+    columns: headings,
+    rows: keyedRows,
+    source: path === "$log" ? "log" : "fields",
+    readBy,
+  };
 }
 
 function listItems({ fields, log }: NodeState, path: string | undefined): Item[] | undefined {

@@ -46,7 +46,7 @@ const lostMemory: KeyedTable = {
 };
 
 /** A node's tables after a step of the run. The cells that this very step changed are marked. */
-export function tablesAfter(trace: Trace, node: NodeId, stepIndex: number): StateTable[] {
+export function tablesAfter(trace: Trace, node: NodeId, stepIndex: number, cellWidth = maxCellWidth): StateTable[] {
   const versions = listTableVersions(trace, node).filter(({ step }) => step <= stepIndex);
   const current = versions.at(-1);
   return (current?.tables ?? []).map((table) => {
@@ -57,7 +57,7 @@ export function tablesAfter(trace: Trace, node: NodeId, stepIndex: number): Stat
     const rows = shown.map(({ key, cells }) => {
       const oldCells = findRow(before, key)?.cells;
       return cells.map((text, column) => ({
-        text: clip(text, maxCellWidth),
+        text: clip(text, cellWidth),
         isChanged: text !== (oldCells?.[column] ?? ""),
       }));
     });
@@ -116,9 +116,9 @@ function buildVersions(trace: Trace, node: NodeId, declared: TablesByClass): Tab
   const fallback = isProvided(trace, node) ? [] : defaultTables;
   const declarations = Object.hasOwn(declared, className) ? declared[className]! : fallback;
   const paths = declarations.includes("changes") ? findChangingPaths(states.flatMap(({ fields }) => fields ?? [])) : [];
+  const labelRecord = createRecordLabeller(trace, node);
   const fill = (declaration: (typeof declarations)[number], state: NodeState) => {
-    const labelRecord = (record: Plain) => labelRun(trace).record(record, node, state.step).label;
-    if (declaration === "log") return fillLogTable(state, labelRecord);
+    if (declaration === "log") return fillLogTable(state, (record) => labelRecord(record, state.step));
     if (declaration === "changes") return fillFieldsTable(state, paths);
     return (declaration.node ?? node) === node ? fillDeclaredTable(state, declaration) : undefined;
   };
@@ -134,8 +134,18 @@ function buildVersions(trace: Trace, node: NodeId, declared: TablesByClass): Tab
   });
 }
 
+/** A record keeps the label that it got in the step that logged it. */
+function createRecordLabeller(trace: Trace, node: NodeId): (record: Plain, step: number) => string {
+  const labels = new Map<string, string>();
+  return (record, step) => {
+    const key = JSON.stringify(record);
+    if (!labels.has(key)) labels.set(key, labelRun(trace).record(record, node, step).label);
+    return labels.get(key)!;
+  };
+}
+
 /** A step has a log if it ran the node's code or crashed the node, and fields if the node is still up. */
-export function readStates({ steps }: Trace, node: NodeId): { className: string; states: NodeState[] } {
+function readStates({ steps }: Trace, node: NodeId): { className: string; states: NodeState[] } {
   let className = "";
   const toState = ({ fields, log }: TraceStep, step: number): NodeState[] => {
     if (!log) return [];

@@ -62,7 +62,7 @@ describe("a picture", () => {
     const elements = await draw(runs.splitDecision);
     expect(texts(withClass(elements, "sentence"))).toEqual(["✗ p1 committed, p2 aborted"]);
     expect(withClass(elements, "violated").map(({ attributes }) => attributes["data-row"])).toEqual(["9"]);
-    expect(texts(withClass(elements, "broken"))).toContain("✗ AC1 is violated here: agreement");
+    expect(texts(withClass(elements, "broken"))).toContain("✗ p1 committed, p2 aborted");
   });
 
   it("draws a dead node's lane dotted, from the crash to the restart", async () => {

@@ -19,6 +19,8 @@ const tableSchema = z.strictObject({
   merge: z.string().optional(),
   /** Makes one row of those with the same first cell, by adding up their other cells. */
   sum: z.boolean().optional(),
+  /** The types of the requests that only read the table. A picture notes the row that they find, and not that they store nothing. */
+  readBy: z.array(z.string()).optional(),
   /** The templates of the cells, by the column's heading. The first one that fits wins. */
   columns: z
     .record(z.string(), z.union([cellRuleSchema, z.array(cellRuleSchema)]))

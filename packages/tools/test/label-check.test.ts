@@ -2,6 +2,7 @@
 import type { LabelTable, Trace, TraceStep } from "@workbook/harness";
 import { expect, test } from "vitest";
 import { findLabelProblems } from "../src/lessons/labels.ts";
+import { findTableProblems } from "../src/lessons/table-names.ts";
 
 const effects: TraceStep["effects"] = [
   { kind: "send", to: "b", message: { type: "found", balance: 70 } },
@@ -39,5 +40,34 @@ test("a misspelled field is reported, even in an optional part", () => {
   expect(check({ messages: { found: "found[ {balanse}]" }, ignore: ["kye"] })).toEqual([
     `"found" in "messages" names the field "balanse", which doesn't exist`,
     `"ignore" names the field "kye", which doesn't exist`,
+  ]);
+});
+
+const shardRun: Trace = {
+  ...run,
+  messages: [{ number: 0, from: "b", to: "a", kind: "request", body: { type: "get" }, sentAt: 0 }],
+  steps: [{ ...run.steps[0]!, fields: 'Shard { rows: Map {"x" → { lock: { startTs: 1 } }} }' }],
+};
+
+test("tables pass if their names occur in the fields, the log and the requests of their class", () => {
+  const rows = {
+    title: "rows",
+    node: "a",
+    rows: "rows",
+    readBy: ["get"],
+    columns: { key: "{$key}", lock: "{lock.startTs}" },
+  };
+  const log = { title: "log", rows: "$log", columns: { kind: { when: { type: "se{rest}" }, label: "{rest}" } } };
+  expect(findTableProblems({ Shard: [rows, log, "changes"] }, [shardRun])).toEqual([]);
+});
+
+test("a table's class, node, field or request that occurs in no run is reported", () => {
+  const rows = { title: "rows", node: "b", rows: "cells", readBy: ["read"], columns: { lock: "[{lock.balance}]" } };
+  expect(findTableProblems({ Shrad: [], Shard: [rows] }, [shardRun])).toEqual([
+    'the class "Shrad" occurs in no run',
+    '"rows" of Shard names the node "b", which occurs in no run',
+    '"rows" of Shard names the field "cells", which occurs in no run',
+    '"rows" of Shard names the field "balance", which occurs in no run',
+    '"rows" of Shard names the request "read", which occurs in no run',
   ]);
 });

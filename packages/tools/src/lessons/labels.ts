@@ -5,8 +5,9 @@ import { labelRun } from "@workbook/diagram/internal";
 import { type RequirementRecord, sourcesIn } from "@workbook/grading";
 import type { CheckResult } from "@workbook/grading/run";
 import type { LabelTable, Trace } from "@workbook/harness";
-import { parseLabelTable } from "@workbook/harness/internal";
+import { parseLabelTable, parseTablesFile, selectTables } from "@workbook/harness/internal";
 import { toResult } from "../cli/tally.ts";
+import { findTableProblems, listPaths } from "./table-names.ts";
 
 /** A run, and the target that it is a run of. */
 export type TargetRun = Pick<RequirementRecord, "target"> & { readonly run: Trace };
@@ -21,7 +22,15 @@ export function checkLabels(root: string, id: string, records: readonly Requirem
   const code = sources.map((path) => readFileSync(join(given, path), "utf8")).join("\n");
   const runs = records.flatMap(({ target, run }) => (run ? [{ target, run }] : []));
   const problems = findLabelProblems(table, runs, code).map((problem) => `${file}: ${problem}`);
-  return [toResult(`${id}: the label table covers every run`, problems)];
+  return [toResult(`${id}: the label table covers every run`, [...problems, ...checkTables(root, id, runs)])];
+}
+
+function checkTables(root: string, id: string, runs: readonly TargetRun[]): string[] {
+  const file = `exercises/${id}/given/tables.json`;
+  if (!existsSync(join(root, file))) return [];
+  const tables = selectTables(parseTablesFile(readFileSync(join(root, file), "utf8"), file), true);
+  const referenceRuns = runs.flatMap(({ target, run }) => (/^(solution|mutant)\b/.test(target) ? [run] : []));
+  return findTableProblems(tables, referenceRuns).map((problem) => `${file}: ${problem}`);
 }
 
 /** @param code the given code, which also declares fields that none of the runs has */
@@ -46,8 +55,9 @@ export function findLabelProblems(table: LabelTable, runs: readonly TargetRun[],
 
 const builtInNames = ["$from", "$to", "$request", "$trigger", "$key"];
 
-function findUnknownFields({ nodes: _, ignore = [], ...sections }: LabelTable, fields: ReadonlySet<string>): string[] {
-  const listPaths = (template: unknown) => [...String(template).matchAll(/\{([^{}:]+)/g)].map(([, path]) => path!);
+function findUnknownFields(table: LabelTable, fields: ReadonlySet<string>): string[] {
+  const { messages, records, emits, timers, violations, ignore = [] } = table;
+  const sections = { messages, records, emits, timers, violations };
   const problems = Object.entries(sections).flatMap(([section, entries = {}]) =>
     Object.entries(entries).flatMap(([key, entry]) =>
       [entry].flat().flatMap((rule) => {

@@ -1,0 +1,104 @@
+/** What a static picture shows besides messages: tables, notes, the verdict, the loop and the legend. */
+import type { Trace, TraceStep } from "@workbook/harness";
+import type { TableDeclaration } from "@workbook/harness/internal";
+import { describe, expect, it } from "vitest";
+import { toSvg } from "../src/svg.ts";
+import { runOfStates } from "./support/state-runs.ts";
+import { parseXml } from "./support/xml.ts";
+
+const select = (trace: Trace, className: string) =>
+  parseXml(toSvg(trace)).filter(({ attributes }) => attributes["class"]?.split(" ").includes(className));
+const textsOf = (trace: Trace, className: string) => select(trace, className).flatMap(({ text }) => text || []);
+const allTexts = (trace: Trace) => parseXml(toSvg(trace)).flatMap(({ name, text }) => (name === "text" ? text : []));
+
+const rows: TableDeclaration = {
+  title: "rows",
+  rows: "rows",
+  readBy: ["get"],
+  columns: { key: "{$key}", value: "{.}" },
+};
+
+/** `b` sends `a` these requests. Each comes with the rows that `a` has after it has answered. */
+function serve(...requests: (readonly [type: string, key: string, rows: string])[]): Trace {
+  const answers = requests.map(
+    ([, , rowsAfter], message): Partial<TraceStep> => ({
+      choice: { kind: "deliver", message },
+      effects: [{ kind: "send", to: "b", message: { type: "ok" } }],
+      fields: `Shard { rows: { ${rowsAfter} } }`,
+    }),
+  );
+  const start = { choice: { kind: "start", node: "a" }, fields: "Shard { rows: { x: 1 } }" } as const;
+  const trace = runOfStates([start, ...answers, { node: "b", fields: "Client {}" }], { Shard: [rows] });
+  const messages = requests.map(
+    ([type, key], number) => ({ number, from: "b", to: "a", kind: "message", body: { type, key }, sentAt: 0 }) as const,
+  );
+  return { ...trace, messages };
+}
+
+describe("a picture", () => {
+  it("ends with the tables after the last step", () => {
+    const texts = allTexts(serve(["put", "x", "x: 2"], ["put", "y", "x: 2, y: 3"]));
+    const start = texts.indexOf("At the end of the run") + 1;
+    expect(texts.slice(start, start + 7)).toEqual(["a: rows", "key", "value", "x", "2", "y", "3"]);
+  });
+
+  it("notes what a step changes, what a read finds after that, and that an answer stores nothing", () => {
+    const trace = serve(
+      ["get", "x", "x: 1"],
+      ["put", "x", "x: 2"],
+      ["get", "x", "x: 2"],
+      ["put", "y", "x: 2"],
+      ["move", "x", "y: 2"],
+    );
+    expect(textsOf(trace, "note").join(" ")).toBe(
+      "x value: 1 → 2 x has value 2 stores nothing rows: adds key y; rows: removes key x",
+    );
+  });
+
+  it("doesn't say of a provided node that it stores nothing", () => {
+    const trace = serve(["put", "y", "x: 1"]);
+    expect(textsOf({ ...trace, labels: { ...trace.labels, provided: ["Shard"] } }, "note")).toEqual([]);
+  });
+
+  it("names the nodes that misbehave on purpose", () => {
+    const trace = { ...serve(), labels: { scripted: { Client: "never retry" } } };
+    expect(allTexts(trace)).toContain("b isn't your code. It's scripted to never retry.");
+  });
+
+  it("explains the symbols that it uses, and no others", () => {
+    expect(textsOf(serve(["get", "x", "x: 1"]), "meaning")).toEqual(["message", "timer"]);
+  });
+
+  it("draws the tables of only some nodes of a large cluster, including the one at fault", () => {
+    const nodes = Array.from({ length: 30 }, (_, index) => `s${index}`);
+    const steps = nodes.map((node) => ({ node, fields: "Shard { rows: { x: 1 } }" }));
+    const violation = { property: "progress", sentence: "s29 never ends", step: 29, kind: "stuck" } as const;
+    const captions = textsOf({ ...runOfStates(steps, { Shard: [rows] }), nodes, violation }, "caption");
+    expect([captions.length, captions.at(-1)]).toEqual([12, "s29: rows"]);
+  });
+});
+
+describe("the picture of a livelock", () => {
+  const violation = {
+    property: "progress",
+    sentence: "a never stores y",
+    step: 3,
+    kind: "stuck",
+    loopFrom: 2,
+  } as const;
+  const trace = { ...serve(["put", "x", "x: 2"], ["put", "y", "x: 2"]), violation };
+
+  it("has the plain sentence as its verdict", () => {
+    expect(textsOf(trace, "broken")).toContain("✗ a never stores y");
+  });
+
+  it("marks the stuck node in red, and not the one that takes the last step", () => {
+    expect(textsOf(trace, "faulty")).toEqual(["a", "a", "a: rows"]);
+    expect(select(trace, "violated").map(({ attributes }) => attributes["data-row"])).toEqual(["2"]);
+  });
+
+  it("marks one turn of the loop", () => {
+    expect(textsOf(trace, "repeats")).toEqual(["events 2 to 3 repeat forever"]);
+    expect(select(trace, "loop")).toHaveLength(1);
+  });
+});

@@ -1,0 +1,58 @@
+/** Checks an exercise's table declarations against the runs of its self-test: every name in them must occur in a run. */
+import { findClassName } from "@workbook/diagram/internal";
+import type { Trace } from "@workbook/harness";
+import type { TableDeclaration, TablesByClass } from "@workbook/harness/internal";
+
+/** The names that occur with one class of nodes. */
+type Names = Readonly<Record<"node" | "field" | "request", Set<string>>>;
+
+/** @param runs those of the reference and its mutants */
+export function findTableProblems(tables: TablesByClass, runs: readonly Trace[]): string[] {
+  const namesByClass = collectNames(runs);
+  return Object.entries(tables).flatMap(([className, declarations]) => {
+    const known = namesByClass.get(className);
+    if (!known) return `the class "${className}" occurs in no run`;
+    return declarations.flatMap((table) => {
+      if (typeof table === "string") return [];
+      const used = listUsedNames(table);
+      return (["node", "field", "request"] as const).flatMap((kind) =>
+        [...used[kind]]
+          .filter((name) => !known[kind].has(name))
+          .map((name) => `"${table.title}" of ${className} names the ${kind} "${name}", which occurs in no run`),
+      );
+    });
+  });
+}
+
+function collectNames(runs: readonly Trace[]): Map<string, Names> {
+  const namesByClass = new Map<string, Names>();
+  for (const run of runs) {
+    for (const node of run.nodes) {
+      const className = findClassName(run, node);
+      const names = namesByClass.get(className) ?? { node: new Set(), field: new Set(), request: new Set() };
+      namesByClass.set(className, names);
+      names.node.add(node);
+      for (const { to, body } of run.messages) if (to === node) names.request.add(Object(body).type);
+      for (const { fields, effects } of run.steps.filter((step) => step.node === node)) {
+        const records = effects.flatMap((effect) => ("record" in effect ? [effect.record] : []));
+        for (const [, name] of `${fields} ${JSON.stringify(records)}`.matchAll(/(\w+)"?:/g)) names.field.add(name!);
+      }
+    }
+  }
+  return namesByClass;
+}
+
+function listUsedNames({ node, rows = "", merge, columns, readBy }: TableDeclaration): Names {
+  const rules = Object.values(columns).flat();
+  const conditions = rules.flatMap((rule) => (typeof rule === "string" ? [] : Object.entries(rule.when)));
+  const templates = [merge, ...rules.map((rule) => (typeof rule === "string" ? rule : rule.label))];
+  const builtIn = ["", "$log", "$key", ...conditions.flatMap(([, pattern]) => listPaths(pattern))];
+  const paths = [rows, ...conditions.map(([path]) => path), ...templates.flatMap(listPaths)];
+  const fields = paths.flatMap((path) => path.split(".")).filter((name) => !builtIn.includes(name));
+  return { node: new Set(node === undefined ? [] : [node]), field: new Set(fields), request: new Set(readBy) };
+}
+
+/** The paths in a template's placeholders. */
+export function listPaths(template: unknown): string[] {
+  return [...String(template).matchAll(/\{([^{}:]+)/g)].map(([, path]) => path!);
+}
