@@ -20,7 +20,7 @@ const heading = (page: Page, name: string) => page.getByRole("heading", { level:
 const countViolated = (page: Page) =>
   page.locator(".split").locator(".details .broken").filter({ visible: true }).count();
 
-/** Opens everything below the editor that can be opened, and closes it again. Meanwhile, the code and the score must stay in view. */
+/** Opens everything below the editor that can be opened, and closes it again. Meanwhile, the code, the score and the run must stay in view. */
 async function expectRoomForCode(page: Page): Promise<void> {
   const results = page.locator(".split .results");
   const toggleAll = (open: boolean) =>
@@ -39,6 +39,9 @@ async function expectRoomForCode(page: Page): Promise<void> {
     expect(score.y).toBeGreaterThanOrEqual(pane.y);
     expect(pane.y + pane.height).toBeLessThanOrEqual(720);
   }
+  // The current event's caption comes after the board, its tables and the verdict.
+  const caption = (await page.locator(".split .showing .sentence").boundingBox())!;
+  expect(caption.y + caption.height).toBeLessThanOrEqual(720);
 }
 
 describe("a step that passes", () => {
