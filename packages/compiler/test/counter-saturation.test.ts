@@ -43,6 +43,19 @@ describe("a field means nothing", () => {
   });
 });
 
+describe("what the bundler adds doesn't keep a field in the state:", () => {
+  it("a class's name after a constructor with parameter properties", () => {
+    const members = "constructor() {} static { __name(this, 'Relay'); } count = 0; onTimer() { this.count++; }";
+    expect(limitsOf("", `var Relay = class { ${members} }`).classes).toEqual({ Relay: { count: 0 } });
+  });
+
+  it("the getters of its exports, which are no `get` of a Map", () => {
+    const before = "__defProp(target, 'Node', { get: all.Node, enumerable: true }); class Other { count = {}; }";
+    const body = "count = new Map(); onVote(from) { this.count.set(from, (this.count.get(from) ?? 0) + 1); }";
+    expect(limitsOf(body, before).fields).toEqual({ count: 0 });
+  });
+});
+
 describe("a field counts", () => {
   it.each([
     [

@@ -1,7 +1,7 @@
 /** Class hierarchy analysis: groups classes into families by their root class, and resolves each `this` to its family. */
 import type { AnyNode, Class, Node, Program } from "acorn";
 import { full } from "acorn-walk";
-import type { SyntaxIndex } from "./syntax-index.ts";
+import { identifierName, type SyntaxIndex } from "./syntax-index.ts";
 
 /**
  * The family of all objects that the submission creates itself, with or without a class. They can flow anywhere, so fields with
@@ -78,11 +78,14 @@ export class ClassHierarchy {
   }
 }
 
-/** A class's source name. If the bundler renames the class, it keeps that name in a static block. */
+/**
+ * A class's source name. If the bundler renames the class, it keeps that name in the first static block. That block isn't always the first
+ * member: a constructor with parameter properties comes before it.
+ */
 export function className(definition: Class): string {
-  const [first] = definition.body.body;
-  const statement = first?.type === "StaticBlock" ? first.body[0] : undefined;
+  const statement = definition.body.body.find((member) => member.type === "StaticBlock")?.body[0];
   const call = statement?.type === "ExpressionStatement" ? statement.expression : undefined;
-  const name = call?.type === "CallExpression" ? call.arguments[1] : undefined;
+  const isNaming = call?.type === "CallExpression" && identifierName(call.callee as AnyNode) === "__name";
+  const name = isNaming ? call.arguments[1] : undefined;
   return name?.type === "Literal" ? String(name.value) : (definition.id?.name ?? "");
 }

@@ -55,10 +55,16 @@ export class MemberDefinitions {
     if (node.type === "AssignmentExpression" && node.left.type === "MemberExpression")
       this.define(staticKey(node.left.property, node.left.computed), node.right);
     if (node.type !== "MethodDefinition" && node.type !== "PropertyDefinition" && node.type !== "Property") return;
-    if (this.syntax.parentOf(node)?.type === "ObjectPattern") return;
+    if (this.syntax.parentOf(node)?.type === "ObjectPattern" || this.isBundlersDescriptor(node)) return;
     const name = staticKey(node.key, node.computed);
     if (node.value) this.define(name, node.value);
     if (name !== undefined && "kind" in node && /^[gs]et$/.test(node.kind)) this.accessors.add(name);
+  }
+
+  /** True for a part of the property descriptors with which the bundler defines exports. Their `get` is nobody's method. */
+  private isBundlersDescriptor(member: Node): boolean {
+    const call = this.syntax.parentOf(this.syntax.parentOf(member)!);
+    return call?.type === "CallExpression" && keyName(call.callee) === "__defProp";
   }
 
   private define(name: string | undefined, value: Node): void {
