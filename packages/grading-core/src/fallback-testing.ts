@@ -63,9 +63,10 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
     const violation = await tester.buildViolation(failedRun);
     return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
   }
-  const cause = growth ?? `It stopped after ${formatCount(result.coverage.states)} states.`;
+  const cause = growth ?? `The search stopped after ${formatCount(result.coverage.states)} states.`;
   const extent = `${runs} random runs${rounds > shortRuns.rounds ? ` with up to ${formatCount(rounds)} timeouts in a row` : ""}`;
-  const note = `tested, not proved: the search did not finish. ${cause} Your code passed ${extent} instead.`;
+  const verdict = "tested, not proved: passed with full points, and you don't need to change anything.";
+  const note = `${verdict} The exhaustive search did not finish, so the checker tested your code with ${extent}. ${cause}`;
   return { ...result, tested: true, unreached, todos, notes: [...result.notes, note], coverage: summarize("tested") };
 }
 

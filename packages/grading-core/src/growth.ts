@@ -1,5 +1,5 @@
 /**
- * Diagnoses a search that didn't finish: finds the field, variable or log that took the most distinct values in a node's longest history.
+ * Diagnoses a search that didn't finish: finds a counter, a collection or a log that kept changing in a node's longest history.
  * This is a heuristic, which reports what it saw and doesn't prove that the state is unbounded.
  */
 import type { LongHistory } from "@workbook/explorer";
@@ -11,56 +11,97 @@ const minValues = 5;
 /** Longer values are truncated at the start, because lists grow at the end. */
 const maxValueLength = 40;
 
-/** The values of a part of the state, in order, each with the handler that set it. */
-type ValueHistory = { readonly value: string; readonly handler: string; readonly at: number }[];
+/** The ways to describe a change, from the most readable to the least. */
+const measures = ["number", "size", "text"] as const;
+
+/** A part of a node's state after one input. */
+interface Reading {
+  /** Such as `field state.round` or `variable attempt`; empty for the log. */
+  readonly name: string;
+  readonly measure: (typeof measures)[number];
+  readonly value: string;
+  /** The path from `this` that the code assigns or mutates; absent for a variable and for the log. */
+  readonly field?: string;
+  /** The handler that took the input, or the line at which a variable's function is suspended. */
+  readonly place: string;
+}
+
+/** The readings in which a part changed, each with the index of its input. */
+type Changes = (Reading & { readonly at: number })[];
 
 /** A message with three consecutive values and the line that changes them, or `undefined` if nothing seems to grow. */
 export function describeGrowth({ node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string | undefined {
-  const parts = new Map<string, ValueHistory>();
-  for (const [at, { handler, fields, log, variables }] of steps.entries()) {
-    const track = (name: string, value: string, handler: string) => {
-      const values = parts.get(name) ?? [];
-      if (values.at(-1)?.value !== value) parts.set(name, [...values, { value, handler, at }]);
-    };
-    track("", log.map((record) => JSON.stringify(record)).join(" "), handler);
-    for (const { name, value } of fieldLines(fields).fields) track(name, value, handler);
-    for (const { name, value, place } of variables ?? []) track(`variable ${name}`, value, place);
-  }
-  const countDistinct = ([, values]: [string, ValueHistory]) => new Set(values.map(({ value }) => value)).size;
-  // A part that stopped changing in the first half of the history can't be what keeps the search going.
-  const changingParts = [...parts].filter(([, values]) => 2 * values.at(-1)!.at >= steps.length);
-  const mostVariedPart = changingParts.sort((one, other) => countDistinct(other) - countDistinct(one))[0];
   // If the node reads the clock, that may explain the long history, so ignore parts that rarely change.
   const readsClock = steps.at(-1)?.readsClock ?? false;
   const threshold = Math.max(minValues, readsClock ? steps.length / 10 : 0);
-  if (mostVariedPart && countDistinct(mostVariedPart) >= threshold)
-    return describeChanges(mostVariedPart, { node, steps }, code);
-  return readsClock ? `${node} reads ctx.now(), which makes the time part of its state.` : undefined;
+  // A part that stopped changing in the first half of the history can't be what keeps the search going.
+  const suspects = listChanges(steps).filter(
+    (changes) => 2 * changes.at(-1)!.at >= steps.length && countDistinct(changes) >= threshold,
+  );
+  const rank = (changes: Changes) => measures.indexOf(changes.at(-1)!.measure);
+  const [plainest] = suspects.sort(
+    (one, other) => rank(one) - rank(other) || countDistinct(other) - countDistinct(one),
+  );
+  if (!plainest) return readsClock ? `${node} reads ctx.now(), which makes the time part of its state.` : undefined;
+  const describe = plainest[0]!.name === "" ? describeLog : describeChanges;
+  return describe(plainest, { node, steps }, code);
 }
 
-function describeChanges(
-  [name, values]: [string, ValueHistory],
-  { node, steps }: LongHistory,
-  code: Pick<TargetCode, "changes">,
-): string {
+function countDistinct(changes: Changes): number {
+  return new Set(changes.map(({ value }) => value)).size;
+}
+
+function listChanges(steps: LongHistory["steps"]): Changes[] {
+  const parts = new Map<string, Changes>();
+  for (const [at, { handler, fields, log, variables = [] }] of steps.entries()) {
+    const readings: Reading[] = [
+      { name: "", measure: "size", value: log.map((record) => JSON.stringify(record)).join(" "), place: handler },
+      ...fieldLines(fields).fields.flatMap(({ name, value }) => readField(name, value, handler)),
+      ...variables.map((variable): Reading => ({ ...variable, name: `variable ${variable.name}`, measure: "number" })),
+    ];
+    for (const reading of readings) {
+      const key = `${reading.measure} ${reading.name}`;
+      const changes = parts.get(key) ?? [];
+      if (changes.at(-1)?.value !== reading.value) parts.set(key, [...changes, { ...reading, at }]);
+    }
+  }
+  return [...parts.values()];
+}
+
+/** Reads a field as a whole, and also its size and the values inside it. */
+function readField(path: string, value: string, place: string, field = path): Reading[] {
+  if (path === "") return [];
+  const whole = { name: `field ${path}`, field, value, place };
+  if (/^-?\d+$/.test(value)) return [{ ...whole, measure: "number" }];
+  const content = /^[\w ]*[[{] ?(.*?) ?[\]}]$/s.exec(value)?.[1];
+  if (!content) return [{ ...whole, measure: "text" }];
+  const entries = fieldLines(`{ ${content} }`).fields;
+  const innerReadings = entries.flatMap((entry) => {
+    if (/^[#\w$]+$/.test(entry.name)) return readField(`${path}.${entry.name}`, entry.value, place);
+    const [, key, count] = /^(.{1,40}) → (\d+)$/.exec(entry.value) ?? [];
+    return entry.name === "" && count ? readField(`${path}[${key}]`, count, place, field) : [];
+  });
+  return [...innerReadings, { ...whole, measure: "size", value: `${entries.length}` }, { ...whole, measure: "text" }];
+}
+
+function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string {
+  const { name, measure, field, place } = changes.at(-1)!;
+  const { kind: className } = fieldLines(steps.at(-1)!.fields);
+  const lastThree = changes.slice(-3).map(({ value }) => truncateStart(value));
+  const where = field === undefined ? place : describeLocation(code.changes({ className, field }), place);
+  return `The ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing: ${lastThree.join(", then ")} (${where}).`;
+}
+
+function describeLog(changes: Changes, { node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string {
   const last = steps.at(-1)!;
   const { kind: className } = fieldLines(last.fields);
-  const { handler } = values.at(-1)!;
-  if (name !== "") {
-    const lastThree = values.slice(-3).map(({ value }) => truncateStart(value));
-    const isVariable = name.startsWith("variable ");
-    // For a variable, `handler` is the line at which its function is suspended.
-    const where = isVariable ? handler : describeLocation(code.changes({ className, field: name }), handler);
-    const what = `The ${isVariable ? name : `field ${name}`} of ${node} kept changing: ${lastThree.join(", then ")}`;
-    return `${what} (${where}).`;
-  }
   // The last input may have emptied the log.
   const records = (steps.findLast(({ log }) => log.length > 0) ?? last).log.slice(-3);
   const record = records.at(-1);
   const type = record !== null && typeof record === "object" && "type" in record ? String(record["type"]) : "";
   const location = code.changes({ className, record: type });
   const lastThree = records.map((record) => truncateStart(JSON.stringify(record)));
-  return `The log of ${node} kept growing: ${lastThree.join(", ")} (${describeLocation(location, handler)}).`;
+  return `The log of ${node} kept growing: ${lastThree.join(", ")} (${describeLocation(location, changes.at(-1)!.place)}).`;
 }
 
 function truncateStart(value: string): string {

@@ -47,12 +47,22 @@ type BoundOptions = Pick<ExploreOptions, "bound">;
 
 /** Whatever kept one search of a requirement from finishing will most likely affect the next ones too, so they give up sooner. */
 const statesAfterUnfinished = 50_000;
+/**
+ * An unfinished search with this many executions has met a node that remembers every input, such as one with a journal. Each further step
+ * in depth then multiplies the executions, so the next searches lose little by making fewer.
+ */
+const runawayExecutions = 100_000;
+const executionsAfterRunaway = 5_000;
 
 /** Lowers the bound in a smoke run, and after a search that didn't finish. */
-function chooseBound({ testCase: { graded }, log }: SearchContext, { bound }: BoundOptions): BoundOptions {
+export function chooseBound({ testCase: { graded }, log }: SearchContext, { bound }: BoundOptions): BoundOptions {
   const { executions, searches } = log;
-  if (searches.some(({ result }) => result.tested))
-    return { bound: { ...bound, states: Math.min(statesAfterUnfinished, bound?.states ?? Infinity) } };
+  const unfinishedSearches = searches.filter(({ result }) => result.tested);
+  if (unfinishedSearches.length > 0) {
+    const hasRunAway = unfinishedSearches.some(({ result }) => result.coverage.executions >= runawayExecutions);
+    const states = Math.min(statesAfterUnfinished, bound?.states ?? Infinity);
+    return { bound: { ...bound, states, ...(hasRunAway && { executions: executionsAfterRunaway }) } };
+  }
   if (graded.depth !== "glance") return bound ? { bound } : {};
   const states = Math.min(smokeLimits.states, bound?.states ?? Infinity);
   return { bound: { states, executions: smokeLimits.executions - executions } };

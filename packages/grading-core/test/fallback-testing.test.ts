@@ -66,6 +66,7 @@ it.each([
   const { status, complete, notes, coverage } = await grade(underAnyLosses({ backoff: 2 }), { capacities: numbers });
   expect({ status, complete }).toEqual({ status: "passed", complete: false });
   expect(notes).toEqual([expect.stringMatching(/^tested, not proved: .*attempts of client .*client\.ts:7/)]);
+  expect(notes[0]).toContain("passed with full points, and you don't need to change anything");
   expect(coverage).toMatch(/^tested/);
 });
 

@@ -30,6 +30,28 @@ describe("the note on a search that does not finish names", () => {
     );
   });
 
+  it.each<[string, (count: number, journal: string) => string, string]>([
+    [
+      "a counter inside a field, and not the journal that grows with it",
+      (count, journal) => `#journal: [${journal}], #state: { phase: "telling", round: ${count} }`,
+      "The field #state.round of coordinator kept changing: 4, then 5, then 6",
+    ],
+    [
+      "a counter in a Map",
+      (count) => `metrics: Map {"yes" → 1, "timeout" → ${count}}`,
+      'The field metrics["timeout"] of coordinator kept changing: 4, then 5, then 6',
+    ],
+    [
+      "the size of a list, and not its text",
+      (_, journal) => `#journal: [${journal}]`,
+      "The size of the field #journal of coordinator kept changing: 4, then 5, then 6",
+    ],
+  ])("%s", (_, fields, expected) => {
+    const journal = (count: number) => Array(count).fill('"[0.5] telling, again: timeout"').join(", ");
+    const steps = [0, 1, 2, 3, 4, 5, 6].map((count) => step(fields(count, journal(count))));
+    expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(`${expected} (in onAck from p1).`);
+  });
+
   it("the log that repeats a record, and the line that writes it", () => {
     const steps = [1, 2, 3, 4, 5].map((count) => step("attempts: 1", "commit", ...Array(count).fill("end")));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(
