@@ -37,5 +37,5 @@ export function annotate(trace: Trace, layout: Layout): Annotations {
 function describeLoop({ rows }: Layout, fromRow: number): string {
   const first = rows[fromRow]!.number ?? 1;
   const last = rows.at(-1)!.number ?? 1;
-  return first === last ? `event ${first} repeats forever` : `events ${first} to ${last} repeat forever`;
+  return first === last ? `event ${first} can repeat forever` : `events ${first} to ${last} can repeat forever`;
 }

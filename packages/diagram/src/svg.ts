@@ -117,7 +117,7 @@ function rowsMarkup(layout: Layout, { rowsAtFault }: Annotations, geometry: Geom
       const y = geometry.rowTop(index);
       const height = geometry.rowBottom(index) - y;
       const isViolating = rowsAtFault.has(index);
-      const isKey = !isViolating && layout.keyRows?.has(index);
+      const isKey = !isViolating && index !== layout.violation?.row && layout.keyRows?.has(index);
       const shade = isViolating ? " violated" : index % 2 === 0 ? " even" : "";
       const box = element("rect", { class: `row${shade}`, "data-row": index, x: 0, y, width: geometry.width, height });
       const x = sizes.margin + sizes.gutter - 4;

@@ -3,7 +3,7 @@
  * innocent: a run gets stuck long before it ends, and a provided observer only reports what others did. Where the run doesn't tell, no
  * node is marked.
  */
-import type { NodeId, Trace, TraceViolation } from "@workbook/harness";
+import type { NodeId, Trace, TraceStep, TraceViolation } from "@workbook/harness";
 import { classifyMiss } from "@workbook/harness/internal";
 import { printable } from "./printable.ts";
 import { isProvided } from "./roles.ts";
@@ -31,7 +31,14 @@ export function isStuck(violation: TraceViolation): boolean {
 export function findStepsAtFault(trace: Trace): number[] {
   const { violation, steps } = trace;
   if (!violation || classifyViolation(violation) === "unreached") return [];
-  return isStuck(violation) ? findHandlersAtFault(trace) : [Math.min(violation.step, steps.length - 1)];
+  if (!isStuck(violation)) return [Math.min(violation.step, steps.length - 1)];
+  return findHandlersAtFault(trace).filter((step) => !looksComplete(steps[step]!));
+}
+
+/** Whether a step did all that could be asked of it: it forced a record and sent one answer, or it restarted with nothing to recover. */
+function looksComplete({ choice, effects, log }: TraceStep): boolean {
+  if (choice.kind === "restart") return !log?.records.length;
+  return choice.kind === "deliver" && effects.length === 2 && effects[0]!.kind === "force" && "to" in effects[1]!;
 }
 
 /**
@@ -73,7 +80,7 @@ function findOffenders(trace: Trace, { step }: TraceViolation): NodeId[] {
   if (onlyReports(trace, step)) return [];
   const actor = trace.steps[step]?.node;
   if (actor !== undefined && named.includes(actor)) return [actor];
-  const subjects = findSubjects(trace);
+  const subjects = findSubjects(trace).filter((node) => !isProvided(trace, node));
   return subjects.length > 0 || actor === undefined ? subjects : [actor];
 }
 

@@ -98,7 +98,7 @@ describe("the picture of a livelock", () => {
   });
 
   it("marks one turn of the loop", () => {
-    expect(textsOf(trace, "repeats")).toEqual(["events 2 to 3 repeat forever"]);
+    expect(textsOf(trace, "repeats")).toEqual(["events 2 to 3 can repeat forever"]);
     expect(select(trace, "loop")).toHaveLength(1);
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { findNodesAtFault, findStepsAtFault } from "../src/verdict.ts";
 import { deliver, record } from "./support/record.ts";
 import * as runs from "./support/runs.ts";
+import { runOfStates } from "./support/state-runs.ts";
 
 class Auditor {
   onReport(): void {}
@@ -67,6 +68,7 @@ describe("a safety failure", () => {
     ["coordinator sent a decision, but p1 didn't log it", 5, ["p1"]],
     ["coordinator decided too early", 5, ["coordinator"]],
     ["the charge took effect twice", 5, ["p1"]],
+    ["auditor's read returned a stale value", 5, ["p1"]],
     ["the auditor finds 230 instead of 200", 7, []],
   ])("marks who is wrong, and never a provided observer: %s", async (sentence, step, nodes) => {
     const trace = await failWith({ sentence, step });
@@ -82,6 +84,30 @@ it("a client that only reports what a reply told it isn't marked, even if it run
   const violation = { property: "a right total", sentence: "the auditor finds 230 instead of 200", step: 3 };
   const trace = await record(nodes, deliver(0, 1), { violation });
   expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], [3]]);
+});
+
+it("a stuck node's last step isn't marked if it stored a request and answered it, because the next request may be what is missing", async () => {
+  const nodes = {
+    relay: (ctx: Context) => ({ onStart: () => ctx.send("consumer", { type: "publish" }) }),
+    consumer: (ctx: Context) => ({
+      onPublish: () => {
+        ctx.log.force("applied");
+        ctx.send("relay", { type: "ack" });
+      },
+    }),
+  };
+  const violation = { property: "no loss", sentence: "consumer never applies row 2", step: 2, kind: "stuck" } as const;
+  const trace = await record(nodes, deliver(0), { violation });
+  expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([["consumer"], []]);
+});
+
+it("a stuck node's restart is marked only if its log had something to recover", () => {
+  const violation = { property: "no loss", sentence: "a never applies row 1", step: 0, kind: "stuck" } as const;
+  const markRestart = (records: string[]) => {
+    const restart = { choice: { kind: "restart", node: "a" }, log: { records, forced: records.length } } as const;
+    return findStepsAtFault({ ...runOfStates([restart], {}), violation });
+  };
+  expect([markRestart([]), markRestart(["prepared"])]).toEqual([[], [0]]);
 });
 
 it("a goal that no run reaches marks nothing", async () => {
