@@ -1,5 +1,5 @@
 /** The error for a counterexample. */
-import { frozenWrite, simplifyFields } from "@workbook/compiler/standalone";
+import { frozenWrite } from "@workbook/compiler/standalone";
 import { toSvg, toText } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
 
@@ -49,7 +49,6 @@ export function describeRun(run: Trace, advice: string): Error {
   if (violation.property === "real-world") return new Error(violation.sentence);
   const steps = run.steps.map((step) => ({
     ...step,
-    fields: step.fields && simplifyFields(step.fields),
     failure: step.failure && reword(step.failure),
   }));
   const trace = { ...run, steps, violation };

@@ -104,7 +104,9 @@ const maxValueColumns = 64;
 /** A change in one line: `rows.ann.lock: none → {startTs: 1, …}`, or `yes: +p1` for a list or a set. */
 export function describeChange({ path, before, after, items }: Change): string {
   const prefix = path === "" ? "" : `${path}: `;
-  if (!items) return `${prefix}${describeValue(before)} → ${describeValue(after)}`;
+  // The step that stored a record has shown it already.
+  const beforeColumns = after === null ? maxValueColumns / 2 : maxValueColumns;
+  if (!items) return `${prefix}${describeValue(before, beforeColumns)} → ${describeValue(after)}`;
   const texts = [
     ...items.removed.map((item) => `−${describeValue(item)}`),
     ...items.added.map((item) => `+${describeValue(item)}`),
@@ -128,7 +130,7 @@ function formatValue(value: Plain | undefined, depth: number, columns = Number.P
   const isList = Array.isArray(value);
   const entries = Object.entries(value);
   const format = ([key, item]: (typeof entries)[number]) =>
-    (isList ? "" : `${printable(key)}: `) + formatValue(item, depth - 1, columns / 2);
+    (isList ? "" : `${printable(key)}: `) + formatValue(item, depth - 1, Math.max(columns / 2, 24));
   const contents = depth === 0 && entries.length > 0 ? "…" : joinWithin(entries.map(format), columns - 2);
   return isList ? `[${contents}]` : `{${contents}}`;
 }

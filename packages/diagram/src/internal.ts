@@ -2,3 +2,4 @@
 
 export { findClassName } from "./roles.ts";
 export { labelRun } from "./run-labels.ts";
+export { describeSetup } from "./setup.ts";

@@ -68,13 +68,13 @@ export interface Layout {
 }
 
 /** Explains the mark on the steps of the causal slice. */
-export const markLegend = "• marks the steps that matter most";
+export const markLegend = "• marks the events that matter most";
 
-/** The violated property, the step, and the cluster: `AC1 agreement, violated at step 9 · two-phase-commit`. */
+/** The violated property, the step, and the cluster: `AC1 agreement, violated at event 9 · two-phase-commit`. */
 export function describeContext({ heading, violation, rows, keyRows }: Layout): string {
   if (!violation) return heading;
   const number = rows[violation.row]?.number;
-  const when = number === undefined ? "at the start" : `at step ${number}`;
+  const when = number === undefined ? "at the start" : `at event ${number}`;
   return `${violation.property}, violated ${when} · ${heading}${keyRows?.size ? `; ${markLegend}` : ""}`;
 }
 

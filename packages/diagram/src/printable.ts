@@ -56,6 +56,11 @@ export function clip(text: string, columns: number): string {
   return `${prefix.trimEnd()}…`;
 }
 
+/** Leaves out the middle of very long names. */
+export function shortenNames(text: string): string {
+  return text.replace(/[\w-]{36,}/g, (name) => `${name.slice(0, 12)}…${name.slice(-6)}`);
+}
+
 /** Greedy word wrap. A word that is longer than a line is split. */
 export function wrap(text: string, columns: number): string[] {
   const lines: string[] = [];

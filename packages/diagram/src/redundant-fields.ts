@@ -105,7 +105,7 @@ export class FieldStatistics {
     if (outermost && !(this.notSender.has(field) && this.notReceiver.has(field))) return true;
     // The label would elide this object anyway.
     if (!outermost && isMessage(body) && isObject(value)) return true;
-    if (this.values.get(name)?.size === 1 && (isUninformative(value) || this.nodes.has(value))) return true;
+    if (this.values.get(name)?.size === 1 && (isSoleId(value) || this.nodes.has(value))) return true;
     const texts = Object.keys(body).filter((other) => typeof body[other] === "string" && other !== "type");
     return isFraction(value) && texts.some((other) => !this.brokenDependencies.has(`${name} ${other}`));
   }
@@ -132,7 +132,7 @@ function isFraction(value: Plain | undefined): value is number {
   return typeof value === "number" && !Number.isInteger(value);
 }
 
-/** True for an uninformative value: a counter at zero, or the id of the only entity of its kind, such as `order-1`. */
-function isUninformative(value: Plain | undefined): boolean {
-  return value === 0 || (typeof value === "string" && /^\p{L}+-?\d+$/u.test(value));
+/** True for a value that looks like the id of the only entity of its kind, such as `order-1`. */
+function isSoleId(value: Plain | undefined): boolean {
+  return typeof value === "string" && /^\p{L}+-?\d+$/u.test(value);
 }

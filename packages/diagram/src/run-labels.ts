@@ -256,7 +256,7 @@ function keyOf(value: Plain): string {
   return typeof value === "string" ? value : typeof value === "number" ? "number" : "*";
 }
 
-function readOwn<T>(record: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
+export function readOwn<T>(record: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
   return record && Object.hasOwn(record, key) ? record[key] : undefined;
 }
 

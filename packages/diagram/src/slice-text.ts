@@ -1,38 +1,60 @@
-/** Lists the backward causal slice of a run that is too long for a diagram. A step takes one or two lines instead of up to ten. */
+/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it keeps the run's backward causal slice. */
 import type { Trace } from "@workbook/harness";
-import { type Arrow, duplicateNote, type Layout, markLegend } from "./layout.ts";
-import { clip, displayWidth, wrapWithin } from "./printable.ts";
-import type { PlacedMark } from "./rows.ts";
-import { countEach, type Fault, type RankedRow, rankRows, splitWords } from "./slice.ts";
+import { type Layout, markLegend } from "./layout.ts";
+import { displayWidth, wrapWithin } from "./printable.ts";
+import { countEach, type Fault, type RankedRow, rankRows } from "./slice.ts";
+import { describeLoop, describeRow, listRowChanges } from "./step-text.ts";
 import { TextLine, type TextStyle } from "./text-chart.ts";
 
-/** If fewer steps than this fit at two lines each, every step gets only one line. */
-const minSteps = 7;
 /** The shortest gaps that get an ellipsis line. Shorter ones are evident from the step numbers. */
 const minFoldedSteps = { idle: 5, busy: 30 };
-/** Truncated below this width, a part of a step is no longer useful. */
-const minPartWidth = 32;
+/** The lines for a step's effects: before any step is left out, and afterwards. */
+const stepLines = { roomy: 6, tight: 4 };
+const maxChangeLines = 4;
 
-/** Lists the steps of a run in at most `maxLines` lines. The violating step is always there, and every fault is either shown or counted. */
+/**
+ * Lists the steps of a run in at most `maxLines` lines. What the steps changed is left out first, then steps that only repeat others, and
+ * then the least important ones. The violating step is always there, and every fault is either shown or counted.
+ */
 export function listSlice(trace: Trace, layout: Layout, width: number, maxLines: number): TextLine[] {
   const list = new StepList(trace, layout, width);
-  const { rankedRows } = list;
+  const fits = (selection: Selection) => selection.rows.length <= maxLines && list.draw(selection).length <= maxLines;
+  const selection = selectRows(list.rankedRows, maxLines, (one) => fits({ ...one, changeLines: new Map() }));
+  if (fits(selection)) return list.draw(selection);
+  // Every step gets one more line for its changes before any step gets two.
+  const changeLines = new Map<RankedRow, number>();
+  for (let count = 1; count <= maxChangeLines; count++)
+    for (const row of selection.rows) {
+      const before = changeLines.get(row) ?? 0;
+      if (!fits({ ...selection, changeLines: changeLines.set(row, count) })) changeLines.set(row, before);
+    }
+  return list.draw({ ...selection, changeLines });
+}
+
+/** What a list shows. */
+interface Selection {
+  /** The most important first. */
+  readonly rows: readonly RankedRow[];
+  /** The lines that each step may take. */
+  readonly height: number;
+  /** If lines are scarce, the changes start behind a step's text, and may take this many more lines. Otherwise, all go below it. */
+  readonly changeLines?: ReadonlyMap<RankedRow, number> | undefined;
+}
+
+function selectRows(rankedRows: readonly RankedRow[], maxLines: number, fits: (one: Selection) => boolean): Selection {
+  const wholeRun = Object.values(stepLines).map((height) => ({ rows: rankedRows, height }));
   const activeRows = rankedRows.filter(({ isIdle }) => !isIdle);
-  for (const [rows, height] of [
-    [rankedRows, 3],
-    [activeRows, 3],
-    [activeRows, 2],
-  ] as const)
-    if (rows.length <= maxLines && list.draw(rows, height).length <= maxLines) return list.draw(rows, height);
   const requiredCount = activeRows.filter(({ isRequired }) => isRequired).length;
-  const twoLineRows = list.fill(activeRows, 2, maxLines);
-  if (twoLineRows.length >= Math.max(minSteps, requiredCount + minSteps / 2)) return list.draw(twoLineRows, 2);
-  const oneLineRows = list.fill(activeRows, 1, maxLines);
-  if (oneLineRows.length > requiredCount) return list.draw(oneLineRows, 1);
-  // Faults alone would fill the screen, so most of it goes to the other steps.
+  const fill = (rows: readonly RankedRow[]): Selection => {
+    let count = Math.min(rows.length, Math.max(1, maxLines));
+    while (count > 1 && !fits({ rows: rows.slice(0, count), height: stepLines.tight })) count--;
+    return { rows: rows.slice(0, count), height: stepLines.tight };
+  };
+  const selection = wholeRun.find(fits) ?? fill(activeRows);
+  if (selection.rows.length > requiredCount || selection.rows.length >= activeRows.length) return selection;
+  // Faults alone would fill the list, so most of it goes to the other steps.
   const requiredRows = activeRows.slice(0, Math.max(1, Math.min(requiredCount, maxLines / 3)));
-  const mixedRows = [...requiredRows, ...activeRows.slice(requiredCount)];
-  return list.draw(list.fill(mixedRows, 1, maxLines), 1);
+  return fill([...requiredRows, ...activeRows.slice(requiredCount)]);
 }
 
 /** Draws any selection of a run's rows. */
@@ -40,37 +62,40 @@ class StepList {
   readonly rankedRows: readonly RankedRow[];
   private readonly rowsInOrder: readonly RankedRow[];
   private readonly lineCache = new Map<string, TextLine[]>();
+  private readonly trace: Trace;
   private readonly layout: Layout;
   private readonly width: number;
   private readonly timeColumns: number;
+  private readonly changes: readonly (readonly string[])[];
 
   constructor(trace: Trace, layout: Layout, width: number) {
+    this.trace = trace;
     this.layout = layout;
     this.width = width;
     this.rankedRows = rankRows(trace, layout.rows);
     this.rowsInOrder = this.rankedRows.toSorted((one, other) => one.row - other.row);
     this.timeColumns = Math.max(0, ...layout.rows.map(({ time }) => (time ? displayWidth(time) + 2 : 0)));
+    this.changes = listRowChanges(trace, layout);
   }
 
-  /** The longest prefix of these rows that fits, but at least one row. */
-  fill(rows: readonly RankedRow[], height: number, maxLines: number): readonly RankedRow[] {
-    let count = Math.min(rows.length, Math.max(1, maxLines));
-    while (count > 1 && this.draw(rows.slice(0, count), height).length > maxLines) count--;
-    return rows.slice(0, count);
-  }
-
-  /** Draws these rows in the order of the run, each in at most `height` lines, and collapses the others. */
-  draw(rows: readonly RankedRow[], height: number): TextLine[] {
+  /** Draws the selected rows in the order of the run, and collapses the others. */
+  draw({ rows, height, changeLines }: Selection): TextLine[] {
     const visibleRows = new Set(rows);
     const lines = this.summarize(this.rowsInOrder.filter((row) => !visibleRows.has(row)));
+    const loop = describeLoop(this.trace, this.layout);
     let gap: RankedRow[] = [];
     for (const rankedRow of this.rowsInOrder) {
+      if (rankedRow.row === loop?.row) {
+        lines.push(...this.fold(gap), new TextLine(this.width).write(4, `↻  ${loop.text}`, "wait"));
+        gap = [];
+      }
       if (!visibleRows.has(rankedRow)) {
         gap.push(rankedRow);
         continue;
       }
-      const key = `${rankedRow.row} ${height}`;
-      if (!this.lineCache.has(key)) this.lineCache.set(key, this.drawRow(rankedRow, height));
+      const extraLines = changeLines && (changeLines.get(rankedRow) ?? 0);
+      const key = `${rankedRow.row} ${height} ${extraLines}`;
+      if (!this.lineCache.has(key)) this.lineCache.set(key, this.drawRow(rankedRow, height, extraLines));
       lines.push(...this.fold(gap), ...this.lineCache.get(key)!);
       gap = [];
     }
@@ -83,7 +108,7 @@ class StepList {
     const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
     if (count === 0) return [];
     const faultNote = faults.length === 0 ? "" : `, with ${faults.join(", ")}`;
-    const summary = `Not shown: ${count} of ${this.layout.rows.at(-1)!.number} steps${faultNote}.`;
+    const summary = `Not shown: ${count} of ${this.layout.rows.at(-1)!.number} events${faultNote}.`;
     const withLegend = `${markLegend}. ${summary}`;
     const text = this.layout.keyRows?.size && withLegend.length <= this.width ? withLegend : summary;
     return wrapWithin(text, this.width, 5).map((line) => new TextLine(this.width).write(0, line, "muted"));
@@ -93,7 +118,7 @@ class StepList {
     const idle = gap.filter(({ isIdle }) => isIdle).length;
     const kind = idle === gap.length ? " of" : idle * 2 > gap.length ? ", mostly" : undefined;
     if (gap.length < (kind ? minFoldedSteps.idle : minFoldedSteps.busy)) return [];
-    const text = `⋮  ${gap.length} steps${kind ? `${kind} polling and retries` : ""}`;
+    const text = `⋮  ${gap.length} events${kind ? `${kind} polling and retries` : ""}`;
     return [new TextLine(this.width).write(4, text, "muted")];
   }
 
@@ -109,137 +134,51 @@ class StepList {
     );
   }
 
-  private drawRow({ row, faults }: RankedRow, height: number): TextLine[] {
+  private drawRow({ row, faults }: RankedRow, height: number, extraLines: number | undefined): TextLine[] {
     const { layout, width } = this;
     const { number, time = "" } = layout.rows[row]!;
     const isViolating = layout.violation?.row === row;
     const column = 7 + this.timeColumns;
     const style: TextStyle | undefined = isViolating ? "violation" : faults.length > 0 ? "timer" : undefined;
-    const violationWords = new Set(splitWords(layout.violation?.sentence ?? ""));
-    const texts = fitParts(listParts(layout, row), width - column, isViolating ? height + 1 : height, violationWords);
-    const lines = texts.map((text, index) => new TextLine(width).write(column + (index > 0 ? 2 : 0), text, style));
+    const texts = describeRow(layout, row, width - column, isViolating ? height + 1 : height);
+    const lines = texts.map((text) => new TextLine(width).write(column, text, style));
     const label =
       number === undefined ? "start" : `${isViolating ? "✗" : layout.keyRows?.has(row) ? "•" : ""}${number}`;
     lines[0]!
       .write(0, label.padStart(5), isViolating ? "violation" : "muted")
       .write(column - 2 - displayWidth(time), time, "muted");
-    return lines;
+    const end = column + displayWidth(texts.at(-1)!) + 1;
+    const room = { behind: extraLines === undefined ? 0 : width - end - 2, below: width - column - 4 };
+    const [behind, ...below] = packChanges(this.changes[row]!, room, extraLines);
+    if (behind) lines.at(-1)!.write(end, `│ ${behind}`, "write");
+    return [...lines, ...below.map((text) => new TextLine(width).write(column + 2, `│ ${text}`, "write"))];
   }
+}
+
+/**
+ * Fills the room behind a step's text with its changes, and then the lines below. An ellipsis stands for the changes that are left out.
+ *
+ * @returns the text behind the step, which may be empty, and then the lines below it
+ */
+function packChanges(
+  changes: readonly string[],
+  columns: { readonly behind: number; readonly below: number },
+  maxLinesBelow = Number.POSITIVE_INFINITY,
+): string[] {
+  const ellipsis = "; …";
+  const lines = [""];
+  for (const [index, change] of changes.entries()) {
+    const reserve = index < changes.length - 1 ? ellipsis.length : 0;
+    const joined = lines.at(-1) === "" ? change : `${lines.at(-1)}; ${change}`;
+    const wrapped = wrapWithin(change, columns.below - reserve, 2);
+    if (displayWidth(joined) + reserve <= (lines.length === 1 ? columns.behind : columns.below))
+      lines[lines.length - 1] = joined;
+    else if (lines.length - 1 + wrapped.length <= maxLinesBelow) lines.push(...wrapped);
+    else return lines.with(-1, lines.at(-1) === "" ? "…" : lines.at(-1) + ellipsis);
+  }
+  return lines;
 }
 
 function formatFaultCount([fault, count]: [Fault, number]): string {
   return `${count} ${fault}${count === 1 ? "" : fault === "crash" ? "es" : "s"}`;
-}
-
-// Describing one step, and abbreviating the description.
-
-/** One action within a step. Truncation shortens `text` first, and preserves `ending`. */
-interface Part {
-  /** The node that acts, in its first part. */
-  readonly actor?: string;
-  readonly text: string;
-  readonly ending: string;
-  /** True for a step's trigger, a decision and a crash. */
-  readonly isEssential: boolean;
-}
-
-function listParts(layout: Layout, row: number): Part[] {
-  const { marks, banner } = layout.rows[row]!;
-  if (marks.length === 0) return [describeNetworkStep(layout, row, banner)];
-  const parts: Part[] = [];
-  for (const [index, mark] of marks.entries()) {
-    const isFirst = marks[index - 1]?.lane !== mark.lane;
-    const { text, ending } = describeMark(layout, mark);
-    const last = parts.at(-1);
-    if (!isFirst && mark.kind === "send" && last?.text === text)
-      parts[parts.length - 1] = { ...last, ending: `${last.ending},${ending.replace(" to", "")}` };
-    else {
-      const isEssential = isFirst || ["crash", "commit", "abort", "failure"].includes(mark.kind);
-      parts.push({ actor: isFirst ? `${layout.lanes[mark.lane]!.title}: ` : "", text, ending, isEssential });
-    }
-  }
-  return parts;
-}
-
-function describeMark({ arrows, lanes }: Layout, { kind, text, message, row, early }: PlacedMark) {
-  if (early) return { text: text.replace(/ \(early\)$/, ""), ending: " (early)" };
-  // The preceding effects already show where the crash happens.
-  if (kind === "crash")
-    return { text: text.replace(/^crashes after it .*?(?=, loses |$)/, "then crashes"), ending: "" };
-  const messageArrows = arrows.filter((arrow) => arrow.message === message);
-  const arrow = messageArrows.find(({ end }) => end.kind === "delivered" && end.row === row) ?? messageArrows[0];
-  if (!arrow) return { text, ending: "" };
-  if (kind === "send") return { text: `sends ${arrow.label}`, ending: ` to ${arrow.to}${describeDelivery(arrow)}` };
-  return { text: `gets ${arrow.label}`, ending: `${duplicateNote(arrow)} from ${lanes[arrow.from.lane]!.title}` };
-}
-
-function describeDelivery({ end }: Arrow): string {
-  return end.kind === "delivered" ? "" : end.kind === "lost" ? " (lost)" : " (in flight)";
-}
-
-function describeNetworkStep({ arrows, lanes, rows }: Layout, row: number, banner: string | undefined): Part {
-  const duplicate = arrows.find(({ copiedInRow }) => copiedInRow === row);
-  const arrow = duplicate ?? arrows.find(({ end }) => end.kind === "lost" && end.row === row);
-  const fallback = banner ?? (rows[row]!.number ? "nothing happens" : "all nodes start");
-  if (banner !== undefined || !arrow) return { text: fallback, ending: "", isEssential: true };
-  const text = `the network ${duplicate ? "duplicates" : "drops"} ${arrow.label}`;
-  return { text, ending: ` from ${lanes[arrow.from.lane]!.title} to ${arrow.to}`, isEssential: true };
-}
-
-/**
- * Fits a step into `height` lines. It first omits repeated fields, then truncates the longest parts, and then drops parts. Those that share
- * a word with the violation's message go last.
- */
-function fitParts(
-  fullParts: readonly Part[],
-  columns: number,
-  height: number,
-  violationWords: ReadonlySet<string>,
-): string[] {
-  const join = (parts: readonly Part[], limit: number) =>
-    parts.map(({ actor = "", text, ending }) => actor + clip(text, limit) + clip(ending, 2 * limit)).join("; ");
-  if (displayWidth(join(fullParts, columns)) <= columns) return [join(fullParts, columns)];
-  const parts = omitRepeatedFields(fullParts).map(({ actor = "", text, ending, isEssential }) => {
-    return { actor: shortenNames(actor), text: shortenNames(text), ending: shortenNames(ending), isEssential };
-  });
-  const weigh = ({ text, ending }: Part) =>
-    splitWords(text).filter((word) => violationWords.has(word)).length + +(ending === "");
-  const optionalParts = parts
-    .filter(({ isEssential }) => !isEssential)
-    .reverse()
-    .sort((one, other) => weigh(one) - weigh(other));
-  for (let omitCount = Math.max(0, optionalParts.length - 4 * height); omitCount <= optionalParts.length; omitCount++) {
-    const omittedParts = new Set(optionalParts.slice(0, omitCount));
-    const remainingParts = parts.filter((part) => !omittedParts.has(part));
-    const minLimit = omitCount === optionalParts.length ? 8 : minPartWidth;
-    for (let limit = columns * height; limit >= minLimit; limit -= 2) {
-      const text = join(remainingParts, limit) + (omitCount > 0 ? ` (+${omitCount} more)` : "");
-      if (text.length > columns * height) continue;
-      const lines = wrapWithin(text, columns - (height > 1 ? 2 : 0), height + 1);
-      if (lines.length <= height) return lines;
-    }
-  }
-  const essentialParts = parts.filter(({ isEssential }) => isEssential);
-  return wrapWithin(join(essentialParts, minPartWidth), columns - 2, 2 * height);
-}
-
-/** Leaves out the middle of very long names. */
-function shortenNames(text: string): string {
-  return text.replace(/[\w-]{36,}/g, (name) => `${name.slice(0, 12)}…${name.slice(-6)}`);
-}
-
-/** Leaves out each `name=value` that an earlier part of the step has. */
-function omitRepeatedFields(parts: readonly Part[]): Part[] {
-  const earlierValues = new Map<string, string>();
-  const field = / (\w+)=(\[[^\][{}]*\]|[^\s[\]{}]+)(?= \w+=|$)/g;
-  return parts.map((part) => {
-    if (part.actor) earlierValues.clear();
-    if (part.text.includes("{")) return part;
-    const text = part.text.replace(field, (match, name: string, value: string) => {
-      const isRepeated = earlierValues.get(name) === value;
-      earlierValues.set(name, earlierValues.has(name) && !isRepeated ? "" : value);
-      return isRepeated ? "" : match;
-    });
-    return { ...part, text };
-  });
 }

@@ -1,7 +1,7 @@
 /** A character canvas for the text diagram, which is drawn line by line: lanes, marks on them, and arrows between them. */
 import { isNodeEventName, nodeEvents } from "@workbook/harness/internal";
 import type { Layout } from "./layout.ts";
-import { characterWidth, displayWidth, printable, wrapWithin } from "./printable.ts";
+import { characterWidth, displayWidth, printable, shortenNames, wrapWithin } from "./printable.ts";
 import type { MarkKind } from "./rows.ts";
 
 /** A mark in text form: the sign goes on the lane, and the text beside it. */
@@ -26,6 +26,9 @@ interface Connection {
   readonly head: "arrow" | "cross" | "none";
   readonly style: TextStyle;
 }
+
+/** Enough for any message but one of several hundred characters. */
+const maxCaptionLines = 12;
 
 /** The lines drawn so far, and which nodes are currently down, paused or cut off. */
 export class TextChart {
@@ -115,10 +118,11 @@ export class TextChart {
     else this.addTextBelow(caption, beside, style);
   }
 
-  /** Adds text beside a lane, in at most `maxLines` lines. */
-  addTextBelow(caption: string, lane: number, style: TextStyle, maxLines = 3): void {
+  /** Adds text beside a lane. */
+  addTextBelow(caption: string, lane: number, style: TextStyle): void {
     const { side, columns } = this.columns.roomFor(caption, lane, true);
-    for (const text of wrapWithin(caption, columns, maxLines)) this.write(this.addLine(), text, lane, side, style);
+    for (const text of wrapWithin(shortenNames(caption), columns, maxCaptionLines))
+      this.write(this.addLine(), text, lane, side, style);
   }
 
   /** Writes text beside a lane, with a space on both sides. */
@@ -154,7 +158,7 @@ export class TextChart {
 
   private markLines({ kind, lane, sign, caption }: TextMark, isAlone: boolean) {
     const { side, columns } = this.columns.roomFor(caption, lane, isAlone);
-    const lines = wrapWithin(caption, columns, kind === "failure" ? 6 : 3);
+    const lines = wrapWithin(shortenNames(caption), columns, maxCaptionLines);
     return lines.map((text, index) => ({ kind, lane, side, sign: index === 0 ? sign : "", caption: text }));
   }
 

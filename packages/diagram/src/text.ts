@@ -2,10 +2,11 @@
 import type { Trace } from "@workbook/harness";
 import { type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { type Arrow, describeContext, duplicateNote, type Lane, type Layout, layOutForReader } from "./layout.ts";
-import { story, violationCaption } from "./narration.ts";
 import { clip, displayWidth, wrapWithin } from "./printable.ts";
 import type { MarkKind, PlacedMark, Row } from "./rows.ts";
+import { describeSetup } from "./setup.ts";
 import { listSlice } from "./slice-text.ts";
+import { describeLoop, listRowChanges } from "./step-text.ts";
 import {
   type Painter,
   TextChart,
@@ -22,7 +23,7 @@ export interface TextOptions {
   readonly width?: number;
   /** Colours the text. Without it, the text is plain and carries the same information. */
   readonly paint?: Painter;
-  /** The maximum number of lines. Setting it omits the heading, and reduces a longer run to a list of the steps that matter most. */
+  /** The maximum number of lines. Setting it omits the heading and the verdict, and reduces a longer run to a list of the steps that matter most. */
   readonly atMost?: number;
 }
 
@@ -30,8 +31,8 @@ export interface TextOptions {
 const endingColumns = 10;
 
 /**
- * Draws a trace with a lane per node and time going down: `├ prepare → p1` where a message is sent, and an arrow where it arrives. If the
- * nodes don't fit the width, it falls back to the narration.
+ * Draws a trace with a lane per node and time going down: `├ prepare → p1` where a message is sent, and an arrow where it arrives. Below
+ * each step is what it changed. If the nodes don't fit the width, it lists the steps instead.
  */
 export function toText(trace: Trace, { width = 80, paint, atMost }: TextOptions = {}): string {
   const layout = layOutForReader(trace);
@@ -39,19 +40,29 @@ export function toText(trace: Trace, { width = 80, paint, atMost }: TextOptions 
   const last = layout.lanes.at(-1);
   const lastName = Math.max(displayWidth(last?.title ?? ""), Math.min(displayWidth(last?.ending ?? ""), endingColumns));
   const columns = textColumns(layout.lanes.length, width, times, lastName);
-  const fullDiagram = columns ? drawChart(layout, columns, atMost === undefined) : drawNarration(trace, width);
-  const body =
-    fullDiagram.length <= (atMost ?? fullDiagram.length) ? fullDiagram : listSlice(trace, layout, width, atMost ?? 0);
-  return [...(atMost === undefined ? drawHeading(layout, width) : []), ...body]
-    .map((line) => line.toString(paint))
-    .join("\n");
+  const maxLines = atMost ?? Number.POSITIVE_INFINITY;
+  const chart =
+    columns && layout.rows.length <= maxLines ? drawChart(trace, layout, columns, atMost === undefined) : undefined;
+  const body = chart && chart.length <= maxLines ? chart : listSlice(trace, layout, width, maxLines);
+  const lines =
+    atMost === undefined ? [...drawHeading(trace, layout, width), ...body, ...drawVerdict(layout, width)] : body;
+  return lines.map((line) => line.toString(paint)).join("\n");
 }
 
-function drawHeading(layout: Layout, width: number): TextLine[] {
+function drawHeading(trace: Trace, layout: Layout, width: number): TextLine[] {
   const { violation } = layout;
   const sentence = violation ? drawTextBlock(violation.sentence, "✗ ", "violation", width, 6) : [];
-  const context = drawTextBlock(describeContext(layout), violation ? "  " : "", "muted", width, 3);
+  // The context already names the scenario.
+  const setup = describeSetup(trace).flatMap(({ topic, text }) => (topic === "setup" ? [] : text));
+  const context = [describeContext(layout), ...setup].flatMap((text) =>
+    drawTextBlock(text, violation ? "  " : "", "muted", width, 3),
+  );
   return [...sentence, ...context, new TextLine(width)];
+}
+
+/** Repeats the verdict below the run, where a terminal leaves it in view. */
+function drawVerdict({ violation }: Layout, width: number): TextLine[] {
+  return violation ? [new TextLine(width), ...drawTextBlock(violation.sentence, "✗ ", "violation", width, 6)] : [];
 }
 
 function drawTextBlock(text: string, prefix: string, style: TextStyle, width: number, maxLines: number): TextLine[] {
@@ -60,15 +71,14 @@ function drawTextBlock(text: string, prefix: string, style: TextStyle, width: nu
   );
 }
 
-function drawNarration(trace: Trace, width: number): TextLine[] {
-  return story(trace).flatMap((line) => drawTextBlock(line, "", "printed", width, 8));
-}
-
-function drawChart(layout: Layout, columns: TextColumns, repeatsNames: boolean): TextLine[] {
+function drawChart(trace: Trace, layout: Layout, columns: TextColumns, repeatsNames: boolean): TextLine[] {
   const chart = new TextChart(layout, columns);
-  for (const index of layout.rows.keys()) {
+  const loop = describeLoop(trace, layout);
+  for (const [index, changes] of listRowChanges(trace, layout).entries()) {
+    if (index === loop?.row) chart.addNote(`↻ ${loop.text}`, "wait");
     drawRow(chart, layout, index);
-    if (layout.violation?.row === index) chart.addNote(`✗ ${violationCaption(layout.violation)}`, "violation");
+    const lane = layout.rows[index]!.marks[0]?.lane ?? 0;
+    for (const change of changes) chart.addTextBelow(`· ${change}`, lane, "write");
   }
   for (const { lane, text, for: others } of layout.waits) {
     const wait = { from: lane, beside: lane, dash: "┄", head: "arrow", style: "wait" } as const;

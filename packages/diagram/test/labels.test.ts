@@ -50,8 +50,8 @@ describe("a run without the fields that say nothing in it", () => {
     return run.messages.map((message) => labelRun(run).message(message).label);
   };
 
-  it("has no counter that never moved, no time that goes with a name, and nobody's own name", () => {
-    expect(labels("store")).toContain("write key=x value=1");
+  it("has no time that goes with a name and nobody's own name, but keeps a zero", () => {
+    expect(labels("store")).toContain("write op=0 key=x value=1");
     expect(labels("store")).toContain("decision tx=T1 abort");
   });
 

@@ -107,10 +107,10 @@ describe("the widths of a diagram in text", () => {
       expect(text).toContain("├── prepare ─►│");
     });
 
-    it("is told in words where lanes would stand too close", async () => {
+    it("is a list where lanes would stand too close", async () => {
       const text = toText(await runs.manyNodes(9));
-      expect(text).toContain("Event 1: p1 receives “prepare” from the coordinator");
-      expect(text).not.toContain("│");
+      expect(text).toContain("    1  p1: gets prepare from coordinator");
+      expect(text).not.toContain("►");
     });
 
     it("is 80 columns wide when nothing is asked for", async () => {
@@ -122,7 +122,7 @@ describe("the widths of a diagram in text", () => {
       const long = `a${"b".repeat(5000)}`;
       const trace = await runs.saying(long);
       const text = toText(trace);
-      expect(text).toMatch(/▲ emits +│\n +│ ab{32} │\n +│ b{32}… │/);
+      expect(text).toMatch(/▲ emits ab{11}…b{6} +│/);
       expect(lines(trace).length).toBeLessThan(20);
     });
   });

@@ -67,15 +67,15 @@ const buried = new QueueRun().poll(10).loseJob().poll(20).trace();
 describe("a run that doesn't fit", () => {
   it("shows the cause and the fault, and folds the polling", () => {
     expect(toText(buried, { atMost: 12 })).toMatchInlineSnapshot(`
-      "• marks the steps that matter most. Not shown: 57 of 64 steps.
+      "• marks the events that matter most. Not shown: 57 of 64 events.
          •1  worker: timer tick; sends poll to queue
          •2  queue: gets poll from worker
-          ⋮  18 steps of polling and retries
+          ⋮  18 events of polling and retries
         •21  worker: timer tick; sends trim upTo=9 to queue
         •22  queue: gets trim upTo=9 from worker; emits deleted
         •23  worker: crashes
         •24  worker: restarts
-          ⋮  39 steps of polling and retries
+          ⋮  39 events of polling and retries
         ✗64  queue: gets poll from worker"
     `);
   });
@@ -88,6 +88,23 @@ describe("a run that doesn't fit", () => {
     expect(counted + (many.match(/the network drops/g)?.length ?? 0)).toBe(40);
     expect(many).toContain("emits deleted");
     expect(many).toContain("worker: crashes");
+  });
+
+  it("announces the turn of a loop", () => {
+    const run = new QueueRun().loseJob().poll(1).trace();
+    const looping = { ...run, violation: { ...run.violation!, loopFrom: 4 } };
+    for (const atMost of [8, 45])
+      expect(toText(looping, { atMost })).toMatch(/restarts.*\n +↻ +events 5 to 6 repeat forever:\n +•?5 /);
+  });
+
+  it("never drops a part of a message", () => {
+    const votes = { rm1: "prepared", rm2: "aborted", rm3: "prepared" };
+    const effects = ["a1", "a2", "a3"].map(
+      (name) => ({ kind: "emit", observation: { type: name, ...votes } }) as const,
+    );
+    const run = new QueueRun().step({ kind: "restart", node: "queue" }, "queue", effects).poll(30).trace();
+    const text = toText(run, { atMost: 12, width: 60 }).replace(/\s+/g, " ");
+    for (const name of ["a1", "a2", "a3"]) expect(text).toContain(`${name} rm1=prepared rm2=aborted rm3=prepared`);
   });
 
   it("keeps to its room, and shows the violating step", async () => {

@@ -12,6 +12,9 @@ import { findLessonStep, readExercise, readRules } from "./exercise.ts";
 
 export { isCourseFile } from "./run/requirement-files.ts";
 
+/** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */
+export const maxReportLines = 45;
+
 /** The parts of the lesson that explain a failure. */
 export interface Advice {
   /** The broken rule, or two if the run can't tell them apart: each with its number, its text, and its file and anchor. */

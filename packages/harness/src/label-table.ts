@@ -27,6 +27,8 @@ export const labelTableSchema = z.strictObject({
   provided: z.array(z.string()).optional(),
   /** The classes of provided nodes that misbehave on purpose, or stand in for a learner's node. Each entry completes "It's scripted to …". */
   scripted: z.record(z.string(), z.string()).optional(),
+  /** For a type of message from provided nodes, the paths of the fields that a report lists as the run's input. */
+  inputs: z.record(z.string(), z.array(z.string())).optional(),
   messages: section,
   records: section,
   emits: section,

@@ -43,6 +43,14 @@ test("a misspelled field is reported, even in an optional part", () => {
   ]);
 });
 
+test("a misspelled class or input is reported", () => {
+  const table = { messages: { found: "found" }, provided: ["Bnak"], inputs: { key: ["cnets"] } };
+  expect(check(table)).toEqual([
+    `"provided" names "Bnak", which isn't in the given code`,
+    `"inputs" names "cnets", which isn't in the given code`,
+  ]);
+});
+
 const shardRun: Trace = {
   ...run,
   messages: [{ number: 0, from: "b", to: "a", kind: "request", body: { type: "get" }, sentAt: 0 }],

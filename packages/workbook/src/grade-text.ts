@@ -1,16 +1,16 @@
-/** Formats a grade for the terminal: the status of each requirement, then the simplest counterexample. */
+/** Formats a grade for the terminal: the status of each requirement, then the plainest counterexample. */
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { findLessonStep, readCurrentStep, stateFolder } from "@workbook/grading/course";
-import { adviseOn, describeHeading, describeTodo, failedToLoad } from "@workbook/grading/feedback";
+import { adviseOn, describeHeading, describeTodo, failedToLoad, maxReportLines } from "@workbook/grading/feedback";
+import { comparePlainness } from "@workbook/grading/plainest";
 import { isOwnWork, sum } from "@workbook/grading-core";
-import type { Trace } from "@workbook/harness";
-import { budgetOfChoice, faultKinds } from "@workbook/harness/internal";
 import { bold, dim, green, red, yellow } from "./colours.ts";
 import { root } from "./installation.ts";
-import { countRows, indented } from "./print.ts";
+import { indented } from "./print.ts";
 import { drawRun, runText } from "./run-diagram.ts";
 
 const statusIcons = { passed: green("✓"), failed: red("✗"), "not-started": dim("·"), error: yellow("!") };
@@ -62,24 +62,24 @@ function detailLines(record: RequirementRecord, target: Target, previous: Requir
   ];
 }
 
-/** A failure's notes, the rules of the lesson that it breaks, and its hint. */
+function labelled(label: string, text: string): string {
+  return `${`${label}:`.padEnd(10)}${text}`;
+}
+
+/** A failure's notes, and the rules of the lesson that it breaks with their hint, or else the broken guarantee. */
 function adviceLines(record: RequirementRecord): string[] {
-  const { rules, hint } = adviseOn(root, record);
+  const { rules, hint, guarantee } = adviseOn(root, record);
   return [
-    ...record.notes.map((note) => dim(`note: ${note}`)),
+    ...record.notes.map((note) => dim(labelled("note", note))),
+    ...(guarantee ? [labelled("broken", guarantee)] : []),
     ...rules.map(({ rule, place }, index) => `${index === 0 ? "rule:" : "or:  "}     ${rule} ${dim(`(${place})`)}`),
     ...(hint ? [`hint:     npm run hint -- ${record.exercise.slice(0, 2)} ${hint}`] : []),
   ];
 }
 
-/** A grade has to fit on a screen of this height. */
-const screenRows = 40;
-/** Rows outside the report: four from npm, a blank one, the exercise's title, and the prompt. */
-const reservedRows = 7;
-
 /**
- * An exercise's grade on one screen: a summary, and the one thing to fix next. That is the simplest counterexample or, if nothing fails,
- * the first `todo`.
+ * An exercise's grade: a summary, and the one thing to fix next. That is the plainest counterexample or, if nothing fails, the first
+ * `todo`. The verdict and the advice come after the run, where a terminal leaves them in view.
  *
  * @param findTypeErrors lists an exercise's type errors, which may be the cause
  */
@@ -100,21 +100,17 @@ export function gradeText(
   const sameCauseFailures = otherFailures.filter((other) => failureKey(other) === failureKey(first));
   const isSaved = isOwnWork(target) && outOf > 0;
   const replay = isSaved ? `npm run replay -- ${exercise.slice(0, 2)} ${id}` : replayCommand(trace, root, target);
-  const headLines = [
-    ...openingLines(first, records, target),
-    "",
-    ...findTypeErrors(exercise).map((error) => `${yellow("types:")} ${error}`),
-    bold(red(`✗ ${first.message}`)),
-  ];
   const footLines = [
+    bold(red(`✗ ${first.message}`)),
+    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
+    ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
     ...adviceLines(first),
     ...(trace ? [`replay:   ${replay}`, `page:     ${pathToFileURL(runPagePath(exercise)).href}`] : []),
     ...(sameCauseFailures.length > 0 ? [`For the same reason: ${joinIds(sameCauseFailures)}`] : []),
     ...(otherFailures.length > 0 ? [dim("To see every run, add --all.")] : []),
   ];
-  const [head, foot] = [headLines, footLines].map((texts) => texts.map((text) => `${indented(text, 2)}\n`).join(""));
-  const availableRows = screenRows - reservedRows - countRows(`${summary}\n${head}\n\n${foot}`);
-  return `${summary}\n${head}\n${run ? `${indented(drawRun(run, 2, availableRows), 2)}\n\n` : ""}${foot}`;
+  const runLines = run ? [drawRun(run, 2, maxReportLines), ""] : [];
+  return `${summary}\n${indented([...openingLines(first, records, target), "", ...runLines, ...footLines].join("\n"), 2)}\n`;
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */
@@ -140,10 +136,12 @@ function headingText(record: RequirementRecord, namesStep?: boolean): string {
   return heading ? `${bold(heading)} (${id})` : `${bold(id)}: ${title}`;
 }
 
-/** The failed requirements in the order to fix them: earliest lesson step first, then simplest first. */
+/** The failed requirements in the order to fix them: the visible ones by lesson step, then the hidden ones, and the plainest first. */
 export function sortFailures(records: readonly RequirementRecord[]): RequirementRecord[] {
   const failures = records.filter(({ status }) => status === "failed" || status === "error");
-  return failures.sort(simplestFirst(records));
+  const findStage = ({ exercise, id, visibility }: RequirementRecord) =>
+    visibility === "hidden" ? Number.MAX_SAFE_INTEGER : (findLessonStep(root, exercise, id)?.number ?? 0);
+  return failures.sort((one, other) => findStage(one) - findStage(other) || comparePlainness(one, other));
 }
 
 function joinIds(records: readonly RequirementRecord[]): string {
@@ -153,35 +151,6 @@ function joinIds(records: readonly RequirementRecord[]): string {
 /** Failures that violate the same property usually share a fix, and so do searches that don't terminate. */
 function failureKey({ run, message, fault }: RequirementRecord): string {
   return fault === "unfinished" ? fault : (run?.violation?.property ?? message);
-}
-
-/**
- * Orders failures: visible ones by lesson step, then hidden ones. Ties go to runs of the learner's own nodes on the default network, then
- * to the smallest run. An exercise's first requirement defines that cluster; others may have nodes that misbehave on purpose.
- */
-function simplestFirst(records: readonly RequirementRecord[]) {
-  const defaultCluster = records[0]?.searches[0]?.setting.split(/[ ;]/)[0];
-  const sortKey = ({ exercise, id, status, run, visibility }: RequirementRecord): number[] => {
-    const step = findLessonStep(root, exercise, id)?.number ?? 0;
-    const stage = visibility === "hidden" ? Number.MAX_SAFE_INTEGER : step;
-    if (!run) return [stage, status === "failed" ? 0 : 2, step];
-    // Timed runs come from the fuzzer, which injects all kinds of faults at once.
-    const isTimed = run.steps.some(({ choice }) => choice.at !== undefined);
-    const isDefaultSetting = run.cluster.name === defaultCluster && run.network === "multiset" && !isTimed;
-    return [stage, Number(!isDefaultSetting), step, run.nodes.length, countFaults(run), run.steps.length];
-  };
-  return (one: RequirementRecord, other: RequirementRecord): number => {
-    const [left, right] = [sortKey(one), sortKey(other)];
-    return left.map((value, index) => value - (right[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
-  };
-}
-
-function countFaults({ steps }: Trace): number {
-  const isFault = ({ choice }: Trace["steps"][number]) =>
-    faultKinds[budgetOfChoice(choice.kind) ?? "restarts"].cost > 0 ||
-    ("crash" in choice && choice.crash !== undefined) ||
-    ("early" in choice && choice.early);
-  return steps.filter(isFault).length;
 }
 
 /** Explains the points that a learner's edition can't award: an exercise is worth 100, including its hidden requirements. */

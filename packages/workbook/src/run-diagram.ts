@@ -1,5 +1,6 @@
 /** Diagrams of runs in a terminal. */
 import { type TextStyle, toText } from "@workbook/diagram";
+import { describeSetup } from "@workbook/diagram/internal";
 import type { Trace } from "@workbook/harness";
 import { bold, cyan, dim, green, italic, magenta, red, yellow } from "./colours.ts";
 
@@ -42,5 +43,7 @@ const maxRunLines = 120;
 export function runText(run: Trace, indentation: number): string {
   const diagram = drawRun(run, indentation);
   if (diagram.split("\n").length <= maxRunLines) return diagram;
-  return `${bold(red(`✗ ${run.violation?.sentence ?? ""}`))}\n\n${drawRun(run, indentation, maxRunLines)}`;
+  const setup = describeSetup(run).map(({ topic, text }) => `${topic}: ${text}`);
+  const verdict = run.violation ? [bold(red(`✗ ${run.violation.sentence}`))] : [];
+  return [drawRun(run, indentation, maxRunLines), "", ...verdict, ...setup].join("\n");
 }

@@ -67,13 +67,12 @@ describe("grade", async () => {
     expect(data.trace.violation).toHaveProperty("sentence", expect.stringContaining("shop did the same thing twice"));
   });
 
-  it("one bug gives one report that fits on a screen, and --all shows every run", {
+  it("one bug gives one report that ends with its verdict and advice, and --all shows every run", {
     tags: ["thorough"],
   }, async () => {
     const words = ["grade", "01", "--mutant", "counts-votes-not-voters"];
     const { out } = await inThisProcess(...words);
-    // With the four lines that npm prints, and the prompt.
-    expect(out.trimEnd().split("\n").length + 5).toBeLessThanOrEqual(40);
+    expect(out.trimEnd().split("\n\n").at(-1)).toMatch(/^ {2}✗ coordinator committed .*\n[\s\S]*replay:/);
     expect(out.match(/coordinator committed without a Yes from p2/g)).toHaveLength(1);
     // Of six requirements that fail, this one needs neither a strange network nor a node that breaks the protocol.
     expect(out).toMatch(/Step 2 of 5: Count voters, not votes.* \(repeated-vote\)/);

@@ -31,7 +31,7 @@ describe("a token of an earlier version", () => {
     const { out, err, code } = await inThisProcess("replay", majority, "--submission", folderOf(released.files));
     expect(code).toBe(0);
     expect(out).toContain("✗ coordinator committed, although not every participant voted Yes");
-    expect(out).toContain("AC3 a No forbids commit, violated at step 4");
+    expect(out).toContain("AC3 a No forbids commit, violated at event 4");
     expect(err).toContain(
       'the run broke "AC3 a No forbids commit": coordinator committed, though not everybody voted Yes',
     );
@@ -39,7 +39,7 @@ describe("a token of an earlier version", () => {
 
   it("shows the property that the run was recorded for, though another one breaks earlier", async () => {
     const { out } = await inThisProcess("replay", repeated, "--submission", folderOf(released.files));
-    expect(out).toContain("AC1 agreement, violated at step 4");
+    expect(out).toContain("AC1 agreement, violated at event 4");
   });
 });
 
@@ -50,7 +50,7 @@ const silent =
 describe("a token of a goal", () => {
   it("shows that the goal is still missed, though it has another name now", async () => {
     const { out, err } = await inThisProcess("replay", silent);
-    expect(out).toContain("✗ stuck from here on (expected: a decision by every process)");
+    expect(out).toContain("a decision by every process, violated at event 3");
     expect(err).toBe(
       'when this token was made, the run broke "everybody decides": everybody decides never comes: from here nothing more happens, even without further faults\n',
     );
@@ -86,13 +86,13 @@ describe("a token", async () => {
   it("says at which step the code begins to act otherwise, and what is still wrong", async () => {
     const { out, err } = await replay(wrong.replace("shipped: id", "shipped: id, from"));
     expect(out).toContain("✗");
-    expect(err).toContain("at step 2, your code behaves differently than in the recorded run\n");
+    expect(err).toContain("at event 2, your code behaves differently than in the recorded run\n");
   });
 
   it("says which step is no longer possible, and shows the run up to there", async () => {
     const { out, err } = await replay(wrong, customer.replace("this.current <= this.orders", "this.ctx.restarted"));
     expect(err).toContain("at the start, your code behaves differently than in the recorded run; ");
-    expect(err).toContain("continues with step 1, which your code does not allow: no such message is in flight\n");
+    expect(err).toContain("continues with event 1, which your code does not allow: no such message is in flight\n");
     expect(out).toMatch(/^warm-up orders=1\n/);
   });
 

@@ -39,9 +39,6 @@ test("of a long run, the transactions of its violation are shown", () => {
   expect(text).toMatch(/emits began tx=T1 key=x\n.*emits began tx=T2 key=x\n[\s\S]*✗200 /);
 });
 
-/** The lines of a screen, without those of npm, the exercise's name and the prompt. */
-const screen = 40 - 7;
-
 describe("the grade of an exercise in which everything fails", () => {
   const { columns } = process.stdout;
   afterEach(() => {
@@ -66,17 +63,27 @@ describe("the grade of an exercise in which everything fails", () => {
     "shard.ts:35: This comparison appears to be unintentional because the types have no overlap.",
   ];
 
-  it.each([80, 100])("fits on a screen of %i columns, however long the run is", (width) => {
+  it.each([80, 100])("shows 45 lines of a run at %i columns, and folds only a longer one", (width) => {
     process.stdout.columns = width;
     for (let steps = 1; steps < 60; steps++) {
       const text = gradeText(failed(runOf(steps, "no end")), { kind: "submission" }, mistakes);
-      expect(text.split("\n").length, `${steps} steps`).toBeLessThanOrEqual(screen);
+      const [, , run = ""] = text.split("\n\n");
+      expect(run.split("\n").length, `${steps} steps`).toBeLessThanOrEqual(45);
+      expect(run.includes("Not shown"), `${steps} steps`).toBe(steps > 45);
       expect(text).toContain(`✗${steps} `);
     }
   });
 
-  it("begins with what may be the cause", () => {
+  it("has the verdict after the run, followed by the type errors that may be its cause", () => {
     const text = gradeText(failed(runOf(2, "p1 never decides")), { kind: "submission" }, mistakes);
-    expect(text).toMatch(/types: shard.ts:35: .*\n {2}✗ p1 never decides\n/);
+    expect(text).toMatch(/✗2 [\s\S]*\n\n {2}✗ p1 never decides\n {2}types: +shard.ts:35: /);
+  });
+
+  it("shows a violated invariant before a livelock, and then the shorter run", () => {
+    const shortRun = runOf(2, "the livelock");
+    const livelock = { ...shortRun, violation: { ...shortRun.violation!, kind: "stuck", loopFrom: 1 } } as const;
+    const runs = [livelock, runOf(9, "the longer run"), runOf(5, "the plainest run")];
+    const records = runs.map((run) => ({ ...failed(run)[0]!, id: "own-writes" }));
+    expect(gradeText(records, { kind: "submission" })).toContain("✗ the plainest run");
   });
 });

@@ -116,7 +116,7 @@ function describeDivergence(
 ): string | undefined {
   const label = (index: number) => {
     const number = stepNumber(index, choices);
-    return number === 0 ? "the start" : `step ${number}`;
+    return number === 0 ? "the start" : `event ${number}`;
   };
   const parts: string[] = [];
   if (divergenceIndex >= 0)

@@ -2,28 +2,32 @@
 
 import type { Target } from "@workbook/compiler";
 import { toText } from "@workbook/diagram";
+import { describeSetup } from "@workbook/diagram/internal";
 import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "../commands.ts";
 import { readHints } from "../exercise.ts";
-import { adviseOn, describeHeading, failedToLoad } from "../feedback.ts";
+import { adviseOn, describeHeading, failedToLoad, maxReportLines } from "../feedback.ts";
 
-/** The size of the diagram. It fits the report panel of the UI, and `npm run replay` shows a longer run in full. */
-const diagramSize = { width: 100, atMost: 45 };
+/** The size of the diagram. Its width fits the report panel of the UI. */
+const diagramSize = { width: 100, atMost: maxReportLines };
+const setupLabels = { setup: "Setup: ", input: "Input: ", note: "Note:  " };
 
-/** Says what went wrong, draws the run, and cites the step, the rule and the first level of the hint. */
+/** Says what went wrong, and draws the run. Below the run, it repeats the verdict, and cites the step, the rule and the first level of the hint. */
 export function describeFailure(root: string, record: RequirementRecord, target: Target): string {
   const { exercise, id, message, run, notes, trace, outOf } = record;
   if (failedToLoad(record)) return message;
   const number = exercise.slice(0, 2);
   const heading = describeHeading(root, record);
-  const { rules, hint } = adviseOn(root, record);
+  const { rules, hint, guarantee } = adviseOn(root, record);
   const question = hint && readHints(root, exercise).find(({ name }) => name === hint)?.levels[0];
   // The verdicts on the learner's own code are saved with the progress, so their runs can be replayed by name.
   const isSaved = isOwnWork(target) && outOf > 0;
   const replay = isSaved ? `npm run replay -- ${number} ${id}` : replayCommand(trace, root, target);
   const lines = [
+    ...(run ? [`✗ ${message}`, ...describeSetup(run).map(({ topic, text }) => `${setupLabels[topic]} ${text}`)] : []),
     ...notes.map((note) => `Note:   ${note}`),
     ...(heading ? [heading] : []),
+    ...(guarantee ? [`Broken: ${guarantee}`] : []),
     ...rules.map(({ rule, place }, index) => `${index === 0 ? "Rule:" : "Or:  "}   ${rule} (${place})`),
     ...(question ? [`Hint:   ${question}`, `        For more: npm run hint -- ${number} ${hint} --level 2`] : []),
     ...(trace ? [`Replay: ${replay}`] : []),

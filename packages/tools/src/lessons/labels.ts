@@ -50,7 +50,24 @@ export function findLabelProblems(table: LabelTable, runs: readonly TargetRun[],
       if (!gaps.has(kind)) gaps.set(kind, `no rule in "${section}" fits ${text}, which occurs in a run of ${target}`);
     }
   }
-  return [...gaps.values(), ...findUnknownFields(table, fields)];
+  return [...gaps.values(), ...findUnknownFields(table, fields), ...findUnknownNames(table, fields)];
+}
+
+/** @param names the words of the given code */
+function findUnknownNames(
+  { provided = [], scripted = {}, inputs = {} }: LabelTable,
+  names: ReadonlySet<string>,
+): string[] {
+  const inputNames = Object.entries(inputs).flatMap(([type, paths]) => [
+    type,
+    ...paths.flatMap((path) => path.split(".")),
+  ]);
+  return Object.entries({ provided, scripted: Object.keys(scripted), inputs: inputNames }).flatMap(
+    ([section, listed]) =>
+      listed
+        .filter((name) => !names.has(name))
+        .map((name) => `"${section}" names "${name}", which isn't in the given code`),
+  );
 }
 
 const builtInNames = ["$from", "$to", "$request", "$trigger", "$key"];

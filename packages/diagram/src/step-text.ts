@@ -1,0 +1,110 @@
+/** The words for one step in a text report: what its node does, and what that changes. */
+import type { Trace } from "@workbook/harness";
+import { describeSteps } from "./changes.ts";
+import { type Arrow, duplicateNote, type Layout } from "./layout.ts";
+import { shortenNames, wrap, wrapWithin } from "./printable.ts";
+import type { PlacedMark } from "./rows.ts";
+import { splitWords } from "./slice.ts";
+
+const maxChangesPerRow = 6;
+
+/** For each row, what its step changed in a learner's node. The row of the starts has no changes. */
+export function listRowChanges(trace: Trace, { rows }: Layout): string[][] {
+  const changesByStep = describeSteps(trace);
+  return rows.map(({ steps, number }) => {
+    const changes = number === undefined ? [] : changesByStep[steps[0]!]!.map(shortenNames);
+    if (changes.length <= maxChangesPerRow) return changes;
+    return [...changes.slice(0, maxChangesPerRow - 1), `${changes.length - maxChangesPerRow + 1} more changes`];
+  });
+}
+
+/** The row at which a livelock's loop begins, and the line that announces it. */
+export function describeLoop({ violation }: Trace, { rows }: Layout): { row: number; text: string } | undefined {
+  const row = rows.findIndex(({ steps }) => steps.includes(violation?.loopFrom ?? -1));
+  if (row < 0) return undefined;
+  const first = rows[row]!.number ?? 1;
+  const last = rows.at(-1)!.number;
+  return {
+    row,
+    text: first === last ? `event ${first} repeats forever:` : `events ${first} to ${last} repeat forever:`,
+  };
+}
+
+/** Only a message of several hundred characters is ever cut. */
+const maxEssentialLines = 10;
+
+/**
+ * Describes a step in about `height` lines, of which all but the first are indented. A step with too many effects loses whole ones, never a
+ * part of one. Those that share a word with the violation's message go last.
+ */
+export function describeRow(layout: Layout, row: number, columns: number, height: number): string[] {
+  const parts = listParts(layout, row);
+  const violationWords = new Set(splitWords(layout.violation?.sentence ?? ""));
+  const weigh = ({ text, ending }: Part) =>
+    splitWords(text).filter((word) => violationWords.has(word)).length + +(ending === "");
+  const optionalParts = parts.filter(({ isEssential }) => !isEssential).sort((one, other) => weigh(other) - weigh(one));
+  const join = (count: number) => {
+    const omittedParts = new Set(optionalParts.slice(count));
+    const texts = parts.flatMap((part) => (omittedParts.has(part) ? [] : (part.actor ?? "") + part.text + part.ending));
+    return shortenNames(texts.join("; ")) + (omittedParts.size > 0 ? ` (+${omittedParts.size} more)` : "");
+  };
+  let count = Math.min(optionalParts.length, 8 * height);
+  while (count > 1 && wrap(join(count), columns - 2).length > height) count--;
+  const lines =
+    wrap(join(count), columns).length === 1 ? [join(count)] : wrapWithin(join(count), columns - 2, maxEssentialLines);
+  return lines.map((line, index) => (index === 0 ? line : `  ${line}`));
+}
+
+/** One action within a step. */
+interface Part {
+  /** The node that acts, in its first part. */
+  readonly actor?: string;
+  readonly text: string;
+  /** The sender or the receivers of a message. */
+  readonly ending: string;
+  /** True for a step's trigger, a decision and a crash. */
+  readonly isEssential: boolean;
+}
+
+function listParts(layout: Layout, row: number): Part[] {
+  const { marks, banner } = layout.rows[row]!;
+  if (marks.length === 0) return [describeNetworkStep(layout, row, banner)];
+  const parts: Part[] = [];
+  for (const [index, mark] of marks.entries()) {
+    const isFirst = marks[index - 1]?.lane !== mark.lane;
+    const { text, ending } = describeMark(layout, mark);
+    const last = parts.at(-1);
+    if (!isFirst && mark.kind === "send" && last?.text === text)
+      parts[parts.length - 1] = { ...last, ending: `${last.ending},${ending.replace(" to", "")}` };
+    else {
+      const isEssential = isFirst || ["crash", "commit", "abort", "failure"].includes(mark.kind);
+      parts.push({ actor: isFirst ? `${layout.lanes[mark.lane]!.title}: ` : "", text, ending, isEssential });
+    }
+  }
+  return parts;
+}
+
+function describeMark({ arrows, lanes }: Layout, { kind, text, message, row, early }: PlacedMark) {
+  if (early) return { text: text.replace(/ \(early\)$/, ""), ending: " (early)" };
+  // The preceding effects already show where the crash happens.
+  if (kind === "crash")
+    return { text: text.replace(/^crashes after it .*?(?=, loses |$)/, "then crashes"), ending: "" };
+  const messageArrows = arrows.filter((arrow) => arrow.message === message);
+  const arrow = messageArrows.find(({ end }) => end.kind === "delivered" && end.row === row) ?? messageArrows[0];
+  if (!arrow) return { text, ending: "" };
+  if (kind === "send") return { text: `sends ${arrow.label}`, ending: ` to ${arrow.to}${describeDelivery(arrow)}` };
+  return { text: `gets ${arrow.label}`, ending: `${duplicateNote(arrow)} from ${lanes[arrow.from.lane]!.title}` };
+}
+
+function describeDelivery({ end }: Arrow): string {
+  return end.kind === "delivered" ? "" : end.kind === "lost" ? " (lost)" : " (in flight)";
+}
+
+function describeNetworkStep({ arrows, lanes, rows }: Layout, row: number, banner: string | undefined): Part {
+  const duplicate = arrows.find(({ copiedInRow }) => copiedInRow === row);
+  const arrow = duplicate ?? arrows.find(({ end }) => end.kind === "lost" && end.row === row);
+  const fallback = banner ?? (rows[row]!.number ? "nothing happens" : "all nodes start");
+  if (banner !== undefined || !arrow) return { text: fallback, ending: "", isEssential: true };
+  const text = `the network ${duplicate ? "duplicates" : "drops"} ${arrow.label}`;
+  return { text, ending: ` from ${lanes[arrow.from.lane]!.title} to ${arrow.to}`, isEssential: true };
+}

@@ -1,0 +1,55 @@
+/** Checks that a mutant's report shows its decisive step: the first one at which its effects differ from the reference's. */
+import { type Bundle, replayRun } from "@workbook/compiler";
+import { plainStarts, toText } from "@workbook/diagram";
+import { bundleSubmission, nodeHostEnvironment, type RequirementRecord } from "@workbook/grading";
+import { maxReportLines } from "@workbook/grading/feedback";
+import type { Trace } from "@workbook/harness";
+import { decodeToken } from "@workbook/token";
+import { departureFrom } from "@workbook/token/internal";
+
+/** What a mutant's report shows. */
+export interface MutantReport {
+  /** `NN name`. */
+  readonly name: string;
+  /** True if the report leaves out some steps of its run. */
+  readonly isShortened: boolean;
+  /** False if the report leaves that step out, or if the run ends before it. */
+  readonly showsDecisiveStep: boolean;
+}
+
+/** The columns that `grade` has for a run in a terminal of 80, where the most steps wrap. */
+const width = 78;
+
+/**
+ * Surveys the reports of the mutants among these records. Where an exercise asks for an answer or a schedule, the run shows the course's
+ * own nodes. None of its steps runs the mutant, so it doesn't count.
+ */
+export async function surveyReports(root: string, records: readonly RequirementRecord[]): Promise<MutantReport[]> {
+  const references = new Map<string, Bundle>();
+  const reports: MutantReport[] = [];
+  for (const { exercise, target, run, trace, partial } of records) {
+    // A partial record has a run that wasn't shrunk, which no report shows.
+    if (!target.startsWith("mutant:") || !run || partial) continue;
+    const options = { root, exerciseId: exercise, target: { kind: "solution" }, debug: true } as const;
+    if (!references.has(exercise)) references.set(exercise, await bundleSubmission(options));
+    const token = decodeToken(trace);
+    const { steps } = (await replayRun(references.get(exercise)!, token, nodeHostEnvironment())).trace;
+    const decisiveStep = departureFrom(token, steps) ?? -1;
+    if (decisiveStep < 0 && !steps.some(({ code }) => code)) continue;
+    const hiddenSteps = findHiddenSteps(run);
+    reports.push({
+      name: `${exercise.slice(0, 2)} ${target.slice("mutant:".length)}`,
+      isShortened: hiddenSteps.length > 0,
+      showsDecisiveStep: decisiveStep >= 0 && !hiddenSteps.includes(decisiveStep),
+    });
+  }
+  return reports;
+}
+
+/** The indexes of the steps whose number isn't in the printed report. */
+function findHiddenSteps(run: Trace): number[] {
+  const report = toText(run, { width, atMost: maxReportLines });
+  const numbers = new Set([...report.matchAll(/^ {0,4}[•✗]?(\d+|start) /gm)].map(([, number]) => number));
+  const starts = plainStarts(run.steps.map(({ choice }) => choice));
+  return [...run.steps.keys()].filter((index) => !numbers.has(index < starts ? "start" : String(index + 1 - starts)));
+}
