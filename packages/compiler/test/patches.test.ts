@@ -104,6 +104,7 @@ test("a mutant may name the rule that it breaks, and the one that its report cit
   expect(read("")).not.toHaveProperty("breaks");
   expect(read("breaks rule 4\n")).toMatchObject({ breaks: 4, hunks: [{ path: "clock.ts" }] });
   expect(read("breaks rule 4, reported as rule 2\r\n")).toMatchObject({ breaks: 4, reportedAs: 2 });
+  expect(read("breaks rule 4, but the run doesn't tell\n")).toMatchObject({ breaks: 4, isUncited: true });
 });
 
 describe("a mutant in mutants.diff", () => {

@@ -5,19 +5,26 @@
  */
 
 import type { RequirementRecord } from "@workbook/grading-core";
-import type { Trace } from "@workbook/harness";
+import { rules as codeErrors } from "@workbook/harness";
+import { matchesGlob, occursIn } from "./event-patterns.ts";
+import { guarantees } from "./guarantees.ts";
+import { listEvents } from "./run-events.ts";
 
 /** A row of an exercise's citation table. The first row that matches a failing run applies. In its patterns, `*` stands for any text. */
 export interface CitationRow {
-  /** The numbers of the rules that such a run may break, the likeliest first. */
+  /** The number of the rule that such a run breaks, or two if it breaks one of them. None if the run doesn't tell. */
   readonly rules: readonly number[];
-  /** The names of the hints that fit such a run. The first one belongs to the first rule. */
-  readonly hints: readonly string[];
+  /** The name of the hint that fits such a run. Of several, the requirement's own is preferred. */
+  readonly hints?: readonly string[] | undefined;
+  /** The number of the lesson's step that teaches the fix, if a requirement of an earlier step can fail without it. */
+  readonly step?: number | undefined;
   /** Patterns, one of which must match the name of the violated property. */
   readonly properties: readonly string[];
+  /** The ids of the requirements that the row is for; all by default. */
+  readonly requirements?: readonly string[] | undefined;
   /** A pattern that must match a part of the violation's message. */
   readonly says?: string | undefined;
-  /** Patterns for events that the run must have in this order, such as `coordinator crashes` or `p* sends vote yes`. */
+  /** The faulty behavior, as patterns for events in this order, such as `$p decides abort` and `$p sends vote yes`. */
   readonly events?: readonly string[] | undefined;
 }
 
@@ -29,78 +36,55 @@ export interface Outline {
   readonly citations?: readonly CitationRow[] | undefined;
 }
 
-/** The rules and the hint for a failing run. */
+/** What a failure says about its cause. */
 export interface Citation {
-  /** One rule, or two if the run can't tell them apart. */
+  /** One rule, two if the run can't tell them apart, or none if it doesn't tell. */
   readonly rules: readonly number[];
   /** The hint's name. */
-  readonly hint: string;
+  readonly hint?: string | undefined;
+  /** The broken guarantee as a sentence, if no rule is cited. */
+  readonly guarantee?: string | undefined;
+  /** The number of the lesson's step that teaches the fix, if it comes after the requirement's own. */
+  readonly laterStep?: number | undefined;
 }
 
-/** Looks up a requirement's failing run in the citation table. Returns `undefined` if no row matches. */
-export function cite(
-  { steps = [], citations = [] }: Outline,
-  { id, hint, run, searches }: Pick<RequirementRecord, "id" | "hint" | "run" | "searches">,
-): Citation | undefined {
-  const violation = run?.violation;
-  if (!run || !violation) return undefined;
-  const runEvents = run.steps.flatMap(describeEvents);
-  const row = citations.find(
-    ({ properties, says = "", events = [] }) =>
-      properties.some((pattern) => matches(pattern, violation.property)) &&
-      matches(`*${says}*`, violation.sentence) &&
-      occurInOrder(events, runEvents),
+type Failure = Pick<RequirementRecord, "id" | "title" | "status" | "hint" | "run">;
+
+/**
+ * Cites what the first matching row of the citation table says, or else the requirement's own rule and hint. Code that throws has broken no
+ * rule unless a row says so, and neither has a search that ended in an error.
+ */
+export function cite({ steps = [], citations = [] }: Outline, failure: Failure): Citation {
+  const { id, title, status, run } = failure;
+  if (status === "error") return { rules: [] };
+  const property = run?.violation?.property ?? "";
+  const isCodeError = (codeErrors as readonly string[]).includes(property);
+  const ownRules = steps.flatMap(({ requirements }) => requirements[id] ?? []);
+  const row = status === "not-started" ? undefined : findRow(citations, failure);
+  if (!row) return isCodeError ? { rules: [] } : { rules: ownRules, hint: failure.hint || undefined };
+  if (row.rules.length === 0)
+    return { rules: [], guarantee: guarantees[property] ?? (isCodeError ? undefined : toSentence(title)) };
+  const rules = [...new Set([...ownRules.filter((rule) => row.rules.includes(rule)), ...row.rules])].slice(0, 2);
+  const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
+  const ownStep = steps.findIndex(({ requirements }) => id in requirements) + 1;
+  return { rules, hint, laterStep: row.step && row.step > ownStep ? row.step : undefined };
+}
+
+function findRow(citations: readonly CitationRow[], { id, run }: Failure): CitationRow | undefined {
+  const { property = "", sentence = "" } = run?.violation ?? {};
+  const runEvents = run ? listEvents(run) : [];
+  return citations.find(
+    ({ properties, requirements = [id], says = "", events = [] }) =>
+      properties.some((pattern) => matchesGlob(pattern, property)) &&
+      requirements.includes(id) &&
+      matchesGlob(`*${says}*`, sentence) &&
+      occursIn(events, runEvents),
   );
-  if (!row) return undefined;
-  // A search is built to provoke one bug, so its requirement's rule and hint break ties. Fuzzing provokes all bugs alike.
-  const isFuzzed = searches.at(-1)?.setting.startsWith("storm;");
-  const requirementRule = steps.find(({ requirements }) => id in requirements)?.requirements[id];
-  const primaryRule =
-    requirementRule !== undefined && !isFuzzed && row.rules.includes(requirementRule) ? requirementRule : row.rules[0]!;
-  const { hints } = [row, ...citations].find(({ rules }) => rules[0] === primaryRule) ?? {
-    hints: [hint || row.hints[0]!],
-  };
-  return {
-    rules: [primaryRule, ...row.rules.filter((rule) => rule !== primaryRule)].slice(0, 2),
-    hint: !isFuzzed && primaryRule === requirementRule && row.hints.includes(hint) ? hint : hints[0]!,
-  };
 }
 
-function matches(pattern: string, text: string): boolean {
-  const parts = pattern.split("*").map((part) => part.replace(/[^\w\s]/g, "\\$&"));
-  // A leading `*` needs no anchor, which keeps the match linear in a long message.
-  return new RegExp(`^${parts.join(".*")}$`.replace(/^\^(\.\*)+|(\.\*)+\$$/g, ""), "s").test(text);
-}
-
-function occurInOrder(patterns: readonly string[], events: readonly string[]): boolean {
-  let matchCount = 0;
-  for (const event of events) if (matchCount < patterns.length && matches(patterns[matchCount]!, event)) matchCount++;
-  return matchCount === patterns.length;
-}
-
-/** The events of a step, in the words of a citation table. */
-function describeEvents({ choice, node, effects }: Trace["steps"][number]): string[] {
-  const causes: Partial<Record<typeof choice.kind, string>> = {
-    drop: "a message is lost",
-    duplicate: "a message is duplicated",
-    timer: `${node} times out`,
-    expire: `${node} gets no answer`,
-    restart: `${node} restarts`,
-  };
-  const effectEvents = effects.flatMap((effect) => {
-    if (effect.kind === "decide") return `${node} decides ${effect.decision}`;
-    if (effect.kind !== "send" && effect.kind !== "call" && effect.kind !== "reply") return [];
-    return `${node} sends ${listValues(effect.message).join(" ")}`;
-  });
-  const crashes = choice.kind === "crash" || ("crash" in choice && choice.crash !== undefined);
-  return [causes[choice.kind] ?? [], effectEvents, crashes ? `${node} crashes` : []].flat();
-}
-
-/** The values of a message, with its type first. */
-function listValues(data: unknown): unknown[] {
-  if (typeof data !== "object" || data === null) return [data];
-  const { type = [], ...rest } = data as Record<string, unknown>;
-  return [type, ...Object.values(rest).map(listValues)].flat();
+/** A requirement's title states a fact, so it can stand in for a guarantee that has no wording of its own. */
+function toSentence(title: string): string {
+  return `${title.charAt(0).toUpperCase()}${title.slice(1)}.`;
 }
 
 /** A requirement without a status hasn't been graded yet. */

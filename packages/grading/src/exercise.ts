@@ -14,9 +14,11 @@ const stepSchema = z.strictObject({
 
 /** A row of the citation table. `CitationRow` in `citation.ts` explains its fields. */
 const citationSchema = z.strictObject({
-  rules: z.array(z.number().int().positive()).min(1),
-  hints: z.array(z.string()).min(1),
+  rules: z.array(z.number().int().positive()),
+  hints: z.array(z.string()).min(1).optional(),
+  step: z.number().int().positive().optional(),
   properties: z.array(z.string()).min(1),
+  requirements: z.array(z.string()).min(1).optional(),
   says: z.string().optional(),
   events: z.array(z.string()).optional(),
 });
@@ -38,7 +40,7 @@ export const exerciseSchema = z.strictObject({
   expectedLines: z.number().int().positive(),
   /** The steps in which a learner solves the exercise. */
   steps: z.array(stepSchema).optional(),
-  /** Which rule and hint a failing run cites, by the violated property. Without a matching row, it cites those of its requirement. */
+  /** Which rule and hint a failing run cites, by the violated property and the events of the run. Without a matching row, it cites those of its requirement. */
   citations: z.array(citationSchema).optional(),
 });
 /** The description of an exercise. */
@@ -141,6 +143,8 @@ export function findExercises(root: string, names: readonly string[]): string[] 
 /** A hint in three levels of directness: a question, a direction, the line itself. */
 export const hintSchema = z.strictObject({
   name: z.string().min(1),
+  /** The numbers of the lesson's rules that the hint helps with. */
+  rules: z.array(z.number().int().positive()).optional(),
   levels: z.tuple([z.string(), z.string(), z.string()]),
 });
 /** A hint in three levels of directness. */

@@ -6,7 +6,6 @@
 import { join } from "node:path";
 import { homeOf, isFolder, readSource, shownPath, sourcesIn, type Target, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord } from "@workbook/grading-core";
-import { rules as codeErrors } from "@workbook/harness";
 import { cite } from "./citation.ts";
 import { findLessonStep, readExercise, readRules } from "./exercise.ts";
 
@@ -23,6 +22,8 @@ export interface Advice {
   readonly hint?: string | undefined;
   /** The broken guarantee as a sentence. It takes the place of the rules and the hint when the run doesn't show which rule is broken. */
   readonly guarantee?: string | undefined;
+  /** The number of the lesson's step that teaches the fix, if it comes after the requirement's own. */
+  readonly laterStep?: number | undefined;
 }
 
 /** True if the code failed to load, as it does with a syntax error or a bad import. No search has run then. */
@@ -30,23 +31,17 @@ export function failedToLoad({ status, searches, outOf }: RequirementRecord): bo
   return status === "failed" && searches.length === 0 && outOf > 0;
 }
 
-/**
- * Picks the rules and the hint for a failure from the exercise's citation table, or else from the requirement. Code that doesn't load or
- * throws has broken no rule unless the table says so, and neither has an endless search.
- */
+/** Picks the rules and the hint for a failure, or the broken guarantee. Code that doesn't load has broken none, and neither has an endless search. */
 export function adviseOn(root: string, record: RequirementRecord): Advice {
-  const { exercise, id, fault, run } = record;
+  const { exercise, fault } = record;
   if (fault === "unfinished" || failedToLoad(record)) return { rules: [] };
-  const description = readExercise(root, exercise);
-  const citation = cite(description, record);
-  if (!citation && (codeErrors as readonly string[]).includes(run?.violation?.property ?? "")) return { rules: [] };
-  const numbers = citation?.rules ?? description.steps?.flatMap(({ requirements }) => requirements[id] ?? []) ?? [];
-  const rules = numbers.map((number) => ({
+  const citation = cite(readExercise(root, exercise), record);
+  const rules = citation.rules.map((number) => ({
     number,
     rule: readRules(root, exercise).get(`rule-${number}`) ?? "",
     place: `exercises/${exercise}/README.md#rule-${number}`,
   }));
-  return { rules, hint: citation?.hint ?? (record.hint || undefined) };
+  return { ...citation, rules };
 }
 
 /**
@@ -59,12 +54,15 @@ export function describeHeading(
   record: RequirementRecord,
   namesStep: boolean = record.visibility !== "hidden",
 ): string | undefined {
-  const { rules } = adviseOn(root, record);
+  const { rules, guarantee, laterStep } = adviseOn(root, record);
   const brokenRulesText = rules.length > 0 ? `${rules.map(({ number }) => number).join(" or ")} is broken` : undefined;
   const lessonStep = namesStep ? findLessonStep(root, record.exercise, record.id) : undefined;
   if (!lessonStep) return brokenRulesText && `Rule ${brokenRulesText}`;
-  const isStepRelevant = !brokenRulesText || rules.some(({ place }) => place === lessonStep.place);
-  return isStepRelevant ? lessonStep.step : lessonStep.step.replace(/: .*/, `: rule ${brokenRulesText}`);
+  // A step's title states an insight, so it would read as a diagnosis.
+  const stepNumberText = lessonStep.step.replace(/: .*/, "");
+  if (guarantee) return stepNumberText;
+  if (!brokenRulesText || rules.some(({ place }) => place === lessonStep.place)) return lessonStep.step;
+  return `${stepNumberText}: rule ${brokenRulesText}${laterStep ? `, so read ahead to step ${laterStep}` : ""}`;
 }
 
 /** The question of the `todo` that a requirement ran into, after its file and line. */

@@ -9,8 +9,22 @@ export const guarantees: Readonly<Record<string, string>> = {
   "repeats only after waiting": "The customer resends an order only after waiting in vain for its receipt.",
   "received only after shipped": "The customer counts an order as received only after the shop has shipped it.",
   "the receipt for every order that arrived": "Every order that reaches the shop is answered with a receipt.",
+  "the receipt of each order": "The customer eventually gets a receipt for every order.",
+  "shipped only what is wanted": "The shop ships only the orders that the customer is meant to place.",
+
+  // Any protocol.
+  "never stops sending": "No node keeps sending messages without end.",
 
   // Atomic commit.
+  "AC4 all Yes and no failure commits": "If every participant votes Yes and nothing fails, the transaction commits.",
+  "a commit by every process": "Every node that can commit eventually does.",
+  "an abort by every process": "Every node that can abort eventually does.",
+  "a No vote": "A participant that can't commit votes No.",
+  "a complete quorum": "A node decides only when a complete quorum is ready for that outcome.",
+  "commit is chosen": "A node commits only if `prepared` is chosen for every resource manager.",
+  "an abort is chosen": "A node aborts only if `aborted` is chosen for some resource manager.",
+  "one value an instance": "Each instance chooses at most one value.",
+  "a chosen value stands": "Once a value is chosen, no higher ballot proposes a different one.",
   "AC1 agreement": "All nodes that decide reach the same decision.",
   "AC2 finality": "A node never changes its decision.",
   "second-decision": "A node never changes its decision.",
@@ -45,6 +59,10 @@ export const guarantees: Readonly<Record<string, string>> = {
   "the rules of the ballots": "In every ballot, the nodes promise, propose and accept only what Paxos allows.",
 
   // Transactions and isolation.
+  "strict serializability":
+    "The committed transactions have the same effect as if they had run one after another, in an order that respects real time.",
+  "one answer": "Every node learns the same outcome for a transaction, and that outcome never changes.",
+  "the last write": "A read returns the value that the last committed transaction wrote.",
   "the end of every client's transactions": "Every client eventually finishes its transactions.",
   "the release of every lock of an ended transaction": "When a transaction ends, all its locks are released.",
   "first committer wins": "If two concurrent transactions write the same key, only the first to commit succeeds.",
@@ -52,6 +70,12 @@ export const guarantees: Readonly<Record<string, string>> = {
   serializability: "The committed transactions have the same effect as if they had run one after another.",
 
   // Sagas.
+  "the end of all sagas": "Every saga eventually ends.",
+  "a final status for every saga, and a letter for every dead one":
+    "Every saga eventually reports a final status, and the operator gets a dead letter for each one that is given up.",
+  "a final status for every order": "The customer eventually learns how each order ended.",
+  "an end of every order that has begun": "Every order that has begun eventually ends.",
+  "the shop comes to rest": "Once every order has ended, the services stop publishing.",
   "saga guarantee": "A saga either completes its steps in order, or compensates them in reverse order.",
   "an end without leftovers": "No saga is left half done.",
   "truthful end": "A saga reports that it's completed or compensated only if that is true.",
@@ -74,6 +98,8 @@ export const guarantees: Readonly<Record<string, string>> = {
   "the first answer stands": "A repeated request gets the same answer as the first time.",
 
   // Idempotency.
+  "an answer to the right request": "A request never gets the response that belongs to a different request.",
+  "an outcome of every payment": "The sender eventually reports an outcome for every payment.",
   "an answer to each request that arrived": "Every request that reaches the receiver is eventually answered.",
   "the same true answer": "Every answer is true when it's sent, stays true, and is the same each time.",
   "every payment withdrawn": "Every payment that the sender gives up on is eventually withdrawn.",

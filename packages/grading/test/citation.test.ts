@@ -1,48 +1,72 @@
 /** The rule that a failing run cites, and the step that a learner is at. */
+import type { RequirementRecord } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { cite, findCurrentStep, type Outline } from "../src/citation.ts";
 
 const steps = [{ requirements: { early: 1, secret: 1 } }, { requirements: { late: 3 } }];
-const outline: Outline = {
-  steps,
-  citations: [
-    { rules: [4], hints: ["undecided"], properties: ["agreement"], events: ["c sends decision abort", "c decides *"] },
-    { rules: [5], hints: ["participant"], properties: ["agreement"], says: "p* committed" },
-    { rules: [2, 6, 3], hints: ["general", "own"], properties: ["agreement"] },
-    { rules: [3], hints: ["waiting"], properties: ["the end of * (all)"] },
-  ],
-};
+const rows = [
+  { rules: [4], hints: ["undecided"], properties: ["agreement"], events: ["c sends decision abort", "c decides *"] },
+  { rules: [5], hints: ["participant"], properties: ["agreement"], says: "p* committed" },
+  { rules: [2, 3], hints: ["general", "own"], properties: ["agreement"] },
+  { rules: [3], hints: ["waiting"], step: 2, properties: ["the end of * (all)"] },
+  { rules: [6], properties: ["cost"], requirements: ["late"] },
+];
+const withEvidenceOnly: Outline = { steps, citations: [...rows, { rules: [], properties: ["*"] }] };
 
 type Effects = Trace["steps"][number]["effects"];
 const abort = { kind: "send", to: "p1", message: { decision: "abort", type: "decision" } } as const;
 const commit = { kind: "decide", decision: "commit" } as const;
 
 function citeRun(
-  { id = "early", hint = "", property = "agreement", sentence = "", setting = "toy" },
+  { id = "early", hint = "", property = "agreement", sentence = "", status = "failed", outline = withEvidenceOnly },
   effects: Effects = [],
 ) {
   const step = { choice: { kind: "start", node: "c" }, node: "c", effects, sent: [], lost: [], printed: [] };
   const run = { steps: [step], violation: { property, sentence, step: 0 } } as unknown as Trace;
-  return cite(outline, { id, hint, run, searches: [{ setting, seen: 1, elapsedMs: 1 }] });
+  return cite(outline, { id, title: "nothing is lost", status: status as RequirementRecord["status"], hint, run });
 }
 
 describe("a citation", () => {
-  it("follows the violated property, and is absent for one that the table lacks", () => {
-    expect(citeRun({ property: "the end of T1 (all)" })).toEqual({ rules: [3], hint: "waiting" });
-    expect(citeRun({ property: "no agreement" })).toBeUndefined();
+  it("follows the violated property", () => {
+    expect(citeRun({ id: "late", property: "the end of T1 (all)" })).toEqual({ rules: [3], hint: "waiting" });
   });
 
   it("tells the nodes at fault apart by the sentence, or by events in their order", () => {
-    expect(citeRun({ sentence: "here p2 committed, but c aborted" })?.rules).toEqual([5]);
-    expect(citeRun({}, [abort, commit])?.rules).toEqual([4]);
-    expect(citeRun({}, [commit, abort])?.rules).toEqual([2, 6]);
+    expect(citeRun({ sentence: "here p2 committed, but c aborted" }).rules).toEqual([5]);
+    expect(citeRun({}, [abort, commit]).rules).toEqual([4]);
+    expect(citeRun({}, [commit, abort]).rules).toEqual([2, 3]);
   });
 
-  it("prefers the requirement's own rule and hint among the candidates, except after fuzzing", () => {
+  it("prefers the requirement's own rule and hint among the candidates", () => {
     expect(citeRun({ id: "late", hint: "own" })).toEqual({ rules: [3, 2], hint: "own" });
-    expect(citeRun({ id: "late", hint: "other" })).toEqual({ rules: [3, 2], hint: "waiting" });
-    expect(citeRun({ id: "late", hint: "own", setting: "storm; 9 seeds" })).toEqual({ rules: [2, 6], hint: "general" });
+    expect(citeRun({ id: "late", hint: "other" })).toEqual({ rules: [3, 2], hint: "general" });
+  });
+
+  it("can be limited to some requirements, and needs no hint", () => {
+    expect(citeRun({ id: "late", hint: "own", property: "cost" })).toEqual({ rules: [6] });
+    expect(citeRun({ id: "early", property: "cost" }).rules).toEqual([]);
+  });
+
+  it("states the guarantee alone if the run doesn't tell", () => {
+    const guarantee = "All nodes that decide reach the same decision.";
+    expect(citeRun({ hint: "own", property: "AC1 agreement" })).toEqual({ rules: [], guarantee });
+    expect(citeRun({ hint: "own", property: "unlisted" })).toEqual({ rules: [], guarantee: "Nothing is lost." });
+  });
+
+  it("is empty for code that throws, and for a search that ends in an error", () => {
+    expect(citeRun({ hint: "own", property: "handler-threw" })).toEqual({ rules: [] });
+    expect(citeRun({ hint: "own", property: "handler-threw", outline: { steps } })).toEqual({ rules: [] });
+    expect(citeRun({ hint: "own", status: "error" })).toEqual({ rules: [] });
+  });
+
+  it("is the requirement's own if no row matches, or if its code isn't written yet", () => {
+    expect(citeRun({ hint: "own", outline: { steps } })).toEqual({ rules: [1], hint: "own" });
+    expect(citeRun({ hint: "own", status: "not-started" })).toEqual({ rules: [1], hint: "own" });
+  });
+
+  it("points to a later step that teaches the fix", () => {
+    expect(citeRun({ id: "early", property: "the end of T1 (all)" }).laterStep).toBe(2);
   });
 });
 

@@ -1,5 +1,5 @@
 /** The grader's self-test compares the rule that a mutant declares with the one that its report cites. */
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading-core";
@@ -10,17 +10,23 @@ import { checkTargets } from "../src/run/self-test-checks.ts";
 const id = "00-warm-up";
 const root = mkdtempSync(join(tmpdir(), "cited-rules-"));
 afterAll(() => rmSync(root, { recursive: true }));
-for (const path of [`exercises/${id}/exercise.json`, `exercises/${id}/README.md`, `solutions/${id}/src`])
+for (const path of [
+  `exercises/${id}/exercise.json`,
+  `exercises/${id}/hints.json`,
+  `exercises/${id}/README.md`,
+  `solutions/${id}/src`,
+])
   cpSync(join(findRoot(import.meta.dirname), path), join(root, path), { recursive: true });
 
-/** The result for a mutant with this line, whose run breaks rule 1. */
-function check(line: string) {
+/** The result for a mutant with this line, whose run breaks rule 1 by default. */
+function check(line: string, property = "no effect twice") {
   const diff = `m: a bug\nfails heard: toy\n${line}@@ shop.ts\n+// A bug.\n`;
   writeFileSync(join(root, "solutions", id, "mutants.diff"), diff);
-  const run = { steps: [], violation: { property: "no effect twice", sentence: "", step: 0 } };
+  const run = { steps: [], violation: { property, sentence: "", step: 0 } };
   const record = {
     exercise: id,
     id: "heard",
+    title: "it is heard",
     target: "mutant:m",
     status: "failed",
     steps: 1,
@@ -41,4 +47,21 @@ it("an exception is listed, and must be true", () => {
   expect(check("breaks rule 2, reported as rule 1\n")).toMatchObject(listed);
   expect(check("breaks rule 2, reported as rule 3\n").ok).toBe(false);
   expect(check("breaks rule 1, reported as rule 2\n").detail).toContain('remove "reported as"');
+});
+
+it("a mutant whose run doesn't tell must say so, and must then cite no rule", () => {
+  const untold = "breaks rule 1, but the run doesn't tell\n";
+  expect(check(untold, "unlisted")).toMatchObject({ ok: true, name: expect.stringContaining("cites no rule") });
+  expect(check("breaks rule 1\n", "unlisted").detail).toContain("its report cites no rule");
+  expect(check(untold).detail).toContain(`remove "but the run doesn't tell"`);
+  expect(check("breaks rule 2, but the run doesn't tell\n").detail).toContain("its report cites rule 1 for");
+});
+
+it("a mutant fails if its hint belongs to another rule", () => {
+  const file = join(root, "exercises", id, "hints.json");
+  const hints = readFileSync(file, "utf8");
+  writeFileSync(file, hints.replace('"rules": [1]', '"rules": [2]'));
+  const { detail } = check("breaks rule 1\n");
+  writeFileSync(file, hints);
+  expect(detail).toContain('the hint "the-missing-line" of another rule');
 });

@@ -3,9 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { findRoot } from "../src/course.ts";
 import { evidenceOf, gradeCommand, type RequirementRecord, replayCommand } from "../src/index.ts";
 
-const root = resolve("/course");
+const root = findRoot(import.meta.dirname);
 const inCourse = { kind: "submission", dir: join(root, "exercises", "00-warm-up", "starter") } as const;
 
 describe("a command that is told", () => {
@@ -39,7 +40,15 @@ describe("a command that is told", () => {
   });
 
   it("stands beside a failure in the browser, too", () => {
-    const record = { exercise: "00-warm-up", trace: "wb1.x", notes: [], message: "", coverage: "", hint: "" };
+    const record = {
+      exercise: "00-warm-up",
+      title: "",
+      trace: "wb1.x",
+      notes: [],
+      message: "",
+      coverage: "",
+      hint: "",
+    };
     const evidence = evidenceOf(record as unknown as RequirementRecord, { root }, inCourse);
     expect(evidence.find(({ kind }) => kind === "replay")?.message).toContain("--submission exercises/00-warm-up/st");
   });

@@ -118,7 +118,7 @@ class WatchKeys {
   private leaveWatch: () => void = () => {};
   private readonly isTerminal = Boolean(process.stdin.isTTY && process.stdout.isTTY);
   private readonly exercises: readonly string[];
-  /** The hint for the first requirement that failed. */
+  /** The hint that the first failure cites. Without one, `h` lists all hints. */
   private hint = "";
   private hasFailingRun = false;
   private isResetPending = false;
@@ -150,7 +150,7 @@ class WatchKeys {
     const [failure] = sortFailures(records);
     this.hasFailingRun = Boolean(failure?.trace);
     const firstUnpassed = failure ?? records.find(({ status }) => status !== "passed");
-    this.hint = (failure && adviseOn(root, failure).hint) ?? firstUnpassed?.hint ?? "";
+    this.hint = (failure ? adviseOn(root, failure).hint : firstUnpassed?.hint) ?? "";
     if (!this.isTerminal) return "Watching. Press Ctrl-C to stop.";
     const next = this.findNextExercise();
     const isSolved = records.length > 0 && records.every(({ status }) => status === "passed");

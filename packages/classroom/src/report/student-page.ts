@@ -1,6 +1,6 @@
 /** Renders a student's page: points and their reasons, requirements, counterexamples, and the diff against the starter. */
 import { exerciseIds, type RequirementRecord, readExercise } from "@workbook/grading";
-import { cite } from "@workbook/grading/citation";
+import { type Citation, cite } from "@workbook/grading/citation";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -174,7 +174,7 @@ function renderFailures(records: readonly RequirementRecord[], report: Report, r
     if (entries.length === 0) return notes ? html`<h3>A hidden requirement</h3>${notes}` : html``;
     const shortest = entries.toSorted((a, b) => a.steps - b.steps)[0]!;
     const { id, title, exercise, message, run, trace } = shortest;
-    const hint = findHint(report.root, shortest);
+    const { hint, guarantee } = findAdvice(report.root, shortest);
     const links = reader === "student" ? [] : entries.flatMap((one) => reviewLink(report, exercise, one.id) ?? []);
     const heading = entries.length === 1 ? `${id}: ${title}` : entries.map((one) => one.id).join(", ");
     const failsAll = entries.length > 1 && group.length === records.length;
@@ -182,6 +182,7 @@ function renderFailures(records: readonly RequirementRecord[], report: Report, r
 ${links.length > 0 && html`<p>Known bugs and what to ask:${links.map((link) => html` ${link}`)}</p>`}
 ${notes}
 ${renderRun(run, message)}
+${guarantee && html`<p>The broken guarantee: ${guarantee}</p>`}
 ${hint && html`<p>For a hint: <code>npm run hint -- ${exercise.split("-")[0]} ${hint}</code></p>`}
 ${trace && renderReplay(trace, `run-${exercise.split("-")[0]}-${id}.txt`)}`;
   });
@@ -195,10 +196,10 @@ function renderReplay(token: string, name: string): Html {
 <pre>npm run replay -- ${file}</pre></details>`;
 }
 
-/** The hint for the rule that a run breaks. A class can outlive an exercise, and then only its requirement's hint is known. */
-function findHint(root: string, record: RequirementRecord): string {
-  const { exercise, run, hint } = record;
-  return (run && exerciseIds(root).includes(exercise) && cite(readExercise(root, exercise), record)?.hint) || hint;
+/** The hint or the guarantee for a failure. A class can outlive an exercise, and then only its requirement's hint is known. */
+function findAdvice(root: string, record: RequirementRecord): Pick<Citation, "hint" | "guarantee"> {
+  const { exercise, hint } = record;
+  return exerciseIds(root).includes(exercise) ? cite(readExercise(root, exercise), record) : { hint };
 }
 
 /** Definitions of the terms in the coverage column, for readers without the course at hand. */

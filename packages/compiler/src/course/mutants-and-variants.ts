@@ -30,6 +30,8 @@ export interface Mutant {
   readonly breaks?: number | undefined;
   /** The rule that its failure is known to cite instead, because the run doesn't reveal the right one. */
   readonly reportedAs?: number | undefined;
+  /** True if its run doesn't show which rule is broken, so that its failure must cite none. */
+  readonly isUncited?: true | undefined;
 }
 
 /** A correct implementation with a different design, which must get full points. */

@@ -16,6 +16,7 @@ export interface Patch {
   readonly endless?: true;
   readonly breaks?: number;
   readonly reportedAs?: number;
+  readonly isUncited?: true;
   readonly hunks: readonly Hunk[];
 }
 
@@ -31,7 +32,7 @@ interface Hunk {
 
 const headerPattern = /^([\w-]+): (\S.*)$/;
 const failsPattern = /^fails (\S+?)(?: in (\d+) steps| (without end))?: (\S.*)$/;
-const rulePattern = /^breaks rule (\d+)(?:, reported as rule (\d+))?\s*$/;
+const rulePattern = /^breaks rule (\d+)(?:, reported as rule (\d+)|, (but the run doesn't tell))?\s*$/;
 const hunkPattern = /^@@ (\S+)((?: \w+)*)$/;
 const diffLinePattern = /^[ +-]/;
 
@@ -66,7 +67,7 @@ export function parsePatches(file: string, text: string, isMutant = true): Patch
       const fails = isMutant ? failsPattern.exec(lines[at++] ?? "") : undefined;
       if (isMutant && !fails) throw error(at, `write here what ${name} fails, as in "fails AC1: SETTING"`);
       const rule = isMutant && lines[at]?.startsWith("breaks ") ? rulePattern.exec(lines[at++]!) : undefined;
-      if (rule === null) throw error(at, 'write "breaks rule 4" here, or "breaks rule 4, reported as rule 2"');
+      if (rule === null) throw error(at, `write "breaks rule 4" here, or "breaks rule 4, but the run doesn't tell"`);
       patches.push({ name, at: location, mistake, hunks: [], ...parseExpectation(fails ?? [], rule ?? []) });
     } else if (!line.startsWith("#")) {
       throw error(at, 'can\'t parse this line; a mutant begins with "NAME: BUG", a change with "@@ FILE"');
@@ -78,7 +79,7 @@ export function parsePatches(file: string, text: string, isMutant = true): Patch
 /** Combines the matches of the lines `fails …` and `breaks rule …`. */
 function parseExpectation(failsMatch: readonly string[], rule: readonly string[]) {
   const [, fails = "", steps, endless, setting = ""] = failsMatch;
-  const [, breaks, reportedAs] = rule;
+  const [, breaks, reportedAs, uncited] = rule;
   return {
     fails,
     setting,
@@ -86,6 +87,7 @@ function parseExpectation(failsMatch: readonly string[], rule: readonly string[]
     ...(endless ? { endless: true as const } : {}),
     ...(breaks ? { breaks: Number(breaks) } : {}),
     ...(reportedAs ? { reportedAs: Number(reportedAs) } : {}),
+    ...(uncited ? { isUncited: true as const } : {}),
   };
 }
 

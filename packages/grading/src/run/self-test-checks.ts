@@ -11,6 +11,7 @@ import {
   type Target,
 } from "@workbook/compiler";
 import { describeTarget, type RequirementRecord } from "@workbook/grading-core";
+import { readHints } from "../exercise.ts";
 import { adviseOn } from "../feedback.ts";
 
 /** The result of one check of the self-test. */
@@ -129,21 +130,31 @@ function checkMutant(
   return namesLine ? undefined : `no note names the line with the counter: ${record.notes.join("; ")}`;
 }
 
-function describeCitation({ breaks, reportedAs }: Mutant): string {
+function describeCitation({ breaks, reportedAs, isUncited }: Mutant): string {
   if (breaks === undefined) return "";
+  if (isUncited) return " and cites no rule";
   return reportedAs ? `, but its report cites rule ${reportedAs} instead of ${breaks}` : ` and cites rule ${breaks}`;
 }
 
-/** Compares the rules that a mutant's report cites with the one that it declares. */
-function checkCitation(root: string, { breaks, reportedAs }: Mutant, record: RequirementRecord): string | undefined {
+/** Compares the rules and the hint that a mutant's report cites with the rule that it declares. */
+function checkCitation(root: string, mutant: Mutant, record: RequirementRecord): string | undefined {
+  const { breaks, reportedAs, isUncited } = mutant;
   // A run that wasn't shrunk contains faults that have nothing to do with the bug.
   if (breaks === undefined || record.status !== "failed" || record.partial) return undefined;
-  const citedRules = adviseOn(root, record).rules.map(({ number }) => number);
-  if (citedRules.includes(breaks))
-    return reportedAs ? `its report cites rule ${breaks} now; remove "reported as" in mutants.diff` : undefined;
-  if (reportedAs && citedRules.includes(reportedAs)) return undefined;
-  const what = citedRules.length > 0 ? `rule ${citedRules.join(" or ")}` : "no rule";
-  return `its report cites ${what} for "${record.run?.violation?.property}"; correct the citations in exercise.json`;
+  const { rules, hint } = adviseOn(root, record);
+  const citedRules = rules.map(({ number }) => number);
+  const describeProblem = (what: string) =>
+    `its report cites ${what} for "${record.run?.violation?.property}"; correct the citations in exercise.json`;
+  if (citedRules.length === 0)
+    return isUncited ? undefined : `${describeProblem("no rule")}, or add ", but the run doesn't tell" in mutants.diff`;
+  if (!citedRules.includes(breaks))
+    return reportedAs && citedRules.includes(reportedAs)
+      ? undefined
+      : describeProblem(`rule ${citedRules.join(" or ")}`);
+  if (reportedAs || isUncited)
+    return `its report cites rule ${breaks} now; remove "${isUncited ? "but the run doesn't tell" : "reported as"}" in mutants.diff`;
+  const hintRules = hint && readHints(root, record.exercise).find(({ name }) => name === hint)?.rules;
+  return hintRules && !hintRules.includes(breaks) ? describeProblem(`the hint "${hint}" of another rule`) : undefined;
 }
 
 /** Requires a failure with a short counterexample. */

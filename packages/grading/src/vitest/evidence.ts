@@ -4,6 +4,7 @@ import type { Target } from "@workbook/compiler";
 import { toSvg } from "@workbook/diagram";
 import type { GradeSettings, RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "../commands.ts";
+import { adviseOn } from "../feedback.ts";
 
 /** One annotation. */
 export interface Evidence {
@@ -24,10 +25,11 @@ export function evidenceOf(
   { root, runsAt }: Pick<GradeSettings, "root" | "runsAt">,
   target: Target,
 ): Evidence[] {
-  const { run, message, coverage, hint, trace, exercise } = record;
+  const { run, message, coverage, trace, exercise } = record;
   const address = trace && runsAt ? runsAt + trace : undefined;
   const passed = record.status === "passed";
   if (passed && !run) return [];
+  const hint = passed ? undefined : adviseOn(root, record).hint;
   return [
     run
       ? { kind: passed ? "run" : "counterexample", message, picture: address ? { address } : { svg: toSvg(run) } }
@@ -35,7 +37,7 @@ export function evidenceOf(
     ...(address ? [{ kind: "steps", message: "click the picture to step through the run" } as const] : []),
     { kind: "searched", message: coverage },
     ...record.notes.map((note) => ({ kind: "note", message: note }) as const),
-    ...(hint && !passed ? [{ kind: "hint", message: `npm run hint -- ${exercise.slice(0, 2)} ${hint}` } as const] : []),
+    ...(hint ? [{ kind: "hint", message: `npm run hint -- ${exercise.slice(0, 2)} ${hint}` } as const] : []),
     ...(trace ? [{ kind: "replay", message: replayCommand(trace, root, target) } as const] : []),
   ];
 }

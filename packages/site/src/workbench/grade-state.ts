@@ -159,7 +159,7 @@ export class GradeState {
       task: this.exerciseHash,
       files: Object.fromEntries(this.files.value),
       requirements: this.requirements.value,
-      judged: [...this.byId].map(([id, { record, isTimed, plainness }]) => [id, { record, isTimed, plainness }]),
+      judged: [...this.byId].map(([id, { run: _run, ...result }]) => [id, result]),
       ended: this.stage.value === "ended",
       schedules: this.schedules,
     } satisfies StoredGrade);

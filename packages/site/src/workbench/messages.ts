@@ -141,6 +141,10 @@ export interface RequirementInfo {
 
 export interface RequirementResult {
   readonly record: Omit<RequirementRecord, "run">;
+  /** The broken guarantee, if the run doesn't show which rule is broken. The record has no hint then. */
+  readonly guarantee?: string | undefined;
+  /** The number of a later step of the lesson that teaches the fix. */
+  readonly laterStep?: number | undefined;
   /** The counterexample. It isn't stored with a grade, because it can be replayed. */
   readonly run?: NarratedRun | undefined;
   /** True if fuzzing found the run. Such runs mix many faults, so simpler ones are replayed first. */

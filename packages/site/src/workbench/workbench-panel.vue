@@ -126,6 +126,8 @@ onBeforeUnmount(() => {
           <div v-if="failure" class="failure" :class="failure.record.status">
             <h3><MessageText :text="failure.record.title" /></h3>
             <p class="message"><LinkedMessage :message="failure.record.message" @go="openFiles.goTo($event)" /></p>
+            <p v-if="failure.guarantee">The broken guarantee: <MessageText :text="failure.guarantee" /></p>
+            <p v-if="failure.laterStep">The fix for this run comes later in the lesson, so read ahead to step {{ failure.laterStep }}.</p>
             <HintLevels v-if="hint" :key="hint.name" :hint="hint" label="Hint" />
           </div>
         </template>

@@ -67,16 +67,23 @@ function checkSteps(project: Project, id: string): string[] {
   ];
 }
 
-/** The rules and hints that the citation table names exist. */
+/** The rules, hints and requirements that the citation table names exist, and a row's hints belong to each of its rules. */
 function checkCitations(root: string, id: string): string[] {
-  const hintNames = tryRead(() => readHints(root, id).map(({ name }) => name));
-  return (readExercise(root, id).citations ?? []).flatMap(({ rules, hints }) => [
+  const allHints = tryRead(() => readHints(root, id));
+  const { citations = [], steps = [] } = readExercise(root, id);
+  return citations.flatMap(({ rules, hints = [], requirements = [] }) => [
     ...rules
       .filter((rule) => !readRules(root, id).has(`rule-${rule}`))
       .map((rule) => `a citation names rule ${rule}, which README.md doesn't have`),
-    ...hints
-      .filter((hint) => hintNames && !hintNames.includes(hint))
-      .map((hint) => `a citation names the hint "${hint}", which hints.json doesn't have`),
+    ...hints.flatMap((name) => {
+      const hint = allHints?.find((candidate) => candidate.name === name);
+      if (allHints && !hint) return `a citation names the hint "${name}", which hints.json doesn't have`;
+      const otherRule = rules.find((rule) => hint?.rules?.includes(rule) === false);
+      return otherRule ? `a citation of rule ${otherRule} names the hint "${name}", which belongs to another rule` : [];
+    }),
+    ...requirements
+      .filter((requirement) => !steps.some((step) => requirement in step.requirements))
+      .map((requirement) => `a citation names the requirement "${requirement}", which no step has`),
   ]);
 }
 

@@ -115,6 +115,16 @@ describe("an exercise", () => {
     expect(found(exerciseDescriptions, described({}, { hints: [] }))[0]).toMatch(/hints.json: .*small/i);
   });
 
+  it("cites no hint that belongs to another rule", () => {
+    const citations = [{ rules: [1], hints: ["one"], properties: ["agreement"], requirements: ["gone"] }];
+    const lesson = { [`exercises/${toy}/README.md`]: '### <a id="rule-1"></a>1. Agree.\n' };
+    const ruledHints = { hints: hints.hints.map((hint) => ({ ...hint, rules: [2] })) };
+    expect(found(exerciseDescriptions, { ...described({ citations }, ruledHints), ...lesson })).toEqual([
+      expect.stringContaining('names the hint "one", which belongs to another rule'),
+      expect.stringContaining('names the requirement "gone"'),
+    ]);
+  });
+
   it("cites only rules and hints that exist", () => {
     const citations = [{ rules: [1, 2], hints: ["one", "four"], properties: ["agreement"] }];
     const lesson = { [`exercises/${toy}/README.md`]: '### <a id="rule-1"></a>1. Agree.\n' };

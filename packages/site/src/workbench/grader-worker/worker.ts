@@ -89,9 +89,18 @@ async function gradeRequirement({ index, depth }: Extract<ToGrader, { kind: "gra
   const testCase = { ...claim, graded: { ...claim.graded, depth } };
   const { run, ...record } = await judge(testCase, body, new AbortController().signal);
   const isTimed = run?.steps.some(({ choice }) => choice.at !== undefined);
-  const hint = cite(outline, { ...record, run })?.hint ?? record.hint;
+  const { hint = "", guarantee, laterStep } = record.status === "passed" ? {} : cite(outline, { ...record, run });
   const plainness = rankPlainness({ ...record, run });
-  post({ kind: "graded", index, record: { ...record, hint }, run: run && narrateRun(run), isTimed, plainness });
+  post({
+    kind: "graded",
+    index,
+    record: { ...record, hint },
+    guarantee,
+    laterStep,
+    run: run && narrateRun(run),
+    isTimed,
+    plainness,
+  });
 }
 
 function post(message: FromGrader): void {

@@ -1,0 +1,133 @@
+/**
+ * Internal: finds a sequence of patterns among the events of a run. It simulates a nondeterministic automaton whose states carry the values
+ * of variables, so it reads each event once. docs/HACKING.md documents the syntax.
+ */
+import type { RunEvent } from "./run-events.ts";
+
+/** The values of variables, by their names with the `$`. */
+type Bindings = Readonly<Record<string, string>>;
+
+interface Pattern {
+  /** `then`: in the same step as the previous event. `no`: not between the neighboring events. `never`: nowhere in the run. */
+  readonly prefix: string | undefined;
+  readonly action: RegExp;
+  readonly conditions: readonly { readonly path: string; readonly value: string }[];
+}
+
+/** A match of the first few patterns. */
+interface PartialMatch {
+  /** The index of its last event. */
+  readonly end: number;
+  readonly bindings: Bindings;
+}
+
+/** True if `text` matches a pattern in which `*` stands for any text. */
+export function matchesGlob(pattern: string, text: string): boolean {
+  if (!pattern.includes("*")) return pattern === text;
+  // A leading `*` needs no anchor, which keeps the match linear in a long message.
+  return new RegExp(`^${toRegExpSource(pattern)}$`.replace(/^\^(\.\*)+|(\.\*)+\$$/g, ""), "s").test(text);
+}
+
+function toRegExpSource(glob: string): string {
+  return glob.replace(/[^\w\s]/g, (character) => (character === "*" ? ".*" : `\\${character}`));
+}
+
+/** True if the events contain a match of the patterns, in their order. */
+export function occursIn(sources: readonly string[], events: readonly RunEvent[]): boolean {
+  const patterns = sources.map(parsePattern);
+  // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is shorter.
+  const stages = [createStage()];
+  for (const pattern of patterns) {
+    const stage = stages.at(-1)!;
+    if (pattern.prefix === "no") stage.forbidden.push(pattern);
+    else if (pattern.prefix !== "never") {
+      stage.awaited = pattern;
+      stages.push(createStage());
+    }
+  }
+  stages[0]!.matches.set("", { end: -1, bindings: {} });
+  for (const index of events.keys()) {
+    for (let number = stages.length - 2; number >= 0; number--) {
+      for (const match of advance(stages[number]!, events, index))
+        stages[number + 1]!.matches.set(JSON.stringify(match.bindings), match);
+    }
+  }
+  const { matches, forbidden } = stages.at(-1)!;
+  const absent = patterns.filter(({ prefix }) => prefix === "never");
+  return [...matches.values()].some(
+    ({ end, bindings }) => !hasAny(forbidden, events.slice(end + 1), bindings) && !hasAny(absent, events, bindings),
+  );
+}
+
+interface Stage {
+  /** Absent in the last stage. */
+  awaited?: Pattern;
+  /** What must not happen while the stage waits. */
+  readonly forbidden: Pattern[];
+  readonly matches: Map<string, PartialMatch>;
+}
+
+function createStage(): Stage {
+  return { forbidden: [], matches: new Map() };
+}
+
+/** The partial matches that the event at `index` extends. */
+function advance({ awaited, forbidden, matches }: Stage, events: readonly RunEvent[], index: number): PartialMatch[] {
+  const event = events[index]!;
+  if (!awaited || matches.size === 0 || !awaited.action.test(event.action)) return [];
+  return [...matches.values()]
+    .filter(({ end }) => awaited.prefix !== "then" || events[end]?.step === event.step)
+    .flatMap(({ end, bindings }) =>
+      bind(awaited, event, bindings)
+        .filter((extended) => forbidden.length === 0 || !hasAny(forbidden, events.slice(end + 1, index), extended))
+        .map((extended) => ({ end: index, bindings: extended })),
+    );
+}
+
+function hasAny(patterns: readonly Pattern[], events: readonly RunEvent[], bindings: Bindings): boolean {
+  return patterns.some((pattern) =>
+    events.some((event) => pattern.action.test(event.action) && bind(pattern, event, bindings).length > 0),
+  );
+}
+
+function parsePattern(source: string): Pattern {
+  const words = source.split(" ");
+  const prefix = ["then", "no", "never"].includes(words[0]!) ? words.shift() : undefined;
+  if (!/^(a message is|the run ends)/.test(words.join(" "))) words.push(`node=${words.shift()}`);
+  const conditions = words
+    .filter((word) => word.includes("="))
+    .map((word) => ({ path: word.slice(0, word.indexOf("=")), value: word.slice(word.indexOf("=") + 1) }));
+  const action = words
+    .filter((word) => !word.includes("="))
+    .map((word) => `(?:${word.split("|").map(toRegExpSource).join("|")})`);
+  // A pattern may leave out the last values of a message.
+  return { prefix, action: new RegExp(`^${action.join(" ")}(?: |$)`, "s"), conditions };
+}
+
+/** Each way in which the event meets the pattern's conditions. There may be several, because the items of an array share a path. */
+function bind({ conditions }: Pattern, { fields }: RunEvent, bindings: Bindings): Bindings[] {
+  let ways = [bindings];
+  for (const { path, value: pattern } of conditions) {
+    const values = fields.get(path);
+    if (!values) return [];
+    ways = ways.flatMap((way) => {
+      // An array can have a thousand items, so a variable's value is looked up directly.
+      const bound = pattern.startsWith("$") ? way[pattern] : undefined;
+      if (bound !== undefined) return values.has(bound) ? [way] : [];
+      return [...values].flatMap((value) => bindValue(pattern, value, way) ?? []);
+    });
+  }
+  return ways;
+}
+
+function bindValue(pattern: string, value: string, bindings: Bindings): Bindings | undefined {
+  const operator = /^[!<>]/.test(pattern) ? pattern[0] : undefined;
+  const operand = operator ? pattern.slice(1) : pattern;
+  const isVariable = operand.startsWith("$");
+  const expected = isVariable ? bindings[operand] : operand;
+  if (expected === undefined) return operator ? undefined : { ...bindings, [operand]: value };
+  if (operator === "<") return Number(value) < Number(expected) ? bindings : undefined;
+  if (operator === ">") return Number(value) > Number(expected) ? bindings : undefined;
+  const isEqual = isVariable ? value === expected : expected.split("|").some((glob) => matchesGlob(glob, value));
+  return isEqual === (operator !== "!") ? bindings : undefined;
+}

@@ -1,0 +1,112 @@
+/** Internal: lists what happens in a run, in the vocabulary of a citation table. docs/HACKING.md documents that vocabulary. */
+import type { Trace } from "@workbook/harness";
+
+/** One thing that happens in a run. */
+export interface RunEvent {
+  /** The index of its step. */
+  readonly step: number;
+  /** What happens, followed by the values of its message or record: `sends vote yes`. */
+  readonly action: string;
+  /** The values of its message or record by path, plus `node`, and `to` or `from`. The items of an array share a path. */
+  readonly fields: ReadonlyMap<string, ReadonlySet<string>>;
+}
+
+type Step = Trace["steps"][number];
+
+/** An event before it is flattened. */
+interface Happening {
+  readonly verb: string;
+  readonly data?: unknown;
+  readonly peer?: { readonly to: string } | { readonly from: string };
+}
+
+/** What a node's earlier steps have left behind. */
+interface NodeHistory {
+  /** The records that it has written since it last forced its log. */
+  unforced: unknown[];
+  /** Its latest fields; `undefined` if a crash interrupted a step that changed its log, since the fields then lag behind the log. */
+  fields?: string | undefined;
+}
+
+/** The events of a run, in order. */
+export function listEvents(run: Trace): RunEvent[] {
+  const histories = new Map<string, NodeHistory>();
+  const events = run.steps.flatMap((step, index) => {
+    const { node = "", choice } = step;
+    if (choice.kind === "drop") return toEvent(index, "", { verb: "a message is lost" });
+    if (choice.kind === "duplicate") return toEvent(index, "", { verb: "a message is duplicated" });
+    const history = histories.get(node) ?? { unforced: [] };
+    histories.set(node, history);
+    return listHappenings(run, step, history).map((happening) => toEvent(index, node, happening));
+  });
+  return [...events, toEvent(run.steps.length - 1, "", { verb: "the run ends" })];
+}
+
+const causes: Partial<Record<Step["choice"]["kind"], string>> = {
+  start: "starts",
+  timer: "times out",
+  expire: "gets no answer",
+  restart: "restarts",
+};
+
+/** What a node does in one step. Updates its `history`. */
+function listHappenings(run: Trace, { choice, effects, fields }: Step, history: NodeHistory): Happening[] {
+  const happenings: Happening[] = [];
+  const cause = causes[choice.kind];
+  if (cause) happenings.push({ verb: cause });
+  const received = choice.kind === "deliver" && run.messages.find(({ number }) => number === choice.message);
+  if (received) happenings.push({ verb: "receives", data: received.body, peer: { from: received.from } });
+  const hasOtherFields = history.fields !== undefined && fields !== undefined && fields !== history.fields;
+  if (choice.kind === "restart" && hasOtherFields) happenings.push({ verb: "loses state" });
+  happenings.push(...effects.flatMap((effect) => describeEffect(effect, history)));
+  const changesLog = effects.some(({ kind }) => kind === "write" || kind === "force" || kind === "compact");
+  if (fields !== undefined || changesLog) history.fields = fields;
+  if (choice.kind === "crash" || ("crash" in choice && choice.crash !== undefined)) {
+    happenings.push({ verb: "crashes" });
+    history.unforced = [];
+  }
+  return happenings;
+}
+
+function describeEffect(effect: Step["effects"][number], history: NodeHistory): Happening[] {
+  switch (effect.kind) {
+    case "send":
+    case "call":
+    case "reply":
+      return [{ verb: "sends", data: effect.message, peer: { to: effect.to } }];
+    case "decide":
+      return [{ verb: "decides", data: effect.decision }];
+    case "emit":
+      return [{ verb: "emits", data: effect.observation }];
+    case "write":
+      history.unforced.push(effect.record);
+      return [{ verb: "writes", data: effect.record }];
+    case "force": {
+      const written =
+        effect.record === undefined ? [] : describeEffect({ kind: "write", record: effect.record }, history);
+      return [...written, ...history.unforced.splice(0).map((data) => ({ verb: "forces", data }))];
+    }
+    case "compact":
+      history.unforced = [];
+      return [{ verb: "compacts", data: effect.records }, { verb: "forces" }];
+    default:
+      return [];
+  }
+}
+
+function toEvent(step: number, node: string, { verb, data, peer }: Happening): RunEvent {
+  const values = data === undefined ? [] : listFields(data, "");
+  const fields = new Map<string, Set<string>>();
+  for (const [path, value] of [...values, ...listFields({ node, ...peer }, "")])
+    fields.set(path, (fields.get(path) ?? new Set<string>()).add(value));
+  return { step, action: [verb, ...values.map(([, value]) => value)].join(" "), fields };
+}
+
+/** The values in `data` by path, with each object's type first. */
+function listFields(data: unknown, path: string): [path: string, value: string][] {
+  if (typeof data !== "object" || data === null) return [[path, String(data)]];
+  if (Array.isArray(data)) return data.flatMap((item) => listFields(item, path));
+  return Object.entries(data)
+    .sort(([one], [other]) => Number(other === "type") - Number(one === "type"))
+    .flatMap(([name, value]) => listFields(value, path ? `${path}.${name}` : name));
+}
