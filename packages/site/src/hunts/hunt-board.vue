@@ -44,7 +44,7 @@ onUnmounted(() => player?.close());
 function draw(): void {
   if (!shown.value) return;
   const { played, rows = played.run.rows.length } = shown.value;
-  const narratedRun = showsCode ? played.run : withoutCode(played);
+  const narratedRun = prepareRun(played);
   const json = JSON.stringify(narratedRun);
   // The player has already moved the line elsewhere.
   if (json === drawnRun && rows !== cursor && pending.value.some(({ kind }) => kind === "seek")) return;
@@ -55,8 +55,9 @@ function draw(): void {
   [drawnRun, isSeeking] = [json, true];
 }
 
-function withoutCode({ run }: PlayedRun): NarratedRun {
-  return { ...run, told: run.told.map((row) => ({ ...row, code: [], cited: [] })) };
+/** The reader is the one to find the faulty line, so the verdict cites none: each event shows the line that it ran, or no code at all. */
+function prepareRun({ run }: PlayedRun): NarratedRun {
+  return { ...run, told: run.told.map(({ cited: _, code, ...row }) => ({ ...row, code: showsCode ? code : [] })) };
 }
 
 function onMove(choice: Choice): void {
