@@ -141,23 +141,12 @@ export function captionRow({ steps }: Row, run: IndexedRun): string {
   return join(ranked);
 }
 
-// Texts about a violation, which the diagrams also use.
+// The sentence about a violation.
 
 type Violation = Pick<TraceViolation, "property" | "sentence">;
 
 /** Matches a property name that starts with an id: `AC1 agreement`. */
 const withId = /^(?<id>\p{Lu}+\d+\w*) (?<name>.+)$/u;
-
-/** The caption of the step that shows the violation: `AC1 is violated here: agreement`. */
-export function violationCaption(violation: Violation): string {
-  const { property } = violation;
-  const { id, name } = withId.exec(property)?.groups ?? {};
-  if (id !== undefined) return `${id} is violated here: ${name}`;
-  const miss = classifyMiss(violation);
-  if (!miss) return `${describeProperty(property)} is violated here`;
-  // A liveness goal is violated by the whole rest of the run, not by a single step.
-  return `${miss === "stuck" ? "stuck from here on" : "the run ends here"} (expected: ${property})`;
-}
 
 /** The violated property and the reason, in one sentence: `AC1 (agreement) is violated: p1 committed, p2 aborted`. */
 export function violationMessage(violation: Violation): string {

@@ -32,7 +32,7 @@ export function findStepsAtFault(trace: Trace): number[] {
   const { violation, steps } = trace;
   if (!violation || classifyViolation(violation) === "unreached") return [];
   if (!isStuck(violation)) return [Math.min(violation.step, steps.length - 1)];
-  return findHandlersAtFault(trace).filter((step) => !looksComplete(steps[step]!));
+  return findHandlersAtFault(trace);
 }
 
 /** Whether a step did all that could be asked of it: it forced a record and sent one answer, or it restarted with nothing to recover. */
@@ -42,16 +42,17 @@ function looksComplete({ choice, effects, log }: TraceStep): boolean {
 }
 
 /**
- * The indexes of the steps whose code to cite: the last handler of each node at fault. A stuck node that has lost a message since may be
- * waiting for it, so its handler isn't cited.
+ * The indexes of the steps whose code to cite: the last handler of each node at fault. A stuck node's isn't cited if it looks complete,
+ * or if the node has lost a message since, because the node may just be waiting for the next one.
  */
 export function findHandlersAtFault(trace: Trace): number[] {
   const { steps, messages, violation } = trace;
   return findNodesAtFault(trace).flatMap((node) => {
     const handler = findLastHandler(trace, node);
+    if (handler < 0) return [];
     const lost = new Set(steps.slice(handler + 1).flatMap((step) => step.lost));
-    const isStarved = isStuck(violation!) && messages.some(({ number, to }) => to === node && lost.has(number));
-    return handler < 0 || isStarved ? [] : [handler];
+    const isStarved = messages.some(({ number, to }) => to === node && lost.has(number));
+    return isStuck(violation!) && (isStarved || looksComplete(steps[handler]!)) ? [] : [handler];
   });
 }
 

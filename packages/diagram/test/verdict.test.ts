@@ -78,7 +78,7 @@ describe("a safety failure", () => {
 
 it("a client that only reports what a reply told it isn't marked, even if it runs the learner's code", async () => {
   const nodes = {
-    auditor: (ctx: Context) => ({ onStart: async () => ctx.emit(await ctx.call("shard", { type: "get" })) }),
+    auditor: (ctx: Context) => ({ onStart: async () => ctx.emit((await ctx.call("shard", { type: "get" })).ok) }),
     shard: () => ({ onGet: () => 230 }),
   };
   const violation = { property: "a right total", sentence: "the auditor finds 230 instead of 200", step: 3 };

@@ -30,7 +30,7 @@ export function renderLegend({ lanes, rows, arrows }: RunOnBoard, into: HTMLElem
   if (arrows.some(({ end }) => end.kind === "lost"))
     svg("path", { ...stroke, d: "M-7 -7L7 7M7 -7L-7 7" }, addEntry("lost message"));
   if (rows.some(({ isInLoop }) => isInLoop))
-    createLoopBracket(addEntry("repeats forever")).draw({ x: 8, from: -8, to: 10, o: 1 });
+    createLoopBracket(addEntry("can repeat forever")).draw({ x: 8, from: -8, to: 10, o: 1 });
   if (lanes.some(({ fault }) => fault)) addMark("stuck or wrong", "arrival", "var(--bad)");
   if (rows.some(({ isKey }) => isKey)) html("li", {}, into, "• before a number: matters most");
 }

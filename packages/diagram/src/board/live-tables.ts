@@ -3,7 +3,8 @@
  * so nothing moves while the reader steps through the run.
  */
 import { printable } from "../printable.ts";
-import { colourOf, html } from "./drawings.ts";
+import { colourOf, createMeasure, html } from "./drawings.ts";
+import type { Measure } from "./measure.ts";
 import type { NarratedRun } from "./narrated-run.ts";
 import type { TableHistory } from "./table-history.ts";
 
@@ -26,7 +27,8 @@ export class LiveTables {
   /** Makes room for the tables of a run. */
   load({ tables = [], lanes }: NarratedRun): void {
     this.container.replaceChildren();
-    this.tables = tables.map((history) => createTable(history, lanes[history.lane]!.title, this.container));
+    const measure = createMeasure();
+    this.tables = tables.map((history) => createTable(history, lanes[history.lane]!.title, measure, this.container));
   }
 
   /** Fills the tables as they are after this many rows of the run, and scrolls to the one that changed last. */
@@ -50,12 +52,12 @@ export class LiveTables {
 /** What an empty table says in its first cell. */
 const emptyText = "empty";
 
-function createTable(history: TableHistory, owner: string, into: HTMLElement): DrawnTable {
+function createTable(history: TableHistory, owner: string, measure: Measure, into: HTMLElement): DrawnTable {
   const element = html("table", { style: `--own:${colourOf(history.lane)}` }, into);
   const caption = html("caption", {}, element);
   html("b", {}, caption, owner);
   caption.append(` ${printable(history.title)}`);
-  const cells = findLongestTexts(history).map((texts, line) => {
+  const cells = findLongestTexts(history, measure).map((texts, line) => {
     const row = html("tr", {}, element);
     return texts.map((text) => {
       const cell = html(line === 0 && text !== "" ? "th" : "td", {}, row);
@@ -66,13 +68,13 @@ function createTable(history: TableHistory, owner: string, into: HTMLElement): D
   return { history, element, cells };
 }
 
-function findLongestTexts({ versions }: TableHistory): string[][] {
+function findLongestTexts({ versions }: TableHistory, measure: Measure): string[][] {
   const longest: string[][] = [[], [emptyText]];
   for (const { cells } of versions) {
     for (const [line, texts] of cells.entries()) {
       const known = longest[line] ?? [];
       for (const [column, text] of texts.entries())
-        if (text.length >= (known[column]?.length ?? 0)) known[column] = text;
+        if (measure(text, 12, 400) >= measure(known[column] ?? "", 12, 400)) known[column] = text;
       longest[line] = known;
     }
   }

@@ -13,12 +13,12 @@ export const playerStyle = `${baseStyle}
 .misbehavior:empty{display:none}
 .tables{position:relative;flex:none;display:flex;flex-wrap:wrap;gap:4px 12px;max-height:calc(var(--room,min(70vh,680px))*.38);padding:6px 10px;overflow:auto;border-top:1px solid var(--line);outline-offset:-3px}
 .tables:empty{display:none}
-table{align-self:start;border-collapse:collapse;font:11.5px/15px ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace}
+table{align-self:start;border-collapse:collapse;font-size:12px;line-height:15px}
 caption{text-align:left;font:12px/16px system-ui,"Noto Sans",sans-serif;color:var(--soft);border-bottom:2px solid var(--own);white-space:nowrap}
 caption b{color:var(--own)}
 .fresh caption{background:var(--dawn)}
 th+*,td+*{border-left:1px solid var(--line)}
-th,td{padding:0 5px;text-align:left;vertical-align:top;overflow-wrap:anywhere}
+th,td{padding:0 5px;text-align:left;vertical-align:top;overflow-wrap:break-word}
 th,td.none{font-weight:400;color:var(--soft)}
 td.changed{box-shadow:inset 0 0 0 1px var(--edge)}
 [data-longest]{display:grid}
