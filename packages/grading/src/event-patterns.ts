@@ -110,11 +110,11 @@ function bind({ conditions }: Pattern, { fields }: RunEvent, bindings: Bindings)
   for (const { path, value: pattern } of conditions) {
     const values = fields.get(path);
     if (!values) return [];
-    ways = ways.flatMap((way) => {
+    ways = ways.flatMap((way): Bindings[] => {
       // An array can have a thousand items, so a variable's value is looked up directly.
       const bound = pattern.startsWith("$") ? way[pattern] : undefined;
       if (bound !== undefined) return values.has(bound) ? [way] : [];
-      return [...values].flatMap((value) => bindValue(pattern, value, way) ?? []);
+      return [...values].map((value) => bindValue(pattern, value, way)).filter((extended) => extended !== undefined);
     });
   }
   return ways;
