@@ -168,7 +168,15 @@ export function fillFieldsTable({ fields }: NodeState, paths: readonly Path[]): 
   const rows = paths.flatMap((path) => {
     const value = path.reduce(readKey, fields);
     if (value === undefined) return [];
-    return [{ key: JSON.stringify(path), cells: [printable(path.join(".")), describeValue(value, maxCellWidth)] }];
+    return [{ key: JSON.stringify(path), cells: [printable(path.join(".")), describeField(value)] }];
   });
   return rows.length === 0 ? undefined : { title: "fields", columns: ["", ""], rows, source: "changes" };
+}
+
+/** Of a list of objects that doesn't fit, the last one says more than the outlines of all. */
+function describeField(value: Plain): string {
+  const last = Array.isArray(value) && value.length > 1 ? value.at(-1) : undefined;
+  const fits = describeValue(value, Number.POSITIVE_INFINITY).length <= maxCellWidth;
+  if (fits || !isObject(last)) return describeValue(value, maxCellWidth);
+  return `[${(value as readonly Plain[]).length - 1} more, ${describeValue(last as Plain, maxCellWidth)}]`;
 }

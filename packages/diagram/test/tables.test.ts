@@ -94,6 +94,13 @@ describe("a node without a declaration", () => {
     expect(show(trace)).toEqual(["fields:", "rows.x.lock | *{startTs: 1}", "log:", "*locked", "*noted (not forced)"]);
   });
 
+  it("shows the newest item of a long list of objects", () => {
+    const shard = (...times: number[]) => ({
+      fields: `Shard { versions: [${times.map((at) => `{ at: ${at}, value: 100 }`).join(", ")}] }`,
+    });
+    expect(show(runOfStates([shard(0), shard(0, 1, 2)], {}))[1]).toBe("versions | *[2 more, {at: 2, value: 100}]");
+  });
+
   it("shows nothing if it is provided", () => {
     expect(show({ ...runOfStates(states, {}), labels: { provided: ["Shard"] } })).toEqual([]);
   });
