@@ -34,6 +34,8 @@ describe("a field means nothing", () => {
     ["count = []; onVote(from) { this.count.push(from); }"],
     ["count = new Map(); onVote(from) { this.count.set(from, (this.count.get(from) ?? 0) + 1); }"],
     ["count = {}; onVote(from) { this.count[from] ??= 0; this.count[from]++; }"],
+    ["count = []; onVote(from) { this.count.push(from); console.log(JSON.stringify(this.count, null, 2)); }"],
+    ["count = []; onVote(from) { this.count.push(from); console.log(this.count.map((id) => id.trim()).join()); }"],
     ["#count = 0; onTimer() { this.#count += 1; }"],
     ["count; onTimer() { const now = this.ctx.now(); if (this.count === undefined) this.count = now; }"],
     ["count = 0; last = 0; onTimer() { this.count++; this.last = this.count; }"],
@@ -78,6 +80,16 @@ describe("a field counts", () => {
     [
       "if it decides what else happens",
       "count = 0; onTimer() { this.count++; if (this.count % 2) this.ctx.emit('odd'); }",
+    ],
+    [
+      "if a callback acts on it",
+      "count = []; onTimer() { this.count.push(1); this.count.map((n) => this.ctx.emit(n)); }",
+    ],
+    ["if a named callback gets it", "count = []; onTimer() { this.count.push(1); this.count.map(report); }"],
+    ["if a replacer gets it", "count = []; onTimer() { this.count.push(1); JSON.stringify(this.count, report); }"],
+    [
+      "if it is sent as JSON",
+      "count = []; onTimer() { this.count.push(1); this.ctx.emit(JSON.stringify(this.count)); }",
     ],
     ["if its list is shared", "count = []; onTimer() { this.count = this.others; this.count.push(1); }"],
     ["if the harness calls it", "onVote = () => {}; onTimer() { this.onVote = () => {}; }"],

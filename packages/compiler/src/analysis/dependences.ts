@@ -38,8 +38,10 @@ export const mutatingMethods = new Set(
 );
 /** Methods that only read a collection or a string. */
 const readingMethods = new Set(
-  "get has includes indexOf at slice join keys values entries toString toFixed".split(" "),
+  "get has includes indexOf at slice join keys values entries toString toFixed trim padStart padEnd".split(" "),
 );
+/** Methods that only read an array, if their callback has no side effects. */
+const callbackMethods = new Set(["map", "filter"]);
 const conversions = new Set(["String", "Number", "Boolean"]);
 /** Expressions whose value is built from their subexpressions. */
 const composites = /^(TemplateLiteral|ArrayExpression|ObjectExpression|SpreadElement|MemberExpression)$/;
@@ -143,20 +145,27 @@ export class DependenceAnalysis {
       return [{ on: delaySink, limit }, ...parameterDependences];
     }
     const otherArguments = call.arguments.filter((argument) => argument !== node);
-    if (callee === node)
-      return this.definitions.isBuiltIn(callee, readingMethods) && otherArguments.every((other) => this.isPure(other))
-        ? this.trace(call, undefined, limit)
-        : [{ limit }];
+    if (callee === node) return this.onlyReadsReceiver(call) ? this.trace(call, undefined, limit) : [{ limit }];
     const object = callee.type === "MemberExpression" ? callee.object : undefined;
     const cell = object && this.definitions.isBuiltIn(callee, mutatingMethods) ? this.resolveCell(object) : undefined;
     if (cell !== undefined) return [{ on: cell, limit }, ...this.trace(call, undefined, limit)];
     if (object && this.definitions.globalName(object) === "console") return [];
+    // A replacer could be any function.
+    const isSerialized = object && this.definitions.globalName(object) === "JSON" && name === "stringify";
+    if (isSerialized && otherArguments.every(({ type }) => type === "Literal"))
+      return this.trace(call, undefined, limit);
     if (!this.isPureCallee(callee)) return [{ limit }];
     const numbers = otherArguments.map((other) => this.syntax.foldConstant(other));
     const areConstant = numbers.every((number) => number !== undefined);
     if (!transfer || !areConstant || (name !== "min" && name !== "max")) return this.trace(call, undefined, limit);
     const next: Transfer = (value) => Math[name](transfer(value), ...(numbers as number[]));
     return this.trace(call, next, Math.min(limit, findSaturation(next)));
+  }
+
+  private onlyReadsReceiver({ callee, arguments: args }: CallExpression): boolean {
+    const hasInlineCallback = args[0]?.type === "ArrowFunctionExpression";
+    const methods = hasInlineCallback ? callbackMethods : readingMethods;
+    return this.definitions.isBuiltIn(callee, methods) && args.every((argument) => this.isPure(argument));
   }
 
   /** Traces an argument into one of the program's own methods, such as a wrapper of `ctx.sleep`. */
