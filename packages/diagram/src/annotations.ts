@@ -1,8 +1,9 @@
 /** What a static picture says about a run besides its events: the verdict, who is at fault, the loop, and what each step stored. */
 import type { Trace } from "@workbook/harness";
 import type { Layout } from "./layout.ts";
-import { describeMisbehavior } from "./roles.ts";
+import { listRemarks } from "./setup.ts";
 import { noteSteps } from "./step-notes.ts";
+import { describeLoop } from "./step-text.ts";
 import { findNodesAtFault, findStepsAtFault, isStuck } from "./verdict.ts";
 
 export interface Annotations {
@@ -14,7 +15,7 @@ export interface Annotations {
   readonly loop: { readonly fromRow: number; readonly text: string } | undefined;
   /** What a step stored, by its index, unless its marks already say so. */
   readonly notes: ReadonlyMap<number, string>;
-  /** Sentences for the heading, about the nodes that misbehave on purpose. */
+  /** Sentences for the heading, about the run's inputs and the nodes that misbehave on purpose. */
   readonly remarks: readonly string[];
 }
 
@@ -23,19 +24,12 @@ export function annotate(trace: Trace, layout: Layout): Annotations {
   const rowOf = (step: number) => rows.findIndex(({ steps }) => steps.includes(step));
   const rowsAtFault = new Set(findStepsAtFault(trace).map(rowOf));
   const hasOwnRow = trace.violation && (isStuck(trace.violation) || rowsAtFault.size === 0);
-  const loopRow = rowOf(trace.violation?.loopFrom ?? -1);
   return {
     verdict: violation && { row: hasOwnRow ? rows.length : violation.row, text: `✗ ${violation.sentence}` },
     lanesAtFault: new Set(findNodesAtFault(trace).map((node) => trace.nodes.indexOf(node))),
     rowsAtFault,
-    loop: loopRow < 0 ? undefined : { fromRow: loopRow, text: describeLoop(layout, loopRow) },
+    loop: describeLoop(trace, layout),
     notes: noteSteps(trace),
-    remarks: describeMisbehavior(trace),
+    remarks: listRemarks(trace),
   };
-}
-
-function describeLoop({ rows }: Layout, fromRow: number): string {
-  const first = rows[fromRow]!.number ?? 1;
-  const last = rows.at(-1)!.number ?? 1;
-  return first === last ? `event ${first} can repeat forever` : `events ${first} to ${last} can repeat forever`;
 }

@@ -84,6 +84,8 @@ export function buildRows(trace: Trace): Row[] {
 function formatTime(trace: Trace, index: number): string | undefined {
   const ms = trace.steps[index]?.choice.at;
   if (ms === undefined) return undefined;
+  // An uncapped backoff reaches times with hundreds of digits.
+  if (ms >= 1e10) return `${(ms / 1000).toExponential(1)} s`;
   return ms < 10_000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 10) / 100} s`;
 }
 

@@ -27,6 +27,11 @@ export function describeSetup(trace: Trace): SetupLine[] {
   ];
 }
 
+/** The inputs and the scripted nodes as sentences, for a diagram, whose heading already names the scenario. */
+export function listRemarks(trace: Trace): string[] {
+  return [...describeInputs(trace).map((text) => `Input: ${text}.`), ...describeMisbehavior(trace)];
+}
+
 function describeScenario({ cluster: { name, params } }: Trace): string[] {
   const fields = isObject(params) ? Object.entries(params) : [];
   if (fields.length === 0) return [];

@@ -51,9 +51,10 @@ function selectRows(rankedRows: readonly RankedRow[], maxLines: number, fits: (o
     return { rows: rows.slice(0, count), height: stepLines.tight };
   };
   const selection = wholeRun.find(fits) ?? fill(activeRows);
-  if (selection.rows.length > requiredCount || selection.rows.length >= activeRows.length) return selection;
-  // Faults alone would fill the list, so most of it goes to the other steps.
-  const requiredRows = activeRows.slice(0, Math.max(1, Math.min(requiredCount, maxLines / 3)));
+  const { length } = selection.rows;
+  if (length >= activeRows.length || requiredCount <= (length * 2) / 3) return selection;
+  // Faults would fill most of the list, so it keeps only the most important ones.
+  const requiredRows = activeRows.slice(0, Math.max(1, length / 3));
   return fill([...requiredRows, ...activeRows.slice(requiredCount)]);
 }
 
@@ -85,8 +86,8 @@ class StepList {
     const loop = describeLoop(this.trace, this.layout);
     let gap: RankedRow[] = [];
     for (const rankedRow of this.rowsInOrder) {
-      if (rankedRow.row === loop?.row) {
-        lines.push(...this.fold(gap), new TextLine(this.width).write(4, `↻  ${loop.text}`, "wait"));
+      if (rankedRow.row === loop?.fromRow) {
+        lines.push(...this.fold(gap), new TextLine(this.width).write(4, `↻  ${loop.text}:`, "wait"));
         gap = [];
       }
       if (!visibleRows.has(rankedRow)) {

@@ -44,6 +44,7 @@ const scores = {
   beforeCrash: 6,
   /** A node's last progress before the run gets stuck. */
   lastProgress: 2.5,
+  inLoop: 3,
   namedNode: 1,
   /** For a step that is the only one of its kind. */
   rareKind: 2,
@@ -58,7 +59,9 @@ const scores = {
 /** All rows of a run, the most important first. */
 export function rankRows(trace: Trace, rows: readonly Row[]): RankedRow[] {
   const inputs = findInputs(trace);
-  const idle = findIdleSteps(trace, inputs);
+  const loopFrom = trace.violation?.loopFrom ?? Number.POSITIVE_INFINITY;
+  // The turn of a loop repeats earlier steps, but it is what the run is about.
+  const idle = findIdleSteps(trace, inputs).map((isIdle, step) => isIdle && step < loopFrom);
   const stepScores = scoreSteps(trace, inputs, idle);
   const violatingStep = findViolatingStep(trace);
   const scoredRows = rows.map(({ steps }, row) => {
@@ -135,6 +138,8 @@ function scoreSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]): num
   const kinds = steps.map((step, index) => describeKind(step, inputs[index]));
   const stepScores = scoreAlone(trace, inputs, kinds);
   addLastSteps(trace, idle, stepScores);
+  for (let step = trace.violation?.loopFrom ?? steps.length; step < steps.length; step++)
+    stepScores[step]! += scores.inLoop;
   const violatingStep = findViolatingStep(trace);
   if (!idle[violatingStep]) stepScores[violatingStep]! += scores.violation;
   for (let index = steps.length - 1; index >= 0; index--) {

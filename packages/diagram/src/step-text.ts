@@ -18,16 +18,13 @@ export function listRowChanges(trace: Trace, { rows }: Layout): string[][] {
   });
 }
 
-/** The row at which a livelock's loop begins, and the line that announces it. */
-export function describeLoop({ violation }: Trace, { rows }: Layout): { row: number; text: string } | undefined {
-  const row = rows.findIndex(({ steps }) => steps.includes(violation?.loopFrom ?? -1));
-  if (row < 0) return undefined;
-  const first = rows[row]!.number ?? 1;
-  const last = rows.at(-1)!.number;
-  return {
-    row,
-    text: first === last ? `event ${first} repeats forever:` : `events ${first} to ${last} repeat forever:`,
-  };
+/** The row at which one turn of a livelock's loop begins, and the words that announce it. The turn lasts until the last row. */
+export function describeLoop({ violation }: Trace, { rows }: Layout): { fromRow: number; text: string } | undefined {
+  const fromRow = rows.findIndex(({ steps }) => steps.includes(violation?.loopFrom ?? -1));
+  if (fromRow < 0) return undefined;
+  const first = rows[fromRow]!.number ?? 1;
+  const last = rows.at(-1)!.number ?? 1;
+  return { fromRow, text: `${first === last ? `event ${first}` : `events ${first} to ${last}`} can repeat forever` };
 }
 
 /** Only a message of several hundred characters is ever cut. */

@@ -4,7 +4,7 @@ import { type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { type Arrow, describeContext, duplicateNote, type Lane, type Layout, layOutForReader } from "./layout.ts";
 import { clip, displayWidth, wrapWithin } from "./printable.ts";
 import type { MarkKind, PlacedMark, Row } from "./rows.ts";
-import { describeSetup } from "./setup.ts";
+import { listRemarks } from "./setup.ts";
 import { listSlice } from "./slice-text.ts";
 import { describeLoop, listRowChanges } from "./step-text.ts";
 import {
@@ -52,9 +52,7 @@ export function toText(trace: Trace, { width = 80, paint, atMost }: TextOptions 
 function drawHeading(trace: Trace, layout: Layout, width: number): TextLine[] {
   const { violation } = layout;
   const sentence = violation ? drawTextBlock(violation.sentence, "✗ ", "violation", width, 6) : [];
-  // The context already names the scenario.
-  const setup = describeSetup(trace).flatMap(({ topic, text }) => (topic === "setup" ? [] : text));
-  const context = [describeContext(layout), ...setup].flatMap((text) =>
+  const context = [describeContext(layout), ...listRemarks(trace)].flatMap((text) =>
     drawTextBlock(text, violation ? "  " : "", "muted", width, 3),
   );
   return [...sentence, ...context, new TextLine(width)];
@@ -75,7 +73,7 @@ function drawChart(trace: Trace, layout: Layout, columns: TextColumns, repeatsNa
   const chart = new TextChart(layout, columns);
   const loop = describeLoop(trace, layout);
   for (const [index, changes] of listRowChanges(trace, layout).entries()) {
-    if (index === loop?.row) chart.addNote(`↻ ${loop.text}`, "wait");
+    if (index === loop?.fromRow) chart.addNote(`↻ ${loop.text}:`, "wait");
     drawRow(chart, layout, index);
     const lane = layout.rows[index]!.marks[0]?.lane ?? 0;
     for (const change of changes) chart.addTextBelow(`· ${change}`, lane, "write");

@@ -16,7 +16,9 @@ export function findNodesAtFault(trace: Trace): NodeId[] {
   const { node, failure } = steps[violation.step] ?? {};
   if (node !== undefined && failure !== undefined) return [node];
   if (violation.waits?.length) return nodes.filter((id) => violation.waits!.some((wait) => wait.node === id));
-  const suspects = isStuck(violation) ? findSubjects(trace) : findOffenders(trace, violation);
+  const suspects = isStuck(violation)
+    ? findSubjects(trace).filter((id) => !isNeverAsked(trace, id))
+    : findOffenders(trace, violation);
   return nodes.filter((id) => suspects.includes(id) && !isProvided(trace, id));
 }
 
@@ -39,6 +41,15 @@ export function findStepsAtFault(trace: Trace): number[] {
 function looksComplete({ choice, effects, log }: TraceStep): boolean {
   if (choice.kind === "restart") return !log?.records.length;
   return choice.kind === "deliver" && effects.length === 2 && effects[0]!.kind === "force" && "to" in effects[1]!;
+}
+
+/** Whether a server has done all that it was asked to, so that what it lacks is another node's request. In a commit protocol, every node must decide. */
+function isNeverAsked(trace: Trace, node: NodeId): boolean {
+  const { steps } = trace;
+  if (steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"))) return false;
+  const handler = steps[findLastHandler(trace, node)];
+  if (handler?.choice.kind !== "start") return handler !== undefined && looksComplete(handler);
+  return handler.effects.length === 0 && steps.some((step) => step.node !== node && step.sent.length > 0);
 }
 
 /**

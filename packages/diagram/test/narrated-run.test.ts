@@ -37,7 +37,7 @@ describe("what the nodes store", () => {
   it("isn't told for a scripted node, which is named instead", async () => {
     const run = narrateRun({ ...(await countingRun()), labels: { scripted: { Counter: "count forever" } } });
     expect(numbersOf(run, "change")).toEqual([]);
-    expect(run.misbehavior).toEqual([expect.stringContaining("count forever")]);
+    expect(run.remarks).toEqual([expect.stringContaining("count forever")]);
   });
 
   it("is embedded only where a table changes", async () => {

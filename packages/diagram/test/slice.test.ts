@@ -94,7 +94,12 @@ describe("a run that doesn't fit", () => {
     const run = new QueueRun().loseJob().poll(1).trace();
     const looping = { ...run, violation: { ...run.violation!, loopFrom: 4 } };
     for (const atMost of [8, 45])
-      expect(toText(looping, { atMost })).toMatch(/restarts.*\n +↻ +events 5 to 6 repeat forever:\n +•?5 /);
+      expect(toText(looping, { atMost })).toMatch(/restarts.*\n +↻ +events 5 to 6 can repeat forever:\n +•?5 /);
+  });
+
+  it("keeps the turn of a loop, although it repeats the polling before it", () => {
+    const looping = { ...buried, violation: { ...buried.violation!, loopFrom: 62 } };
+    expect(toText(looping, { atMost: 12 })).toMatch(/can repeat forever:\n +•63 .* sends poll to queue\n +✗64 /);
   });
 
   it("never drops a part of a message", () => {

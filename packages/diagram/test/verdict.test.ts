@@ -86,7 +86,7 @@ it("a client that only reports what a reply told it isn't marked, even if it run
   expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], [3]]);
 });
 
-it("a stuck node's last step isn't marked if it stored a request and answered it, because the next request may be what is missing", async () => {
+it("a server isn't marked if it stored its last request and answered it, because the next request may be what is missing", async () => {
   const nodes = {
     relay: (ctx: Context) => ({ onStart: () => ctx.send("consumer", { type: "publish" }) }),
     consumer: (ctx: Context) => ({
@@ -98,7 +98,7 @@ it("a stuck node's last step isn't marked if it stored a request and answered it
   };
   const violation = { property: "no loss", sentence: "consumer never applies row 2", step: 2, kind: "stuck" } as const;
   const trace = await record(nodes, deliver(0), { violation });
-  expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([["consumer"], []]);
+  expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], []]);
 });
 
 it("a stuck node's restart is marked only if its log had something to recover", () => {

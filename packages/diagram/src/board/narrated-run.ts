@@ -5,8 +5,8 @@ import { labelOf } from "../labels.ts";
 import { layOut } from "../layout.ts";
 import { conclusion, narrate } from "../narration.ts";
 import { printable } from "../printable.ts";
-import { describeMisbehavior } from "../roles.ts";
 import type { Row } from "../rows.ts";
+import { listRemarks } from "../setup.ts";
 import { findHandlersAtFault } from "../verdict.ts";
 import { listOwnChanges, type RunOnBoard, runOnBoard } from "./run.ts";
 import { recordTables, type TableHistory } from "./table-history.ts";
@@ -40,8 +40,8 @@ export interface NarratedRun extends RunOnBoard {
   readonly told: readonly RowDetails[];
   /** The tables of the nodes that store something. */
   readonly tables?: readonly TableHistory[];
-  /** A sentence for each node that misbehaves on purpose. */
-  readonly misbehavior?: readonly string[];
+  /** Sentences about the inputs of the run, and the nodes that misbehave on purpose. */
+  readonly remarks?: readonly string[];
 }
 
 /** Builds the player's view model of a trace. */
@@ -66,7 +66,7 @@ export function narrateRun(trace: Trace): NarratedRun {
     if (violation?.row !== index) return { ...details, broken: [] };
     return { ...details, broken: [violation.sentence, ...conclusion(trace).slice(1)], cited: citeCode(trace, rows) };
   });
-  return { ...runOnBoard(trace), told, tables: recordTables(trace, rows), misbehavior: describeMisbehavior(trace) };
+  return { ...runOnBoard(trace), told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
 }
 
 /** Nodes of one class often end in the same handler, which is cited once. */

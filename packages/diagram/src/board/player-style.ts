@@ -9,8 +9,8 @@ export const playerStyle = `${baseStyle}
 .window{flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto}
 .unfold{position:absolute;left:0;top:60px;width:100%;min-height:34px;font-size:13px;color:var(--ink);background:var(--paper);border:solid var(--lane);border-width:1px 0;border-style:dashed;border-radius:0;outline-offset:-3px}
 .unfold:hover{background:var(--dawn)}
-.misbehavior{margin-bottom:6px;font-size:13px}
-.misbehavior:empty{display:none}
+.remarks{margin-bottom:6px;font-size:13px}
+.remarks:empty{display:none}
 .tables{position:relative;flex:none;display:flex;flex-wrap:wrap;gap:4px 12px;max-height:calc(var(--room,min(70vh,680px))*.38);padding:6px 10px;overflow:auto;border-top:1px solid var(--line);outline-offset:-3px}
 .tables:empty{display:none}
 table{align-self:start;border-collapse:collapse;font-size:12px;line-height:15px}

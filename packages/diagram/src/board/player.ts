@@ -42,7 +42,7 @@ export class RunPlayer {
   private readonly viewport: HTMLElement;
   private readonly unfoldButton: HTMLElement;
   private readonly eventLabel: HTMLElement;
-  private readonly misbehavior: HTMLElement;
+  private readonly remarks: HTMLElement;
   private readonly legend: HTMLElement;
   private readonly buttons: Readonly<Record<"back" | "play" | "forward", HTMLButtonElement>>;
   private readonly listeners = new AbortController();
@@ -62,7 +62,7 @@ export class RunPlayer {
     root.replaceChildren();
     html("style", {}, root, playerStyle);
     const player = html("div", { class: "player" }, root);
-    this.misbehavior = html("p", { class: "misbehavior" }, player);
+    this.remarks = html("p", { class: "remarks" }, player);
     const frame = html("div", { class: "frame" }, player);
     const stage = html("div", { class: "stage" }, frame);
     this.viewport = html("div", { class: "window", theme: "outer" }, stage);
@@ -95,7 +95,7 @@ export class RunPlayer {
     this.run = run;
     this.fold(countFoldableRows(run));
     this.tables.load(run);
-    this.misbehavior.textContent = (run.misbehavior ?? []).map(printable).join(" ");
+    this.remarks.textContent = (run.remarks ?? []).map(printable).join(" ");
     renderLegend(run, this.legend);
     this.goToRow(rows);
   }
