@@ -72,11 +72,32 @@ test("a page names the times that decide lateness, by the clock of the class", (
   expect(pagesFor({}).student).toContain("<p>Due 10 Jan 2020, 13:00.</p>");
 });
 
+function runThatViolates(property: string): NonNullable<RequirementRecord["run"]> {
+  return {
+    schema: "workbook.trace/1",
+    cluster: { name: "toy", params: {} },
+    network: "multiset",
+    crashCuts: "effects",
+    nodes: ["shop"],
+    messages: [],
+    steps: [{ choice: { kind: "start", node: "shop" }, node: "shop", effects: [], sent: [], lost: [], printed: [] }],
+    violation: { property, sentence: "it broke", step: 0 },
+  };
+}
+
+test("a student reads the broken guarantee, and no hint, if the run doesn't show the cause", () => {
+  const run = runThatViolates("shipped only what is wanted");
+  const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
+  expect(student).toContain("The broken guarantee: The shop ships only the orders");
+  expect(student).not.toContain("npm run hint");
+});
+
 test("a student reads which files are missing, which question helps, and what the words on searches mean", () => {
   const failed = { points: 0, status: "failed", hint: "voters", coverage: "violated: multiset, 1 drop" } as const;
-  const { student } = pagesFor({ submission: { lacks: ["customer.ts"] }, records: [record(failed)] });
+  const run = runThatViolates("no effect twice");
+  const { student } = pagesFor({ submission: { lacks: ["customer.ts"] }, records: [record({ ...failed, run })] });
   expect(student).toContain("Missing starter files: customer.ts");
-  expect(student).toContain("<code>npm run hint -- 00 voters</code>");
+  expect(student).toContain("<code>npm run hint -- 00 the-missing-line</code>");
   expect(student).toContain("<strong>drop</strong>: a lost message");
   expect(student).not.toContain("<strong>forgetless</strong>");
 });

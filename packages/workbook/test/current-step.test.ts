@@ -50,11 +50,20 @@ it("neither names a step for a hidden requirement", () => {
 });
 
 it("heading, rules and hint follow the violated property", () => {
-  const { grade } = show(fail("recovers", "uncertainty"));
-  expect(grade).toMatch(/Step 1 of \d: rule 2 or 4 is broken .* rule: 2\. .*#rule-2\) or: 4\. .* hint: .* the-promise/);
+  expect(show(fail("recovers", "constant vote")).grade).toMatch(
+    /Step 1 of \d: rule 2 is broken .* rule: 2\. .*#rule-2\) hint: .* the-promise/,
+  );
+  expect(show(fail("recovers", "an ack of every decision")).grade).toMatch(
+    /Step 1 of \d: rule 6 or 7 is broken .* rule: 6\. .*#rule-6\) or: 7\. /,
+  );
 });
 
-it("an unknown property cites the requirement's rule and hint, and code that throws cites none", () => {
-  expect(show(fail("forgets", "a new property")).grade).toMatch(/rule: 7\. .* hint: .* the-end/);
-  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/rule:|hint:/);
+it("a run that doesn't show its cause states the guarantee alone, without the step's title", () => {
+  const { grade } = show(fail("forgets", "AC1 agreement"));
+  expect(grade).toMatch(/Step 5 of \d \(forgets\) .* broken: All nodes that decide reach the same decision\./);
+  expect(grade).not.toMatch(/rule:|hint:/);
+});
+
+it("code that throws cites nothing", () => {
+  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/rule:|hint:|broken:/);
 });
