@@ -41,6 +41,13 @@ it("reports a type error, describes a name, completes, and imports", async () =>
   expect((await bench.locator(".cm-lintRange-error").allTextContents()).join("")).toBe('_message.vote === "No"');
   expect(loaded.sort()).toEqual(["01-two-phase-commit-types", "language", "shared-types"]);
 
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const rows = await bench
+    .locator(".cm-scroller")
+    .evaluate((code) => code.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight));
+  expect(rows).toBeGreaterThanOrEqual(22);
+  await page.setViewportSize({ width: 1440, height: 900 });
+
   await bench.getByRole("button", { name: "participant.ts" }).click();
   await problems.getByRole("button", { name: "coordinator.ts:26" }).click();
   expect(await line.textContent()).toBe(misspelledVote);
