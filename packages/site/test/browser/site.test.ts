@@ -146,12 +146,16 @@ async function troublesOf(address: string, { page, complaints, departures }: Wat
   return [...complaints.splice(0), ...departures.splice(0).map((url) => `asks for ${url}`), ...troubles];
 }
 
-async function setLook(page: Page, { width, colorScheme }: Required<Look>): Promise<void> {
+async function setLook(page: Page, { width, colorScheme }: Required<Omit<Look, "height">>): Promise<void> {
   await page.setViewportSize({ width, height: 900 });
   await page.emulateMedia({ colorScheme });
 }
 
-async function faultsIn(page: Page, address: string, { width, colorScheme }: Required<Look>): Promise<string[]> {
+async function faultsIn(
+  page: Page,
+  address: string,
+  { width, colorScheme }: Required<Omit<Look, "height">>,
+): Promise<string[]> {
   await page.waitForFunction(
     (dark) => document.documentElement.classList.contains("dark") === dark,
     colorScheme === "dark",
