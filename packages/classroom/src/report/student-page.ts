@@ -1,5 +1,7 @@
 /** Renders a student's page: points and their reasons, requirements, counterexamples, and the diff against the starter. */
-import { exerciseIds, type RequirementRecord, readExercise } from "@workbook/grading";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type RequirementRecord, readExercise } from "@workbook/grading";
 import { type Citation, cite } from "@workbook/grading/citation";
 import {
   type ClassSettings,
@@ -199,7 +201,9 @@ function renderReplay(token: string, name: string): Html {
 /** The hint or the guarantee for a failure. A class can outlive an exercise, and then only its requirement's hint is known. */
 function findAdvice(root: string, record: RequirementRecord): Pick<Citation, "hint" | "guarantee"> {
   const { exercise, hint } = record;
-  return exerciseIds(root).includes(exercise) ? cite(readExercise(root, exercise), record) : { hint };
+  return existsSync(join(root, "exercises", exercise, "exercise.json"))
+    ? cite(readExercise(root, exercise), record)
+    : { hint };
 }
 
 /** Definitions of the terms in the coverage column, for readers without the course at hand. */
