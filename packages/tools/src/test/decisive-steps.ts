@@ -11,8 +11,6 @@ import { departureFrom } from "@workbook/token/internal";
 export interface MutantReport {
   /** `NN name`. */
   readonly name: string;
-  /** True if the report leaves out some steps of its run. */
-  readonly isShortened: boolean;
   /** False if the report leaves that step out, or if the run ends before it. */
   readonly showsDecisiveStep: boolean;
 }
@@ -21,8 +19,8 @@ export interface MutantReport {
 const width = 78;
 
 /**
- * Surveys the reports of the mutants among these records. Where an exercise asks for an answer or a schedule, the run shows the course's
- * own nodes. None of its steps runs the mutant, so it doesn't count.
+ * Surveys the reports of the mutants among these records. Two kinds of runs need not have a decisive step, and don't count if they lack
+ * one: a run of the course's own nodes, where an exercise asks for an answer or a schedule, and the sample run for a goal that no run reaches.
  */
 export async function surveyReports(root: string, records: readonly RequirementRecord[]): Promise<MutantReport[]> {
   const references = new Map<string, Bundle>();
@@ -35,12 +33,11 @@ export async function surveyReports(root: string, records: readonly RequirementR
     const token = decodeToken(trace);
     const { steps } = (await replayRun(references.get(exercise)!, token, nodeHostEnvironment())).trace;
     const decisiveStep = departureFrom(token, steps) ?? -1;
-    if (decisiveStep < 0 && !steps.some(({ code }) => code)) continue;
-    const hiddenSteps = findHiddenSteps(run);
+    const isFaultyRun = steps.some(({ code }) => code) && run.violation?.kind !== "unreached";
+    if (decisiveStep < 0 && !isFaultyRun) continue;
     reports.push({
       name: `${exercise.slice(0, 2)} ${target.slice("mutant:".length)}`,
-      isShortened: hiddenSteps.length > 0,
-      showsDecisiveStep: decisiveStep >= 0 && !hiddenSteps.includes(decisiveStep),
+      showsDecisiveStep: decisiveStep >= 0 && !findHiddenSteps(run).includes(decisiveStep),
     });
   }
   return reports;

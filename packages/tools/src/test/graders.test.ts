@@ -9,6 +9,7 @@ import { checkTables } from "../lessons/adversary-tables.ts";
 import { checkLessons } from "../lessons/lessons.ts";
 import { measurements } from "../lessons/producers/table.ts";
 import { turboExecArgs } from "../tasks/turbo.ts";
+import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
 import { runStage, type Stage } from "./self-test.ts";
 
@@ -38,6 +39,17 @@ for (const id of exercises ?? exerciseIds(root))
     it("reference, starter, mutants, and a smoke run of each variant", inOrder, testStage("prove"));
     it("remaining simulated runs, shrinking, and hunts", inOrder, testStage("prove-rest"));
     it("variants in full", { ...inOrder, tags: "release" }, testStage("prove-variants"));
+  });
+
+// A single exercise has too few mutants for a percentage.
+if (hasSolutions && !exercises)
+  describe("reports", () => {
+    it("show the decisive step for at least 97% of the mutants", async () => {
+      const reports = await surveyReports(root, records);
+      const exceptions = reports.filter(({ showsDecisiveStep }) => !showsDecisiveStep).map(({ name }) => name);
+      const share = 1 - exceptions.length / reports.length;
+      expect(share, `the exceptions among ${reports.length}: ${exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.97);
+    });
   });
 
 describe("lessons", () => {
