@@ -44,10 +44,10 @@ test("a misspelled field is reported, even in an optional part", () => {
 });
 
 test("a misspelled class or input is reported", () => {
-  const table = { messages: { found: "found" }, provided: ["Bnak"], inputs: { key: ["cnets"] } };
+  const table = { messages: { found: "found" }, provided: ["Bnak", "a"], inputs: { key: ["cnets"] } };
   expect(check(table)).toEqual([
-    `"provided" names "Bnak", which isn't in the given code`,
-    `"inputs" names "cnets", which isn't in the given code`,
+    `"provided" names "Bnak", which doesn't exist`,
+    `"inputs" names "cnets", which doesn't exist`,
   ]);
 });
 

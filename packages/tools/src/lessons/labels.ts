@@ -50,10 +50,11 @@ export function findLabelProblems(table: LabelTable, runs: readonly TargetRun[],
       if (!gaps.has(kind)) gaps.set(kind, `no rule in "${section}" fits ${text}, which occurs in a run of ${target}`);
     }
   }
-  return [...gaps.values(), ...findUnknownFields(table, fields), ...findUnknownNames(table, fields)];
+  const names = new Set([...fields, ...runs.flatMap(({ run }) => run.nodes)]);
+  return [...gaps.values(), ...findUnknownFields(table, fields), ...findUnknownNames(table, names)];
 }
 
-/** @param names the words of the given code */
+/** @param names the words of the given code, and the nodes of the runs */
 function findUnknownNames(
   { provided = [], scripted = {}, inputs = {} }: LabelTable,
   names: ReadonlySet<string>,
@@ -64,9 +65,7 @@ function findUnknownNames(
   ]);
   return Object.entries({ provided, scripted: Object.keys(scripted), inputs: inputNames }).flatMap(
     ([section, listed]) =>
-      listed
-        .filter((name) => !names.has(name))
-        .map((name) => `"${section}" names "${name}", which isn't in the given code`),
+      listed.filter((name) => !names.has(name)).map((name) => `"${section}" names "${name}", which doesn't exist`),
   );
 }
 
