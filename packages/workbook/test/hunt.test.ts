@@ -67,7 +67,7 @@ describe("the hunts of an exercise", () => {
 
   it("end with the move that loses a goal, and show what follows", () => {
     const screen = helpedThrough("02-coordinator-recovery", "asks-the-coordinator-alone");
-    expect(screen).toMatch(/after\s+step\s+2,\s+no\s+schedule[\s\S]*✗5 [\s\S]*You broke a guarantee/);
+    expect(screen).toMatch(/after\s+event\s+2,\s+no\s+schedule[\s\S]*✗5 [\s\S]*You broke a guarantee/);
   });
 });
 
