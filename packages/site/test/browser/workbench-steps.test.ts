@@ -35,7 +35,8 @@ async function expectRoomForCode(page: Page): Promise<void> {
         .length;
     });
     expect(lines).toBeGreaterThanOrEqual(20);
-    const [pane, score] = [(await results.boundingBox())!, (await results.locator(".summary").boundingBox())!];
+    const pane = (await results.boundingBox())!;
+    const score = (await results.locator(".summary").boundingBox())!;
     expect(score.y).toBeGreaterThanOrEqual(pane.y);
     expect(pane.y + pane.height).toBeLessThanOrEqual(720);
   }
