@@ -19,6 +19,8 @@ import { closeAndExit, waitForSignal } from "./shutdown.ts";
 
 /** Receives the results of a watch. */
 export interface Watcher {
+  /** Called when a grade begins. */
+  onBegin?(): void;
   /** Called when a requirement has ended; visible requirements come before hidden ones. */
   onRecord(record: RequirementRecord): void;
   /** Called when a grade has ended. */
@@ -88,6 +90,7 @@ class GradeScheduler {
     this.controller = new AbortController();
     const { signal } = this.controller;
     this.keys.clear();
+    this.watcher.onBegin?.();
     const onRecord = (record: RequirementRecord) => {
       if (!signal.aborted) this.watcher.onRecord(record);
     };

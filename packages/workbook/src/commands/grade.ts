@@ -8,6 +8,7 @@ import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { writeAtomic } from "@workbook/launcher";
 import { Command, Option } from "commander";
+import { readVersions, type Versions } from "../dashboard/graded-files.ts";
 import { recordGrade } from "../dashboard/progress.ts";
 import { GradePrinter } from "../grade-printer.ts";
 import { root } from "../installation.ts";
@@ -61,14 +62,17 @@ async function grade(names: string[], options: Options): Promise<void> {
   // Imported lazily, because it is slow to load.
   const { reportOf, runRequirements } = await import("@workbook/grading/run");
   const isLearnerWork = isOwnWork(parseTargetOptions(options));
+  let versions: Versions | undefined;
+  const begin = () => (versions = isLearnerWork ? readVersions(root, Object.keys(settings.targets)) : undefined);
   const persist = (run: GradeRun) => {
-    if (isLearnerWork) saveProgress(options, run);
+    if (versions) saveProgress(options, run, versions);
     saveReport(options, () => reportSchema.parse(reportOf(run)));
   };
   const printer = new GradePrinter(settings, options);
   if (options.ui) return (await import("../vitest/ui-server.ts")).gradeInBrowser(settings);
   if (options.watch)
     return (await import("../watch.ts")).watchAndGrade(settings, {
+      onBegin: begin,
       onRecord: (record) => printer.record(record),
       onGrade: (run) => {
         printer.end(run);
@@ -78,6 +82,7 @@ async function grade(names: string[], options: Options): Promise<void> {
       },
     });
   const stop = abortOnInterrupt();
+  begin();
   const run = await runRequirements(settings, (record) => printer.record(record), stop);
   printer.end(run);
   if (stop.aborted) return reportInterrupted(options);
@@ -105,9 +110,9 @@ async function gradeOwnTests(settings: GradeSettings, options: Options): Promise
 }
 
 /** Requirements without points are the learner's own, and don't count. */
-function saveProgress(options: Options, run: GradeRun): void {
+function saveProgress(options: Options, run: GradeRun, versions: Versions): void {
   const scoredRecords = run.records.filter(({ outOf }) => outOf > 0);
-  recordGrade(root, scoredRecords, isCompleteGrade(options, run));
+  recordGrade(root, scoredRecords, isCompleteGrade(options, run), versions);
   // In watch mode, the learner may have started the exercise since the command began. If so, git must stop ignoring it.
   syncStarters(root);
 }

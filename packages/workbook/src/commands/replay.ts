@@ -21,7 +21,7 @@ import { decodeToken, type Token } from "@workbook/token";
 import { Command, InvalidArgumentError, Option } from "commander";
 import getPort from "get-port";
 import { dim, yellow } from "../colours.ts";
-import { progressOf, readProgress } from "../dashboard/progress.ts";
+import { findShownFailure, progressOf, readProgress } from "../dashboard/progress.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root, version } from "../installation.ts";
 import { printJson } from "../json.ts";
@@ -41,7 +41,7 @@ export function replayCommand(): Command {
   return new Command("replay")
     .description("Replay a recorded run step by step, and show what your handlers printed.")
     .argument("<TOKEN|FILE|NN>", "a token (wb1.…), a file that contains one, or an exercise whose last grade failed")
-    .argument("[REQUIREMENT]", "the failed requirement to replay (default: the first)")
+    .argument("[REQUIREMENT]", "the failed requirement to replay (default: the one that the grade showed)")
     .option("--svg <FILE>", "write the diagram as a picture")
     .option("--html <FILE>", "write a page to step through the run")
     .option("--json", "print the result as JSON")
@@ -85,8 +85,11 @@ function readTokenFile(name: string): string | undefined {
 /** The token of a run that the last grade of the learner's own code found. */
 function findSavedToken(name: string, requirement: string | undefined): string {
   const [id = ""] = findExercises(root, [name]);
-  const runs = Object.entries(progressOf(readProgress(root), id).requirements).filter(([, { trace }]) => trace !== "");
-  const [, savedRun] = runs.find(([requirementId]) => requirement === undefined || requirementId === requirement) ?? [];
+  const progress = progressOf(readProgress(root), id);
+  const runs = Object.entries(progress.requirements).filter(([, { trace }]) => trace !== "");
+  const shownFailure = findShownFailure(root, id, progress);
+  const wanted = requirement ?? (shownFailure?.trace ? shownFailure.id : undefined);
+  const [, savedRun] = runs.find(([requirementId]) => wanted === undefined || requirementId === wanted) ?? [];
   if (savedRun) return savedRun.trace;
   if (runs.length === 0) throw new Error(`the last grade of ${id} has no failing run; grade it again`);
   const failedIds = runs.map(([requirementId]) => requirementId).join(", ");

@@ -1,6 +1,15 @@
 /** Computes a learner's status in the course from the exercises' metadata and the saved progress. */
 import { exerciseIds, readCurrentStep, readExercise, readTracks } from "@workbook/grading/course";
-import { type ExerciseProgress, hasPassed, type Progress, progressOf, readProgress } from "./progress.ts";
+import { readVersion } from "./graded-files.ts";
+import {
+  type ExerciseProgress,
+  findShownFailure,
+  hasPassed,
+  type Progress,
+  progressOf,
+  readProgress,
+  type StoredVerdict,
+} from "./progress.ts";
 
 /** A learner's status in one exercise. `status --json` prints these fields. */
 export interface ExerciseStatus {
@@ -13,20 +22,24 @@ export interface ExerciseStatus {
   readonly minutes: number;
   /** `seen` means that all requirements in this edition pass, but there are hidden ones with unknown results. */
   readonly state: "untouched" | "begun" | "seen" | "solved";
-  /** The points of the last grade of each requirement. */
+  /** The points of the version of the code that was graded last. */
   readonly points: number;
-  /** The points that the graded requirements are worth; 0 before the first grade. */
+  /** The points that the requirements graded on that version are worth; 0 before the first grade. */
   readonly outOf: number;
   /** The points of requirements that this edition does not show; 0 before all others were graded. */
   readonly notShown: number;
   /** The first step with a visible requirement that doesn't pass, in a few words; absent if there is none. */
   readonly step?: string | undefined;
-  /** The first requirement that fails, in that step if it has one. */
+  /** The failure that the grade shows: the plainest of the first step that has one. */
   readonly failure?: { readonly requirement: string; readonly message: string; readonly trace: string } | undefined;
   readonly hints: ExerciseProgress["hints"];
   readonly shown: boolean;
   /** True if it passed, but the requirements or the given files have changed since. */
   readonly again: boolean;
+  /** True if the files differ from the graded ones, so the points and the failure may no longer hold. */
+  readonly changed: boolean;
+  /** True if only some requirements were graded on that version. */
+  readonly partial: boolean;
 }
 
 /** The exercises below one heading of the overview: a track, or a part. */
@@ -82,27 +95,37 @@ export function findNext(
 }
 
 function computeStatus(root: string, id: string, progress: ExerciseProgress): ExerciseStatus {
-  const { requirements, whole, hints, shown } = progress;
+  const { requirements, version, whole, hints, shown } = progress;
   const { title, subtrack, minutes } = readExercise(root, id);
-  const verdicts = Object.entries(requirements);
-  const sum = (field: "points" | "outOf") => verdicts.reduce((total, [, verdict]) => total + verdict[field], 0);
-  const results = verdicts.map(([name, verdict]) => ({ ...verdict, id: name }));
-  const currentStep = readCurrentStep(root, id, results);
-  const failures = results.filter(({ status }) => status === "failed" || status === "error");
-  const firstFailure = failures.find((result) => currentStep?.requirements.includes(result.id)) ?? failures[0];
-  const failure = firstFailure && {
-    requirement: firstFailure.id,
-    message: firstFailure.message,
-    trace: firstFailure.trace,
-  };
-  const isBegun = verdicts.some(([, { status }]) => status !== "not-started");
-  const [points, outOf] = [sum("points"), sum("outOf")];
-  const notShown = whole ? allPoints - outOf : 0;
+  const verdicts = Object.entries(requirements).map(([name, verdict]) => ({ ...verdict, id: name }));
+  // Verdicts on earlier versions still say how far the learner has come, but their points don't count.
+  const currentVerdicts = verdicts.filter((verdict) => verdict.version === version);
+  const first = findShownFailure(root, id, progress);
+  const isBegun = verdicts.some(({ status }) => status !== "not-started");
+  const notShown = whole ? allPoints - sum(verdicts, "outOf") : 0;
   const isPassed = hasPassed(progress);
-  const state = isPassed ? (notShown > 0 ? "seen" : "solved") : isBegun ? "begun" : "untouched";
-  const again = isPassed && progress.again === true;
-  const scoreFields = { state, points, outOf, notShown, step: currentStep?.step, failure } as const;
-  return { id, number: id.slice(0, 2), title, subtrack, minutes, ...scoreFields, hints, shown, again };
+  return {
+    id,
+    number: id.slice(0, 2),
+    title,
+    subtrack,
+    minutes,
+    state: isPassed ? (notShown > 0 ? "seen" : "solved") : isBegun ? "begun" : "untouched",
+    points: sum(currentVerdicts, "points"),
+    outOf: sum(currentVerdicts, "outOf"),
+    notShown,
+    step: readCurrentStep(root, id, verdicts)?.step,
+    failure: first && { requirement: first.id, message: first.message, trace: first.trace },
+    hints,
+    shown,
+    again: isPassed && progress.again === true,
+    changed: version !== undefined && version !== readVersion(root, id),
+    partial: verdicts.length > 0 && (!whole || currentVerdicts.length < verdicts.length),
+  };
+}
+
+function sum(verdicts: readonly StoredVerdict[], field: "points" | "outOf"): number {
+  return verdicts.reduce((total, verdict) => total + verdict[field], 0);
 }
 
 /** Groups the exercises for display. Parts are in order of first appearance. */

@@ -45,7 +45,8 @@ export function failureText(status: ExerciseStatus | undefined): string {
   if (!status?.failure) return status?.step ?? "";
   const { requirement, message } = status.failure;
   const step = status.step === undefined ? "" : `${status.step}\n`;
-  return `${step}${red("✗")} ${status.number} ${requirement}: ${message}`;
+  const note = status.changed ? ` ${yellow("(changed since)")}` : "";
+  return `${step}${red("✗")} ${status.number} ${requirement}: ${message}${note}`;
 }
 
 function headingLine({ name, hours, exercises }: ExerciseGroup): string {
@@ -70,11 +71,14 @@ function exerciseLine(status: ExerciseStatus, titleWidth: number, isSelected: bo
 }
 
 /** Remarks on an exercise get a line of their own, because they wouldn't fit after its title. */
-function noteLines({ state, points, outOf, shown, again }: ExerciseStatus): CourseLine[] {
+function noteLines({ state, points, outOf, shown, again, changed, partial }: ExerciseStatus): CourseLine[] {
+  const hasScore = state !== "untouched";
   const hasPassedBefore = (state === "solved" || state === "seen") && points < outOf;
   const notes = [
     ...(hasPassedBefore ? [dim("passed earlier")] : []),
     ...(again ? [yellow("exercise changed, so grade again")] : []),
+    ...(hasScore && changed && !again ? [yellow("changed since this grade")] : []),
+    ...(hasScore && partial ? [dim("only some requirements graded")] : []),
     ...(shown ? [dim("reference shown")] : []),
   ];
   return notes.length === 0 ? [] : [{ text: `        ${notes.join(dim("; "))}` }];

@@ -7,12 +7,14 @@ import { existsSync, readFileSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { EndedHunt } from "@workbook/adversary";
 import type { RequirementRecord } from "@workbook/grading";
-import { stateFolder } from "@workbook/grading/course";
+import { readExercise, stateFolder } from "@workbook/grading/course";
+import { findFailureToShow, rankPlainness } from "@workbook/grading/plainest";
 import { writeAtomic } from "@workbook/launcher";
 import { z } from "zod";
 import { formatJson } from "../json.ts";
 import { nextNumberedPath } from "../numbered-path.ts";
 import { save } from "../save.ts";
+import { readVersion, type Versions } from "./graded-files.ts";
 
 // Loose objects preserve fields that a newer version of the workbook has written.
 const requirementSchema = z.looseObject({
@@ -25,11 +27,17 @@ const requirementSchema = z.looseObject({
   trace: z.string(),
   /** Present if the requirement is hidden. */
   visibility: z.string().optional(),
+  /** The version of the code that got this verdict; see `readVersion`. */
+  version: z.string().optional(),
+  /** A failure's `rankPlainness`. */
+  plainness: z.number().optional(),
 });
 
 const exerciseSchema = z.looseObject({
   /** The last verdict on each requirement, by id. */
   requirements: z.record(z.string(), requirementSchema),
+  /** The version of the code that was graded last. Only the verdicts on this version count. */
+  version: z.string().optional(),
   /** True if these are all requirements of the exercise. */
   whole: z.boolean(),
   /** True once all requirements have passed. It is never reset, so that the learner can break the code on purpose. */
@@ -53,6 +61,7 @@ const progressSchema = z.looseObject({
 });
 
 export type ExerciseProgress = z.infer<typeof exerciseSchema>;
+export type StoredVerdict = z.infer<typeof requirementSchema>;
 export type Progress = z.infer<typeof progressSchema>;
 
 const emptyProgress: ExerciseProgress = { requirements: {}, whole: false, hints: {}, shown: false };
@@ -76,31 +85,57 @@ export function progressOf(progress: Progress, exercise: string): ExerciseProgre
   return progress.exercises[exercise] ?? emptyProgress;
 }
 
-/** Saves a grade's verdicts. `whole` is true if every requirement of the exercises was graded. */
-export function recordGrade(root: string, records: readonly RequirementRecord[], whole: boolean): void {
+/**
+ * Saves a grade's verdicts.
+ *
+ * @param whole true if every requirement of the exercises was graded
+ * @param versions the versions of the code when the grade began; by default, the current ones
+ */
+export function recordGrade(
+  root: string,
+  records: readonly RequirementRecord[],
+  whole: boolean,
+  versions?: Versions,
+): void {
   updateProgress(root, [...new Set(records.map((record) => record.exercise))], (before, exercise) => {
+    const version = versions?.get(exercise) ?? readVersion(root, exercise);
     const exerciseRecords = records.filter((record) => record.exercise === exercise);
-    const verdicts = Object.fromEntries(
-      exerciseRecords.map(({ id, status, points, outOf, message, trace, visibility }) => [
-        id,
-        { status, points, outOf, message, trace, ...(visibility === "hidden" ? { visibility } : {}) },
-      ]),
-    );
-    return {
+    const verdicts = Object.fromEntries(exerciseRecords.map((record) => [record.id, toVerdict(record, version)]));
+    const after = {
       ...before,
-      ...(hasPassed(before) || hasPassed({ whole, requirements: verdicts }) ? { solved: true } : {}),
+      version,
       whole: whole || before.whole,
       ...(whole ? { again: undefined } : {}),
       requirements: whole ? verdicts : { ...before.requirements, ...verdicts },
     };
+    return hasPassed(before) || hasPassed(after) ? { ...after, solved: true } : after;
   });
 }
 
-/** True if all requirements pass, or ever have. */
-export function hasPassed({ solved, whole, requirements = {} }: Partial<ExerciseProgress>): boolean {
+function toVerdict(record: RequirementRecord, version: string): StoredVerdict {
+  const { status, points, outOf, message, trace, visibility } = record;
+  const plainness = status === "failed" || status === "error" ? rankPlainness(record) : undefined;
+  const verdict = { status, points, outOf, message, trace, version, plainness };
+  return visibility === "hidden" ? { ...verdict, visibility } : verdict;
+}
+
+/** True if one version of the code passes all requirements, or ever has. */
+export function hasPassed({ solved, whole, version, requirements = {} }: Partial<ExerciseProgress>): boolean {
   const verdicts = Object.values(requirements);
-  const isAllPassed = verdicts.length > 0 && verdicts.every(({ status }) => status === "passed");
-  return solved === true || (whole === true && isAllPassed);
+  const isAllPassed = verdicts.every((verdict) => verdict.status === "passed" && verdict.version === version);
+  return solved === true || (whole === true && verdicts.length > 0 && isAllPassed);
+}
+
+/** The failure that the grade shows, among the verdicts on the version that was graded last. */
+export function findShownFailure(
+  root: string,
+  exercise: string,
+  { requirements, version }: ExerciseProgress,
+): (StoredVerdict & { readonly id: string }) | undefined {
+  const standings = Object.entries(requirements)
+    .filter(([, verdict]) => verdict.version === version)
+    .map(([id, verdict]) => ({ ...verdict, id, visibility: verdict.visibility ?? "public" }));
+  return findFailureToShow(readExercise(root, exercise).steps ?? [], standings);
 }
 
 /** Marks exercises as needing a new grade, and keeps their verdicts. */

@@ -5,6 +5,7 @@ import type { GradeSettings } from "@workbook/grading";
 import { exerciseIds, sourcesIn } from "@workbook/grading/course";
 import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
 import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
+import { isTestFile } from "../dashboard/graded-files.ts";
 import { learnerFolder, root, version } from "../installation.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";
@@ -80,7 +81,7 @@ function findTestFiles(id: string): string[] {
     .map((name) => join(learnerFolder, "exercises", id, name))
     .filter((folder) => existsSync(folder));
   const files = folders.flatMap((folder) => sourcesIn(folder).map((path) => join(folder, path)));
-  return files.filter((file) => /\.(test|spec)\.m?[jt]s$/.test(file));
+  return files.filter(isTestFile);
 }
 
 function contains(folder: string, path: string): boolean {

@@ -6,6 +6,7 @@ import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feed
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestModule, TestRunEndReason, Vitest } from "vitest/node";
+import { readVersion } from "../dashboard/graded-files.ts";
 import { recordGrade } from "../dashboard/progress.ts";
 import { hiddenPointsText } from "../grade-text.ts";
 import { isHandout, root } from "../installation.ts";
@@ -26,21 +27,33 @@ const dataReporters = ["json", "junit", "tap", "tap-flat"];
 
 export class Scoreboard implements Reporter {
   private readonly vitest: Vitest;
+  /** The version of the code that each test file was last run on. */
+  private readonly versions = new Map<string, string>();
 
   constructor(vitest: Vitest) {
     this.vitest = vitest;
   }
 
+  onTestModuleQueued(module: TestModule): void {
+    const exercise = findExercise(module);
+    if (exercise !== undefined) this.versions.set(module.moduleId, readVersion(root, exercise));
+  }
+
   /** Saves each exercise as soon as it ends, so that cancelling a long run loses nothing. */
   onTestModuleEnd(module: TestModule): void {
+    const version = this.versions.get(module.moduleId) ?? "";
     for (const score of tallyScores([module])) {
       const isCancelled = score.records.some(({ coverage }) => coverage.startsWith("stopped"));
       if (isCancelled || !isOwnWork(score.target)) continue;
       // An author may have split the requirements among several files.
-      const allScores = tallyScores(this.vitest.state.getTestModules());
-      const combinedScore = allScores.find(({ exercise }) => exercise === score.exercise);
-      if (combinedScore?.isComplete) recordGrade(root, combinedScore.records, true);
-      else recordGrade(root, score.records, false);
+      const modules = this.vitest.state.getTestModules().filter((one) => findExercise(one) === score.exercise);
+      const [combinedScore] = tallyScores(modules);
+      const isOneVersion = modules.every(
+        ({ moduleId }) => !isCourseFile(root, moduleId) || this.versions.get(moduleId) === version,
+      );
+      const versions = new Map([[score.exercise, version]]);
+      if (combinedScore?.isComplete && isOneVersion) recordGrade(root, combinedScore.records, true, versions);
+      else recordGrade(root, score.records, false, versions);
       unignoreIfStarted(root, score.exercise);
     }
   }
@@ -55,9 +68,12 @@ export class Scoreboard implements Reporter {
   }
 }
 
+function findExercise({ moduleId }: TestModule): string | undefined {
+  return /\/exercises\/([^/]+)\/test\/[^/]+$/.exec(moduleId)?.[1];
+}
+
 /** The score of each exercise that has results in these test files. */
 export function tallyScores(modules: readonly TestModule[]): Score[] {
-  const findExercise = ({ moduleId }: TestModule) => /\/exercises\/([^/]+)\/test\/[^/]+$/.exec(moduleId)?.[1];
   const exercises = new Set(modules.flatMap((module) => findExercise(module) ?? []));
   return [...exercises].sort().flatMap((exercise) => {
     const exerciseModules = modules.filter(
