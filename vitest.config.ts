@@ -3,7 +3,7 @@
  * they are asked for, as in `npx vitest run --project harness`.
  */
 import { fileURLToPath } from "node:url";
-import { defineCourse } from "@workbook/workbook/vitest";
+import { defineCourse } from "@workbook/course/vitest";
 import { requestedProjects } from "./packages/tools/src/test/projects.ts";
 
 export default defineCourse(requestedProjects(fileURLToPath(new URL(".", import.meta.url))));

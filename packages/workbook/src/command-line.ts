@@ -1,11 +1,11 @@
 /** Parses the command line and dispatches to a subcommand. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { isReady } from "@workbook/course/internal/update/is-ready";
 import { Command, CommanderError } from "commander";
 import { instructorCommands } from "./commands/class/index.ts";
 import { isInstalled, learnerFolder, root } from "./installation.ts";
 import { rejectSwallowedOptions } from "./swallowed-options.ts";
-import { isReady } from "./update/is-ready.ts";
 
 /** Commands are imported lazily, because loading all of them takes longer than most of them run. */
 const commands: Readonly<Record<string, () => Promise<Command>>> = {
@@ -82,7 +82,7 @@ async function prepareFolder(command: string): Promise<void> {
       `there is no course in ${process.cwd()}. Run this command in your course's folder, or create one: workbook init my-course`,
     );
   // Updates are rare, and their code takes longer to load than most commands run.
-  if (!isReady(root)) (await import("./ready-course.ts")).readyCourse(root);
+  if (!isReady(root)) (await import("@workbook/course/internal/ready-course")).readyCourse(root);
 }
 
 /** Loads the named command, or all of them for help and for spelling suggestions. */

@@ -3,19 +3,12 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { hiddenPointsText } from "@workbook/course/internal/hidden-points";
 import { type GradeSettings, type RequirementRecord, readExercise, type Target, targetIn } from "@workbook/grading";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { bold, dim, red, yellow } from "./colours.ts";
-import {
-  detailsText,
-  gradeText,
-  hiddenPointsText,
-  requirementText,
-  scoreText,
-  sortFailures,
-  summaryText,
-} from "./grade-text.ts";
+import { detailsText, gradeText, requirementText, scoreText, sortFailures, summaryText } from "./grade-text.ts";
 import { isHandout, learnerFolder, root } from "./installation.ts";
 import { indented, print } from "./print.ts";
 

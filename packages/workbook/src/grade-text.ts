@@ -153,16 +153,6 @@ function failureKey({ run, message, fault }: RequirementRecord): string {
   return fault === "unfinished" ? fault : (run?.violation?.property ?? message);
 }
 
-/** Explains the points that a learner's edition can't award: an exercise is worth 100, including its hidden requirements. */
-export function hiddenPointsText(records: readonly RequirementRecord[]): string {
-  const outOf = sum(records, (record) => record.outOf);
-  return indented(
-    `the other ${100 - outOf} points are for hidden requirements, which check only what the lesson asks for
-docs/OWN-SCHEDULES.md shows how to write your own tests`,
-    2,
-  );
-}
-
 /** An exercise's score and its number of states, which matters because a slower machine may not finish a large search. */
 export function scoreText(records: readonly RequirementRecord[]): string {
   const points = sum(records, (record) => record.points);

@@ -3,11 +3,12 @@
  *
  * @packageDocumentation
  */
+
+export { readyCourse } from "@workbook/course/internal/ready-course";
 export { type HuntInCourse, huntsOf, type ShownProtocol } from "./hunts.ts";
 export { root, version } from "./installation.ts";
 export { firstTest } from "./own-tests.ts";
 export type { RunningSite } from "./ports.ts";
-export { readyCourse } from "./ready-course.ts";
 export { startSite } from "./site.ts";
 export { rejectSwallowedOptions } from "./swallowed-options.ts";
 export { type RunningUi, startUi } from "./vitest/ui-server.ts";

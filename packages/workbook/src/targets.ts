@@ -3,6 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
 import { join, resolve } from "node:path";
+import { isStarted } from "@workbook/course/internal/update/starters";
 import {
   describeTarget,
   findExercises,
@@ -14,7 +15,6 @@ import {
 import { isOwnWork } from "@workbook/grading-core";
 import { type Command, Option } from "commander";
 import { isFullClone, isHandout, root, version } from "./installation.ts";
-import { isStarted } from "./update/starters.ts";
 
 export interface TargetOptions {
   readonly solution?: boolean;

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { packageName, writeLearnerFolder } from "../src/init/learner-files.ts";
+import { packageName, writeLearnerFolder } from "@workbook/course/internal/init/learner-files";
 import { root } from "../src/installation.ts";
 
 /** Copies the course as a clone, or as `workbook init` installs it. Returns the learner's folder. */

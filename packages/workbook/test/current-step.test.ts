@@ -1,7 +1,8 @@
 /** The grade and the dashboard name the same step, and the grade cites the rule that the run breaks. */
+
+import { readCourseStatus } from "@workbook/course/internal/course-status";
 import type { RequirementRecord } from "@workbook/grading";
 import { expect, it } from "vitest";
-import { readCourseStatus } from "../src/dashboard/course-status.ts";
 import { gradeText } from "../src/grade-text.ts";
 import { root } from "../src/installation.ts";
 

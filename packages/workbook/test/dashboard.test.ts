@@ -1,8 +1,8 @@
 /** The dashboard's main screen, with a keyboard but without a terminal. */
 import { PassThrough, Writable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
+import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { describe, expect, it } from "vitest";
-import { readCourseStatus } from "../src/dashboard/course-status.ts";
 import { type DashboardChoice, mainScreen } from "../src/dashboard/dashboard.ts";
 import { Servers } from "../src/dashboard/servers.ts";
 import { root } from "../src/installation.ts";

@@ -6,11 +6,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
+import { writeLearnerFolder } from "@workbook/course/internal/init/learner-files";
+import { type Files, listCourseFiles } from "@workbook/course/internal/update/files";
 import { afterAll, describe, expect, it } from "vitest";
 import { buildEditionFiles } from "../src/handout/write-edition.ts";
-import { writeLearnerFolder } from "../src/init/learner-files.ts";
 import { root } from "../src/installation.ts";
-import { type Files, listCourseFiles } from "../src/update/files.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "learner-"));
 afterAll(() => rmSync(folder, { recursive: true }));

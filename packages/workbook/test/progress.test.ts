@@ -2,10 +2,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { RequirementRecord } from "@workbook/grading";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { readCourseStatus } from "../src/dashboard/course-status.ts";
-import { courseLines, overviewText } from "../src/dashboard/overview.ts";
+import { readCourseStatus } from "@workbook/course/internal/course-status";
 import {
   markForRegrade,
   type Progress,
@@ -14,7 +11,10 @@ import {
   recordGrade,
   recordHint,
   recordReferenceShown,
-} from "../src/dashboard/progress.ts";
+} from "@workbook/course/internal/progress";
+import type { RequirementRecord } from "@workbook/grading";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { courseLines, overviewText } from "../src/dashboard/overview.ts";
 import { root } from "../src/installation.ts";
 
 const warmUp = "00-warm-up";

@@ -2,12 +2,12 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { readCourseStatus } from "@workbook/course/internal/course-status";
+import { readVersions } from "@workbook/course/internal/graded-files";
+import { progressFile, recordGrade } from "@workbook/course/internal/progress";
 import type { RequirementRecord } from "@workbook/grading";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { readCourseStatus } from "../src/dashboard/course-status.ts";
-import { readVersions } from "../src/dashboard/graded-files.ts";
 import { failureText, overviewText } from "../src/dashboard/overview.ts";
-import { progressFile, recordGrade } from "../src/dashboard/progress.ts";
 import { sortFailures } from "../src/grade-text.ts";
 import { root } from "../src/installation.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isStarted, syncStarters, unignoreIfStarted } from "@workbook/course/internal/update/starters";
 import { expect, onTestFinished, test } from "vitest";
-import { isStarted, syncStarters, unignoreIfStarted } from "../src/update/starters.ts";
 
 test("a file that another command is still writing is no work of the learner", () => {
   const root = mkdtempSync(join(tmpdir(), "workbook-starters-"));

@@ -1,10 +1,10 @@
 /** The tracks in the overview, and the exercise that comes next. */
 import { stripVTControlCharacters } from "node:util";
+import { type CourseStatus, findNext, readCourseStatus } from "@workbook/course/internal/course-status";
+import type { ExerciseProgress } from "@workbook/course/internal/progress";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
 import { describe, expect, it } from "vitest";
-import { type CourseStatus, findNext, readCourseStatus } from "../src/dashboard/course-status.ts";
 import { overviewText } from "../src/dashboard/overview.ts";
-import type { ExerciseProgress } from "../src/dashboard/progress.ts";
 import { root } from "../src/installation.ts";
 import { inThisProcess } from "./command.ts";
 

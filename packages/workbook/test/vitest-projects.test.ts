@@ -5,9 +5,9 @@
  */
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds, type Report, readMutants } from "@workbook/grading";
 import { beforeAll, describe, expect, it } from "vitest";
-import { packageName } from "../src/init/learner-files.ts";
 import { root } from "../src/installation.ts";
 import { copyCourse, runNode } from "./course-copy.ts";
 

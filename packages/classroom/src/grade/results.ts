@@ -77,7 +77,17 @@ export class Results {
 }
 
 /** Packages that cannot change a verdict: no grade runs their code. */
-const nonGradingPackages = ["adversary", "classroom", "intake", "postgres", "runtime", "site", "tools", "workbook"];
+const nonGradingPackages = [
+  "adversary",
+  "classroom",
+  "course",
+  "intake",
+  "postgres",
+  "runtime",
+  "site",
+  "tools",
+  "workbook",
+];
 
 /** Hashes all code that grades a task. When the hash changes, earlier results no longer apply. */
 export function graderHash(root: string, task: string): string {

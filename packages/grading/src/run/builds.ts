@@ -42,7 +42,9 @@ function listPackages(root: string): string[] {
   const folders = readdirSync(join(root, "exercises"));
   const names = folders.flatMap((id) => readDependencies(join(root, "exercises", id, "package.json")));
   const workspaceNames = names.filter((name) => name.startsWith(scope)).map((name) => name.slice(scope.length));
-  return [...new Set(workspaceNames)].filter((name) => isFolder(join(root, "packages", name))).sort();
+  // Only an exercise's Vitest configuration imports `course`.
+  const isBuilt = (name: string) => name !== "course" && isFolder(join(root, "packages", name));
+  return [...new Set(workspaceNames)].filter(isBuilt).sort();
 }
 
 function readDependencies(file: string): string[] {

@@ -2,6 +2,7 @@
 
 import { constants } from "node:os";
 import { join } from "node:path";
+import { formatJson, requireReportFolder } from "@workbook/course/internal/json";
 import { findExercises, type Target } from "@workbook/grading";
 import { writeAtomic } from "@workbook/launcher";
 import {
@@ -16,7 +17,6 @@ import {
 import { Command, InvalidArgumentError, Option } from "commander";
 import { dim } from "../colours.ts";
 import { root } from "../installation.ts";
-import { formatJson, requireReportFolder } from "../json.ts";
 import { setStatusLine } from "../print.ts";
 import { abortOnSignal } from "../shutdown.ts";
 import { addTargetOptions, parseTargetOptions, type TargetOptions } from "../targets.ts";

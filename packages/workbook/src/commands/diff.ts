@@ -2,14 +2,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readSource } from "@workbook/compiler/target";
+import { readCourseStatus } from "@workbook/course/internal/course-status";
+import { printJson } from "@workbook/course/internal/json";
+import { recordReferenceShown } from "@workbook/course/internal/progress";
 import { findExercises, sourcesIn, workFolder } from "@workbook/grading/course";
 import { Command, Option } from "commander";
 import { createTwoFilesPatch } from "diff";
 import { bold, cyan, dim, green, red } from "../colours.ts";
-import { readCourseStatus } from "../dashboard/course-status.ts";
-import { recordReferenceShown } from "../dashboard/progress.ts";
 import { isHandout, root } from "../installation.ts";
-import { printJson } from "../json.ts";
 
 interface Options {
   readonly solution?: boolean;

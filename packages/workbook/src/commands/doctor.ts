@@ -1,6 +1,7 @@
 /** `doctor`: checks that this machine has what the workbook needs. */
 import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { printJson } from "@workbook/course/internal/json";
 import { levelDescriptions, probeLevels } from "@workbook/grading";
 import { inWords, isFit } from "@workbook/launcher";
 import { findPostgres } from "@workbook/postgres";
@@ -8,7 +9,6 @@ import { Command } from "commander";
 import getPort from "get-port";
 import { bold, dim, green, red, yellow } from "../colours.ts";
 import { isFullClone, isInstalled, learnerFolder, root } from "../installation.ts";
-import { printJson } from "../json.ts";
 import { sitePorts, uiPorts } from "../ports.ts";
 
 interface Diagnosis {

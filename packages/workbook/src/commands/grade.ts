@@ -2,22 +2,22 @@
 
 import { existsSync, statSync } from "node:fs";
 import { constants } from "node:os";
+import { readVersions, type Versions } from "@workbook/course/internal/graded-files";
+import { formatJson, requireReportFolder } from "@workbook/course/internal/json";
+import { describeNext } from "@workbook/course/internal/next-exercise";
+import { recordGrade } from "@workbook/course/internal/progress";
+import { save } from "@workbook/course/internal/save";
+import { syncStarters } from "@workbook/course/internal/update/starters";
 import { type GradeSettings, reportSchema } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { writeAtomic } from "@workbook/launcher";
 import { Command, Option } from "commander";
-import { readVersions, type Versions } from "../dashboard/graded-files.ts";
-import { recordGrade } from "../dashboard/progress.ts";
 import { GradePrinter } from "../grade-printer.ts";
 import { root } from "../installation.ts";
-import { formatJson, requireReportFolder } from "../json.ts";
-import { describeNext } from "../next-exercise.ts";
 import { indented, print } from "../print.ts";
-import { save } from "../save.ts";
 import { addTargetOptions, createGradeSettings, type GradeOptions, parseTargetOptions } from "../targets.ts";
-import { syncStarters } from "../update/starters.ts";
 
 interface Options extends GradeOptions {
   readonly json?: string;

@@ -1,11 +1,11 @@
 /** `handout`: writes the course without solutions, hidden requirements and history to a folder that can be given away. */
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import { refreshEdition } from "@workbook/course/internal/update/update-course";
 import { Command, Option } from "commander";
 import { disclosureNote } from "../handout/black-boxes.ts";
 import { buildEditionFiles, writeEdition } from "../handout/write-edition.ts";
 import { root } from "../installation.ts";
-import { refreshEdition } from "../update/update-course.ts";
 import { writeGraderBundle } from "./class/index.ts";
 
 interface Options {

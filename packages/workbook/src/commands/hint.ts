@@ -1,10 +1,11 @@
 /** `hint`: shows a hint at one of three levels. */
+
+import { printJson } from "@workbook/course/internal/json";
+import { recordHint } from "@workbook/course/internal/progress";
 import { findExercises, readHints } from "@workbook/grading/course";
 import { Command, InvalidArgumentError } from "commander";
 import { bold, dim } from "../colours.ts";
-import { recordHint } from "../dashboard/progress.ts";
 import { root } from "../installation.ts";
-import { printJson } from "../json.ts";
 
 interface Options {
   readonly level: number;

@@ -22,6 +22,8 @@ import {
   pickHuntOfTheDay,
 } from "@workbook/adversary/internal";
 import { makeRun, type PlayedCode, type RunRequest } from "@workbook/adversary/play";
+import { printJson } from "@workbook/course/internal/json";
+import { hasPassed, progressOf, readProgress, recordHunt } from "@workbook/course/internal/progress";
 import { bundleSubmission, exerciseIds, findExercises, nodeHostEnvironment, openBlackBox } from "@workbook/grading";
 import { stateFolder } from "@workbook/grading/course";
 import { openRunJudge } from "@workbook/grading/run";
@@ -30,10 +32,8 @@ import { writeAtomic } from "@workbook/launcher";
 import { Command } from "commander";
 import { structuredPatch } from "diff";
 import { bold, dim, green, red } from "../colours.ts";
-import { hasPassed, progressOf, readProgress, recordHunt } from "../dashboard/progress.ts";
 import { type HuntInCourse, huntsOf, type ShownProtocol } from "../hunts.ts";
 import { root, version } from "../installation.ts";
-import { printJson } from "../json.ts";
 import { drawRun } from "../run-diagram.ts";
 
 interface SelectedHunt extends HuntId {

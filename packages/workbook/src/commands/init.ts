@@ -2,9 +2,9 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
+import { type CoursePackage, packageName, writeLearnerFolder } from "@workbook/course/internal/init/learner-files";
 import { sentenceOnFolder } from "@workbook/launcher";
 import { Command } from "commander";
-import { type CoursePackage, packageName, writeLearnerFolder } from "../init/learner-files.ts";
 import { packCourse, readManifest, runNpm } from "../init/npm.ts";
 import { isInstalled, learnerFolder, root } from "../installation.ts";
 

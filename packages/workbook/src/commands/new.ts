@@ -2,9 +2,9 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { formatJson } from "@workbook/course/internal/json";
 import { Command } from "commander";
 import { root } from "../installation.ts";
-import { formatJson } from "../json.ts";
 
 export function newCommand(): Command {
   return new Command("new")
@@ -96,7 +96,7 @@ const exerciseScripts = (id: string) => ({
 const ownUrl = ["import", "meta", "url"].join(".");
 
 const vitestConfig = `/** Makes this exercise a Vitest project: \`npm test\` here runs its requirements against \`src/\`. */
-import { defineExercise } from "@workbook/workbook/vitest";
+import { defineExercise } from "@workbook/course/vitest";
 
 export default defineExercise(${ownUrl});
 `;
@@ -129,6 +129,7 @@ function manifestJson(
     ...(exports ? { exports } : {}),
     scripts: { check: "tsc -p .", ...ownScripts },
     dependencies: sortedDependencies,
+    ...(exports ? { devDependencies: { "@workbook/course": "0.1.0" } } : {}),
   });
 }
 

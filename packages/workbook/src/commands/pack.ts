@@ -3,13 +3,13 @@
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { decodeSource } from "@workbook/compiler/target";
+import { listUsedNumbers, nextNumberedPath } from "@workbook/course/internal/numbered-path";
 import { bundleSubmission, findExercises } from "@workbook/grading";
 import { workFolder } from "@workbook/grading/course";
 import { replaceFileFrom } from "@workbook/launcher";
 import { Command } from "commander";
 import { ZipFile } from "yazl";
 import { root } from "../installation.ts";
-import { listUsedNumbers, nextNumberedPath } from "../numbered-path.ts";
 import { readOwnTests, readSources } from "../own-tests.ts";
 
 export function packCommand(): Command {

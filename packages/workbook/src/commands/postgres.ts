@@ -1,6 +1,7 @@
 /** `postgres`: runs an exercise's code against real PostgreSQL servers. */
 
 import { constants } from "node:os";
+import { formatJson, requireReportFolder } from "@workbook/course/internal/json";
 import { findExercises, requireTarget } from "@workbook/grading";
 import { writeAtomic } from "@workbook/launcher";
 import {
@@ -15,7 +16,6 @@ import {
 import { Command } from "commander";
 import { dim } from "../colours.ts";
 import { isHandout, root } from "../installation.ts";
-import { formatJson, requireReportFolder } from "../json.ts";
 import { abortOnSignal } from "../shutdown.ts";
 import { addTargetOptions, parseTargetOptions, type TargetOptions } from "../targets.ts";
 

@@ -2,6 +2,9 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import inspector from "node:inspector";
 import { type ReplayResult, replayRun } from "@workbook/compiler";
+import { printJson } from "@workbook/course/internal/json";
+import { findShownFailure, progressOf, readProgress } from "@workbook/course/internal/progress";
+import { save } from "@workbook/course/internal/save";
 import { describe as sentenceOf, toHtml, toSvg } from "@workbook/diagram";
 import {
   bundleSubmission,
@@ -21,12 +24,9 @@ import { decodeToken, type Token } from "@workbook/token";
 import { Command, InvalidArgumentError, Option } from "commander";
 import getPort from "get-port";
 import { dim, yellow } from "../colours.ts";
-import { findShownFailure, progressOf, readProgress } from "../dashboard/progress.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root, version } from "../installation.ts";
-import { printJson } from "../json.ts";
 import { drawRun } from "../run-diagram.ts";
-import { save } from "../save.ts";
 import { parseTargetOptions } from "../targets.ts";
 
 interface Options {

@@ -1,12 +1,12 @@
 /** `reset`: restores an exercise's starter, and keeps the learner's work in a backup. */
 import { cpSync, existsSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { printJson } from "@workbook/course/internal/json";
+import { nextNumberedPath } from "@workbook/course/internal/numbered-path";
+import { isStarted, syncStarters } from "@workbook/course/internal/update/starters";
 import { findExercises, workFolder } from "@workbook/grading/course";
 import { Command } from "commander";
 import { root } from "../installation.ts";
-import { printJson } from "../json.ts";
-import { nextNumberedPath } from "../numbered-path.ts";
-import { isStarted, syncStarters } from "../update/starters.ts";
 
 export function resetCommand(): Command {
   return new Command("reset")

@@ -19,7 +19,7 @@ export function startCommand(): Command {
 
 async function start(): Promise<void> {
   const { startUi } = await import("../vitest/ui-server.ts");
-  const { ownWorkSettings } = await import("../vitest/config.ts");
+  const { ownWorkSettings } = await import("@workbook/course/internal/vitest/config");
   const isTerminal = process.stdout.isTTY && process.stdin.isTTY;
   const servers = new Servers();
   if (!isTerminal) servers.onChange = (name, state) => process.stdout.write(`${name}: ${state}\n`);

@@ -1,10 +1,11 @@
 /** `status`: shows the learner's progress in the course. */
+
+import { readCourseStatus } from "@workbook/course/internal/course-status";
+import { printJson } from "@workbook/course/internal/json";
 import { Command } from "commander";
 import { bold } from "../colours.ts";
-import { readCourseStatus } from "../dashboard/course-status.ts";
 import { overviewText } from "../dashboard/overview.ts";
 import { root } from "../installation.ts";
-import { printJson } from "../json.ts";
 
 export function statusCommand(): Command {
   return new Command("status")

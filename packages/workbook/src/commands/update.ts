@@ -5,16 +5,16 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { packageName } from "@workbook/course/internal/init/learner-files";
+import { readyCourse } from "@workbook/course/internal/ready-course";
+import type { Files } from "@workbook/course/internal/update/files";
+import { isClone } from "@workbook/course/internal/update/git";
+import { selectLearnerVersion, updateFromPackage } from "@workbook/course/internal/update/installed-course";
+import { updateCourse } from "@workbook/course/internal/update/update-course";
 import { Command, Option } from "commander";
-import { packageName } from "../init/learner-files.ts";
 import { isUrl, packCourse, readManifest, runNpm, tarballFolder } from "../init/npm.ts";
 import { isInstalled, learnerFolder, root } from "../installation.ts";
-import { readyCourse } from "../ready-course.ts";
-import type { Files } from "../update/files.ts";
-import { isClone } from "../update/git.ts";
-import { selectLearnerVersion, updateFromPackage } from "../update/installed-course.ts";
 import { extractCourse, fetchNewest, loadVersion, readArchive } from "../update/new-version.ts";
-import { updateCourse } from "../update/update-course.ts";
 
 interface Options {
   readonly from?: string;

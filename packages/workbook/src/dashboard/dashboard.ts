@@ -12,14 +12,19 @@ import {
   usePagination,
   useState,
 } from "@inquirer/core";
+import {
+  type CourseStatus,
+  type ExerciseStatus,
+  type Grouping,
+  readCourseStatus,
+} from "@workbook/course/internal/course-status";
+import { recordHint } from "@workbook/course/internal/progress";
 import { readHints } from "@workbook/grading/course";
 import { bold, dim, yellow } from "../colours.ts";
 import { runPagePath } from "../grade-text.ts";
 import { isHandout, root } from "../installation.ts";
 import { countRows, openUrl } from "../print.ts";
-import { type CourseStatus, type ExerciseStatus, type Grouping, readCourseStatus } from "./course-status.ts";
 import { type CourseLine, courseLines, failureText } from "./overview.ts";
-import { recordHint } from "./progress.ts";
 import { runWorkbook } from "./run-workbook.ts";
 import type { Servers } from "./servers.ts";
 

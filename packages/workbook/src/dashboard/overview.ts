@@ -1,12 +1,13 @@
 /** The course on one screen: solved exercises, the next one, and its last failure. */
-import { bold, dim, green, red, yellow } from "../colours.ts";
+
 import {
   type CourseStatus,
   type ExerciseGroup,
   type ExerciseStatus,
   type Grouping,
   groupExercises,
-} from "./course-status.ts";
+} from "@workbook/course/internal/course-status";
+import { bold, dim, green, red, yellow } from "../colours.ts";
 
 const icons = { solved: green("✓"), seen: green("◕"), begun: yellow("◐"), untouched: dim("·") };
 

@@ -9,11 +9,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sealed } from "@workbook/compiler";
+import { formatJson } from "@workbook/course/internal/json";
 import { exerciseIds, openBlackBox, packedFile, readBlackBoxes, readMutants, sourcesIn } from "@workbook/grading";
 import { buildOnce, writeAtomic } from "@workbook/launcher";
 import { decodeToken, encodeToken } from "@workbook/token";
 import { build } from "esbuild";
-import { formatJson } from "../json.ts";
 import { withoutHiddenPackages } from "./instructors-only.ts";
 
 const folder = "packages/protocols";

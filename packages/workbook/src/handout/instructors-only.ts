@@ -1,5 +1,5 @@
 /** Instructor-only files and commands, and the stubs that replace them in a learner's edition. */
-import { formatJson } from "../json.ts";
+import { formatJson } from "@workbook/course/internal/json";
 
 /** Paths relative to the root. */
 export const instructorsOnly: readonly RegExp[] = [

@@ -3,8 +3,8 @@
  * generated from the one source, so nothing has to be kept in sync.
  */
 
-import { formatJson } from "../json.ts";
-import { tryGit } from "../update/git.ts";
+import { formatJson } from "@workbook/course/internal/json";
+import { tryGit } from "@workbook/course/internal/update/git";
 import { isInBlackBox } from "./black-boxes.ts";
 import { instructorScripts, instructorsOnly, withoutHiddenPackages } from "./instructors-only.ts";
 import { type LockedPackage, reachablePackages } from "./reachable-packages.ts";

@@ -2,8 +2,8 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { type Files, hashFiles, listCourseFiles } from "../update/files.ts";
-import { recordFile, writeRecord } from "../update/record.ts";
+import { type Files, hashFiles, listCourseFiles } from "@workbook/course/internal/update/files";
+import { recordFile, writeRecord } from "@workbook/course/internal/update/record";
 import { blackBoxManifest, buildBlackBoxFiles, sealProtocols } from "./black-boxes.ts";
 import { commandStubs, learnerPackage } from "./instructors-only.ts";
 import { isForLearners, learnerLock, learnerManifest, listTrackedFiles } from "./learner-edition.ts";

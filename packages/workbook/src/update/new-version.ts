@@ -6,13 +6,13 @@ import { join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { findBaseline } from "@workbook/course/internal/update/baseline";
+import { type Files, hashFiles, isCourseFile, listCourseFiles } from "@workbook/course/internal/update/files";
+import { findUpstream, maxGitOutput, tryGit } from "@workbook/course/internal/update/git";
+import { readCurrentRecord } from "@workbook/course/internal/update/record";
 import { unzipSync } from "fflate";
 import { extract } from "tar-stream";
 import { buildEditionFiles } from "../handout/write-edition.ts";
-import { findBaseline } from "./baseline.ts";
-import { type Files, hashFiles, isCourseFile, listCourseFiles } from "./files.ts";
-import { findUpstream, maxGitOutput, tryGit } from "./git.ts";
-import { readCurrentRecord } from "./record.ts";
 
 /**
  * Reads the version of the course at a path.

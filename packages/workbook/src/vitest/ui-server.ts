@@ -1,5 +1,6 @@
 /** The Vitest UI for the exercises: it runs requirements on demand and shows their diagrams. */
 import { PassThrough } from "node:stream";
+import { defineGrade } from "@workbook/course/internal/vitest/config";
 import type { GradeSettings } from "@workbook/grading";
 import { keepCtrlC } from "@workbook/grading/run";
 import { createVitest, type Vitest } from "vitest/node";
@@ -7,7 +8,6 @@ import { pollEvery } from "../polling.ts";
 import { startOnFreePort, uiPorts } from "../ports.ts";
 import { print } from "../print.ts";
 import { closeAndExit, dummyStdin, waitForSignal } from "../shutdown.ts";
-import { defineGrade } from "./config.ts";
 
 const base = "/__vitest__/";
 

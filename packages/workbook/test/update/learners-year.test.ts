@@ -7,14 +7,14 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "node:stream/promises";
 import { gzipSync } from "node:zlib";
+import { progressOf, readProgress } from "@workbook/course/internal/progress";
+import { readyCourse } from "@workbook/course/internal/ready-course";
+import { updateCourse } from "@workbook/course/internal/update/update-course";
 import { exerciseIds } from "@workbook/grading";
 import { pack } from "tar-stream";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ZipFile } from "yazl";
-import { progressOf, readProgress } from "../../src/dashboard/progress.ts";
-import { readyCourse } from "../../src/ready-course.ts";
 import { fetchNewest, loadVersion } from "../../src/update/new-version.ts";
-import { updateCourse } from "../../src/update/update-course.ts";
 import {
   filesOf,
   first,

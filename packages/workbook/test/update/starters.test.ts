@@ -5,9 +5,9 @@
  */
 import { copyFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { readyCourse } from "@workbook/course/internal/ready-course";
+import { isReady } from "@workbook/course/internal/update/is-ready";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { readyCourse } from "../../src/ready-course.ts";
-import { isReady } from "../../src/update/is-ready.ts";
 import { first, git, newFolder, type Texts, taskFiles, tasks, workOn, write } from "./small-course.ts";
 
 const [task, other] = tasks as [string, string];

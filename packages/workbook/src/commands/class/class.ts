@@ -14,11 +14,11 @@ import type {
   Unused,
   Upload,
 } from "@workbook/classroom";
+import { formatJson, printJson } from "@workbook/course/internal/json";
 import { printable } from "@workbook/diagram";
 import { Command } from "commander";
 import { bold, dim } from "../../colours.ts";
 import { root } from "../../installation.ts";
-import { formatJson, printJson } from "../../json.ts";
 import { setStatusLine } from "../../print.ts";
 import { countPenalized, lateText } from "./export.ts";
 import {

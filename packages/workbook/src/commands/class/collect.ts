@@ -3,11 +3,11 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { CollectedSubmission, Collection } from "@workbook/classroom";
+import { printJson } from "@workbook/course/internal/json";
 import { printable } from "@workbook/diagram";
 import { Command } from "commander";
 import { yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
-import { printJson } from "../../json.ts";
 import { setStatusLine } from "../../print.ts";
 import { loadStudentNames, plural, type StudentFormatter } from "./messages.ts";
 

@@ -3,11 +3,11 @@
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import type { ClassToGrade, Difference, Grade, Gradebook, Graders, Job, Result } from "@workbook/classroom";
+import { formatJson } from "@workbook/course/internal/json";
 import type { SandboxLevel } from "@workbook/grading";
 import { Command, Option } from "commander";
 import { bold, yellow } from "../../colours.ts";
 import { root, version } from "../../installation.ts";
-import { formatJson } from "../../json.ts";
 import { setStatusLine } from "../../print.ts";
 import { abortOnSignal } from "../../shutdown.ts";
 import { atLeast } from "../../whole-number.ts";

@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { userInfo } from "node:os";
 import { resolve } from "node:path";
 import type { ClassFolder, Grade, Gradebook, Override } from "@workbook/classroom";
+import { formatJson } from "@workbook/course/internal/json";
 import { writeAtomic } from "@workbook/launcher";
 import { Command, InvalidArgumentError } from "commander";
 import { root } from "../../installation.ts";
-import { formatJson } from "../../json.ts";
 import { resolveTask } from "./settings.ts";
 
 interface Options {

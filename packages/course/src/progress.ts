@@ -11,10 +11,10 @@ import { readExercise, stateFolder } from "@workbook/grading/course";
 import { findFailureToShow, rankPlainness } from "@workbook/grading/plainest";
 import { writeAtomic } from "@workbook/launcher";
 import { z } from "zod";
-import { formatJson } from "../json.ts";
-import { nextNumberedPath } from "../numbered-path.ts";
-import { save } from "../save.ts";
 import { readVersion, type Versions } from "./graded-files.ts";
+import { formatJson } from "./json.ts";
+import { nextNumberedPath } from "./numbered-path.ts";
+import { save } from "./save.ts";
 
 // Loose objects preserve fields that a newer version of the workbook has written.
 const requirementSchema = z.looseObject({

@@ -30,7 +30,7 @@ export const scripts: Readonly<Record<string, string>> = {
 export const workspaces: readonly string[] = ["exercises/*"];
 
 /** The module that `vitest.config.ts` files import, as the installed package has it. */
-const vitestEntry = `${packageName}/packages/workbook/src/vitest/index.js`;
+const vitestEntry = `${packageName}/packages/course/src/vitest/index.js`;
 
 const courseConfig = `/** Each exercise is a Vitest project: \`npm test -- 01\` tests your code for exercise 01. */
 import { defineCourse } from "${vitestEntry}";
@@ -53,7 +53,10 @@ const rewriters: readonly (readonly [path: RegExp, rewrite: (text: string, path:
   [/^\.vscode\/(extensions|settings)\.json$/, (text) => text],
   [/^vitest\.config\.ts$/, () => courseConfig],
   [/^exercises\/[^/]+\/package\.json$/, rewriteExerciseManifest],
-  [/^exercises\/[^/]+\/vitest\.config\.ts$/, (text) => text.replace("@workbook/workbook/vitest", vitestEntry)],
+  [
+    /^exercises\/[^/]+\/vitest\.config\.ts$/,
+    (text) => text.replace(/@workbook\/(course|workbook)\/vitest/, vitestEntry),
+  ],
 ];
 
 /** Selects and adapts the course's files for a learner's folder. */

@@ -1,5 +1,5 @@
 /** Names the exercise that follows a solved one. */
-import { findNext, readCourseStatus } from "./dashboard/course-status.ts";
+import { findNext, readCourseStatus } from "./course-status.ts";
 import { root } from "./installation.ts";
 
 /** Names the next exercise in track order, and its lesson on a second line. */

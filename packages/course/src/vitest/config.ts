@@ -5,7 +5,7 @@ import type { GradeSettings } from "@workbook/grading";
 import { exerciseIds, sourcesIn } from "@workbook/grading/course";
 import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
 import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
-import { isTestFile } from "../dashboard/graded-files.ts";
+import { isTestFile } from "../graded-files.ts";
 import { learnerFolder, root, version } from "../installation.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";

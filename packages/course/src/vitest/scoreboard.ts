@@ -6,11 +6,11 @@ import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feed
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestModule, TestRunEndReason, Vitest } from "vitest/node";
-import { readVersion } from "../dashboard/graded-files.ts";
-import { recordGrade } from "../dashboard/progress.ts";
-import { hiddenPointsText } from "../grade-text.ts";
+import { readVersion } from "../graded-files.ts";
+import { hiddenPointsText } from "../hidden-points.ts";
 import { isHandout, root } from "../installation.ts";
 import { describeNext } from "../next-exercise.ts";
+import { recordGrade } from "../progress.ts";
 import { unignoreIfStarted } from "../update/starters.ts";
 
 /** The results of an exercise's requirements. */

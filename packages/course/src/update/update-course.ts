@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { asideName, finishUpdate } from "@workbook/launcher";
-import { markForRegrade, readProgress } from "../dashboard/progress.ts";
+import { markForRegrade, readProgress } from "../progress.ts";
 import { findBaseline } from "./baseline.ts";
 import {
   type Files,
