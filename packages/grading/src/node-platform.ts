@@ -10,6 +10,7 @@ import {
 } from "@workbook/grading-core";
 import { Refusal } from "@workbook/harness";
 import { nodeHostEnvironment, openExecutor } from "@workbook/sandbox";
+import { isDebugged } from "./debugger.ts";
 import type { TargetBundle } from "./run/target-bundles.ts";
 
 /** One bundle per target, shared by all its requirements. */
@@ -35,11 +36,13 @@ function keyOf({ root, exerciseId, target }: BundleOptions): string {
 
 async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCode> {
   const options = { root: settings.root, exerciseId: exercise, target: graded.target };
+  const debug = isDebugged(settings);
   const key = keyOf(options);
-  const bundling = bundles.get(key) ?? bundleSubmission(options);
+  const bundling = bundles.get(key) ?? bundleSubmission({ ...options, debug });
   bundles.set(key, bundling);
   const bundle = await bundling;
-  const { executor, level, patienceMs } = settings;
+  const { executor, level } = settings;
+  const patienceMs = debug ? Number.POSITIVE_INFINITY : settings.patienceMs;
   const open: TargetCode["open"] = (cluster) =>
     openExecutor(executor, { ...options, cluster, bundle, level, patienceMs });
   const changes: TargetCode["changes"] = (part) => findWriteSite(bundle, part);

@@ -1,6 +1,6 @@
 /** Loads a bundle into this process. Each evaluation starts fresh, with the host's globals shadowed by parameters. */
 import { setFlagsFromString } from "node:v8";
-import { compileFunction } from "node:vm";
+import { compileFunction, runInThisContext } from "node:vm";
 import {
   type Clock,
   type Cluster,
@@ -104,7 +104,10 @@ const compilations = new WeakMap<Bundle, CompiledBundle>();
 function compileCached(bundle: Bundle, names: readonly string[], filename: string): CompiledBundle {
   const cached = compilations.get(bundle);
   if (cached) return cached;
-  const run = compileFunction(bundle.code, [...names], { filename }) as CompiledBundle["run"];
+  // A debugger pauses before a script with a source map to set its breakpoints, but V8 doesn't count a compiled function as a script.
+  const run: CompiledBundle["run"] = bundle.texts
+    ? runInThisContext(`(function (${names.join(", ")}) {\n${bundle.code}\n})`, { filename, lineOffset: -1 })
+    : compileFunction(bundle.code, [...names], { filename });
   const result = { run, check: bundle.sparesBuiltIns ? rareCheck() : undefined };
   compilations.set(bundle, result);
   return result;
