@@ -102,7 +102,7 @@ function checkRecord(record: Applied, row: Row | undefined, due: readonly Row[])
   if (next.id === row.id) return undefined;
   return {
     of: "the order of each key",
-    sentence: `the consumer applied row ${row.id} before row ${next.id} of the same key`,
+    sentence: `row ${row.id} was applied before row ${next.id} of the same key`,
   };
 }
 

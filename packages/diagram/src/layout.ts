@@ -193,6 +193,8 @@ export interface Arrow {
   readonly copiedInRow?: number;
   /** True if the message was delivered before, which a `forgetless` network allows. */
   readonly again: boolean;
+  /** True for an original that arrives after one of its duplicates. */
+  readonly isOvertaken?: boolean;
 }
 
 /** Whether an arrow is drawn as a short stub, because its message was lost immediately or is still in flight. */
@@ -202,8 +204,8 @@ export function isStub({ from, end, copiedInRow }: Arrow): boolean {
 }
 
 /** The suffix of a label that marks a duplicate. */
-export function duplicateNote({ copiedInRow, again }: Arrow): string {
-  return copiedInRow !== undefined ? " (duplicate)" : again ? " (again)" : "";
+export function duplicateNote({ copiedInRow, again, isOvertaken }: Arrow): string {
+  return copiedInRow !== undefined ? " (duplicate)" : again || isOvertaken ? " (again)" : "";
 }
 
 /** An arrow's full label: the message, a note if it is a duplicate, and why it didn't arrive. */
@@ -217,6 +219,12 @@ export function fullArrowLabel(arrow: Arrow): string {
 function buildArrows(trace: Trace, rows: readonly Row[]): Arrow[] {
   const { messages, deliveries } = indexRun(trace);
   const departures = findSendMarks(rows);
+  const firstArrival = (number: number) => deliveries.get(number)?.arrivals[0];
+  const overtaken = new Set(
+    trace.messages.flatMap(({ number, copyOf }) =>
+      copyOf !== undefined && (firstArrival(number) ?? Infinity) < (firstArrival(copyOf) ?? -1) ? [copyOf] : [],
+    ),
+  );
   return trace.messages.flatMap((message) => {
     const original = findOriginal(message, messages);
     const from = departures.get(original.number) ?? senderPosition(trace, rows, original);
@@ -229,6 +237,7 @@ function buildArrows(trace: Trace, rows: readonly Row[]): Arrow[] {
       end,
       again: count > 0,
       ...copyFields,
+      ...(overtaken.has(message.number) && { isOvertaken: true }),
     }));
   });
 }

@@ -3,7 +3,7 @@
  * innocent: a run gets stuck long before it ends, and a provided observer only reports what others did. Where the run doesn't tell, no
  * node is marked.
  */
-import type { NodeId, Trace, TraceStep, TraceViolation } from "@workbook/harness";
+import type { NodeId, Trace, TracedMessage, TraceStep, TraceViolation } from "@workbook/harness";
 import { classifyMiss } from "@workbook/harness/internal";
 import { printable } from "./printable.ts";
 import { isProvided } from "./roles.ts";
@@ -93,13 +93,27 @@ function findOffenders(trace: Trace, { step }: TraceViolation): NodeId[] {
   const actor = trace.steps[step]?.node;
   if (actor !== undefined && named.includes(actor)) return [actor];
   const subjects = findSubjects(trace).filter((node) => !isProvided(trace, node));
-  return subjects.length > 0 || actor === undefined ? subjects : [actor];
+  if (subjects.length > 0) return subjects;
+  return actor === undefined || servesLearnersRequest(trace, step) ? [] : [actor];
+}
+
+/** Whether a step answers a request from another of the learner's nodes. The request may be what is wrong. */
+function servesLearnersRequest(trace: Trace, step: number): boolean {
+  const input = findInput(trace, step);
+  if (!input || input.kind === "reply" || input.from === input.to || isProvided(trace, input.from)) return false;
+  return trace.steps[step]!.effects.some((effect) => "to" in effect && effect.to === input.from);
+}
+
+/** The message that a step delivers. */
+function findInput({ steps, messages }: Trace, step: number): TracedMessage | undefined {
+  const choice = steps[step]?.choice;
+  return choice?.kind === "deliver" ? messages.find(({ number }) => number === choice.message) : undefined;
 }
 
 /** Whether a node without a log reports what a reply has told it, as a client does. The reply may be what is wrong. */
-function onlyReports({ steps, messages }: Trace, step: number): boolean {
-  const { choice, effects = [], log } = steps[step] ?? {};
-  const input = choice?.kind === "deliver" ? messages.find(({ number }) => number === choice.message) : undefined;
+function onlyReports(trace: Trace, step: number): boolean {
+  const { effects = [], log } = trace.steps[step] ?? {};
+  const input = findInput(trace, step);
   return input?.kind === "reply" && !log?.records.length && effects.some(({ kind }) => kind === "emit");
 }
 

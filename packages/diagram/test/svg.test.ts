@@ -1,5 +1,5 @@
 /** @module-tag thorough */
-import type { Trace } from "@workbook/harness";
+import type { Context, Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { story } from "../src/narration.ts";
 import { textWidth } from "../src/sizes.ts";
@@ -7,6 +7,7 @@ import { toSvg } from "../src/svg.ts";
 import { toText } from "../src/text.ts";
 import { lessonRuns } from "./support/lesson-runs.ts";
 import { randomRun } from "./support/random-runs.ts";
+import { deliver, record } from "./support/record.ts";
 import * as runs from "./support/runs.ts";
 import { parseXml, type XmlElement } from "./support/xml.ts";
 
@@ -117,6 +118,17 @@ describe("messages in a picture", () => {
     expect(texts(withClass(elements, "badge-text"))).toEqual(["×2"]);
     expect(texts(elements)).toContain("vote yes (duplicate)");
     expect(texts(await draw(runs.forgetless))).toContain("prepare (again)");
+  });
+
+  it("say that a message arrives again if its duplicate overtook it", async () => {
+    const nodes = {
+      client: (ctx: Context) => ({ onStart: () => ctx.send("shard", { type: "prewrite" }) }),
+      shard: () => ({ onPrewrite: () => {} }),
+    };
+    const drawDeliveries = async (...order: number[]) =>
+      texts(await draw(() => record(nodes, [{ kind: "duplicate", message: 0 }, ...deliver(...order)])));
+    expect(await drawDeliveries(1, 0)).toEqual(expect.arrayContaining(["prewrite (duplicate)", "prewrite (again)"]));
+    expect(await drawDeliveries(0, 1)).not.toContain("prewrite (again)");
   });
 
   it("bow back to the lane that they left, when a node writes to itself", async () => {

@@ -86,6 +86,30 @@ it("a client that only reports what a reply told it isn't marked, even if it run
   expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], [3]]);
 });
 
+describe("a server that answers a request, in a failure that names no node", () => {
+  class Orchestrator {
+    constructor(private readonly ctx: Context) {}
+    onStart(): void {
+      this.ctx.send("shipping", { type: "ship" });
+    }
+  }
+  const nodes = {
+    orchestrator: (ctx: Context) => new Orchestrator(ctx),
+    shipping: (ctx: Context) => ({ onShip: () => ctx.send("orchestrator", { type: "shipped" }) }),
+  };
+  const violation = { property: "paid", sentence: "order 1 was shipped without being paid for", step: 2 };
+
+  it("isn't marked if the learner's code sent the request, which may be what is wrong", async () => {
+    const trace = await record(nodes, deliver(0), { violation });
+    expect([findNodesAtFault(trace), findStepsAtFault(trace)]).toEqual([[], [2]]);
+  });
+
+  it("is marked if a provided node sent the request", async () => {
+    const trace = await record(nodes, deliver(0), { violation });
+    expect(findNodesAtFault({ ...trace, labels: { provided: ["Orchestrator"] } })).toEqual(["shipping"]);
+  });
+});
+
 it("a server isn't marked if it stored its last request and answered it, because the next request may be what is missing", async () => {
   const nodes = {
     relay: (ctx: Context) => ({ onStart: () => ctx.send("consumer", { type: "publish" }) }),

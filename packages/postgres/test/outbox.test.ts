@@ -94,7 +94,7 @@ describe.skipIf(!canRun)("an outbox in PostgreSQL", () => {
     );
     const lesson = readFileSync(join(root, "exercises/17-outbox/README.md"), "utf8");
     expect(text).toContain(/```text\n([^`]+)```/.exec(lesson)![1]);
-    expect(text).toContain("✗ no crash: the consumer applied row 3 before row 1 of the same key");
+    expect(text).toContain("✗ no crash: row 3 was applied before row 1 of the same key");
     expect(failed).toBeGreaterThan(0);
   });
 });
