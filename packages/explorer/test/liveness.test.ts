@@ -66,7 +66,7 @@ describe("eventually", () => {
       ...asynchronous,
       eventually: [eventually("somebody decides", someoneDecides)],
     });
-    expect(violation?.sentence).toMatch(/the same steps can repeat forever/);
+    expect(violation?.sentence).toMatch(/the same events can repeat forever/);
   });
 
   it("does not blame a node for a timer that other timers could only overtake forever", async () => {
@@ -78,7 +78,7 @@ describe("eventually", () => {
   it("is broken by who can always look at the wrong moment, though looking then changes nothing", async () => {
     const cluster = clusterOf({ lamp: (ctx) => new Blinking(ctx), guest: (ctx) => new Looking(ctx) });
     const { violation } = await exploreHere(cluster, { eventually: [eventually("somebody decides", someoneDecides)] });
-    expect(violation?.sentence).toMatch(/the same steps can repeat forever/);
+    expect(violation?.sentence).toMatch(/the same events can repeat forever/);
   });
 
   it("is broken by a ring without it, though the way on which the ring is found first has seen it", async () => {
@@ -89,7 +89,7 @@ describe("eventually", () => {
     });
     expect(unreached).toEqual([]);
     expect(violation?.sentence).toMatch(
-      /^n waits for its timer "\w+", and "the lamp is on" never happens: after this run, the same steps/,
+      /^n waits for its timer "\w+", and "the lamp is on" never happens: after this run, the same events/,
     );
   });
 

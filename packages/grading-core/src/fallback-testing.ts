@@ -202,6 +202,6 @@ function describeLongFailure(run: LongRun, growth: string | undefined, { capacit
   const [shownSteps, length] = [countShownSteps(run), countFailureSteps(run)];
   return [
     `this failure took a long run, with ${formatCount(run.rounds)} timeouts in a row.${suspect}${growth ? ` ${growth}` : ""}`,
-    ...(shownSteps < length ? [`these are the first ${shownSteps} of its ${formatCount(length)} steps`] : []),
+    ...(shownSteps < length ? [`these are the first ${shownSteps} of its ${formatCount(length)} events`] : []),
   ];
 }

@@ -7,15 +7,15 @@ import type { Trace, TraceStep, TraceViolation } from "./trace.ts";
 export const stuckBecause = {
   quiet: "no message is in flight and no timer is running",
   idle: "the messages and timers that remain change nothing",
-  cycle: "after this run, the same steps can repeat forever",
+  cycle: "after this run, the same events can repeat forever",
   deadEnd: "after this run, no schedule changes that, even without further faults",
-  tested: "the checker waited for thousands of steps after the last fault",
+  tested: "the checker waited for thousands of events after the last fault",
   late: (ms: number) => `the checker waited ${ms.toLocaleString("en-US")} ms after the last fault`,
 } as const;
 
 /** Recognizes a liveness failure in a trace or a token that is older than the violation's `kind`. */
 const stuckEnding =
-  /: (no message is in flight|the messages and timers that remain|after [^,]+, (the same steps can|no schedule changes)|the checker waited)[^:]*$/;
+  /: (no message is in flight|the messages and timers that remain|after [^,]+, (the same \w+ can|no schedule changes)|the checker waited)[^:]*$/;
 
 /** Detects a full clause, such as "p2 never decides", by its verb. Older goals return fragments, such as "an answer". */
 const verbPattern =

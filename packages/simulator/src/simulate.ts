@@ -149,5 +149,5 @@ function summarizeCoverage(
 
 function describeShrinking({ seed, foundSteps, steps }: SampledViolation): string[] {
   if (foundSteps === 0) return [];
-  return [`found with seed ${seed} after ${formatCount(foundSteps)} steps, of which ${formatCount(steps)} are needed`];
+  return [`found with seed ${seed} after ${formatCount(foundSteps)} events, of which ${formatCount(steps)} are needed`];
 }

@@ -158,7 +158,7 @@ describe("a simulation", () => {
       { kind: "restart" },
     ]);
     expect(violation?.trace.violation).toEqual({ property: "finality", sentence: "changed its mind", step: 1 });
-    expect(notes[0]).toMatch(/^found with seed \d+ after \d+ steps, of which 2 are needed$/);
+    expect(notes[0]).toMatch(/^found with seed \d+ after \d+ events, of which 2 are needed$/);
   });
 
   it("names goals that no run reached", async () => {

@@ -104,7 +104,8 @@ function renderBug(bug: KnownBug, reference: Texts): string {
 function renderRun({ record }: KnownBug): string[] {
   const { picture, page } = listRunFiles(record);
   const steps = page ? `<a href="${page.path}" target="_blank">Step through this run</a>` : "";
-  if (!picture) return record.run ? [`<p>The run has ${record.steps} steps, too many for a diagram. ${steps}</p>`] : [];
+  if (!picture)
+    return record.run ? [`<p>The run has ${record.steps} events, too many for a diagram. ${steps}</p>`] : [];
   // Bind the attribute, because Vue would resolve a static `src` as an import.
   const image = `<img :src="'${picture.path}'" alt="${escapeInline(record.message)}" loading="lazy">`;
   return [`<p class="picture" tabindex="0">${image}</p>\n<p>${steps}</p>`];
