@@ -88,7 +88,10 @@ it("a client that only reports what a reply told it isn't marked, even if it run
 
 describe("a server that answers a request, in a failure that names no node", () => {
   class Orchestrator {
-    constructor(private readonly ctx: Context) {}
+    readonly ctx: Context;
+    constructor(ctx: Context) {
+      this.ctx = ctx;
+    }
     onStart(): void {
       this.ctx.send("shipping", { type: "ship" });
     }
