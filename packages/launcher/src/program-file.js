@@ -143,8 +143,6 @@ const externalsPlugin = {
   },
 };
 
-const importMetaUrl = /\bimport\.meta\.url\b/g;
-
 /** This form of import defeats tree shaking, and zod's messages in 50 languages would be most of a small program. */
 const zodImport = /^import \{ z \} from "zod";$/m;
 
@@ -152,18 +150,33 @@ const zodImport = /^import \{ z \} from "zod";$/m;
 const rewritePlugin = {
   name: "rewritten",
   setup({ onLoad }) {
-    onLoad({ filter: /\.([mc]?[jt]s|json)$/ }, ({ path }) => {
+    onLoad({ filter: /\.([mc]?[jt]s|json)$/ }, async ({ path }) => {
       const bytes = readFileSync(path);
       const encoding = detectEncoding(bytes);
       const text = new TextDecoder(encoding).decode(bytes);
       if (path.endsWith(".json")) return { contents: text, loader: "json" };
-      const contents = text
-        .replaceAll(importMetaUrl, JSON.stringify(pathToFileURL(path).href))
-        .replace(zodImport, 'import * as z from "zod";');
+      const contents = await pinModuleUrl(text.replace(zodImport, 'import * as z from "zod";'), path);
       return contents === text && encoding === "utf-8" ? undefined : { contents, loader: "ts" };
     });
   },
 };
+
+/** A build's `define` has one value for all modules, so a module that may need its own is transformed first. */
+async function pinModuleUrl(text, path) {
+  if (!text.includes("import.meta.url")) return text;
+  const { transform } = await import("esbuild");
+  const options = {
+    loader: "ts",
+    define: { "import.meta.url": JSON.stringify(pathToFileURL(path).href) },
+    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
+    sourcefile: basename(path),
+    sourcemap: "inline",
+    logLevel: "silent",
+  };
+  // The build reports a syntax error itself, with the file's path.
+  const { code } = await transform(text, options).catch(() => ({ code: text }));
+  return code;
+}
 
 /** Learners' tests are built here too, and Windows PowerShell saves files as UTF-16. The compiler has the same rule for their code. */
 function detectEncoding([first, second]) {

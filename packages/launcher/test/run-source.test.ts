@@ -54,6 +54,20 @@ describe("a program run from its source", () => {
     expect(run(main).stdout).toBe(`${pathToFileURL(join(folder, "data.json")).href}\n`);
   });
 
+  it("keeps the text import.meta.url in strings, and its lines in stack traces", () => {
+    const lines = [
+      "type Text = string;",
+      "console.log('import.meta.url' as Text, `import.meta.url`, /import.meta.url/.source);",
+      "",
+      "throw new Error(import.meta.url);",
+    ];
+    const main = write("main.ts", lines.join("\n"));
+    const { stdout, stderr } = run(main);
+    expect(stdout).toBe("import.meta.url import.meta.url import.meta.url\n");
+    expect(stderr).toContain(`Error: ${pathToFileURL(main).href}`);
+    expect(stderr).toContain(`${main}:4:7`);
+  });
+
   it("says where in the source something is wrong", () => {
     const throws = write("throws.ts", 'type Word = string;\n\nthrow new Error("not today" satisfies Word);\n');
     expect(run(throws).stderr).toContain("throws.ts:3");

@@ -1,7 +1,7 @@
 /** Finds and classifies the test files that define an exercise's requirements. */
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { demonstrationFolder, homeOf, isFile } from "@workbook/compiler";
+import { demonstrationFolder, homeOf, isFile, outlineTest, sourcesIn, testOnlyMethods } from "@workbook/compiler";
 import { readSource } from "@workbook/compiler/target";
 import { type GradeSettings, locateRequirement } from "@workbook/grading-core";
 import { exerciseIds, readExercise } from "../exercise.ts";
@@ -39,17 +39,17 @@ export function isCourseFile(root: string, file: string): boolean {
   const { exercise, visibility } = locateRequirement(file);
   if (visibility === "hidden" || basename(file) === "visible.test.ts") return true;
   const ids = readExercise(root, exercise).steps?.flatMap(({ requirements }) => Object.keys(requirements));
-  const text = readSource(file);
-  if (!ids) return /\bpoints:\s*[1-9]/.test(text);
+  const requirements = outlineTest(readSource(file))?.requirements ?? [];
+  if (!ids) return requirements.some(({ points = 0 }) => points > 0);
   // A learner may have begun with a copy of a visible requirement.
   const visibleFiles = listTests(dirname(file)).filter((other) => basename(other) === "visible.test.ts");
-  const visibleSource = visibleFiles.map((other) => readSource(other)).join();
-  return ids.some((id) => definesRequirement(text, id) && !definesRequirement(visibleSource, id));
+  const isCopy = (id: string) => visibleFiles.some((other) => definesRequirement(readSource(other), id));
+  return requirements.some(({ id }) => id !== undefined && ids.includes(id) && !isCopy(id));
 }
 
 /** True if the source of a test file defines the requirement with this id. */
 export function definesRequirement(source: string, id: string): boolean {
-  return source.includes(`id: "${id}"`);
+  return outlineTest(source)?.requirements.some((requirement) => requirement.id === id) ?? false;
 }
 
 function listTests(folder: string): string[] {
@@ -58,17 +58,18 @@ function listTests(folder: string): string[] {
   return names.sort().map((name) => join(folder, name));
 }
 
-const vitestImports = /\bimport\b([^;]*?)\bfrom\s*["']vitest["']/g;
-/** Methods of `expect` that work only inside a Vitest test. */
-const testOnlyExpect = /\bexpect\s*\.\s*(soft|poll|assertions|hasAssertions|addSnapshotSerializer)\b|Snapshot\s*\(/;
-
 /** True if a test file, or a helper that it imports, uses more of Vitest than plain `expect`. */
 export function needsVitest(file: string): boolean {
+  // Starting the parser would delay every grade, and usually nothing in the folder gives a reason to.
+  const folder = dirname(file);
+  const nearbyFiles = new Set([file, ...sourcesIn(folder).map((path) => join(folder, path))]);
+  if (![...nearbyFiles].some((path) => mayUseTestApi(readSource(path)))) return false;
   const files = new Set([file]);
   for (const path of files) {
     const text = readSource(path);
-    if (usesTestApi(text)) return true;
-    for (const [, name = ""] of text.matchAll(/\b(?:from|import)\s*["'](\.\/[^"']+)["']/g)) {
+    const outline = outlineTest(text);
+    if (outline?.usesTestApi ?? mayUseTestApi(text)) return true;
+    for (const name of outline?.imports.filter((name) => name.startsWith("./")) ?? []) {
       const stem = join(dirname(path), name);
       const helper = [stem, `${stem.replace(/\.js$/, "")}.ts`, `${stem}.js`, join(stem, "index.ts")].find(isFile);
       if (helper !== undefined) files.add(helper);
@@ -77,13 +78,18 @@ export function needsVitest(file: string): boolean {
   return false;
 }
 
+/** False if the text lacks every word that a use of the test API needs. Otherwise only the syntax tree can tell. */
+function mayUseTestApi(text: string): boolean {
+  const rest = text.replace('import { expect } from "vitest";', "");
+  const words = ["vitest", "Snapshot(", ...testOnlyMethods.map((method) => `.${method}(`)];
+  return words.some((word) => rest.includes(word));
+}
+
 /** True if a file has only plain Vitest tests, such as `describe` and `it`, and defines no requirement. */
 export function isPlainTest(file: string): boolean {
   const text = readSource(file);
-  return usesTestApi(text) && !/\brequirement\(/.test(text);
-}
-
-function usesTestApi(text: string): boolean {
-  const importClauses = [...text.matchAll(vitestImports)].map(([, names = ""]) => names.trim());
-  return testOnlyExpect.test(text) || importClauses.some((names) => !/^\{\s*expect\s*,?\s*\}$/.test(names));
+  const outline = outlineTest(text);
+  // A file with a syntax error has no tree.
+  if (!outline) return mayUseTestApi(text) && !text.includes("requirement(");
+  return outline.usesTestApi && outline.requirements.length === 0;
 }

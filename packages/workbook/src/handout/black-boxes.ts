@@ -8,7 +8,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sealed } from "@workbook/compiler";
+import { outlineTest, sealed } from "@workbook/compiler";
 import { formatJson } from "@workbook/course/internal/json";
 import { exerciseIds, openBlackBox, packedFile, readBlackBoxes, readMutants, sourcesIn } from "@workbook/grading";
 import { buildOnce, writeAtomic } from "@workbook/launcher";
@@ -86,8 +86,11 @@ async function sealExercise(root: string, id: string): Promise<string> {
 /** The mutants that a visible requirement catches. A learner's edition couldn't detect a violation in any other. */
 function listVisibleMutants(root: string, id: string): ReadonlySet<string> {
   const folder = join(root, "exercises", id, "test");
-  const testSources = sourcesIn(folder).map((path) => readFileSync(join(folder, path), "utf8"));
-  const isVisible = (fails: string) => testSources.some((text) => text.includes(`id: "${fails}"`));
+  const testFiles = sourcesIn(folder).filter((path) => path.endsWith(".test.ts"));
+  const requirements = testFiles.flatMap(
+    (path) => outlineTest(readFileSync(join(folder, path), "utf8"))?.requirements ?? [],
+  );
+  const isVisible = (fails: string) => requirements.some(({ id }) => id === fails);
   return new Set(readMutants(root, id).flatMap(({ name, fails }) => (isVisible(fails) ? [name] : [])));
 }
 

@@ -1,0 +1,98 @@
+/** Reads from a test file's syntax tree what it imports, how much of Vitest it uses, and which requirements it defines. Nothing runs. */
+import { type AnyNode, type CallExpression, type ImportDeclaration, type Program, parse } from "acorn";
+import { full } from "acorn-walk";
+import { transformSync } from "esbuild";
+
+/** A call of `requirement`. A field is `undefined` unless the call spells it out as a literal. */
+export interface RequirementOutline {
+  readonly id: string | undefined;
+  readonly points: number | undefined;
+}
+
+/** What a test file, or one of its helpers, contains. */
+export interface TestOutline {
+  /** The specifiers of the modules that it loads. Imports of types don't count. */
+  readonly imports: readonly string[];
+  /** True if it uses more of Vitest than plain `expect`. */
+  readonly usesTestApi: boolean;
+  readonly requirements: readonly RequirementOutline[];
+}
+
+/** Methods of `expect` that work only inside a Vitest test. */
+export const testOnlyMethods: readonly string[] = [
+  "soft",
+  "poll",
+  "assertions",
+  "hasAssertions",
+  "addSnapshotSerializer",
+];
+
+/** A self-test asks about the same file once for each mutant. */
+let lastOutline: { readonly source: string; readonly outline: TestOutline } | undefined;
+
+/** Outlines a TypeScript module. Returns `undefined` if it has a syntax error, which whoever loads it will report. */
+export function outlineTest(source: string): TestOutline | undefined {
+  if (lastOutline?.source === source) return lastOutline.outline;
+  const program = tryParse(source);
+  if (!program) return undefined;
+  const nodes: AnyNode[] = [];
+  full(program, (node) => nodes.push(node as AnyNode));
+  const calls = nodes.filter((node) => node.type === "CallExpression");
+  const outline = {
+    imports: nodes.flatMap((node) => findSpecifier(node) ?? []),
+    usesTestApi: nodes.some(isTestApi),
+    requirements: calls.filter((call) => nameOf(call.callee) === "requirement").map(outlineRequirement),
+  };
+  lastOutline = { source, outline };
+  return outline;
+}
+
+function tryParse(source: string): Program | undefined {
+  const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
+  try {
+    const { code } = transformSync(source, { loader: "ts", target: "es2023", logLevel: "silent", tsconfigRaw });
+    return parse(code, { ecmaVersion: "latest", sourceType: "module" });
+  } catch {
+    return undefined;
+  }
+}
+
+/** The module that an import, a dynamic import or a re-export names. */
+function findSpecifier(node: AnyNode): string | undefined {
+  const value = "source" in node ? literalOf(node.source) : undefined;
+  return typeof value === "string" ? value : undefined;
+}
+
+function isTestApi(node: AnyNode): boolean {
+  if (findSpecifier(node) === "vitest")
+    return node.type !== "ImportDeclaration" || !node.specifiers.every(isPlainExpect);
+  if (node.type !== "MemberExpression") return false;
+  const method = nameOf(node) ?? "";
+  return /^to\w+Snapshot$/.test(method) || (nameOf(node.object) === "expect" && testOnlyMethods.includes(method));
+}
+
+function isPlainExpect(specifier: ImportDeclaration["specifiers"][number]): boolean {
+  return (
+    specifier.type === "ImportSpecifier" && nameOf(specifier.imported) === "expect" && specifier.local.name === "expect"
+  );
+}
+
+function outlineRequirement({ arguments: [, options] }: CallExpression): RequirementOutline {
+  const properties = options?.type === "ObjectExpression" ? options.properties : [];
+  const readOption = (name: string) =>
+    literalOf(properties.filter((one) => one.type === "Property").find(({ key }) => nameOf(key) === name)?.value);
+  const id = readOption("id");
+  const points = readOption("points");
+  return { id: typeof id === "string" ? id : undefined, points: typeof points === "number" ? points : undefined };
+}
+
+/** The name of an identifier or a key, or the last name in `a.b`. */
+function nameOf(node: AnyNode): string | undefined {
+  if (node.type === "MemberExpression") return nameOf(node.property);
+  if (node.type === "Literal") return String(node.value);
+  return node.type === "Identifier" ? node.name : undefined;
+}
+
+function literalOf(node: AnyNode | null | undefined): unknown {
+  return node?.type === "Literal" ? node.value : undefined;
+}
