@@ -37,7 +37,7 @@ function submission(student: string, more: Partial<CollectedSubmission> = {}): C
 }
 
 function result(points: number, verdict: Result["verdict"] = "graded"): Result {
-  const records = [{ id: "AC1", points }] as unknown as Result["records"];
+  const records = [{ id: "AC1", points, outOf: 100 }] as unknown as Result["records"];
   return {
     schema: "workbook.result/1",
     key: "k",

@@ -1,5 +1,5 @@
 /** Computes a learner's status in the course from the exercises' metadata and the saved progress. */
-import { exerciseIds, readCurrentStep, readExercise, readTracks } from "@workbook/grading/course";
+import { countHiddenPoints, exerciseIds, readCurrentStep, readExercise, readTracks } from "@workbook/grading/course";
 import { readVersion } from "./graded-files.ts";
 import {
   type ExerciseProgress,
@@ -62,9 +62,6 @@ export interface CourseStatus {
 /** How the overview groups the exercises: by track, or by part (an exercise's `subtrack`). */
 export type Grouping = "tracks" | "parts";
 
-/** An exercise's total, including its hidden requirements. */
-const allPoints = 100;
-
 export function readCourseStatus(root: string, progress: Progress = readProgress(root)): CourseStatus {
   const exercises = exerciseIds(root).map((id) => computeStatus(root, id, progressOf(progress, id)));
   const tracks = readTracks(root).map(({ name, hours, exercises: trackExercises }) => ({
@@ -102,7 +99,7 @@ function computeStatus(root: string, id: string, progress: ExerciseProgress): Ex
   const currentVerdicts = verdicts.filter((verdict) => verdict.version === version);
   const first = findShownFailure(root, id, progress);
   const isBegun = verdicts.some(({ status }) => status !== "not-started");
-  const notShown = whole ? allPoints - sum(verdicts, "outOf") : 0;
+  const notShown = whole ? countHiddenPoints(root, id, verdicts) : 0;
   const isPassed = hasPassed(progress);
   return {
     id,

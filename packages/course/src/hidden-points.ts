@@ -1,13 +1,14 @@
 /** What a learner's edition says about the requirements that it lacks. */
 import type { RequirementRecord } from "@workbook/grading";
-import { sum } from "@workbook/grading-core";
+import { countHiddenPoints } from "@workbook/grading/course";
 import { indented } from "./indented.ts";
+import { root } from "./installation.ts";
 
-/** Explains the points that a learner's edition can't award: an exercise is worth 100, including its hidden requirements. */
+/** Explains the points that a learner's edition can't award. */
 export function hiddenPointsText(records: readonly RequirementRecord[]): string {
-  const outOf = sum(records, (record) => record.outOf);
+  const hiddenPoints = countHiddenPoints(root, records[0]!.exercise, records);
   return indented(
-    `the other ${100 - outOf} points are for hidden requirements, which check only what the lesson asks for
+    `the other ${hiddenPoints} points are for hidden requirements, which check only what the lesson asks for
 docs/OWN-SCHEDULES.md shows how to write your own tests`,
     2,
   );

@@ -16,5 +16,6 @@ export {
   readHints,
   readRules,
 } from "./exercise.ts";
+export { countHiddenPoints } from "./hidden-points.ts";
 export { stateFolder } from "./state-folder.ts";
 export { readTracks, type Track } from "./tracks.ts";

@@ -38,6 +38,8 @@ export const exerciseSchema = z.strictObject({
   minutes: z.number().int().positive(),
   /** The expected number of lines of code to write. */
   expectedLines: z.number().int().positive(),
+  /** What the hidden requirements are worth. `handout` adds it to a learner's edition, which doesn't have them. */
+  hiddenPoints: z.number().nonnegative().optional(),
   /** The steps in which a learner solves the exercise. */
   steps: z.array(stepSchema).optional(),
   /** Which rule and hint a failing run cites, by the violated property and the events of the run. Without a matching row, it cites those of its requirement. */

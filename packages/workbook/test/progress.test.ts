@@ -115,6 +115,13 @@ describe("a learner's status", () => {
     expect(next?.number).toBe("01");
   });
 
+  it.each([25, 125])("is solved with two requirements of %i points, whatever their total", (points) => {
+    const visible = { ...verdict("a", "passed"), points, outOf: points };
+    recordGrade(folder, [visible, { ...visible, id: "b", visibility: "hidden" }], true);
+    const [status] = standing(readProgress(folder)).exercises;
+    expect(status).toMatchObject({ state: "solved", outOf: 2 * points, notShown: 0 });
+  });
+
   it("is not solved where requirements are not shown: what is known is said, and the next exercise is next", () => {
     recordGrade(folder, [verdict("a", "passed")], true);
     const course = standing(readProgress(folder));

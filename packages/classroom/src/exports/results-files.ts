@@ -5,7 +5,7 @@
 import type { RequirementRecord } from "@workbook/grading";
 import { type ClassSettings, type CollectedSubmission, lastMoment } from "@workbook/intake";
 import type { Grade } from "../grade/gradebook.ts";
-import { roundPoints } from "../grade/make-gradebook.ts";
+import { roundPoints, scaleTo100, sumPoints } from "../grade/make-gradebook.ts";
 import type { Result } from "../grade/results.ts";
 
 /** The part of a record that platforms show. */
@@ -43,6 +43,14 @@ export function joinParts(separator: string, ...parts: readonly (string | false 
   return parts.filter((part) => part).join(separator);
 }
 
+/** Relates points out of 100 to those of the requirements. Returns an empty string if they are the same. */
+export function describeScaling(records: readonly VisibleRecord[]): string {
+  const { points, outOf } = sumPoints(records);
+  return outOf === 100 || outOf === 0
+    ? ""
+    : `The requirements earned ${roundPoints(points)} of ${roundPoints(outOf)} points, scaled to 100.`;
+}
+
 /** Removes the instructor's folders, and the advice after a semicolon, which is for the instructor. */
 export function redactProblem(problem: string): string {
   return problem
@@ -51,11 +59,12 @@ export function redactProblem(problem: string): string {
     .replace("which this command cannot read", "which cannot be read");
 }
 
-/** `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. */
+/** `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. All points are scaled to 100. */
 export function gradescopeResults(grade: Grade, result: Result | undefined, settings: ClassSettings) {
   const { status, penalty, override, final, worth } = grade;
   const lateNote = penalty > 0 && `${penalty} of 100 points were deducted for lateness.`;
   const remark = override ? `${override.points} of 100 points were assigned manually: ${override.reason}` : lateNote;
+  const { outOf } = sumPoints(result?.records ?? []);
   return {
     score: (final / worth) * 100,
     execution_time: Math.round((result?.elapsedMs ?? 0) / 1000),
@@ -65,8 +74,8 @@ export function gradescopeResults(grade: Grade, result: Result | undefined, sett
     tests: visibleRecords(settings, result?.records ?? []).map((record) => ({
       number: record.id,
       name: record.title,
-      score: record.points,
-      max_score: record.outOf,
+      score: scaleTo100({ points: record.points, outOf }),
+      max_score: scaleTo100({ points: record.outOf, outOf }),
       status: record.status === "passed" ? "passed" : "failed",
       output: joinParts("\n", record.message, record.coverage),
       visibility: record.visibility === "public" ? "visible" : "after_published",
@@ -166,8 +175,9 @@ export function githubFiles(graded: GradedSubmission | undefined, settings: Clas
   const heading = `**${grade.task}: ${points}**\n`;
   const isFull = grade.final >= grade.worth;
   const failedIds = result?.records.filter(({ status }) => status !== "passed").map(({ id }) => id);
+  const explanation = joinParts("\n", describeScaling(result?.records ?? []), explainOutcome(graded));
   return {
-    "comment.md": joinWithinLimit([heading, escapeMarkdown(explainOutcome(graded)), "", ...table]),
+    "comment.md": joinWithinLimit([heading, escapeMarkdown(explanation), "", ...table]),
     state: isFull ? "success" : "failure",
     // `grade.sh` reads this time, and regrades the commit once it has passed.
     description: isFull || !view.moreAfter ? points : `${points}, more after ${view.moreAfter.replace(/\.\d+/, "")}`,

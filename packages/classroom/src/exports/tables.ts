@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { classFolder, filesBelow, type Student, saveFile } from "@workbook/intake/internal";
 import { stringify } from "csv-stringify/sync";
 import { create } from "xmlbuilder2";
+import { roundPoints } from "../grade/make-gradebook.ts";
 import {
   type ClassData,
   exportedPoints,
@@ -152,7 +153,7 @@ function gradeTable(data: ClassData, form?: CsvForm): string {
   const columns: Columns<StandingRow> = {
     ...keyColumns,
     status: ({ gap, grade }) => gap ?? grade?.status,
-    "points of 100": ({ grade }) => (grade?.status === "graded" ? grade.points : ""),
+    "points of 100": ({ grade }) => (grade?.status === "graded" ? roundPoints(grade.points) : ""),
     "days late": ({ grade }) => (grade?.status === "missing" ? "" : grade?.isTimeUnknown ? "unknown" : grade?.lateDays),
     // Late penalties don't apply to overrides.
     "points off for lateness": ({ grade }) => (grade?.status === "graded" && !grade.override ? grade.penalty : ""),

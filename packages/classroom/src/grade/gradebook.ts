@@ -26,7 +26,7 @@ export const gradeSchema = z.strictObject({
   status: z.enum(["graded", "missing", "refused", "fault"]),
   /** The result's key; empty without one. */
   key: z.string(),
-  /** The grader's points, out of 100. */
+  /** The grader's points, scaled from the exercise's total to 100. */
   points: z.number(),
   /** Days late in the class's time zone, rounded up. 0 means on time, within the grace period, or unknown. */
   lateDays: z.number().int().nonnegative(),

@@ -37,7 +37,7 @@ export function computeGrade(submission: CollectedSubmission, inputs: GradeInput
   for (const attempt of eligibleAttempts(submission, settings)) {
     const result = status === "collected" ? inputs.resultOf(attempt) : undefined;
     if (status === "collected" && !result) return undefined;
-    const points = result?.verdict === "graded" ? result.records.reduce((sum, record) => sum + record.points, 0) : 0;
+    const points = result?.verdict === "graded" ? scaleTo100(sumPoints(result.records)) : 0;
     grades.push({
       student,
       name: inputs.names?.get(student) ?? student,
@@ -54,6 +54,19 @@ export function computeGrade(submission: CollectedSubmission, inputs: GradeInput
   const rankOf = ({ status, points, penalty }: (typeof grades)[0]) => (status === "graded" ? points - penalty : -1);
   const best = grades.reduce((best, one) => (rankOf(one) >= rankOf(best) ? one : best));
   return withFinalPoints(best, overrideFor(inputs.overrides ?? [], student, task));
+}
+
+/** Points that were earned, and the most that could be. */
+type Score = Pick<Result["records"][number], "points" | "outOf">;
+
+export function sumPoints(scores: readonly Score[]): Score {
+  const sum = (field: keyof Score) => scores.reduce((total, score) => total + score[field], 0);
+  return { points: sum("points"), outOf: sum("outOf") };
+}
+
+/** A class counts in points out of 100, whatever an exercise's requirements add up to. */
+export function scaleTo100({ points, outOf }: Score): number {
+  return outOf === 0 ? 0 : Number(((points * 100) / outOf).toFixed(6));
 }
 
 /** Returns the gradebook with one override applied. */

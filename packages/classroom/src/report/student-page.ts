@@ -16,7 +16,14 @@ import {
   zoneHere,
 } from "@workbook/intake";
 import { DateTime } from "luxon";
-import { isConcealed, joinParts, redactProblem, type VisibleRecord, visibleRecords } from "../exports/results-files.ts";
+import {
+  describeScaling,
+  isConcealed,
+  joinParts,
+  redactProblem,
+  type VisibleRecord,
+  visibleRecords,
+} from "../exports/results-files.ts";
 import type { Grade } from "../grade/gradebook.ts";
 import { computeLateness, listAttempts, roundPoints } from "../grade/make-gradebook.ts";
 import { type Gap, getStanding, type Standing } from "../graded-class.ts";
@@ -51,7 +58,7 @@ export function studentPage({ id, name }: Student, report: Report, reader: Reade
 }
 
 function renderTask(grade: Grade, standing: Standing, report: Report, reader: Reader): Html {
-  const { task, submission, records, isOld, gap } = standing;
+  const { task, submission, records, isOld } = standing;
   const { settings, dir } = report.data;
   // Don't show the code or times of a newer submission next to this grade.
   const attempt = submission && !isOld ? countedAttempt(submission, grade) : undefined;
@@ -59,7 +66,7 @@ function renderTask(grade: Grade, standing: Standing, report: Report, reader: Re
   const work = Object.keys(files).length > 0 ? files : undefined;
   // If newer work is waiting to be graded, don't advise the student to resubmit.
   return html`
-${grade.status === "refused" && !isOld && renderRefusal(standing)}${renderParagraphs(pointsText(grade, gap), attemptText(grade, settings))}
+${grade.status === "refused" && !isOld && renderRefusal(standing)}${renderParagraphs(pointsText(grade, standing), attemptText(grade, settings))}
 ${attempt && renderAttemptDetails(attempt, settings)}
 ${isOld && html`<p>Submitted ${grade.status !== "missing" && "again "}since; not graded yet.</p>`}
 ${records.length > 0 && renderRequirements(reader === "student" ? visibleRecords(settings, records) : records)}
@@ -78,14 +85,14 @@ function renderParagraphs(...texts: readonly (Html | string | false)[]): Html[] 
   return texts.flatMap((text) => (text ? html`<p>${text}</p>` : []));
 }
 
-function pointsText(grade: Grade, gap: Gap | undefined): string {
+function pointsText(grade: Grade, { gap, records }: Standing): string {
   const { status, points, penalty, isTimeUnknown, override } = grade;
   const lateness = latenessText(grade);
   const cost = isTimeUnknown
     ? "The submission time is unknown, so it does not count as late."
     : `${lateness}: ${penalty} points off. ${roundPoints(points - penalty)} of 100 points count.`;
   const messages = {
-    graded: [`${points} of 100 points as graded.`, lateness && cost],
+    graded: [`${roundPoints(points)} of 100 points as graded.`, describeScaling(records), lateness && cost],
     missing: [gap ? "Nothing has been collected yet." : "Nothing was submitted."],
     fault: ["The grader reached no verdict.", !override && "Your instructor will look at it."],
     refused: [],

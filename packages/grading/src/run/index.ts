@@ -16,7 +16,7 @@ export {
   type TestsGrade,
   type TestsSettings,
 } from "./judge-tests.ts";
-export { ownTests } from "./requirement-files.ts";
+export { hiddenFiles, ownTests } from "./requirement-files.ts";
 export { runRequirements } from "./run-requirements.ts";
 export { finishSelfTest, runSelfTest, type SelfTestSettings } from "./self-test.ts";
 export type { CheckResult } from "./self-test-checks.ts";

@@ -53,7 +53,7 @@ export function checkTargets(
   });
 }
 
-/** Like {@link checkTargets}, for grades by the visible requirements alone. These don't add up to 100 points. */
+/** Like {@link checkTargets}, for grades by the visible requirements alone.  */
 export function checkSmokeTargets(
   root: string,
   id: string,
@@ -72,7 +72,7 @@ function describeSubject({ kind, name }: Target): string {
 }
 
 function listChecks(root: string, id: string): Check[] {
-  const fullPoints = { name: "gets 100 of 100", findProblem: checkFullPoints };
+  const fullPoints = { name: "gets full points", findProblem: checkPassesExhaustively };
   return [
     // A handout has no solutions.
     ...(isFolder(solutionFolder(root, id)) ? [{ target: { kind: "solution" }, ...fullPoints } as const] : []),
@@ -98,13 +98,6 @@ function listChecks(root: string, id: string): Check[] {
 function checkPassesExhaustively(records: readonly RequirementRecord[]): string | undefined {
   const incomplete = records.find(({ complete, target }) => !complete && target === "solution");
   return checkAllPass(records) ?? (incomplete && `${incomplete.id} ${incomplete.status}: ${incomplete.coverage}`);
-}
-
-function checkFullPoints(records: readonly RequirementRecord[]): string | undefined {
-  const problem = checkPassesExhaustively(records);
-  if (problem !== undefined) return problem;
-  const points = records.reduce((sum, record) => sum + record.points, 0);
-  return points === 100 ? undefined : `it gets ${points}: an exercise's points must add up to 100`;
 }
 
 function checkAllPass(records: readonly RequirementRecord[]): string | undefined {

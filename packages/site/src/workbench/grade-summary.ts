@@ -2,7 +2,7 @@
 import type { Workbench } from "./workbench.ts";
 
 /** It doesn't change while requirements are being graded, so that a screen reader announces it only once. */
-export function summarizeGrade({ results, isReady, isOutdated, problem, experiment }: Workbench): string {
+export function summarizeGrade({ exercise, results, isReady, isOutdated, problem, experiment }: Workbench): string {
   const { byId, passedCount, points, outOf, stage, exerciseChanged } = results;
   const count = results.requirements.value.length;
   if (stage.value === "grading") return isReady.value ? `Checking ${count} requirements…` : "Loading the checker…";
@@ -15,7 +15,9 @@ export function summarizeGrade({ results, isReady, isOutdated, problem, experime
       : "The bug is still there. Here's a run that shows it:";
   if (stage.value === "ended") {
     const verdict = passedCount.value === count ? "All requirements pass" : "Your score";
-    const hiddenNote = outOf.value < 100 ? ` Hidden requirements account for the other ${100 - outOf.value}.` : "";
+    const hiddenNote = exercise.hiddenPoints
+      ? ` Hidden requirements account for the other ${exercise.hiddenPoints}.`
+      : "";
     return `${verdict}: ${points.value} of ${outOf.value} points.${hiddenNote}`;
   }
   if (exerciseChanged.value) return "This exercise has changed since you last graded it. Grade it again.";

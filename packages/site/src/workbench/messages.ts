@@ -16,6 +16,8 @@ export interface WorkbenchExercise {
   readonly steps: NonNullable<Exercise["steps"]>;
   /** Which rule and hint a failing run cites. */
   readonly citations?: Exercise["citations"];
+  /** What the requirements that this edition lacks are worth. */
+  readonly hiddenPoints?: Exercise["hiddenPoints"];
   readonly hints: readonly Hint[];
   /** The workbook's version, for replay tokens. */
   readonly version: string;

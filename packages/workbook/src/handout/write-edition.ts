@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { type Files, hashFiles, listCourseFiles } from "@workbook/course/internal/update/files";
 import { recordFile, writeRecord } from "@workbook/course/internal/update/record";
 import { blackBoxManifest, buildBlackBoxFiles, sealProtocols } from "./black-boxes.ts";
+import { addHiddenPoints } from "./hidden-points.ts";
 import { commandStubs, learnerPackage } from "./instructors-only.ts";
 import { isForLearners, learnerLock, learnerManifest, listTrackedFiles } from "./learner-edition.ts";
 
@@ -32,6 +33,7 @@ export async function writeEdition(root: string, folder: string): Promise<number
   const generatedFiles: Record<string, string> = {
     ...(await buildBlackBoxFiles(root)),
     ...(await sealProtocols(root)),
+    ...addHiddenPoints(root),
     ...commandStubs,
   };
   for (const path of [...files, ...Object.keys(generatedFiles)]) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { exerciseIds, findRoot, type SandboxLevel } from "@workbook/grading";
 import { versionOf } from "@workbook/grading/course";
 import { type CollectedSubmission, collectOne, openSource, readData, readStarter, zoneOf } from "@workbook/intake";
-import { computeGrade } from "../../grade/make-gradebook.ts";
+import { computeGrade, roundPoints } from "../../grade/make-gradebook.ts";
 import { chooseLevel, createResult, type Job, Pool } from "../../grade/pool.ts";
 import type { Result } from "../../grade/results.ts";
 import { adapters, classRulesSchema, type Platform, restrictFolders, rulesFile } from "./platforms.ts";
@@ -37,7 +37,7 @@ try {
       : undefined;
   const grade = computeGrade(submission, { settings, resultOf: () => result })!;
   adapter.write({ submission, grade, result });
-  log(...submission.problems, result?.sentence ?? "", `${grade.status}: ${grade.points} of 100 points`);
+  log(...submission.problems, result?.sentence ?? "", `${grade.status}: ${roundPoints(grade.points)} of 100 points`);
   if (grade.status === "fault")
     log(
       "If the reason is a lack of memory or time, give the container more memory and processors. Then grade this work again.",

@@ -49,7 +49,11 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
     if (!(await gradeJobs(classToGrade, classToGrade.jobs(), graders, 0))) return undefined;
     const gradebook = classToGrade.gradebook(graders.manner.level);
     const { points, key } = gradebook.grades[0]!;
-    print(formatLines(`${task}: ${classToGrade.results.get(key)?.sentence || `${points} of 100 points`}`));
+    print(
+      formatLines(
+        `${task}: ${classToGrade.results.get(key)?.sentence || `${Number(points.toFixed(2))} of 100 points`}`,
+      ),
+    );
     return reviewPage(root, folder.dir, gradebook);
   } finally {
     rmSync(folder.dir, { recursive: true, force: true });
