@@ -1,4 +1,5 @@
 /** A work queue that distributes a grade's test cases among workers. The records don't depend on the number of workers. */
+import { sum } from "./numbers.ts";
 
 /** A Node.js process or a web worker that runs one test case at a time. */
 export interface GradingWorker<Result> {
@@ -14,6 +15,8 @@ export interface QueueOptions<Result> {
   readonly times: ReadonlyMap<string, number>;
   /** The names of the test cases to run first. */
   readonly urgent?: ReadonlySet<string>;
+  /** Test cases of a lower rank run earlier, and those of rank `Infinity` can wait. This doesn't change the order of reporting. */
+  readonly rank?: ((index: number) => number) | undefined;
   /** Runs only the test case with this name. */
   readonly only?: string | undefined;
   /** Returns a cached result that is still valid, so that the test case needn't run. */
@@ -24,7 +27,8 @@ export interface QueueOptions<Result> {
 
 /**
  * How a worker picks its next test case. `first` goes in order, so that the first verdict arrives early. `longest` is longest-job-first
- * scheduling, so that no worker is left alone with a slow test case at the end.
+ * scheduling, so that no worker is left alone with a slow test case at the end. If there are ranks, `longest` goes in order too while the
+ * longest test case can wait, and `first` takes the longest once only those of rank `Infinity` are left.
  */
 export type PickOrder = "first" | "longest";
 
@@ -34,8 +38,9 @@ export class TestCaseQueue<Result> {
   order: readonly number[] = [];
   private readonly options: QueueOptions<Result>;
   private names: readonly string[] = [];
-  /** The indexes that no worker has taken yet. */
+  /** The indexes that no worker has taken yet, in the order in which they are needed. */
   private pendingIndexes: number[] = [];
+  private workerCount = 0;
 
   constructor(options: QueueOptions<Result>) {
     this.options = options;
@@ -43,6 +48,7 @@ export class TestCaseQueue<Result> {
 
   /** Feeds test cases to a worker until none is left or the signal fires. */
   async judgeWith(worker: GradingWorker<Result>, order: PickOrder, signal?: AbortSignal): Promise<void> {
+    this.workerCount++;
     const names = await worker.load();
     if (this.order.length === 0) this.begin(names);
     while (this.pendingIndexes.length > 0 && !signal?.aborted) {
@@ -52,20 +58,34 @@ export class TestCaseQueue<Result> {
   }
 
   private begin(names: readonly string[]): void {
-    const { urgent, only, recall, onJudged } = this.options;
+    const { only, recall, onJudged } = this.options;
     const indexes = [...names.keys()].filter((index) => only === undefined || names[index] === only);
-    const isUrgent = (index: number) => urgent?.has(names[index]!) ?? false;
+    const isUrgent = (index: number) => this.isUrgent(index);
     this.names = names;
     this.order = [...indexes.filter(isUrgent), ...indexes.filter((index) => !isUrgent(index))];
     const cachedResults = this.order.map((index) => [index, recall?.(index, names[index]!)] as const);
     this.pendingIndexes = cachedResults.flatMap(([index, result]) => (result === undefined ? [index] : []));
+    // Two infinite ranks are equal, but their difference is NaN.
+    this.pendingIndexes.sort((one, other) => this.rankOf(one) - this.rankOf(other) || 0);
     for (const [index, result] of cachedResults) if (result !== undefined) onJudged(result, index);
+  }
+
+  private isUrgent(index: number): boolean {
+    return this.options.urgent?.has(this.names[index]!) ?? false;
+  }
+
+  private rankOf(index: number): number {
+    return this.isUrgent(index) ? -Infinity : (this.options.rank?.(index) ?? 0);
   }
 
   private take(order: PickOrder): number {
     const timeOf = (index: number) => this.options.times.get(this.names[index]!) ?? 0;
-    const longest = () => this.pendingIndexes.reduce((best, index) => (timeOf(index) > timeOf(best) ? index : best));
-    const next = order === "first" ? this.pendingIndexes[0]! : longest();
+    const first = this.pendingIndexes[0]!;
+    const longest = this.pendingIndexes.reduce((best, index) => (timeOf(index) > timeOf(best) ? index : best));
+    // The longest can wait if it still fits into a worker's share of the remaining work.
+    const canWait = timeOf(first) + timeOf(longest) <= sum(this.pendingIndexes, timeOf) / this.workerCount;
+    const goesInOrder = order === "first" || (this.options.rank !== undefined && canWait);
+    const next = goesInOrder && this.rankOf(first) < Infinity ? first : longest;
     this.pendingIndexes = this.pendingIndexes.filter((index) => index !== next);
     return next;
   }

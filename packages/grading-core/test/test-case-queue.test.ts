@@ -50,3 +50,16 @@ test("one can be judged alone, and none after the signal", async () => {
   const worker = { load: async () => names, judge: async () => "judged" };
   await queue.judgeWith(worker, "first", AbortSignal.abort());
 });
+
+test("with ranks, all workers begin with the lowest, unless the longest would then end last", async () => {
+  const ranks = [Infinity, Infinity, 2, 1];
+  const times = new Map(Object.entries({ a: 8, b: 9, c: 0, d: 1 }));
+  const { given, order } = await shared({ times, rank: (index) => ranks[index]! });
+  expect(given.map(([first]) => first)).toEqual(["d", "b"]);
+  times.set("a", 9);
+  expect((await shared({ times, rank: (index) => ranks[index]! })).given).toEqual([
+    ["d", "a"],
+    ["c", "b"],
+  ]);
+  expect(order).toEqual([0, 1, 2, 3]);
+});

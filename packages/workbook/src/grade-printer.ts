@@ -1,4 +1,4 @@
-/** Prints a grade while it runs: each requirement as it finishes, then each exercise's score. */
+/** Prints a grade while it runs: each requirement as it finishes, the failure to fix as soon as it's known, then each exercise's score. */
 
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -8,9 +8,18 @@ import { type GradeSettings, type RequirementRecord, readExercise, type Target, 
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { bold, dim, red, yellow } from "./colours.ts";
-import { detailsText, gradeText, requirementText, scoreText, sortFailures, summaryText } from "./grade-text.ts";
+import {
+  closingText,
+  detailsText,
+  failureText,
+  gradeText,
+  requirementText,
+  scoreText,
+  sortFailures,
+  summaryText,
+} from "./grade-text.ts";
 import { isHandout, learnerFolder, root } from "./installation.ts";
-import { indented, print } from "./print.ts";
+import { indented, print, setStatusLine } from "./print.ts";
 
 /** The folders in which learners write their own files. */
 const learnerFolders = /^exercises\/[^/]+\/(test|src)\//;
@@ -34,10 +43,14 @@ export interface PrintOptions {
   readonly verbose?: boolean | undefined;
 }
 
-/** Prints consecutive grades. Records must arrive grouped by exercise. */
+/** Prints one grade. Records must arrive grouped by exercise. */
 export class GradePrinter {
   private readonly settings: GradeSettings;
   private readonly options: PrintOptions;
+  /** The exercise and the target that are being printed. */
+  private heading: string | undefined;
+  /** The failure of the current exercise whose run has been printed. */
+  private shownFailure: RequirementRecord | undefined;
   /** The printed requirements of the current exercise. */
   private group: RequirementRecord[] = [];
   /** The height of the live summary, which is redrawn after each requirement. */
@@ -53,8 +66,7 @@ export class GradePrinter {
   /** Prints one requirement, below the name of its exercise. */
   record(record: RequirementRecord): void {
     const { exercise, target } = record;
-    const [first] = this.group;
-    if (first?.exercise !== exercise || first.target !== target) this.beginExercise(record);
+    this.enterExercise(record);
     const previousRecord = this.group.at(-1);
     this.group.push(record);
     const { all, verbose } = this.options;
@@ -64,8 +76,24 @@ export class GradePrinter {
     if (verbose) print(`${timesText(record)}\n`);
   }
 
+  /** Prints the failure that the report shows, while other requirements may still be running. */
+  failure(failure: RequirementRecord, records: readonly RequirementRecord[]): void {
+    const { all, verbose } = this.options;
+    // These options list every requirement, and a run would interrupt the list.
+    if (all || verbose) return;
+    this.enterExercise(failure);
+    const target = targetIn(this.settings, failure.exercise, failure.target);
+    const text = failureText(failure, records, target, isOwnWork(target) ? findTypeErrors : undefined);
+    this.clearSummary();
+    print(text);
+    this.shownFailure = failure;
+    this.redrawSummary();
+  }
+
   /** Redraws the live summary, if stdout is a terminal. */
   private redrawSummary(): void {
+    // Below a run, the learner may ask for a hint, which a redraw would erase.
+    if (this.shownFailure) return setStatusLine(dim("  Checking the other requirements…"));
     if (!process.stdout.isTTY) return;
     const text = summaryText(this.group);
     this.clearSummary();
@@ -96,28 +124,34 @@ export class GradePrinter {
     for (const { trace, target } of runs) await writeRunPage(trace, target).catch(() => {});
   }
 
-  private beginExercise({ exercise, target }: RequirementRecord): void {
+  /** Ends the previous exercise and prints a heading, unless the record belongs to the current one. */
+  private enterExercise({ exercise, target }: RequirementRecord): void {
+    if (this.heading === `${exercise} ${target}`) return;
     this.endExercise();
+    this.heading = `${exercise} ${target}`;
     const targetSuffix = target === "submission" ? "" : ` (${target})`;
     print(`\n${indented(`${bold(exercise)}  ${readExercise(root, exercise).title}${targetSuffix}`, 0)}\n`);
   }
 
   private endExercise(): void {
-    const { group } = this;
+    const { group, shownFailure } = this;
     this.group = [];
+    this.shownFailure = undefined;
     const [first] = group;
     if (!first) return;
     const target = targetIn(this.settings, first.exercise, first.target);
     const { all } = this.options;
-    const text = all
-      ? `${scoreText(group)}\n`
-      : gradeText(group, target, isOwnWork(target) ? findTypeErrors : undefined);
+    const reportText = () =>
+      shownFailure
+        ? closingText(shownFailure, group, target)
+        : gradeText(group, target, isOwnWork(target) ? findTypeErrors : undefined);
+    const text = all ? `${scoreText(group)}\n` : reportText();
     this.clearSummary();
     print(text);
     const isPassed = group.every(({ status }) => status === "passed");
     if (isHandout && isPassed && group.length > 1) print(`${dim(hiddenPointsText(group))}\n`);
     if (all) return;
-    const { trace } = sortFailures(group)[0] ?? {};
+    const { trace } = shownFailure ?? sortFailures(group)[0] ?? {};
     if (trace) this.shownRuns.push({ trace, target });
   }
 }

@@ -1,12 +1,12 @@
-/** Formats a grade for the terminal: the status of each requirement, then the plainest counterexample. */
+/** Formats a grade for the terminal: the plainest counterexample, then the status of each requirement. */
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
-import { findLessonStep, readCurrentStep, stateFolder } from "@workbook/grading/course";
+import { readCurrentStep, readExercise, stateFolder } from "@workbook/grading/course";
 import { adviseOn, describeHeading, describeTodo, failedToLoad, maxReportLines } from "@workbook/grading/feedback";
-import { comparePlainness } from "@workbook/grading/plainest";
+import { comparePlainness, findStage } from "@workbook/grading/plainest";
 import { isOwnWork, sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
 import { root } from "./installation.ts";
@@ -78,39 +78,68 @@ function adviceLines(record: RequirementRecord): string[] {
 }
 
 /**
- * An exercise's grade: a summary, and the one thing to fix next. That is the plainest counterexample or, if nothing fails, the first
- * `todo`. The verdict and the advice come after the run, where a terminal leaves them in view.
+ * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run, where a terminal leaves
+ * them in view.
  *
+ * @param records the exercise's records, at least up to the failure's step
  * @param findTypeErrors lists an exercise's type errors, which may be the cause
  */
-export function gradeText(
+export function failureText(
+  failure: RequirementRecord,
   records: readonly RequirementRecord[],
   target: Target,
   findTypeErrors: (exercise: string) => readonly string[] = () => [],
 ): string {
+  const { exercise, message, run } = failure;
+  const lines = [
+    ...openingLines(failure, records, target),
+    "",
+    ...(run ? [drawRun(run, 2, maxReportLines), ""] : []),
+    bold(red(`✗ ${message}`)),
+    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
+    ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
+    ...adviceLines(failure),
+  ];
+  return `\n${indented(lines.join("\n"), 2)}\n`;
+}
+
+/**
+ * The rest of a report, which needs the whole grade: how to replay the failure that was shown, and the score. If nothing fails, the first
+ * `todo` follows.
+ */
+export function closingText(
+  failure: RequirementRecord | undefined,
+  records: readonly RequirementRecord[],
+  target: Target,
+): string {
   const summary = `${summaryText(records)}\n${scoreText(records)}\n`;
-  const [first, ...failures] = sortFailures(records);
-  if (!first) {
+  if (!failure) {
     const todo = records.find(({ status }) => status === "not-started");
     const remark = todo ? describeTodo(root, todo, target) : describeUnproved(records);
     return remark ? `${summary}\n${indented(remark, 2)}\n` : summary;
   }
-  const { exercise, id, run, trace, outOf } = first;
-  const otherFailures = failedToLoad(first) ? [] : failures;
-  const sameCauseFailures = otherFailures.filter((other) => failureKey(other) === failureKey(first));
+  const { exercise, id, trace, outOf } = failure;
+  const otherFailures = failedToLoad(failure) ? [] : sortFailures(records).filter((other) => other !== failure);
+  const sameCauseFailures = otherFailures.filter((other) => failureKey(other) === failureKey(failure));
   const isSaved = isOwnWork(target) && outOf > 0;
   const replay = isSaved ? `npm run replay -- ${exercise.slice(0, 2)} ${id}` : replayCommand(trace, root, target);
-  const footLines = [
-    bold(red(`✗ ${first.message}`)),
-    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
-    ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
-    ...adviceLines(first),
+  const lines = [
     ...(trace ? [`replay:   ${replay}`, `page:     ${pathToFileURL(runPagePath(exercise)).href}`] : []),
     ...(sameCauseFailures.length > 0 ? [`For the same reason: ${joinIds(sameCauseFailures)}`] : []),
     ...(otherFailures.length > 0 ? [dim("To see every run, add --all.")] : []),
   ];
-  const runLines = run ? [drawRun(run, 2, maxReportLines), ""] : [];
-  return `${summary}\n${indented([...openingLines(first, records, target), "", ...runLines, ...footLines].join("\n"), 2)}\n`;
+  return `${lines.map((line) => `${indented(line, 2)}\n`).join("")}\n${summary}`;
+}
+
+/** An exercise's whole report at once. */
+export function gradeText(
+  records: readonly RequirementRecord[],
+  target: Target,
+  findTypeErrors?: (exercise: string) => readonly string[],
+): string {
+  const [failure] = sortFailures(records);
+  const opening = failure ? failureText(failure, records, target, findTypeErrors) : "";
+  return opening + closingText(failure, records, target);
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */
@@ -139,9 +168,8 @@ function headingText(record: RequirementRecord, namesStep?: boolean): string {
 /** The failed requirements in the order to fix them: the visible ones by lesson step, then the hidden ones, and the plainest first. */
 export function sortFailures(records: readonly RequirementRecord[]): RequirementRecord[] {
   const failures = records.filter(({ status }) => status === "failed" || status === "error");
-  const findStage = ({ exercise, id, visibility }: RequirementRecord) =>
-    visibility === "hidden" ? Number.MAX_SAFE_INTEGER : (findLessonStep(root, exercise, id)?.number ?? 0);
-  return failures.sort((one, other) => findStage(one) - findStage(other) || comparePlainness(one, other));
+  const stageOf = (record: RequirementRecord) => findStage(readExercise(root, record.exercise).steps ?? [], record);
+  return failures.sort((one, other) => stageOf(one) - stageOf(other) || comparePlainness(one, other));
 }
 
 function joinIds(records: readonly RequirementRecord[]): string {

@@ -7,7 +7,7 @@ import { findNext, readCourseStatus } from "@workbook/course/internal/course-sta
 import type { GradeSettings, RequirementRecord } from "@workbook/grading";
 import { homeOf, readHints } from "@workbook/grading/course";
 import { adviseOn } from "@workbook/grading/feedback";
-import { type GradeRun, runRequirements } from "@workbook/grading/run";
+import type { GradeRun } from "@workbook/grading/run";
 import { watch } from "chokidar";
 import { bold, dim, green } from "./colours.ts";
 import { runWorkbook } from "./dashboard/run-workbook.ts";
@@ -17,23 +17,26 @@ import { pollEvery } from "./polling.ts";
 import { indented, openUrl, print } from "./print.ts";
 import { closeAndExit, waitForSignal } from "./shutdown.ts";
 
-/** Receives the results of a watch. */
-export interface Watcher {
-  /** Called when a grade begins. */
-  onBegin?(): void;
-  /** Called when a requirement has ended; visible requirements come before hidden ones. */
-  onRecord(record: RequirementRecord): void;
-  /** Called when a grade has ended. */
-  onGrade(run: GradeRun): Promise<void>;
+/** A grade that has been printed and saved. */
+export interface FinishedGrade {
+  readonly run: GradeRun;
+  /** Writes the HTML pages that the output links to. */
+  readonly writePages: () => Promise<void>;
 }
+
+/** Runs one grade, and tells which failure it has printed. Returns `undefined` if the signal has cancelled it. */
+type Grade = (
+  signal: AbortSignal,
+  onFailure: (failure: RequirementRecord) => void,
+) => Promise<FinishedGrade | undefined>;
 
 /** Editors save a file in several steps, so changes are debounced. */
 const debounceMs = 50;
 
 /** Grades now and after each change, until the user quits. */
-export async function watchAndGrade(settings: GradeSettings, watcher: Watcher): Promise<void> {
+export async function watchAndGrade(settings: GradeSettings, grade: Grade): Promise<void> {
   const keys = new WatchKeys(Object.keys(settings.targets));
-  const grades = new GradeScheduler(settings, watcher, keys);
+  const grades = new GradeScheduler(grade, keys);
   const files = watch(listWatchedFolders(settings), {
     ...pollEvery(100),
     ignoreInitial: true,
@@ -42,9 +45,12 @@ export async function watchAndGrade(settings: GradeSettings, watcher: Watcher): 
   files.on("all", () => grades.schedule());
   keys.onGrade = () => grades.schedule();
   grades.schedule();
-  await Promise.race([waitForSignal(), keys.quit]);
+  const interrupted = waitForSignal();
+  const next = await Promise.race([interrupted, keys.quit]);
   keys.end();
-  await closeAndExit(files.close(), grades.stop());
+  const closing = [files.close(), grades.stop()];
+  if (next) await Promise.race([interrupted, runWorkbook(["grade", next, "--watch"])]);
+  await closeAndExit(...closing);
 }
 
 /** The folders whose files a grade depends on: a learner's own, and those of the course. */
@@ -60,45 +66,42 @@ function listWatchedFolders({ root, targets }: GradeSettings): string[] {
 
 /** Runs one grade at a time. A change cancels the running one, whose result would be stale. */
 class GradeScheduler {
-  private readonly settings: GradeSettings;
-  private readonly watcher: Watcher;
+  private readonly grade: Grade;
   private readonly keys: WatchKeys;
   private timer: NodeJS.Timeout | undefined;
+  /** Cancels the latest grade, whether it is running or still waiting for its turn. */
   private controller = new AbortController();
   private running: Promise<void> = Promise.resolve();
 
-  constructor(settings: GradeSettings, watcher: Watcher, keys: WatchKeys) {
-    this.settings = settings;
-    this.watcher = watcher;
+  constructor(grade: Grade, keys: WatchKeys) {
+    this.grade = grade;
     this.keys = keys;
   }
 
   schedule(): void {
-    clearTimeout(this.timer);
+    void this.stop();
+    this.controller = new AbortController();
+    const { signal } = this.controller;
     this.timer = setTimeout(() => {
-      this.running = this.stop().then(() => this.grade());
+      this.running = this.running.then(() => this.run(signal));
     }, debounceMs);
   }
 
-  async stop(): Promise<void> {
+  /** Cancels the latest grade, and resolves when its workers are idle. */
+  stop(): Promise<void> {
     clearTimeout(this.timer);
     this.controller.abort();
-    await this.running;
+    return this.running;
   }
 
-  private async grade(): Promise<void> {
-    this.controller = new AbortController();
-    const { signal } = this.controller;
-    this.keys.clear();
-    this.watcher.onBegin?.();
-    const onRecord = (record: RequirementRecord) => {
-      if (!signal.aborted) this.watcher.onRecord(record);
-    };
-    const run = await runRequirements({ ...this.settings, isRepeated: true }, onRecord, signal);
+  private async run(signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
-    const reporting = this.watcher.onGrade(run);
+    this.keys.clear();
+    const finishedGrade = await this.grade(signal, (failure) => this.keys.offerHint(failure));
+    if (!finishedGrade) return;
+    const { run, writePages } = finishedGrade;
     print(`${describeCached(run)}\n${this.keys.prepareAdvice(run)}\n`);
-    await reporting;
+    await writePages();
   }
 }
 
@@ -116,14 +119,15 @@ const keyHelp = "enter grade · v view the run · h hint · l lesson · d diff �
 class WatchKeys {
   /** Called when the user asks for a grade. */
   onGrade: () => void = () => {};
-  /** Resolves when the user leaves the watch. */
-  readonly quit: Promise<void>;
-  private leaveWatch: () => void = () => {};
+  /** Resolves when the user leaves the watch: with the number of an exercise, if that one is to be watched next. */
+  readonly quit: Promise<string | undefined>;
+  private leaveWatch: (next?: string) => void = () => {};
   private readonly isTerminal = Boolean(process.stdin.isTTY && process.stdout.isTTY);
   private readonly exercises: readonly string[];
   /** The hint that the first failure cites. Without one, `h` lists all hints. */
   private hint = "";
-  private hasFailingRun = false;
+  /** Unknown during a grade. */
+  private hasFailingRun: boolean | undefined;
   private isResetPending = false;
 
   /** @param exercises the ids of the watched exercises */
@@ -143,9 +147,16 @@ class WatchKeys {
     if (this.isTerminal) this.setListening(false);
   }
 
-  /** Clears the terminal for a new grade. The last grade stays above, for readers who scroll. */
+  /** Forgets the last grade, and clears the terminal. That grade stays above, for readers who scroll. */
   clear(): void {
+    this.hint = "";
+    this.hasFailingRun = undefined;
     if (this.isTerminal) print(`${"\n".repeat(process.stdout.rows ?? 0)}\x1b[H\x1b[J`);
+  }
+
+  /** Lets `h` show the hint for a failure that was printed before the end of its grade. */
+  offerHint(failure: RequirementRecord): void {
+    this.hint = adviseOn(root, failure).hint ?? "";
   }
 
   /** The lines below a grade: the time, and what to do next. */
@@ -189,7 +200,8 @@ class WatchKeys {
   }
 
   private async view(id: string): Promise<void> {
-    if (this.hasFailingRun) await openUrl(pathToFileURL(runPagePath(id)).href);
+    if (this.hasFailingRun === undefined) print("\nThe run's page will be ready when the grade ends.\n");
+    else if (this.hasFailingRun) await openUrl(pathToFileURL(runPagePath(id)).href);
     else print("\nThere's no failing run to show.\n");
   }
 
@@ -202,24 +214,19 @@ class WatchKeys {
     return findNext(readCourseStatus(root).tracks, this.exercises);
   }
 
-  private async openNext(): Promise<void> {
+  private openNext(): void {
     const next = this.findNextExercise();
     if (!next) return print("\nThere are no other unsolved exercises.\n");
-    await this.run("grade", next.number, "--watch");
-    this.leaveWatch();
+    print("\n");
+    this.leaveWatch(next.number);
   }
 
-  /** Runs a command, and prints the key help again, because long output scrolls it away. */
+  /** Runs a command, which has the terminal until it ends. Long output scrolls the key help away, so it's printed again. */
   private async runAndShowHelp(...argv: string[]): Promise<void> {
-    await this.run(...argv);
-    print(`\n${dim(keyHelp)}\n`);
-  }
-
-  /** Runs a command, which has the terminal until it ends. */
-  private async run(...argv: string[]): Promise<void> {
     this.setListening(false);
     print("\n");
     await runWorkbook(argv);
     this.setListening(true);
+    print(`\n${dim(keyHelp)}\n`);
   }
 }

@@ -47,7 +47,7 @@ it("both name a step that isn't started, and the grade still shows a later failu
 it("neither names a step for a hidden requirement", () => {
   const { grade, standing } = show(fail("two-crashes", "forced writes", { visibility: "hidden" }));
   expect(standing.step).toBeUndefined();
-  expect(grade).toContain("points, 1 states searched Rule 8 is broken (two-crashes)");
+  expect(grade).toMatch(/^ Rule 8 is broken \(two-crashes\)/);
 });
 
 it("heading, rules and hint follow the violated property", () => {

@@ -67,12 +67,14 @@ describe("grade", async () => {
     expect(data.trace.violation).toHaveProperty("sentence", expect.stringContaining("shop did the same thing twice"));
   });
 
-  it("one bug gives one report that ends with its verdict and advice, and --all shows every run", {
+  it("one bug gives one report that ends with its verdict, advice and score, and --all shows every run", {
     tags: ["thorough"],
   }, async () => {
     const words = ["grade", "01", "--mutant", "counts-votes-not-voters"];
     const { out } = await inThisProcess(...words);
-    expect(out.trimEnd().split("\n\n").at(-1)).toMatch(/^ {2}✗ coordinator committed .*\n[\s\S]*replay:/);
+    const [advice, score] = out.trimEnd().split("\n\n").slice(-2);
+    expect(advice).toMatch(/^ {2}✗ coordinator committed .*\n[\s\S]*replay:/);
+    expect(score).toMatch(/^ {2}✓ .*\n {2}✗ .*\n {2}\d+ of 100 points.*$/);
     expect(out.match(/coordinator committed without a Yes from p2/g)).toHaveLength(1);
     // Of six requirements that fail, this one needs neither a strange network nor a node that breaks the protocol.
     expect(out).toMatch(/Step 2 of 5: Count voters, not votes.* \(repeated-vote\)/);

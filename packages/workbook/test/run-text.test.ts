@@ -67,7 +67,7 @@ describe("the grade of an exercise in which everything fails", () => {
     process.stdout.columns = width;
     for (let steps = 1; steps < 60; steps++) {
       const text = gradeText(failed(runOf(steps, "no end")), { kind: "submission" }, mistakes);
-      const [, , run = ""] = text.split("\n\n");
+      const [, run = ""] = text.split("\n\n");
       expect(run.split("\n").length, `${steps} steps`).toBeLessThanOrEqual(45);
       expect(run.includes("Not shown"), `${steps} steps`).toBe(steps > 45);
       expect(text).toContain(`✗${steps} `);

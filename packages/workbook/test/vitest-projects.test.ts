@@ -82,6 +82,18 @@ describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
     expect([code, state(warmUp).solved]).toEqual([0, true]);
   });
 
+  it("a run that is cancelled between two requirements saves nothing", () => {
+    const reporter = `export default class {
+  onInit(vitest) { this.vitest = vitest; }
+  onTestCaseResult() { void this.vitest.cancelCurrentRun("keyboard-input"); }
+}`;
+    writeFileSync(join(home, "cancel.mjs"), reporter);
+    const { out } = vitest(home, "exercises/04", "-t", "completes:", "--reporter=./cancel.mjs");
+    expect(out).toMatch(/Test Files/);
+    expect(out).not.toContain(" points for the requirements that ran");
+    expect(state("04-saga")).toBeUndefined();
+  });
+
   it("a learner's own tests run as theirs, on their real code", () => {
     solve(warmUp);
     const mine = `import { describe, expect, it } from "vitest";

@@ -29,22 +29,29 @@ export class Scoreboard implements Reporter {
   private readonly vitest: Vitest;
   /** The version of the code that each test file was last run on. */
   private readonly versions = new Map<string, string>();
+  private isCancelled = false;
+  /** With `--bail`, Vitest cancels a run itself, and the results up to the failure are what the learner asked for. */
+  private readonly onCancel = (reason: string) => {
+    if (reason !== "test-failure") this.isCancelled = true;
+  };
 
   constructor(vitest: Vitest) {
     this.vitest = vitest;
   }
 
   onTestModuleQueued(module: TestModule): void {
+    // Vitest drops these listeners after it has announced a run.
+    this.vitest.onCancel(this.onCancel);
     const exercise = findExercise(module);
     if (exercise !== undefined) this.versions.set(module.moduleId, readVersion(root, exercise));
   }
 
-  /** Saves each exercise as soon as it ends, so that cancelling a long run loses nothing. */
+  /** Saves each exercise as soon as it ends, so that cancelling a long run loses only the exercises that were running. */
   onTestModuleEnd(module: TestModule): void {
+    if (this.isCancelled) return;
     const version = this.versions.get(module.moduleId) ?? "";
     for (const score of tallyScores([module])) {
-      const isCancelled = score.records.some(({ coverage }) => coverage.startsWith("stopped"));
-      if (isCancelled || !isOwnWork(score.target)) continue;
+      if (!isOwnWork(score.target)) continue;
       // An author may have split the requirements among several files.
       const modules = this.vitest.state.getTestModules().filter((one) => findExercise(one) === score.exercise);
       const [combinedScore] = tallyScores(modules);
@@ -59,6 +66,7 @@ export class Scoreboard implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], _errors: readonly SerializedError[], reason: TestRunEndReason): void {
+    this.isCancelled = false;
     const scores = tallyScores(modules);
     if (reason === "interrupted" || scores.length === 0) return;
     const lines = scores.flatMap((score) => [describeScore(score), ...(scores.length === 1 ? advise(score) : [])]);
@@ -72,7 +80,7 @@ function findExercise({ moduleId }: TestModule): string | undefined {
   return /\/exercises\/([^/]+)\/test\/[^/]+$/.exec(moduleId)?.[1];
 }
 
-/** The score of each exercise that has results in these test files. */
+/** The score of each exercise that has results in these test files. An exercise that was stopped in a search has none. */
 export function tallyScores(modules: readonly TestModule[]): Score[] {
   const exercises = new Set(modules.flatMap((module) => findExercise(module) ?? []));
   return [...exercises].sort().flatMap((exercise) => {
@@ -83,7 +91,7 @@ export function tallyScores(modules: readonly TestModule[]): Score[] {
       [...children.allTests()].map((test) => test.meta().requirement),
     );
     const records = inReportOrder(results.flatMap((record) => (record && record.outOf > 0 ? record : [])));
-    if (!records[0]) return [];
+    if (!records[0] || records.some(({ coverage }) => coverage.startsWith("stopped"))) return [];
     const suites = exerciseModules.flatMap((module) => [module, ...module.children.allSuites()]);
     const isComplete =
       exerciseModules.some(({ moduleId }) => basename(moduleId) === "visible.test.ts") &&

@@ -10,6 +10,12 @@ import {
 /** Receives the record of each requirement as it ends. */
 export type OnRecord = (record: RequirementRecord) => void;
 
+/**
+ * Receives the one failure of an exercise that a report shows, as soon as it's known, with the exercise's records so far. That's after the
+ * records of earlier exercises, and before the last of its own.
+ */
+export type OnFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => void;
+
 /** The result of a grade. */
 export interface GradeRun {
   readonly records: readonly RequirementRecord[];

@@ -12,24 +12,30 @@ import {
 } from "@workbook/grading-core";
 import type { RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
+import { readExercise } from "../exercise.ts";
+import { findStage } from "../plainest.ts";
 import { type BuiltTest, buildPackages, buildTests, cacheFolder } from "./builds.ts";
-import { type GradeRun, inReportOrder, type OnRecord } from "./grade-run.ts";
+import { FailureFinder } from "./failure-finder.ts";
+import { type GradeRun, inReportOrder, type OnFailure, type OnRecord } from "./grade-run.ts";
 import { RecordCache } from "./record-cache.ts";
 import { requirementFiles } from "./requirement-files.ts";
 import { bundleTargets, type TargetBundle } from "./target-bundles.ts";
-import type { LoadedTest } from "./worker-main.ts";
+import type { LoadedRequirement, LoadedTest } from "./worker-main.ts";
 import { prewarmWorkers, releaseWorker, takeWorker, WorkerExitedError, type WorkerProcess } from "./worker-pool.ts";
 
-/**
- * Grades the requirements in these files.
- *
- * @param files test files, in the order in which to run them. A watch starts with the requirements that failed last.
- * @param onRecord receives the records in that order, whatever the number of workers
- */
+/** Receives the results of a grade while it runs. */
+interface Listener {
+  /** Receives the records in the order of the files, whatever the number of workers. A watch starts with the failure that it showed last. */
+  readonly onRecord: OnRecord;
+  /** With this, the requirements run in the order of the lesson's steps. */
+  readonly onFailure?: OnFailure | undefined;
+}
+
+/** Grades the requirements in these files. */
 export async function judgeInProcesses(
   settings: GradeSettings,
   files: readonly string[],
-  onRecord: OnRecord,
+  listener: Listener,
   signal: AbortSignal,
 ): Promise<GradeRun> {
   const { root, isRepeated = false } = settings;
@@ -43,10 +49,10 @@ export async function judgeInProcesses(
   if (isRepeated) await prepare();
   const cache = isRepeated ? new RecordCache(settings, await tests, await bundles) : undefined;
   const grade = { settings, packages, tests, bundles, cache, signal, errors: [], loadErrors: [] };
-  const { records, cachedIds } = await runQueue(grade, workerCount, onRecord);
-  saveTimes(root, records);
-  if (isRepeated) {
-    rememberFailures(records);
+  const { records, cachedIds } = await runQueue(grade, workerCount, listener);
+  if (!signal.aborted) saveTimes(root, records);
+  if (isRepeated && !signal.aborted) {
+    rememberFailures(settings, records);
     await prepare();
   }
   const loadErrors = (await building).flatMap(({ loadError }) => loadError ?? []);
@@ -69,36 +75,23 @@ export interface GradeState {
   readonly errors: string[];
   /** Errors from loading the test files. They are the same in every worker. */
   loadErrors: readonly string[];
+  /** The requirement of each test case, once a worker has loaded them. */
+  requirements?: readonly LoadedRequirement[];
 }
 
 /** The result of a test case whose worker died. */
 const workerLost = "lost";
 type Result = RequirementRecord | typeof workerLost;
 
-/** Distributes the test cases among workers. Reports the records in the queue's order, and returns them in file order. */
+/** Distributes the test cases among workers, and returns the records in file order. */
 async function runQueue(
   grade: GradeState,
   processes: number,
-  onRecord: OnRecord,
+  listener: Listener,
 ): Promise<{ records: RequirementRecord[]; cachedIds: string[] }> {
   const results: Result[] = [];
   const cachedIds: string[] = [];
-  let reportedCount = 0;
-  const queue = new TestCaseQueue<Result>({
-    times: readTimes(grade.settings.root),
-    urgent: grade.settings.isRepeated ? lastFailures : new Set(),
-    recall(index, name) {
-      const record = grade.cache?.lookup(index, name);
-      if (record) cachedIds.push(record.id);
-      return record;
-    },
-    onJudged(result, index) {
-      results[index] = result;
-      const resultAt = (position: number) => results[queue.order[position]!];
-      for (let next = resultAt(reportedCount); next !== undefined; next = resultAt(++reportedCount))
-        if (next !== workerLost) onRecord(next);
-    },
-  });
+  const queue = createQueue(grade, listener, results, cachedIds);
   const runWorker = async (isFirst: boolean) => {
     if (grade.signal.aborted) return;
     const worker = new RestartingWorker(grade, isFirst);
@@ -113,6 +106,41 @@ async function runQueue(
   };
   await Promise.all(Array.from({ length: processes }, (_, index) => runWorker(index === 0)));
   return { records: results.filter((result) => result !== undefined && result !== workerLost), cachedIds };
+}
+
+/** A queue that fills `results` and `cachedIds`, and reports the records in its order. */
+function createQueue(
+  grade: GradeState,
+  { onRecord, onFailure }: Listener,
+  results: Result[],
+  cachedIds: string[],
+): TestCaseQueue<Result> {
+  const { root, isRepeated } = grade.settings;
+  let reportedCount = 0;
+  let finder: FailureFinder | undefined;
+  const openFinder = () => onFailure && (finder ??= new FailureFinder(root, grade.requirements!, onFailure));
+  const queue = new TestCaseQueue<Result>({
+    times: readTimes(root),
+    urgent: new Set(isRepeated ? lastFailures : []),
+    rank: onFailure && ((index) => openFinder()!.rank(index)),
+    recall(index, name) {
+      const record = grade.cache?.lookup(index, name);
+      if (record) cachedIds.push(record.id);
+      return record;
+    },
+    onJudged(result, index) {
+      results[index] = result;
+      openFinder()?.receive(index, result === workerLost ? undefined : result);
+      for (const position of queue.order.slice(reportedCount)) {
+        if (!grade.signal.aborted) openFinder()?.announce(position);
+        const next = results[position];
+        if (next === undefined) return;
+        reportedCount++;
+        if (next !== workerLost) onRecord(next);
+      }
+    },
+  });
+  return queue;
 }
 
 /** A worker for the duration of one grade. If it dies during a test case, a new process takes the next one. */
@@ -136,19 +164,21 @@ export class RestartingWorker implements GradingWorker<Result> {
     this.child = startConfined?.() ?? takeWorker(packages, cache && (await tests));
     // There is only one progress line, so only the first worker writes to it.
     const workerSettings = this.isFirst ? settings : { ...settings, columns: undefined };
-    const { testCases, loadErrors } = await this.child.load(workerSettings, await tests);
+    const { testCases, requirements, loadErrors } = await this.child.load(workerSettings, await tests);
     this.grade.loadErrors = loadErrors;
+    this.grade.requirements = requirements;
     this.names = testCases;
     this.child.provide(await bundles);
     return testCases;
   }
 
   async judge(index: number): Promise<Result> {
-    const { cache, errors } = this.grade;
+    const { cache, errors, signal } = this.grade;
     try {
       if (!this.child) await this.load();
       const result = await this.child!.judge(index);
-      cache?.store(index, this.names[index]!, result);
+      // A test case that was stopped before it began returns a record that looks whole.
+      if (!signal.aborted) cache?.store(index, this.names[index]!, result);
       return result.record;
     } catch (error) {
       if (!(error instanceof WorkerExitedError)) throw error;
@@ -213,14 +243,19 @@ export async function openRunJudge(
   return child;
 }
 
-/** The test cases that failed or didn't finish in the watch's last grade. */
-const lastFailures = new Set<string>();
+/** The test cases that failed or didn't finish in the watch's last grade, in the first step that had any. */
+let lastFailures: readonly string[] = [];
 
-function rememberFailures(records: readonly RequirementRecord[]): void {
-  for (const { exercise, id, status, fault } of records) {
-    if (status === "failed" || fault === "unfinished") lastFailures.add(`${exercise} ${id}`);
-    else lastFailures.delete(`${exercise} ${id}`);
-  }
+function rememberFailures({ root, targets }: GradeSettings, records: readonly RequirementRecord[]): void {
+  const [exercise, ...others] = Object.keys(targets);
+  // The records of several exercises must stay grouped.
+  if (exercise === undefined || others.length > 0) return;
+  const { steps = [] } = readExercise(root, exercise);
+  const failures = records.filter(({ status, fault }) => status === "failed" || fault === "unfinished");
+  const firstStage = Math.min(...failures.map((record) => findStage(steps, record)));
+  lastFailures = failures
+    .filter((record) => findStage(steps, record) === firstStage)
+    .map(({ id }) => `${exercise} ${id}`);
 }
 
 /** A single requirement of a single target needs only one worker. */

@@ -1,21 +1,23 @@
 /** Runs requirements, and returns their records. */
 import type { GradeSettings } from "@workbook/grading-core";
-import { type GradeRun, inReportOrder, type OnRecord } from "./grade-run.ts";
+import { type GradeRun, inReportOrder, type OnFailure, type OnRecord } from "./grade-run.ts";
 import { judgeInProcesses } from "./judge-in-processes.ts";
-import { isCourseFile, needsVitest, requirementFiles } from "./requirement-files.ts";
+import { isCourseFile, isPlainTest, needsVitest, requirementFiles } from "./requirement-files.ts";
 
 /**
  * Grades the targets that the settings name.
  *
  * @param onRecord receives each requirement's record as it finishes
  * @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements are skipped
+ * @param onFailure receives the failure to show before the grade ends, unless a requirement has to run in Vitest
  */
 export async function runRequirements(
   settings: GradeSettings,
   onRecord?: OnRecord,
   signal?: AbortSignal,
+  onFailure?: OnFailure,
 ): Promise<GradeRun> {
-  return runFiles(settings, requirementFiles(settings), onRecord, signal);
+  return runFiles(settings, requirementFiles(settings), onRecord, signal, onFailure);
 }
 
 /** Grades like {@link runRequirements}, but without the tests that a learner has added. */
@@ -30,10 +32,13 @@ export async function runFiles(
   files: readonly string[],
   onRecord: OnRecord = () => {},
   signal: AbortSignal = new AbortController().signal,
+  onFailure?: OnFailure,
 ): Promise<GradeRun> {
   const vitestFiles = files.filter(needsVitest);
   const otherFiles = files.filter((file) => !vitestFiles.includes(file));
-  const run = await judgeInProcesses(settings, otherFiles, onRecord, signal);
+  // A requirement that runs afterwards could still change which failure is shown.
+  const listener = { onRecord, onFailure: vitestFiles.every(isPlainTest) ? onFailure : undefined };
+  const run = await judgeInProcesses(settings, otherFiles, listener, signal);
   if (vitestFiles.length === 0 || signal.aborted) return run;
   const { judgeInVitest } = await import("../vitest/judge-in-vitest.ts");
   const { records, errors, ownTests } = await judgeInVitest(settings, vitestFiles, onRecord, signal);

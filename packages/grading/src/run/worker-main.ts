@@ -29,6 +29,9 @@ export interface LoadedTest {
   readonly module: string;
 }
 
+/** The requirement of a loaded test case. */
+export type LoadedRequirement = Pick<RequirementRecord, "exercise" | "id" | "visibility">;
+
 /** A message to this process. */
 export type WorkerRequest =
   | { readonly kind: "load"; readonly settings: GradeSettings; readonly tests: readonly LoadedTest[] }
@@ -46,7 +49,12 @@ export interface TestCaseResult {
 
 /** A message from this process. */
 export type WorkerResponse =
-  | { readonly kind: "loaded"; readonly testCases: readonly string[]; readonly loadErrors: readonly string[] }
+  | {
+      readonly kind: "loaded";
+      readonly testCases: readonly string[];
+      readonly requirements: readonly LoadedRequirement[];
+      readonly loadErrors: readonly string[];
+    }
   | ({ readonly kind: "judged" } & TestCaseResult)
   | { readonly kind: "run judged"; readonly judged: JudgedRun };
 
@@ -98,8 +106,11 @@ async function load(settings: GradeSettings, tests: readonly LoadedTest[]): Prom
         loadedCases.push({ claim: testCase, body: definition.body });
   }
   testCases = loadedCases;
-  const names = testCases.map(({ claim: { exercise, options } }) => `${exercise} ${options.id}`);
-  return { kind: "loaded", testCases: names, loadErrors };
+  const requirements = testCases.map(({ claim: { exercise, options, visibility } }) => {
+    return { exercise, id: options.id, visibility };
+  });
+  const names = requirements.map(({ exercise, id }) => `${exercise} ${id}`);
+  return { kind: "loaded", testCases: names, requirements, loadErrors };
 }
 
 async function importTestFile(module: string): Promise<TestFile> {

@@ -8,7 +8,7 @@ import { describeNext } from "@workbook/course/internal/next-exercise";
 import { recordGrade } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { syncStarters } from "@workbook/course/internal/update/starters";
-import { type GradeSettings, reportSchema } from "@workbook/grading";
+import { type GradeSettings, type RequirementRecord, reportSchema } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -18,6 +18,7 @@ import { GradePrinter } from "../grade-printer.ts";
 import { root } from "../installation.ts";
 import { indented, print } from "../print.ts";
 import { addTargetOptions, createGradeSettings, type GradeOptions, parseTargetOptions } from "../targets.ts";
+import type { FinishedGrade } from "../watch.ts";
 
 interface Options extends GradeOptions {
   readonly json?: string;
@@ -59,35 +60,17 @@ async function grade(names: string[], options: Options): Promise<void> {
   const settings = createGradeSettings(names, options.tests ? otherOptions : options);
   if (options.json !== undefined) requireWritable(options.json);
   if (options.tests) return gradeOwnTests(settings, options);
-  // Imported lazily, because it is slow to load.
-  const { reportOf, runRequirements } = await import("@workbook/grading/run");
-  const isLearnerWork = isOwnWork(parseTargetOptions(options));
-  let versions: Versions | undefined;
-  const begin = () => (versions = isLearnerWork ? readVersions(root, Object.keys(settings.targets)) : undefined);
-  const persist = (run: GradeRun) => {
-    if (versions) saveProgress(options, run, versions);
-    saveReport(options, () => reportSchema.parse(reportOf(run)));
-  };
-  const printer = new GradePrinter(settings, options);
   if (options.ui) return (await import("../vitest/ui-server.ts")).gradeInBrowser(settings);
-  if (options.watch)
-    return (await import("../watch.ts")).watchAndGrade(settings, {
-      onBegin: begin,
-      onRecord: (record) => printer.record(record),
-      onGrade: (run) => {
-        printer.end(run);
-        if (run.records.length === 0) print(`${explainNothingGraded(options, run, Object.keys(settings.targets))}\n`);
-        persist(run);
-        return printer.writePages();
-      },
-    });
-  const stop = abortOnInterrupt();
-  begin();
-  const run = await runRequirements(settings, (record) => printer.record(record), stop);
-  printer.end(run);
-  if (stop.aborted) return reportInterrupted(options);
-  persist(run);
-  await printer.writePages();
+  if (options.watch) {
+    const { watchAndGrade } = await import("../watch.ts");
+    const repeatedSettings = { ...settings, isRepeated: true };
+    return watchAndGrade(settings, (signal, onFailure) => gradeOnce(repeatedSettings, options, signal, onFailure));
+  }
+  const finishedGrade = await gradeOnce(settings, options, abortOnInterrupt());
+  if (!finishedGrade) return reportInterrupted(options);
+  const { run, writePages } = finishedGrade;
+  await writePages();
+  const isLearnerWork = isOwnWork(parseTargetOptions(options));
   const isMissingPoints = run.records.some(({ points, outOf }) => points < outOf);
   const last = run.records.at(-1);
   if (last && !isMissingPoints && isLearnerWork && isCompleteGrade(options, run))
@@ -96,6 +79,31 @@ async function grade(names: string[], options: Options): Promise<void> {
   const hasErrors = run.errors.length > 0 || run.records.some(({ status }) => status === "error");
   if (hasErrors || (options.strict && (isMissingPoints || run.ownTests?.some(({ failure }) => failure))))
     process.exitCode = 1;
+}
+
+/** Runs, prints and saves one grade. Once the signal fires, it prints nothing more, saves nothing, and returns `undefined`. */
+async function gradeOnce(
+  settings: GradeSettings,
+  options: Options,
+  signal: AbortSignal,
+  onFailure?: (failure: RequirementRecord) => void,
+): Promise<FinishedGrade | undefined> {
+  // Imported lazily, because it is slow to load.
+  const { reportOf, runRequirements } = await import("@workbook/grading/run");
+  const exercises = Object.keys(settings.targets);
+  const versions = isOwnWork(parseTargetOptions(options)) ? readVersions(root, exercises) : undefined;
+  const printer = new GradePrinter(settings, options);
+  const onRecord = (record: RequirementRecord) => signal.aborted || printer.record(record);
+  const run = await runRequirements(settings, onRecord, signal, (failure, records) => {
+    printer.failure(failure, records);
+    onFailure?.(failure);
+  });
+  if (signal.aborted) return undefined;
+  printer.end(run);
+  if (options.watch && run.records.length === 0) print(`${explainNothingGraded(options, run, exercises)}\n`);
+  if (versions) saveProgress(options, run, versions);
+  saveReport(options, () => reportSchema.parse(reportOf(run)));
+  return { run, writePages: () => printer.writePages() };
 }
 
 /** `--tests`: grades the learner's tests instead of their implementation. */
@@ -134,10 +142,10 @@ function abortOnInterrupt(): AbortSignal {
   return controller.signal;
 }
 
-/** Reports a stopped grade. It is incomplete, so no report file is written. */
+/** Reports a stopped grade. It is incomplete, so it has no score, and nothing is saved. */
 function reportInterrupted({ json }: Options): void {
-  process.stdout.write(
-    `\nstopped: the rest was not graded${json === undefined ? "" : `, and ${json} was not written`}\n`,
+  print(
+    `\nstopped: the rest was not graded, and ${json === undefined ? "nothing was saved" : `${json} was not written`}\n`,
   );
   process.exitCode = 128 + constants.signals.SIGINT;
 }

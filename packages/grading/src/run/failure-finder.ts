@@ -1,0 +1,54 @@
+/** Finds the failure to show while a grade is still running, and orders the requirements so that it's known early. */
+import type { RequirementRecord } from "@workbook/grading-core";
+import { type Exercise, readExercise } from "../exercise.ts";
+import { findFailureToShow, findStage, rankPlainness } from "../plainest.ts";
+import type { OnFailure } from "./grade-run.ts";
+import type { LoadedRequirement } from "./worker-main.ts";
+
+/** More stages than any exercise has. */
+const stagesPerExercise = 1_000;
+
+/** Follows a grade that has one target per exercise. A requirement is identified by the index of its test case. */
+export class FailureFinder {
+  private readonly requirements: readonly LoadedRequirement[];
+  private readonly steps = new Map<string, NonNullable<Exercise["steps"]>>();
+  private readonly onFailure: OnFailure;
+  /** The requirements that have ended. One whose worker died has no record. */
+  private readonly ended = new Map<number, RequirementRecord | undefined>();
+  private readonly announcedExercises = new Set<string>();
+
+  constructor(root: string, requirements: readonly LoadedRequirement[], onFailure: OnFailure) {
+    this.requirements = requirements;
+    this.onFailure = onFailure;
+    for (const { exercise } of requirements)
+      if (!this.steps.has(exercise)) this.steps.set(exercise, readExercise(root, exercise).steps ?? []);
+  }
+
+  /** A requirement's rank in the queue: by exercise, and then by step. Only the end of the grade waits for the last hidden ones. */
+  rank(index: number): number {
+    const requirement = this.requirements[index]!;
+    const position = [...this.steps.keys()].indexOf(requirement.exercise);
+    if (requirement.visibility === "hidden" && position === this.steps.size - 1) return Infinity;
+    return position * stagesPerExercise + findStage(this.steps.get(requirement.exercise)!, requirement);
+  }
+
+  receive(index: number, record: RequirementRecord | undefined): void {
+    this.ended.set(index, record);
+  }
+
+  /** Announces the failure to show in this requirement's exercise, if it's known and hasn't been announced. */
+  announce(index: number): void {
+    const { exercise } = this.requirements[index]!;
+    if (this.announcedExercises.has(exercise)) return;
+    const standings = this.requirements.flatMap((requirement, position) => {
+      const record = this.ended.get(position);
+      if (requirement.exercise !== exercise || (this.ended.has(position) && !record)) return [];
+      return [{ ...requirement, record, status: record?.status, plainness: record && rankPlainness(record) }];
+    });
+    const failure = findFailureToShow(this.steps.get(exercise)!, standings)?.record;
+    if (!failure) return;
+    this.announcedExercises.add(exercise);
+    const records = standings.flatMap(({ record }) => record ?? []);
+    this.onFailure(failure, records);
+  }
+}

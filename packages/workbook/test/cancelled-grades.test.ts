@@ -1,0 +1,165 @@
+/**
+ * A grade prints its failing run early, and leaves nothing behind if it's cancelled. Moments are counted in the grade's own events.
+ *
+ * @module-tag thorough
+ */
+import { createHash } from "node:crypto";
+import { EventEmitter } from "node:events";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { readMutants, reportSchema } from "@workbook/grading";
+import { afterAll, beforeEach, expect, it, vi } from "vitest";
+import { root } from "../src/installation.ts";
+import { inThisProcess, stateDir } from "./command.ts";
+
+const warmUp = "00-warm-up";
+const scratch = mkdtempSync(join(tmpdir(), "cancelled-"));
+const dir = join(scratch, "src");
+const json = join(scratch, "report.json");
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+/** Stands in for the file watcher, so that a save is noticed at an exact moment. */
+const files = Object.assign(new EventEmitter(), { close: async () => {} });
+/** Called when a grade starts, and after each requirement with its id. */
+let onEvent: (event: string) => void;
+/** Called after each grade that ran to its end. */
+let onFinished: () => void;
+
+vi.mock("chokidar", () => ({ watch: () => files }));
+vi.mock("../src/shutdown.ts", async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  closeAndExit: (...closing: Promise<void>[]) => Promise.all(closing),
+}));
+vi.mock("@workbook/grading/run", async (importOriginal) => {
+  const original = await importOriginal<typeof import("@workbook/grading/run")>();
+  const runRequirements: typeof original.runRequirements = async (settings, onRecord, signal, ...rest) => {
+    const countRecord: typeof onRecord = (record) => {
+      onRecord?.(record);
+      if (!signal?.aborted) onEvent(record.id);
+    };
+    const running = original.runRequirements(settings, countRecord, signal, ...rest);
+    onEvent("start");
+    const run = await running;
+    if (!signal?.aborted) setImmediate(onFinished);
+    return run;
+  };
+  return { ...original, runRequirements };
+});
+
+beforeEach(() => {
+  onEvent = () => {};
+  onFinished = () => {};
+  rmSync(json, { force: true });
+});
+
+/** Writes the reference or a mutant. A new `edit` keeps the watch from reusing cached records. */
+function write(version: string, edit = 0): void {
+  cpSync(join(root, "solutions", warmUp, "src"), dir, { recursive: true });
+  const { texts = {} } = readMutants(root, warmUp).find(({ name }) => name === version) ?? {};
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(dir, path), text);
+  writeFileSync(join(dir, "shop.ts"), `\nglobalThis.Math.abs(${edit});\n`, { flag: "a" });
+}
+
+function readOutput(): string {
+  const { calls } = vi.mocked(process.stdout.write).mock;
+  return stripVTControlCharacters(calls.map(([text]) => text).join(""));
+}
+
+function readReport(): string {
+  if (!existsSync(json)) return "none";
+  const [exercise] = reportSchema.parse(JSON.parse(readFileSync(json, "utf8"))).exercises;
+  return exercise!.requirements.map(({ id, status, message }) => `${id} ${status} ${message}`).join("\n");
+}
+
+/** Presses Ctrl-C for the command, without reaching Vitest's own handlers. */
+function interrupt(): void {
+  process.listeners("SIGINT").at(-1)!("SIGINT");
+}
+
+const grade = (...more: string[]) => inThisProcess("grade", "00", "--submission", dir, "--json", json, ...more);
+/** A grade's words in sorted order, because a watch lists the requirement that failed last before the others. */
+const toWords = (text: string) =>
+  text
+    .split(/[\s,]+/)
+    .sort()
+    .join(" ")
+    .trim();
+
+it("saves at random moments never mix two grades", async () => {
+  const versions = ["reference", "forgets-what-it-shipped", "answers-only-once"];
+  const fresh = new Map<string, { words: string; report: string }>();
+  for (const version of versions) {
+    write(version);
+    fresh.set(version, { words: toWords((await grade()).out), report: readReport() });
+  }
+  const randomBytes = [...createHash("sha512").update("seed 1").digest()];
+  const pick = <T>(choices: readonly T[]) => choices[randomBytes.pop()! % choices.length]!;
+  const saves = Array.from({ length: 14 }, (_, index) => ({
+    version: pick(versions),
+    edit: pick([0, 0, index]),
+    // A grade has five events, so some saves come after its end.
+    after: pick([1, 2, 3, 4, 5, 6, 6]),
+  }));
+  let version = versions.at(-1)!;
+  let eventCount = 0;
+  const expected: { words: string; report: string }[] = [];
+  const actual: typeof expected = [];
+  const save = () => {
+    const next = saves.shift();
+    if (!next) return interrupt();
+    version = next.version;
+    write(version, next.edit);
+    files.emit("all");
+  };
+  let lastReport = readReport();
+  const leftovers: string[] = [];
+  onEvent = (event) => {
+    eventCount = event === "start" ? 1 : eventCount + 1;
+    if (readReport() !== lastReport) leftovers.push(readReport());
+    if (eventCount === saves[0]?.after) save();
+  };
+  onFinished = () => {
+    const output = readOutput();
+    const text = output.slice(output.lastIndexOf(`\n${warmUp}  `)).replace(/cached: .*|Watching\..*/g, "");
+    lastReport = readReport();
+    actual.push({ words: toWords(text), report: lastReport });
+    expected.push(fresh.get(version)!);
+    save();
+  };
+  const { out } = await grade("--watch");
+  expect(actual).toEqual(expected);
+  expect(leftovers).toEqual([]);
+  expect(out.match(/ of \d+ points/g)).toEqual(expected.map(() => " of 100 points"));
+  expect(expected.length).toBeGreaterThan(2);
+  expect(expected.length).toBeLessThan(10);
+});
+
+it.each(["start", "shipped", "once", "heard", "hasty"])(
+  "Ctrl-C after %s leaves no score and no file",
+  async (moment) => {
+    write("forgets-what-it-shipped");
+    for (const name of readdirSync(stateDir)) rmSync(join(stateDir, name), { recursive: true });
+    onEvent = (event) => event === moment && interrupt();
+    const { out, code } = await grade();
+    expect(out).toContain("stopped: ");
+    expect(out).not.toMatch(/ points|replay:|page:/);
+    expect([code, readReport(), readdirSync(stateDir)]).toEqual([130, "none", []]);
+  },
+);
+
+it("the failing run of step 1 is printed before a later step's result, and only once", async () => {
+  write("forgets-what-it-shipped");
+  let earlyOutput = "";
+  onEvent = (event) => {
+    if (event === "heard") earlyOutput = readOutput();
+  };
+  const { out } = await grade();
+  expect(earlyOutput).toMatch(/Step 1 of 3.*\(once\)[\s\S]*order 1[\s\S]*✗ shop did the same[\s\S]*rule:[\s\S]*hint:/);
+  expect(out.match(/Step \d of 3/g)).toHaveLength(1);
+  // A terminal has at least 24 rows.
+  expect(out.split("\n").slice(-20).join("\n")).toMatch(
+    /✗ shop did the same[\s\S]*rule:[\s\S]*hint:[\s\S]* of 100 points/,
+  );
+});
