@@ -18,7 +18,7 @@ function prepareResults() {
     for (const { key, task, dir } of all.filter(({ key }) => !this.results.has(key))) {
       const points = /earns (\d+)/.exec([...contentsOf(dir).values()].join())?.[1];
       const broken = record({ points: 0, status: "failed", message: "no such import", states: 0, transitions: 0 });
-      const records = points ? [record({ points: Number(points) })] : [broken, broken];
+      const records = points ? [record({ points: Number(points), outOf: 100 })] : [broken, broken];
       const head = { schema: "workbook.result/1", level: "A", attempts: 1, elapsedMs: 1, sentence: "" } as const;
       this.results.put({ ...head, key, task, verdict: "graded", records });
     }
