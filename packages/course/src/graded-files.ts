@@ -1,7 +1,7 @@
 /** Identifies a version of a learner's code, so that a stored verdict says which files it is about. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sourcesIn, workFolder } from "@workbook/grading/course";
+import { isTestFile, sourcesIn, workFolder } from "@workbook/grading/course";
 import { contentHash } from "@workbook/launcher";
 
 /** The versions of the code of some exercises, by id. */
@@ -10,24 +10,14 @@ export type Versions = ReadonlyMap<string, string>;
 /** A hash of the code that a grade of the exercise runs: the learner's `src/` without its tests, and the given files. */
 export function readVersion(root: string, exercise: string): string {
   const folders = [workFolder(root, exercise), join(root, "exercises", exercise, "given")];
-  return hashSources(folders, (path) => !isTestFile(path));
-}
-
-/** Call this before a grade begins, because the learner may save while it runs. */
-export function readVersions(root: string, exercises: readonly string[]): Versions {
-  return new Map(exercises.map((exercise) => [exercise, readVersion(root, exercise)]));
-}
-
-/** A hash of the names and contents of the source files below these folders. */
-export function hashSources(folders: readonly string[], isIncluded: (path: string) => boolean = () => true): string {
   const listings = folders.map((folder) => {
-    const paths = existsSync(folder) ? sourcesIn(folder).filter(isIncluded) : [];
+    const paths = existsSync(folder) ? sourcesIn(folder).filter((path) => !isTestFile(path)) : [];
     return paths.map((path) => [path, contentHash(readFileSync(join(folder, path)))]);
   });
   return contentHash(Buffer.from(JSON.stringify(listings)));
 }
 
-/** True if Vitest runs a file with this name. */
-export function isTestFile(path: string): boolean {
-  return /\.(test|spec)\.m?[jt]s$/.test(path);
+/** Call this before a grade begins, because the learner may save while it runs. */
+export function readVersions(root: string, exercises: readonly string[]): Versions {
+  return new Map(exercises.map((exercise) => [exercise, readVersion(root, exercise)]));
 }

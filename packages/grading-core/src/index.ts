@@ -43,6 +43,7 @@ export {
   receiveRequirements,
   requirement,
 } from "./requirement.ts";
+export { findSampleRun, type SampleRun } from "./sample-run.ts";
 export { brokenAtTheEnd, nextDecision, type Played, playScript } from "./script.ts";
 export { type Command, commandSchema, type NodeCommand } from "./script-run.ts";
 export type { PlayOptions } from "./search-options.ts";

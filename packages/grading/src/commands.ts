@@ -50,6 +50,11 @@ export function gradeCommand(exercise: string, root: string, target: Target): st
   return `npm run grade -- ${exercise.slice(0, 2)}${formatTargetOption(root, target)}`;
 }
 
+/** The command that shows a run in which a submission prints. */
+export function sampleCommand(exercise: string, root: string, target: Target): string {
+  return `npm run replay -- ${exercise.slice(0, 2)} --sample${formatTargetOption(root, target)}`;
+}
+
 function formatTargetOption(root: string, { kind, name, dir }: Target): string {
   if (dir !== undefined) return ` --submission ${quoteForShell(shownPath(root, dir))}`;
   if (kind === "solution") return " --solution";

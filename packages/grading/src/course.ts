@@ -17,5 +17,6 @@ export {
   readRules,
 } from "./exercise.ts";
 export { countHiddenPoints } from "./hidden-points.ts";
+export { isTestFile } from "./source-tests.ts";
 export { stateFolder } from "./state-folder.ts";
 export { readTracks, type Track } from "./tracks.ts";

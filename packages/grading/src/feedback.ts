@@ -9,6 +9,7 @@ import type { RequirementRecord } from "@workbook/grading-core";
 import { cite } from "./citation.ts";
 import { findLessonStep, readExercise, readRules } from "./exercise.ts";
 
+export { sampleCommand } from "./commands.ts";
 export { isCourseFile } from "./run/requirement-files.ts";
 
 /** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */

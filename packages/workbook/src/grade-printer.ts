@@ -1,9 +1,7 @@
 /** Prints a grade while it runs: each requirement as it finishes, the failure to fix as soon as it's known, then each exercise's score. */
 
-import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { hiddenPointsText } from "@workbook/course/internal/hidden-points";
+import { findTypeErrors } from "@workbook/course/internal/type-errors";
 import { type GradeSettings, type RequirementRecord, readExercise, type Target, targetIn } from "@workbook/grading";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -18,7 +16,7 @@ import {
   sortFailures,
   summaryText,
 } from "./grade-text.ts";
-import { isHandout, learnerFolder, root } from "./installation.ts";
+import { isHandout, root } from "./installation.ts";
 import { indented, print, setStatusLine } from "./print.ts";
 
 /** The folders in which learners write their own files. */
@@ -167,35 +165,4 @@ function timesText({ elapsedMs, searches }: Pick<RequirementRecord, "elapsedMs" 
 
 function formatSeconds(ms: number): string {
   return `${(ms / 1000).toFixed(2).padStart(7)} s`;
-}
-
-const compiler = join("node_modules", "typescript-native", "bin", "tsc");
-/** Where `tsc` is in a clone, and in a learner's folder after the first `npm run check`. */
-const compilerPaths = [join(learnerFolder, compiler), join(learnerFolder, ".workbook", "compiler", compiler)];
-/** A tsc diagnostic: `exercises/01-…/src/participant.ts(31,9): error TS2367: This comparison …`. */
-const diagnostic = /^exercises\/[^/]+\/src\/(.+?)\((\d+),\d+\): error TS\d+: (.*)$/;
-/** One type error often causes others, so only the first few are shown. */
-const maxTypeErrors = 2;
-
-/**
- * The first type errors in an exercise's `src/`, as in `participant.ts:31: This comparison …`; none if tsc isn't installed. Grading runs
- * ill-typed code anyway, and the failing run doesn't point to these errors.
- */
-function findTypeErrors(exercise: string): readonly string[] {
-  const program = compilerPaths.find((path) => existsSync(path));
-  if (!program) return [];
-  const args = [program, "-p", join("exercises", exercise), "--noEmit", "--pretty", "false"];
-  const { stdout } = spawnSync(process.execPath, args, { cwd: learnerFolder, encoding: "utf8" });
-  return parseTypeErrors(stdout ?? "");
-}
-
-/** Extracts the first errors from tsc's output. */
-export function parseTypeErrors(output: string): readonly string[] {
-  return output
-    .split(/\r?\n/)
-    .flatMap((line) => {
-      const [, file, number, text] = diagnostic.exec(line.replaceAll("\\", "/")) ?? [];
-      return file ? [`${file}:${number}: ${text}`] : [];
-    })
-    .slice(0, maxTypeErrors);
 }

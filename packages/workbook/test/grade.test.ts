@@ -6,10 +6,10 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseTypeErrors } from "@workbook/course/internal/type-errors";
 import { type Report, reportSchema } from "@workbook/grading";
 import { afterAll, describe, expect, it } from "vitest";
 import { explainNothingGraded } from "../src/commands/grade.ts";
-import { parseTypeErrors } from "../src/grade-printer.ts";
 import { root } from "../src/installation.ts";
 import { inThisProcess, type Said } from "./command.ts";
 

@@ -2,10 +2,9 @@
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { GradeSettings } from "@workbook/grading";
-import { exerciseIds, sourcesIn } from "@workbook/grading/course";
+import { exerciseIds, isTestFile, sourcesIn } from "@workbook/grading/course";
 import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
 import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
-import { isTestFile } from "../graded-files.ts";
 import { learnerFolder, root, version } from "../installation.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";

@@ -5,11 +5,12 @@ import { readCurrentStep } from "@workbook/grading/course";
 import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feedback";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
-import type { Reporter, SerializedError, TestModule, TestRunEndReason, Vitest } from "vitest/node";
+import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
 import { readVersion } from "../graded-files.ts";
 import { hiddenPointsText } from "../hidden-points.ts";
 import { isHandout, root } from "../installation.ts";
 import { describeNext } from "../next-exercise.ts";
+import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
 import { unignoreIfStarted } from "../update/starters.ts";
 
@@ -29,6 +30,7 @@ export class Scoreboard implements Reporter {
   private readonly vitest: Vitest;
   /** The version of the code that each test file was last run on. */
   private readonly versions = new Map<string, string>();
+  private remarks = new PassingRemarks();
   private isCancelled = false;
   /** With `--bail`, Vitest cancels a run itself, and the results up to the failure are what the learner asked for. */
   private readonly onCancel = (reason: string) => {
@@ -44,6 +46,12 @@ export class Scoreboard implements Reporter {
     this.vitest.onCancel(this.onCancel);
     const exercise = findExercise(module);
     if (exercise !== undefined) this.versions.set(module.moduleId, readVersion(root, exercise));
+  }
+
+  onTestCaseResult(test: TestCase): void {
+    const record = test.meta().requirement;
+    const { grade } = test.project.getProvidedContext();
+    if (record) this.remarks.notice(record, targetIn(grade, record.exercise, record.target));
   }
 
   /** Saves each exercise as soon as it ends, so that cancelling a long run loses only the exercises that were running. */
@@ -65,11 +73,18 @@ export class Scoreboard implements Reporter {
     }
   }
 
-  onTestRunEnd(modules: readonly TestModule[], _errors: readonly SerializedError[], reason: TestRunEndReason): void {
+  async onTestRunEnd(
+    modules: readonly TestModule[],
+    _errors: readonly SerializedError[],
+    reason: TestRunEndReason,
+  ): Promise<void> {
+    const { remarks } = this;
+    this.remarks = new PassingRemarks();
     this.isCancelled = false;
     const scores = tallyScores(modules);
     if (reason === "interrupted" || scores.length === 0) return;
     const lines = scores.flatMap((score) => [describeScore(score), ...(scores.length === 1 ? advise(score) : [])]);
+    for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
     const { config, logger } = this.vitest;
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
     logger[printsData ? "error" : "log"](`${lines.join("\n")}\n`);

@@ -235,7 +235,7 @@ export async function judgeRecordedRun(settings: GradeSettings, run: RecordedRun
 /** Starts a worker that checks recorded runs against the current code of some targets. The caller must end it. */
 export async function openRunJudge(
   settings: GradeSettings,
-): Promise<Pick<WorkerProcess, "judgeRun" | "provide" | "end">> {
+): Promise<Pick<WorkerProcess, "judgeRun" | "sampleRun" | "provide" | "end">> {
   const packages = await buildPackages(settings.root);
   const tests = selectLoadableTests(await buildAll(settings.root, packages, requirementFiles(settings)));
   const child = takeWorker(packages);

@@ -1,5 +1,6 @@
 /** Runs requirements, and returns their records. */
-import type { GradeSettings } from "@workbook/grading-core";
+import { type GradeSettings, isOwnWork } from "@workbook/grading-core";
+import { listSourceTests } from "../source-tests.ts";
 import { type GradeRun, inReportOrder, type OnFailure, type OnRecord } from "./grade-run.ts";
 import { judgeInProcesses } from "./judge-in-processes.ts";
 import { isCourseFile, isPlainTest, needsVitest, requirementFiles } from "./requirement-files.ts";
@@ -17,7 +18,16 @@ export async function runRequirements(
   signal?: AbortSignal,
   onFailure?: OnFailure,
 ): Promise<GradeRun> {
-  return runFiles(settings, requirementFiles(settings), onRecord, signal, onFailure);
+  const files = [...requirementFiles(settings), ...selectSourceTests(settings)];
+  return runFiles(settings, files, onRecord, signal, onFailure);
+}
+
+/** The tests in `src/` run outside any sandbox, so only a whole grade of the learner's own work includes them. */
+function selectSourceTests({ root, targets }: GradeSettings): string[] {
+  return Object.entries(targets).flatMap(([exercise, gradedTargets]) => {
+    const isSelected = gradedTargets.some(({ target, requirement }) => isOwnWork(target) && requirement === undefined);
+    return isSelected ? listSourceTests(root, exercise) : [];
+  });
 }
 
 /** Grades like {@link runRequirements}, but without the tests that a learner has added. */
@@ -34,10 +44,12 @@ export async function runFiles(
   signal: AbortSignal = new AbortController().signal,
   onFailure?: OnFailure,
 ): Promise<GradeRun> {
-  const vitestFiles = files.filter(needsVitest);
+  const sourceTests = selectSourceTests(settings);
+  const vitestFiles = files.filter((file) => sourceTests.includes(file) || needsVitest(file));
   const otherFiles = files.filter((file) => !vitestFiles.includes(file));
   // A requirement that runs afterwards could still change which failure is shown.
-  const listener = { onRecord, onFailure: vitestFiles.every(isPlainTest) ? onFailure : undefined };
+  const isFinal = vitestFiles.every((file) => sourceTests.includes(file) || isPlainTest(file));
+  const listener = { onRecord, onFailure: isFinal ? onFailure : undefined };
   const run = await judgeInProcesses(settings, otherFiles, listener, signal);
   if (vitestFiles.length === 0 || signal.aborted) return run;
   const { judgeInVitest } = await import("../vitest/judge-in-vitest.ts");

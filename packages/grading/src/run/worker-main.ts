@@ -7,6 +7,7 @@ import { partsThatRan } from "@workbook/compiler";
 import {
   createTestCases,
   describeTarget,
+  findSampleRun,
   type GradeSettings,
   type JudgedRun,
   judge,
@@ -17,6 +18,7 @@ import {
   type RequirementDefinition,
   type RequirementRecord,
   receiveRequirements,
+  type SampleRun,
   type TestCase,
 } from "@workbook/grading-core";
 import { endIdleChildren } from "@workbook/sandbox";
@@ -38,6 +40,7 @@ export type WorkerRequest =
   | { readonly kind: "provide"; readonly bundles: readonly TargetBundle[] }
   | { readonly kind: "judge"; readonly index: number }
   | { readonly kind: "judge run"; readonly run: RecordedRun; readonly target?: string | undefined }
+  | { readonly kind: "sample" }
   | { readonly kind: "stop" }
   | { readonly kind: "end" };
 
@@ -56,6 +59,7 @@ export type WorkerResponse =
       readonly loadErrors: readonly string[];
     }
   | ({ readonly kind: "judged" } & TestCaseResult)
+  | { readonly kind: "sampled"; readonly sample?: SampleRun | undefined }
   | { readonly kind: "run judged"; readonly judged: JudgedRun };
 
 /** The requirements of a test file, and the error that interrupted its loading. */
@@ -84,6 +88,7 @@ process.on("disconnect", () => process.exit());
 async function handle(message: Exclude<WorkerRequest, { kind: "stop" | "end" }>): Promise<void> {
   if (message.kind === "load") return send(await load(message.settings, message.tests));
   if (message.kind === "provide") return provideBundles(message.bundles);
+  if (message.kind === "sample") return send({ kind: "sampled", sample: await findSampleRun(testCases) });
   if (message.kind === "judge run") return checkRun(message);
   return runTestCase(message.index);
 }

@@ -1,7 +1,7 @@
 /** The parent's side of the worker processes (see `worker-main.ts`), and a pool that keeps them warm in watch mode. */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
-import type { GradeSettings, JudgedRun, RecordedRun } from "@workbook/grading-core";
+import type { GradeSettings, JudgedRun, RecordedRun, SampleRun } from "@workbook/grading-core";
 import type { TargetBundle } from "./target-bundles.ts";
 import type { LoadedTest, TestCaseResult, WorkerRequest, WorkerResponse } from "./worker-main.ts";
 
@@ -116,6 +116,15 @@ export class WorkerProcess {
   async judgeRun(run: RecordedRun, target?: string): Promise<JudgedRun> {
     type RunJudged = Extract<WorkerResponse, { kind: "run judged" }>;
     return (await this.request<RunJudged>({ kind: "judge run", run, target }, "run judged")).judged;
+  }
+
+  /**
+   * Finds a run of the loaded test cases in which the code prints.
+   *
+   * @throws WorkerExitedError when the worker exits
+   */
+  async sampleRun(): Promise<SampleRun | undefined> {
+    return (await this.request<Extract<WorkerResponse, { kind: "sampled" }>>({ kind: "sample" }, "sampled")).sample;
   }
 
   /** Stops the current search. Its test case then gets a partial record. */

@@ -5,6 +5,7 @@ import { constants } from "node:os";
 import { readVersions, type Versions } from "@workbook/course/internal/graded-files";
 import { formatJson, requireReportFolder } from "@workbook/course/internal/json";
 import { describeNext } from "@workbook/course/internal/next-exercise";
+import { PassingRemarks } from "@workbook/course/internal/passing-remarks";
 import { recordGrade } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { syncStarters } from "@workbook/course/internal/update/starters";
@@ -91,15 +92,23 @@ async function gradeOnce(
   // Imported lazily, because it is slow to load.
   const { reportOf, runRequirements } = await import("@workbook/grading/run");
   const exercises = Object.keys(settings.targets);
-  const versions = isOwnWork(parseTargetOptions(options)) ? readVersions(root, exercises) : undefined;
+  const target = parseTargetOptions(options);
+  const versions = isOwnWork(target) ? readVersions(root, exercises) : undefined;
   const printer = new GradePrinter(settings, options);
-  const onRecord = (record: RequirementRecord) => signal.aborted || printer.record(record);
+  const remarks = new PassingRemarks();
+  const onRecord = (record: RequirementRecord) => {
+    if (signal.aborted) return;
+    printer.record(record);
+    remarks.notice(record, target);
+  };
   const run = await runRequirements(settings, onRecord, signal, (failure, records) => {
     printer.failure(failure, records);
     onFailure?.(failure);
   });
+  const remarkLines = signal.aborted ? [] : await remarks.describe(run.records, target);
   if (signal.aborted) return undefined;
   printer.end(run);
+  if (remarkLines.length > 0) print(`\n${indented(remarkLines.join("\n"), 2)}\n`);
   if (options.watch && run.records.length === 0) print(`${explainNothingGraded(options, run, exercises)}\n`);
   if (versions) saveProgress(options, run, versions);
   saveReport(options, () => reportSchema.parse(reportOf(run)));
@@ -131,7 +140,7 @@ function saveReport({ json }: Options, createReport: () => unknown): void {
 
 /** True if every requirement was graded. Load errors in the learner's own tests are ignored. */
 function isCompleteGrade({ requirement }: Options, { errors }: GradeRun): boolean {
-  const ownTest = /^exercises\/[^/]+\/test\/(?!visible\.test\.ts)[^:]+\.test\.ts:/;
+  const ownTest = /^exercises\/[^/]+\/(src\/[^:]+|test\/(?!visible\.test\.ts)[^:]+\.test\.ts):/;
   return requirement === undefined && errors.every((error) => ownTest.test(error));
 }
 

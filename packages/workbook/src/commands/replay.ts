@@ -16,7 +16,7 @@ import {
   parseTarget,
   type Target,
 } from "@workbook/grading";
-import { judgeRecordedRun } from "@workbook/grading/run";
+import { judgeRecordedRun, openRunJudge } from "@workbook/grading/run";
 import type { Trace } from "@workbook/harness";
 import type { RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
@@ -35,6 +35,7 @@ interface Options {
   readonly debug?: number;
   readonly json?: boolean;
   readonly submission?: string;
+  readonly sample?: boolean;
 }
 
 export function replayCommand(): Command {
@@ -42,6 +43,7 @@ export function replayCommand(): Command {
     .description("Replay a recorded run step by step, and show what your handlers printed.")
     .argument("<TOKEN|FILE|NN>", "a token (wb1.…), a file that contains one, or an exercise whose last grade failed")
     .argument("[REQUIREMENT]", "the failed requirement to replay (default: the one that the grade showed)")
+    .option("--sample", "show a run of the exercise in which your code prints, even if nothing fails")
     .option("--svg <FILE>", "write the diagram as a picture")
     .option("--html <FILE>", "write a page to step through the run")
     .option("--json", "print the result as JSON")
@@ -57,17 +59,44 @@ export function replayCommand(): Command {
 async function replay(name: string, requirement: string | undefined, options: Options): Promise<void> {
   const target = options.submission === undefined ? undefined : parseTargetOptions(options);
   const fileToken = readTokenFile(name);
-  const text = fileToken ?? (/^\d/.test(name) ? findSavedToken(name, requirement) : name);
+  const sample = options.sample ? await sampleRun(name, requirement, target) : undefined;
+  if (sample && sample.token === undefined) return printCalls(sample.printed, options);
+  const text = sample?.token ?? fileToken ?? (/^\d/.test(name) ? findSavedToken(name, requirement) : name);
   const { exercise, trace, notes } = await replayToken(text, target, options.debug);
   for (const note of notes) process.stderr.write(`${yellow(note)}\n`);
   if (options.json) printJson("replay", { exercise, trace });
   else process.stdout.write(`${drawRun(trace)}\n`);
-  if (text !== name && fileToken === undefined) {
+  if (!sample && text !== name && fileToken === undefined) {
     const command = commandToReplay(text, root, { kind: "submission" });
     process.stderr.write(`\n${dim(`the same run for others, if you send them the file: ${command}`)}\n`);
   }
   if (options.svg !== undefined) writeAtomic(options.svg, toSvg(trace));
   if (options.html !== undefined) writeAtomic(options.html, toHtml(trace));
+}
+
+/** A run in which the code prints, or else one without faults. */
+async function sampleRun(name: string, requirement: string | undefined, target: Target = { kind: "submission" }) {
+  const [id = ""] = findExercises(root, [name]);
+  // The worker would skip code that doesn't load, so this reports it.
+  await bundleSubmission({ root, exerciseId: id, target });
+  const targets = { [id]: [{ target, requirement }] };
+  const worker = await openRunJudge({ root, version, executor: "in-process", targets });
+  const sample = await worker.sampleRun().finally(() => worker.end());
+  if (!sample)
+    throw new Error(
+      `there is no run of ${requirement ?? id} to show; to see why, run: ${gradeCommand(id, root, target)}`,
+    );
+  if (sample.printed.length === 0) process.stderr.write(`${yellow(nothingPrinted)}\n`);
+  return sample;
+}
+
+const nothingPrinted =
+  "your code printed nothing in the sampled runs; to reach a rare case, write its schedule as docs/OWN-SCHEDULES.md shows";
+
+/** An exercise that asks for functions has no run to draw. */
+function printCalls(printed: readonly string[], { json }: Options): void {
+  if (json) printJson("replay", { printed });
+  else process.stdout.write(printed.map((line) => `${line}\n`).join(""));
 }
 
 /** The token in a file, if the argument names a file. */
@@ -91,7 +120,10 @@ function findSavedToken(name: string, requirement: string | undefined): string {
   const wanted = requirement ?? (shownFailure?.trace ? shownFailure.id : undefined);
   const [, savedRun] = runs.find(([requirementId]) => wanted === undefined || requirementId === wanted) ?? [];
   if (savedRun) return savedRun.trace;
-  if (runs.length === 0) throw new Error(`the last grade of ${id} has no failing run; grade it again`);
+  if (runs.length === 0)
+    throw new Error(
+      `the last grade of ${id} has no failing run; grade it again, or add --sample to see a run that passes`,
+    );
   const failedIds = runs.map(([requirementId]) => requirementId).join(", ");
   throw new Error(`the last grade of ${id} has no failing run for ${requirement}; choose one of ${failedIds}`);
 }

@@ -1,0 +1,58 @@
+/** What a grade without a failure would leave unsaid: the code's type errors, and why its logs didn't appear. */
+import { join } from "node:path";
+import { readSource, sourcesIn, workFolder } from "@workbook/compiler/target";
+import type { RequirementRecord, Target } from "@workbook/grading";
+import { isTestFile } from "@workbook/grading/course";
+import { sampleCommand } from "@workbook/grading/feedback";
+import { isOwnWork } from "@workbook/grading-core";
+import { root } from "./installation.ts";
+import { findTypeErrorsInBackground } from "./type-errors.ts";
+
+/** Collects the remarks of one grade. */
+export class PassingRemarks {
+  private readonly typeChecks = new Map<string, Promise<readonly string[]>>();
+
+  /** Starts an exercise's type check once a requirement passes, so that the check is usually over when the grade is. */
+  notice({ exercise, status }: RequirementRecord, target: Target): void {
+    if (status === "passed" && isOwnWork(target) && !this.typeChecks.has(exercise))
+      this.typeChecks.set(exercise, findTypeErrorsInBackground(exercise));
+  }
+
+  /** One line for each remark. An exercise with a failure gets none, because the failure's report has its type errors and its logs. */
+  async describe(records: readonly RequirementRecord[], target: Target): Promise<string[]> {
+    const lines: string[] = [];
+    for (const exercise of new Set(records.map((record) => record.exercise))) {
+      const statuses = records.filter((record) => record.exercise === exercise).map(({ status }) => status);
+      if (statuses.includes("failed") || statuses.includes("error") || !statuses.includes("passed")) continue;
+      lines.push(...describeTypeErrors(exercise, (await this.typeChecks.get(exercise)) ?? []));
+      if (usesConsole(exercise, target)) lines.push(describeSilentLogs(exercise, target));
+    }
+    return lines;
+  }
+}
+
+function describeTypeErrors(exercise: string, errors: readonly string[]): string[] {
+  if (errors.length === 0) return [];
+  const command = `npm run typecheck -- ${exercise.slice(0, 2)}`;
+  return [
+    `Your code has type errors, which cost no points. To list them all: ${command}`,
+    ...errors.map((error) => `  ${error}`),
+  ];
+}
+
+function describeSilentLogs(exercise: string, target: Target): string {
+  const command = sampleCommand(exercise, root, target);
+  return `console.log is silent in a search, which tries many runs. To see one run with its logs: ${command}`;
+}
+
+/** Comments and strings, matched together because each may contain what looks like the other. */
+const commentsAndStrings = /\/\/.*|\/\*[\s\S]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g;
+
+/** True if a learner's code, apart from its tests, mentions a method of `console`. */
+function usesConsole(exercise: string, { kind, dir }: Target): boolean {
+  if (kind !== "submission") return false;
+  const folder = dir ?? workFolder(root, exercise);
+  return sourcesIn(folder)
+    .filter((path) => !isTestFile(path))
+    .some((path) => /\bconsole\s*\./.test(readSource(join(folder, path)).replace(commentsAndStrings, "")));
+}

@@ -1,0 +1,107 @@
+/**
+ * Finds a run in which a target's code prints, for a learner who has no failing run to look at. Each requirement's body runs with stub
+ * tools, which take a few short random walks instead of searching.
+ */
+import { type Choice, type Cluster, type Executor, type Faults, none, Run, type Trace } from "@workbook/harness";
+import { budgetsOf, choicesOf, FaultBudgets, locateChoice } from "@workbook/harness/internal";
+import { Rng } from "@workbook/simulator";
+import { encodeToken } from "@workbook/token";
+import { hashOfSteps } from "@workbook/token/internal";
+import { generateTrials } from "./fuzz.ts";
+import { openTarget } from "./run-search.ts";
+import { emptyExploration, emptySimulation } from "./search-target.ts";
+import { describeTarget } from "./settings.ts";
+import type { ExamineOptions, RequirementBody, RequirementTools, TestCase } from "./test-case.ts";
+import { OwnSearches } from "./trusted-searches.ts";
+
+/** A run, and the lines that it prints. */
+export interface SampleRun {
+  /** Absent if the exercise asks for functions, whose calls aren't a run. */
+  readonly token?: string;
+  readonly printed: readonly string[];
+}
+
+const limits = { walksPerSearch: 8, searchesPerRequirement: 3, steps: 60 };
+/** The chance of a fault in each step where one is possible. */
+const faultRate = 0.25;
+
+/** The sampled run that shows the most of the code's logging; among equals, the first, which has no faults. */
+export async function findSampleRun(
+  requirements: readonly { readonly claim: TestCase; readonly body: RequirementBody }[],
+): Promise<SampleRun | undefined> {
+  const samples: SampleRun[] = [];
+  // A body may throw when it inspects a stub result. Its remaining searches are then skipped.
+  for (const { claim, body } of requirements) await body(createTools(claim, samples)).catch(() => {});
+  return samples.sort((one, other) => countStatements(other) - countStatements(one))[0];
+}
+
+/** Estimates how many different statements have printed, by how their lines begin. */
+function countStatements({ printed }: SampleRun): number {
+  return new Set(printed.map((line) => line.replace(/\d+/g, "").split(" ", 2).join(" "))).size;
+}
+
+function createTools(testCase: TestCase, samples: SampleRun[]): RequirementTools {
+  let searches = 0;
+  const sample = async (cluster: Cluster | undefined, take: (executor: Executor) => Promise<SampleRun[]>) => {
+    if (!cluster || ++searches > limits.searchesPerRequirement) return;
+    const executor = await openTarget(testCase, cluster);
+    samples.push(...(await take(executor).finally(() => executor.close())));
+  };
+  const walk = (cluster: Cluster | undefined, faults: Faults = none) =>
+    sample(cluster, (executor) => sampleWalks(testCase, cluster!, faults, executor));
+  const fuzz: RequirementTools["fuzz"] = async (options) => {
+    const [trial] = generateTrials(options);
+    return walk(trial?.[0]).then(() => emptySimulation(""));
+  };
+  return {
+    explore: (cluster, { network, faults }) =>
+      walk(cluster, network === "multiset" ? faults : { ...faults, duplicates: 1 }).then(() => emptyExploration("")),
+    survey: ([cluster]) => walk(cluster).then(() => emptyExploration("")),
+    simulate: (cluster) => walk(cluster).then(() => emptySimulation("")),
+    fuzz,
+    storm: fuzz,
+    play: (cluster) => walk(cluster).then(() => ({ ...emptyExploration(""), outcome: "held" })),
+    examine: (cluster, options) =>
+      sample(cluster, (executor) => sampleAnswer(cluster, options, executor)).then(() => emptyExploration("")),
+  };
+}
+
+async function sampleWalks(testCase: TestCase, cluster: Cluster, faults: Faults, executor: Executor) {
+  const samples: SampleRun[] = [];
+  for (let seed = 0; seed < (faults === none ? 1 : limits.walksPerSearch); seed++) {
+    const run = new Run({ cluster, network: "multiset", executor });
+    await takeSteps(run, new FaultBudgets(seed === 0 ? none : faults), new Rng(seed, 1));
+    samples.push({ token: createToken(testCase, run.trace()), printed: run.steps.flatMap(({ printed }) => printed) });
+  }
+  return samples;
+}
+
+async function takeSteps(run: Run, budgets: FaultBudgets, rng: Rng): Promise<void> {
+  const isFault = (choice: Choice) => budgetsOf(choice).length > 0;
+  while (run.steps.length < limits.steps && run.steps.at(-1)?.failure === undefined) {
+    const choices = choicesOf(run.model, budgets);
+    if (choices.length === 0) return;
+    const wantsFault = rng.happens(faultRate);
+    const wantedChoices = choices.filter((choice) => isFault(choice) === wantsFault);
+    const choice = rng.oneOf(wantedChoices.length > 0 ? wantedChoices : choices);
+    budgets.spend(choice, locateChoice(run.model, choice));
+    await run.perform(choice);
+  }
+}
+
+/** What the code prints while it answers an examination's first question. */
+async function sampleAnswer(cluster: Cluster, { questions }: ExamineOptions, executor: Executor) {
+  const [message] = await questions(new OwnSearches());
+  const [node] = Object.keys(cluster.nodes);
+  if (message === undefined || node === undefined) return [];
+  const history = [{ kind: "start", incarnation: 0, log: [] } as const];
+  const results = await executor.execute([{ node, history, input: { kind: "deliver", from: "examiner", message } }]);
+  return results.map(({ printed }): SampleRun => ({ printed }));
+}
+
+function createToken({ exercise, graded, settings }: TestCase, { cluster, network, crashCuts, steps }: Trace): string {
+  const target = describeTarget(graded.target);
+  const choices = steps.map(({ choice }) => choice);
+  const hash = hashOfSteps(steps);
+  return encodeToken({ exercise, target, version: settings.version, hash, cluster, network, crashCuts, choices });
+}
