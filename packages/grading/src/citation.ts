@@ -7,7 +7,7 @@
 import type { RequirementRecord } from "@workbook/grading-core";
 import { rules as codeErrors } from "@workbook/harness";
 import { matchesGlob, occursIn } from "./event-patterns.ts";
-import { guarantees } from "./guarantees.ts";
+import { findGuarantee } from "./guarantees.ts";
 import { listEvents } from "./run-events.ts";
 
 /** A row of an exercise's citation table. The first row that matches a failing run applies. In its patterns, `*` stands for any text. */
@@ -34,6 +34,8 @@ export interface Outline {
   readonly steps?: readonly { readonly requirements: Readonly<Record<string, number>> }[] | undefined;
   /** The citation table. */
   readonly citations?: readonly CitationRow[] | undefined;
+  /** The guarantees of the exercise's own properties in plain words, by the property's name. */
+  readonly guarantees?: Readonly<Record<string, string>> | undefined;
 }
 
 /** What a failure says about its cause. */
@@ -54,7 +56,8 @@ type Failure = Pick<RequirementRecord, "id" | "title" | "status" | "hint" | "run
  * Cites what the first matching row of the citation table says, or else the requirement's own rule and hint. Code that throws has broken no
  * rule unless a row says so, and neither has a search that ended in an error.
  */
-export function cite({ steps = [], citations = [] }: Outline, failure: Failure): Citation {
+export function cite(outline: Outline, failure: Failure): Citation {
+  const { steps = [], citations = [] } = outline;
   const { id, title, status, run } = failure;
   if (status === "error") return { rules: [] };
   const property = run?.violation?.property ?? "";
@@ -63,7 +66,7 @@ export function cite({ steps = [], citations = [] }: Outline, failure: Failure):
   const row = status === "not-started" ? undefined : findRow(citations, failure);
   if (!row) return isCodeError ? { rules: [] } : { rules: ownRules, hint: failure.hint || undefined };
   if (row.rules.length === 0)
-    return { rules: [], guarantee: guarantees[property] ?? (isCodeError ? undefined : toSentence(title)) };
+    return { rules: [], guarantee: findGuarantee(outline, property) ?? (isCodeError ? undefined : toSentence(title)) };
   const rules = [...new Set([...ownRules.filter((rule) => row.rules.includes(rule)), ...row.rules])].slice(0, 2);
   const hint = row.hints?.includes(failure.hint) ? failure.hint : row.hints?.[0];
   const ownStep = steps.findIndex(({ requirements }) => id in requirements) + 1;

@@ -28,6 +28,8 @@ export const exerciseSchema = z.strictObject({
   /** The folder's name, such as `01-two-phase-commit`. */
   id: z.string().regex(/^\d\d-[a-z0-9-]+$/),
   title: z.string().min(1),
+  /** The exercise's place on a recommended path. Lower positions come first. Without it, the exercise is listed under "More exercises". */
+  track: z.strictObject({ name: z.string().min(1), position: z.number() }).optional(),
   subtrack: z.string().min(1),
   concepts: z.array(z.string()).min(1),
   /** The ids of the exercises to do first. */
@@ -44,6 +46,8 @@ export const exerciseSchema = z.strictObject({
   steps: z.array(stepSchema).optional(),
   /** Which rule and hint a failing run cites, by the violated property and the events of the run. Without a matching row, it cites those of its requirement. */
   citations: z.array(citationSchema).optional(),
+  /** What each of the exercise's own properties guarantees, in plain words, by the property's name. */
+  guarantees: z.record(z.string(), z.string().min(1)).optional(),
 });
 /** The description of an exercise. */
 export type Exercise = z.infer<typeof exerciseSchema>;

@@ -11,40 +11,30 @@ export interface Track {
   readonly hours: number;
 }
 
-const plans = [
-  {
-    name: "Core",
-    summary:
-      "two-phase commit, crash recovery, isolation levels, a sharded key-value store, Percolator and Paxos Commit",
-    numbers: ["00", "01", "02", "16", "05", "19", "10"],
-  },
-  {
-    name: "Microservices",
-    summary: "sagas, idempotency keys, the transactional outbox and durable execution",
-    numbers: ["04", "11", "14", "12", "17", "13", "18", "15"],
-  },
-  {
-    name: "Theory",
-    summary: "three-phase commit, blocking, network partitions and what each protocol costs",
-    numbers: ["03", "06", "07", "08", "09"],
-  },
-];
+/** The course's own tracks, in their order. Each exercise names its track in `exercise.json`. */
+const summaries: ReadonlyMap<string, string> = new Map([
+  [
+    "Core",
+    "two-phase commit, crash recovery, isolation levels, a sharded key-value store, Percolator and Paxos Commit",
+  ],
+  ["Microservices", "sagas, idempotency keys, the transactional outbox and durable execution"],
+  ["Theory", "three-phase commit, blocking, network partitions and what each protocol costs"],
+]);
 
-/** Reads the course's tracks. Exercises that an instructor has added form a last track, and empty tracks are left out. */
+const defaultTrack = { name: "More exercises", position: 0 };
+
+/** Reads the course's tracks. Tracks that an instructor has added come last, and empty ones are left out. */
 export function readTracks(root: string): Track[] {
+  const trackOf = ({ track = defaultTrack }: Exercise) => track;
   const allExercises = exerciseIds(root).map((id) => readExercise(root, id));
-  const plannedTracks = plans.map(({ numbers, ...plan }) => ({
-    ...plan,
-    exercises: numbers.flatMap((number) => allExercises.filter(({ id }) => id.startsWith(number))),
-  }));
-  const addedExercises = allExercises.filter(
-    (exercise) => !plannedTracks.some(({ exercises }) => exercises.includes(exercise)),
-  );
-  const addedTrack = { name: "More exercises", summary: "exercises added to this course", exercises: addedExercises };
-  return [...plannedTracks, addedTrack]
-    .filter(({ exercises }) => exercises.length > 0)
-    .map((track) => {
-      const minutes = track.exercises.reduce((sum, exercise) => sum + exercise.minutes, 0);
-      return { ...track, hours: Math.max(1, Math.round(minutes / 60)) };
-    });
+  const names = new Set([...summaries.keys(), ...allExercises.map((exercise) => trackOf(exercise).name)]);
+  return [...names].flatMap((name) => {
+    const exercises = allExercises
+      .filter((exercise) => trackOf(exercise).name === name)
+      .sort((a, b) => trackOf(a).position - trackOf(b).position);
+    if (exercises.length === 0) return [];
+    const summary = summaries.get(name) ?? "exercises added to this course";
+    const minutes = exercises.reduce((sum, exercise) => sum + exercise.minutes, 0);
+    return { name, summary, exercises, hours: Math.max(1, Math.round(minutes / 60)) };
+  });
 }

@@ -54,6 +54,11 @@ describe("a citation", () => {
     expect(citeRun({ hint: "own", property: "unlisted" })).toEqual({ rules: [], guarantee: "Nothing is lost." });
   });
 
+  it("states a guarantee in the exercise's own words", () => {
+    const outline = { ...withEvidenceOnly, guarantees: { "one leader": "There is one leader." } };
+    expect(citeRun({ hint: "own", property: "one leader", outline }).guarantee).toBe("There is one leader.");
+  });
+
   it("is empty for code that throws, and for a search that ends in an error", () => {
     expect(citeRun({ hint: "own", property: "handler-threw" })).toEqual({ rules: [] });
     expect(citeRun({ hint: "own", property: "handler-threw", outline: { steps } })).toEqual({ rules: [] });

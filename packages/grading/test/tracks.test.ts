@@ -7,7 +7,7 @@ import { findRoot, readTracks } from "../src/course.ts";
 const root = findRoot(import.meta.dirname);
 
 it("puts every prerequisite earlier in its own track, or in the core track", () => {
-  const tracks = readTracks(root).slice(0, 3);
+  const tracks = readTracks(root).filter(({ exercises }) => exercises.every(({ track }) => track));
   const core = tracks[0]!.exercises;
   const unmet = tracks.flatMap(({ exercises }) =>
     exercises.flatMap(({ id, prerequisites }, index) => {
@@ -15,7 +15,7 @@ it("puts every prerequisite earlier in its own track, or in the core track", () 
       return prerequisites.filter((needed) => !before.includes(needed)).map((needed) => `${id} needs ${needed}`);
     }),
   );
-  expect(tracks.map(({ name }) => name)).toEqual(["Core", "Microservices", "Theory"]);
+  expect(tracks[0]!.name).toBe("Core");
   expect(unmet).toEqual([]);
 });
 
@@ -24,10 +24,28 @@ it("lists an instructor's own exercise last, and leaves out the tracks that a co
   const warmUp = join("exercises", "00-warm-up", "exercise.json");
   cpSync(join(root, warmUp), join(course, warmUp));
   mkdirSync(join(course, "exercises", "42-own"));
-  const own = { ...JSON.parse(readFileSync(join(root, warmUp), "utf8")), id: "42-own", minutes: 170 };
+  const own = { ...JSON.parse(readFileSync(join(root, warmUp), "utf8")), id: "42-own", minutes: 170, track: undefined };
   writeFileSync(join(course, "exercises", "42-own", "exercise.json"), JSON.stringify(own));
   expect(readTracks(course).map(({ name, exercises, hours }) => [name, exercises.map(({ id }) => id), hours])).toEqual([
     ["Core", ["00-warm-up"], 1],
     ["More exercises", ["42-own"], 3],
+  ]);
+});
+
+it("orders a track by the positions that its exercises state", () => {
+  const course = mkdtempSync(join(tmpdir(), "tracks-"));
+  const template = JSON.parse(readFileSync(join(root, "exercises", "00-warm-up", "exercise.json"), "utf8"));
+  const tracksById = {
+    "40-queues": { name: "Messaging", position: 1 },
+    "41-late": { name: "Core", position: 20 },
+    "42-early": { name: "Core", position: 15 },
+  };
+  for (const [id, track] of Object.entries(tracksById)) {
+    mkdirSync(join(course, "exercises", id), { recursive: true });
+    writeFileSync(join(course, "exercises", id, "exercise.json"), JSON.stringify({ ...template, id, track }));
+  }
+  expect(readTracks(course).map(({ name, exercises }) => [name, exercises.map(({ id }) => id)])).toEqual([
+    ["Core", ["42-early", "41-late"]],
+    ["Messaging", ["40-queues"]],
   ]);
 });

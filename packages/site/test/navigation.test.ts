@@ -8,19 +8,21 @@ describe("the path through the course", () => {
   it("is in the sidebar, as one group for each track with its hours", () => {
     const tracks = sidebar(root).filter(({ items }) => items?.[0]?.link?.startsWith("/exercises/"));
     const shown = tracks.map(({ text, items }) => [text, items?.map((item) => item.text?.slice(0, 2)).join(" ")]);
-    expect(shown.slice(0, 3)).toEqual([
-      [expect.stringMatching(/^Core · \d+ hours$/), "00 01 02 16 05 19 10"],
-      [expect.stringMatching(/^Microservices · \d+ hours$/), "04 11 14 12 17 13 18 15"],
-      [expect.stringMatching(/^Theory · \d+ hours$/), "03 06 07 08 09"],
-    ]);
+    expect(shown).toEqual(
+      readTracks(root).map(({ name, exercises }) => [
+        expect.stringMatching(new RegExp(`^${name} · \\d+ hours?$`)),
+        exercises.map(({ id }) => id.slice(0, 2)).join(" "),
+      ]),
+    );
   });
 
   it("leads from a solved exercise to the next one in its track", () => {
-    const exercises = readTracks(root).flatMap((track) => track.exercises);
+    const [template] = readTracks(root)[0]!.exercises;
+    const exercises = ["00-first", "02-second", "16-third", "05-last"].map((id) => ({ ...template!, id }));
     const findNext = (id: string, ...solved: string[]) =>
       findNextUnsolved(exercises, id, new Map(solved.map((solvedId) => [solvedId, { passed: true }])))?.id;
-    expect(findNext("02-coordinator-recovery")).toBe("16-isolation-levels");
-    expect(findNext("02-coordinator-recovery", "16-isolation-levels")).toBe("05-transactional-kv");
-    expect(findNext("09-two-phase-versus-three-phase")).toBe("00-warm-up");
+    expect(findNext("02-second")).toBe("16-third");
+    expect(findNext("02-second", "16-third")).toBe("05-last");
+    expect(findNext("05-last")).toBe("00-first");
   });
 });

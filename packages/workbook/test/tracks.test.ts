@@ -10,7 +10,9 @@ import { inThisProcess } from "./command.ts";
 
 const ids = exerciseIds(root);
 const toIds = (numbers: string) => ids.filter((id) => numbers.includes(id.slice(0, 2)));
-const trackOrder = "00 01 02 16 05 19 10 04 11 14 12 17 13 18 15 03 06 07 08 09";
+const trackOrder = readTracks(root)
+  .flatMap(({ exercises }) => exercises.map(({ id }) => id.slice(0, 2)))
+  .join(" ");
 
 function graded(points: number, outOf: number): ExerciseProgress {
   const status = points === outOf ? "passed" : "failed";
@@ -29,6 +31,20 @@ function courseWith(...lists: (readonly [numbers: string, progress: ExerciseProg
 }
 
 describe("the next exercise", () => {
+  /** The tracks of a made-up course, whose exercises have these numbers as their ids. */
+  const plans = ["00 01 02 16 05 19 10", "04 11 14", "03 09"];
+
+  function tracksWith(solved: string, begun: string): CourseStatus["tracks"] {
+    const [solvedStatus] = courseWith([trackOrder, graded(100, 100)]).exercises;
+    const [begunStatus] = courseWith([trackOrder, graded(0, 100)]).exercises;
+    const [untouchedStatus] = courseWith().exercises;
+    const toStatus = (id: string) => {
+      const unsolvedStatus = begun.includes(id) ? begunStatus : untouchedStatus;
+      return { ...(solved.includes(id) ? solvedStatus : unsolvedStatus)!, id, number: id };
+    };
+    return plans.map((plan) => ({ name: plan, hours: 1, exercises: plan.split(" ").map(toStatus) }));
+  }
+
   it.each([
     { name: "follows the track", solved: "00 01 02", begun: "", leaving: "", next: "16" },
     { name: "is the first one in progress", solved: "00", begun: "03 14", leaving: "", next: "14" },
@@ -37,10 +53,9 @@ describe("the next exercise", () => {
     { name: "skips solved ones", solved: "02 16", begun: "", leaving: "02", next: "05" },
     { name: "returns to a skipped one at the end", solved: "00 09", begun: "", leaving: "09", next: "01" },
     { name: "follows all that are being watched", solved: "", begun: "", leaving: "05 16", next: "19" },
-    { name: "doesn't exist once all are solved", solved: trackOrder, begun: "", leaving: "09", next: undefined },
+    { name: "doesn't exist once all are solved", solved: plans.join(" "), begun: "", leaving: "09", next: undefined },
   ])("$name", ({ solved, begun, leaving, next }) => {
-    const { tracks } = courseWith([solved, graded(100, 100)], [begun, graded(0, 100)]);
-    expect(findNext(tracks, toIds(leaving))?.number).toBe(next);
+    expect(findNext(tracksWith(solved, begun), leaving.split(" "))?.number).toBe(next);
   });
 });
 

@@ -157,7 +157,7 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
 
   /** @param receive gets progress and error messages */
   constructor(script: string, exercise: LoadedTests, receive: (message: FromGrader) => void) {
-    const { version, tests, library, steps, citations } = exercise;
+    const { version, tests, library, steps, citations, guarantees } = exercise;
     this.worker = startInSandbox(script);
     this.loaded = new Promise((resolve) => {
       this.worker.port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
@@ -166,7 +166,7 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
         else receive(data);
       };
     });
-    this.post({ kind: "load", exercise: { version, tests, library, steps, citations } });
+    this.post({ kind: "load", exercise: { version, tests, library, steps, citations, guarantees } });
   }
 
   async load(): Promise<readonly string[]> {

@@ -16,6 +16,7 @@ export interface WorkbenchExercise {
   readonly steps: NonNullable<Exercise["steps"]>;
   /** Which rule and hint a failing run cites. */
   readonly citations?: Exercise["citations"];
+  readonly guarantees?: Exercise["guarantees"];
   /** What the requirements that this edition lacks are worth. */
   readonly hiddenPoints?: Exercise["hiddenPoints"];
   readonly hints: readonly Hint[];

@@ -1,4 +1,6 @@
 /** Readers open what they need: a term beside its link, one part of a long page, and the task at which they stopped. */
+import { exerciseIds } from "@workbook/grading/course";
+import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
@@ -70,7 +72,10 @@ describe("a long page", () => {
       expect.stringContaining("counts votes, not voters"),
     ]);
     await page.getByRole("searchbox").fill("");
-    expect([await openTitles(page), await page.locator("details:visible").count()]).toEqual([[], 20]);
+    expect([await openTitles(page), await page.locator("details:visible").count()]).toEqual([
+      [],
+      exerciseIds(root).length,
+    ]);
     await page.goto(site.at("/common-mistakes.html"), { waitUntil: "networkidle" });
     expect([await page.getByRole("searchbox").count(), await page.locator("details:visible").count()]).toEqual([0, 5]);
     await page.getByText("1. The coordinator counts votes instead of voters").click();

@@ -8,13 +8,15 @@ import {
   bundleSubmission,
   type Declared,
   describeTarget,
+  type Exercise,
   exerciseIds,
   type Mutant,
   nodeHostEnvironment,
   readBlackBoxes,
+  readExercise,
   readMutants,
 } from "@workbook/grading";
-import { guarantees } from "@workbook/grading/guarantees";
+import { findGuarantee } from "@workbook/grading/guarantees";
 import type { CheckResult } from "@workbook/grading/run";
 import { openRunJudge } from "@workbook/grading/run";
 import type { RecordedRun } from "@workbook/grading-core";
@@ -116,7 +118,8 @@ async function mapMutants<T>(
       const code = { bundle, surroundings: nodeHostEnvironment() };
       const judgeRun = (run: RecordedRun) => judge.judgeRun(run, describeTarget(target));
       const isPlayable = nodeMutants.has(mutant.name);
-      results.push(...(await act(new HuntPlayer({ ...code, judge: judgeRun }, isPlayable), mutant)));
+      const player = new HuntPlayer(readExercise(root, exercise), { ...code, judge: judgeRun }, isPlayable);
+      results.push(...(await act(player, mutant)));
     }
     return results;
   } finally {
@@ -126,11 +129,13 @@ async function mapMutants<T>(
 
 /** Plays the runs of one mutant. */
 class HuntPlayer {
+  private readonly exercise: Exercise;
   private readonly code: PlayedCode;
   /** False if the bug is in a pure function rather than a node, in which case the reader only watches the run. */
   private readonly isPlayable: boolean;
 
-  constructor(code: PlayedCode, isPlayable: boolean) {
+  constructor(exercise: Exercise, code: PlayedCode, isPlayable: boolean) {
+    this.exercise = exercise;
     this.code = code;
     this.isPlayable = isPlayable;
   }
@@ -155,7 +160,7 @@ class HuntPlayer {
 
   /** Adds the guarantee at stake, and the figures that decide whether the hunt is offered. */
   async measure({ run, faults }: KeptHunt): Promise<KeptHunt> {
-    const guarantee = guarantees[decodeToken(run).violation?.property ?? ""];
+    const guarantee = findGuarantee(this.exercise, decodeToken(run).violation?.property ?? "");
     const measured = this.isPlayable ? await measureHunt(this.code, { run, faults }) : undefined;
     return { run, faults, guarantee, measured };
   }

@@ -15,11 +15,12 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
   const tests = ["test", "grading"].flatMap((part) =>
     listTestFiles(join(folder, part)).map((name) => `exercises/${id}/${part}/${name}`),
   );
-  const { steps = [], citations, hiddenPoints } = readExercise(root, id);
+  const { steps = [], citations, guarantees, hiddenPoints } = readExercise(root, id);
   return {
     id,
     steps,
     citations,
+    guarantees,
     hiddenPoints,
     hints: readHints(root, id),
     version: versionOf(root),

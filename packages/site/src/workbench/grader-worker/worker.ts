@@ -32,8 +32,8 @@ async function handle(message: ToGrader): Promise<void> {
   installPlatform(message.submission, (text) => post({ kind: "progress", text }));
 }
 
-function load({ version, tests, library, steps, citations }: LoadedTests): void {
-  outline = { steps, citations };
+function load({ version, tests, library, steps, citations, guarantees }: LoadedTests): void {
+  outline = { steps, citations, guarantees };
   const settings = { root: "", executor: "in-process", version, targets: {} } as const;
   const require =
     library === undefined
