@@ -3,6 +3,7 @@
  * they are asked for, as in `npx vitest run --project harness`.
  */
 import { fileURLToPath } from "node:url";
+// biome-ignore lint/correctness/noUndeclaredDependencies: turbo would make a workspace that the root depends on an input of every task
 import { defineCourse } from "@workbook/course/vitest";
 import { requestedProjects } from "./packages/tools/src/test/projects.ts";
 

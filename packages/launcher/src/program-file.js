@@ -6,6 +6,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { removedExercisesPlugin } from "./removed-exercises.js";
 import { writeAtomic } from "./write-atomic.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -81,6 +82,7 @@ export async function buildSources(root, entries, cache, plugins = []) {
   const { build } = await import("esbuild");
   // A placeholder at the same depth as the final folder, whose name isn't known yet: source maps use relative paths.
   const outdir = join(cache, "draft");
+  const removedFolders = new Set();
   const { outputFiles, metafile } = await build({
     entryPoints: Object.entries(entries).map(([name, source]) => ({ in: source, out: name })),
     absWorkingDir: root,
@@ -98,7 +100,7 @@ export async function buildSources(root, entries, cache, plugins = []) {
     // The sources are on disk.
     sourcesContent: false,
     logLevel: "silent",
-    plugins: [...plugins, externalsPlugin, rewritePlugin],
+    plugins: [...plugins, removedExercisesPlugin(root, removedFolders), externalsPlugin, rewritePlugin],
   });
   const folder = join(cache, hashOutputs(outputFiles));
   if (!existsSync(folder)) evictOldBuilds(cache);
@@ -106,7 +108,7 @@ export async function buildSources(root, entries, cache, plugins = []) {
     const file = join(folder, relative(outdir, path));
     if (!existsSync(file)) writeAtomic(file, contents);
   }
-  return { folder, inputs: listInputs(root, metafile) };
+  return { folder, inputs: [...listInputs(root, metafile), ...removedFolders] };
 }
 
 function hashOutputs(files) {

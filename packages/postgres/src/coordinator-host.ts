@@ -18,7 +18,7 @@ import {
   type Observed,
   observedEffect,
 } from "@workbook/harness";
-import type { LogFile } from "@workbook/runtime";
+import type { LogFile } from "@workbook/runtime/internal";
 
 /** The coordinator can't continue: it broke a rule of the harness, or used an effect that the exercise doesn't support. */
 export class CoordinatorFault extends Error {}

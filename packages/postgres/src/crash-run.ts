@@ -1,6 +1,6 @@
 /** One run of the coordinator with its participants: a transfer, at most one crash, and everything that follows. */
 import type { CrashPoint, Decision, LiveRun, Message, NodeId } from "@workbook/harness";
-import type { LogFile } from "@workbook/runtime";
+import type { LogFile } from "@workbook/runtime/internal";
 import { CoordinatorFault, CoordinatorHost } from "./coordinator-host.ts";
 import type { Database, TransactionId } from "./database.ts";
 import { DatabaseParticipant, Unfollowable } from "./participant.ts";

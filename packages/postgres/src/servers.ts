@@ -2,7 +2,7 @@
 import { chownSync } from "node:fs";
 import { join } from "node:path";
 import type { Target } from "@workbook/grading";
-import { inTemporaryFolder } from "@workbook/runtime";
+import { inTemporaryFolder } from "@workbook/runtime/internal";
 import { participantId } from "./crash-run.ts";
 import { findPostgres, howToInstall } from "./find-postgres.ts";
 import type { Address, PostgresDatabase } from "./postgres-database.ts";

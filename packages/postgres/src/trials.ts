@@ -1,7 +1,5 @@
-/** The exercises whose code `npm run postgres` can run against real servers. */
+/** The exercises whose code `npm run postgres` can run against real servers. A trial that imports its exercise is loaded on demand. */
 import { join } from "node:path";
-import { isolationTrial } from "./isolation/trial.ts";
-import { outboxTrial } from "./outbox/trial.ts";
 import { reportOf, reportText } from "./report.ts";
 import type { DatabaseTrial } from "./servers.ts";
 import { exerciseId, tryCoordinator } from "./try-coordinator.ts";
@@ -16,6 +14,23 @@ const coordinatorTrial: DatabaseTrial = {
     const report = reportOf(trial.target.name ?? trial.target.kind, description, scenarios);
     return { report, text: reportText(report), failed: report.failed };
   },
+};
+
+const isolationTrial: DatabaseTrial = {
+  exerciseId: "16-isolation-levels",
+  does: "your schedules run at three isolation levels; without PostgreSQL, on the course's model",
+  doing: "playing your schedules",
+  servers: 2,
+  run: async (setting) => (await import("./isolation/trial.ts")).trySchedules(setting),
+  withoutServers: async (setting) => (await import("./isolation/trial.ts")).trySchedules(setting),
+};
+
+const outboxTrial: DatabaseTrial = {
+  exerciseId: "17-outbox",
+  does: "your relay and your consumer drain a real outbox, and crash after each of their steps",
+  doing: "draining the outbox",
+  servers: 1,
+  run: async (setting) => (await import("./outbox/trial.ts")).runOutboxTrial(setting),
 };
 
 /** All trials, in the order of the course. */

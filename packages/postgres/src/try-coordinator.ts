@@ -1,6 +1,6 @@
 /** The trial of exercise 02: crashes a target's coordinator at every crash point. */
 import { inChild, type Target } from "@workbook/grading";
-import { LogFile } from "@workbook/runtime";
+import { LogFile } from "@workbook/runtime/internal";
 import { crashEverywhere, type ScenarioResult } from "./crash-points.ts";
 import type { Database } from "./database.ts";
 

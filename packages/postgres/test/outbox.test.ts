@@ -14,7 +14,7 @@ import { describe, expect, it } from "vitest";
 import { NotStarted } from "../src/coordinator-host.ts";
 import { findPostgres } from "../src/find-postgres.ts";
 import { SqlOutbox } from "../src/outbox/sql-outbox.ts";
-import { outboxTrial, tryOutbox } from "../src/outbox/trial.ts";
+import { runOutboxTrial, tryOutbox } from "../src/outbox/trial.ts";
 import { withServers } from "../src/servers.ts";
 
 const root = findRoot(import.meta.dirname);
@@ -88,7 +88,7 @@ describe.skipIf(!canRun)("an outbox in PostgreSQL", () => {
   it("gives the report that the lesson shows", async () => {
     const target = { kind: "mutant", name: "deletes-up-to-an-id" } as const;
     const { text, failed } = await withServers(
-      (servers) => outboxTrial.run({ root, target, servers, signal }),
+      (servers) => runOutboxTrial({ root, target, servers, signal }),
       signal,
       1,
     );

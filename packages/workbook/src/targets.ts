@@ -15,6 +15,7 @@ import {
 import { isOwnWork } from "@workbook/grading-core";
 import { type Command, Option } from "commander";
 import { isFullClone, isHandout, root, version } from "./installation.ts";
+import { requireDependencies } from "./removed-exercises.ts";
 
 export interface TargetOptions {
   readonly solution?: boolean;
@@ -82,6 +83,8 @@ export function createGradeSettings(names: readonly string[], options: GradeOpti
   if (exercises.length !== 1 && (target.name !== undefined || target.dir !== undefined)) {
     throw new Error(`specify an exercise, as in: npm run grade -- 01 --${target.kind} ${target.name ?? "DIR"}`);
   }
+  const folders = exercises.map((id) => `exercises/${id}`);
+  requireDependencies(root, folders);
   for (const id of exercises) requireTarget(root, id, target);
   const gradedTarget: GradedTarget = { target, requirement: options.requirement };
   const targets = Object.fromEntries(exercises.map((id) => [id, [gradedTarget]]));

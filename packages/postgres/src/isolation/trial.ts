@@ -14,7 +14,7 @@ import {
 } from "@workbook/16-isolation-levels/given/schedule.ts";
 import { inChild, type Target } from "@workbook/grading";
 import { NotStarted } from "../coordinator-host.ts";
-import type { DatabaseTrial, RunningServers } from "../servers.ts";
+import type { RunningServers } from "../servers.ts";
 import { auditOnServers, runOnServer, type ScheduleResult } from "./play-on-servers.ts";
 
 const exerciseId = "16-isolation-levels";
@@ -57,16 +57,6 @@ interface IsolationOptions {
   readonly servers?: RunningServers;
   readonly signal?: AbortSignal;
 }
-
-/** The trial behind `npm run postgres -- 16`. */
-export const isolationTrial: DatabaseTrial = {
-  exerciseId,
-  does: "your schedules run at three isolation levels; without PostgreSQL, on the course's model",
-  doing: "playing your schedules",
-  servers: 2,
-  run: trySchedules,
-  withoutServers: trySchedules,
-};
 
 /**
  * Runs each schedule that the learner has written.

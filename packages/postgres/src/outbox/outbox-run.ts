@@ -7,7 +7,7 @@ import type { Statement } from "@workbook/17-outbox/given/messages.ts";
 import { type Action, type Scenario, scriptOf } from "@workbook/17-outbox/given/scripts.ts";
 import { type Promises, promisesOf } from "@workbook/17-outbox/test/promises.ts";
 import type { CrashPoint, Envelope, LiveRun, Monitor, Observed, Plain } from "@workbook/harness";
-import { LogFile } from "@workbook/runtime";
+import { LogFile } from "@workbook/runtime/internal";
 import { CoordinatorFault, CoordinatorHost } from "../coordinator-host.ts";
 import type { SqlOutbox } from "./sql-outbox.ts";
 

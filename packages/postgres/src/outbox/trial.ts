@@ -35,20 +35,17 @@ interface OutboxOptions extends Pick<OutboxEnvironment, "outbox" | "folder"> {
 }
 
 /** The trial behind `npm run postgres -- 17`. */
-export const outboxTrial: DatabaseTrial = {
-  exerciseId,
-  does: "your relay and your consumer drain a real outbox, and crash after each of their steps",
-  doing: "draining the outbox",
-  servers: 1,
-  async run({ servers: { addresses, description, folder }, ...setting }) {
-    const scenarios = await SqlOutbox.with(addresses[0]!, (outbox) => tryOutbox({ ...setting, outbox, folder }));
-    const runs = scenarios.flatMap(({ runs }) => runs);
-    const failed = runs.filter(hasFailed).length;
-    const target = setting.target.name ?? setting.target.kind;
-    const report = { schema: "workbook.postgres-outbox/1", target, databases: description, scenarios };
-    const text = `${[...scenarios.map(formatScenario), formatSummary(runs.length, failed)].join("\n\n")}\n`;
-    return { report: { ...report, runs: runs.length, failed }, text, failed };
-  },
+export const runOutboxTrial: DatabaseTrial["run"] = async ({
+  servers: { addresses, description, folder },
+  ...setting
+}) => {
+  const scenarios = await SqlOutbox.with(addresses[0]!, (outbox) => tryOutbox({ ...setting, outbox, folder }));
+  const runs = scenarios.flatMap(({ runs }) => runs);
+  const failed = runs.filter(hasFailed).length;
+  const target = setting.target.name ?? setting.target.kind;
+  const report = { schema: "workbook.postgres-outbox/1", target, databases: description, scenarios };
+  const text = `${[...scenarios.map(formatScenario), formatSummary(runs.length, failed)].join("\n\n")}\n`;
+  return { report: { ...report, runs: runs.length, failed }, text, failed };
 };
 
 /**

@@ -7,7 +7,7 @@ import { exerciseIds, findRoot, type RequirementRecord } from "@workbook/grading
 import { describe, expect, inject, it, type TestContext } from "vitest";
 import { checkTables } from "../lessons/adversary-tables.ts";
 import { checkLessons } from "../lessons/lessons.ts";
-import { measurements } from "../lessons/producers/table.ts";
+import { listShownMeasurements } from "../lessons/producers/table.ts";
 import { turboExecArgs } from "../tasks/turbo.ts";
 import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
@@ -19,7 +19,8 @@ const exercises = inject("selectedExercises");
 const records: RequirementRecord[] = [];
 
 // Fills turbo's cache beside the self-tests, so that the lessons don't have to wait for it.
-if (hasSolutions && !exercises)
+const measurements = hasSolutions && !exercises ? listShownMeasurements(root) : [];
+if (measurements.length > 0)
   describe.concurrent("measurements", () => {
     it("the programs whose output lessons show run", async (test) => {
       await promisify(execFile)(...turboExecArgs(root, ...measurements, "--filter=@workbook/tools", "--concurrency=1"));

@@ -5,15 +5,7 @@ import { join } from "node:path";
 import { formatJson, requireReportFolder } from "@workbook/course/internal/json";
 import { findExercises, type Target } from "@workbook/grading";
 import { writeAtomic } from "@workbook/launcher";
-import {
-  type ClusterRun,
-  clusterExercise,
-  clusterReport,
-  clusterText,
-  driveMaelstromNodes,
-  hasPassed,
-  runCluster,
-} from "@workbook/runtime";
+import type { ClusterRun } from "@workbook/runtime";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { dim } from "../colours.ts";
 import { root } from "../installation.ts";
@@ -88,6 +80,8 @@ function intRange(min: number, max: number): (text: string) => number {
 
 async function cluster(number: string, options: Options): Promise<void> {
   const [id] = findExercises(root, [number]);
+  // The runtime imports exercise 05, so it isn't loaded for the help.
+  const { clusterExercise, clusterReport, clusterText, hasPassed } = await import("@workbook/runtime");
   if (id !== clusterExercise) throw new Error(`only ${clusterExercise} runs as processes: npm run cluster -- 05`);
   const { json, clients, each, seconds, shards } = options;
   if (json !== undefined) requireReportFolder(json);
@@ -104,7 +98,8 @@ async function cluster(number: string, options: Options): Promise<void> {
   else if (!hasPassed(report)) process.exitCode = 1;
 }
 
-function runWith(options: Options, target: Target, signal: AbortSignal): Promise<ClusterRun> {
+async function runWith(options: Options, target: Target, signal: AbortSignal): Promise<ClusterRun> {
+  const { driveMaelstromNodes, runCluster } = await import("@workbook/runtime");
   const { clients, shards, each, seconds, patience, killEvery, faultEvery, maelstrom } = options;
   const showProgress = (ended: number, faults: number) => setStatusLine(dim(`${ended} attempts, ${faults} faults`));
   const common = {

@@ -1,6 +1,6 @@
 /** `new`: creates an exercise and its solution, ready to be filled in. It never changes existing files. */
 
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { formatJson } from "@workbook/course/internal/json";
 import { Command } from "commander";
@@ -129,8 +129,14 @@ function manifestJson(
     ...(exports ? { exports } : {}),
     scripts: { check: "tsc -p .", ...ownScripts },
     dependencies: sortedDependencies,
-    ...(exports ? { devDependencies: { "@workbook/course": "0.1.0" } } : {}),
+    ...(exports ? { devDependencies: exerciseDevDependencies() } : {}),
   });
+}
+
+/** What an exercise's tests and its Vitest configuration import. */
+function exerciseDevDependencies(): Record<string, string | undefined> {
+  const { dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  return { "@workbook/course": "0.1.0", vitest: dependencies.vitest };
 }
 
 function tsconfig(include: readonly string[]): string {

@@ -63,11 +63,17 @@ export function learnerManifest(text: string): string {
   });
 }
 
-/** The lock file without the packages that learners do not have, and without those that only these need. */
-export function learnerLock(text: string): string {
+/**
+ * The lock file without the packages that learners do not have, and without those that only these need.
+ *
+ * @param hasExercise false for the folder of an exercise that was deleted since the lock file was written
+ */
+export function learnerLock(text: string, hasExercise: (folder: string) => boolean = () => true): string {
+  const isKept = (folder: string) =>
+    isForLearners(`${folder}/`) && (!/^exercises\/[^/]+$/.test(folder) || hasExercise(folder));
   const lock = JSON.parse(text) as LockFile;
   const learnerEntries = Object.entries(lock.packages).filter(
-    ([path, { link, resolved }]) => isForLearners(`${path}/`) && !(link && resolved && !isForLearners(`${resolved}/`)),
+    ([path, { link, resolved }]) => isKept(path) && !(link && resolved && !isKept(resolved)),
   );
   const packages = Object.fromEntries(learnerEntries.map(([path, entry]) => [path, withoutHidden(entry)]));
   const rootPackage = packages[""];

@@ -4,18 +4,20 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type Files, hashFiles, listCourseFiles } from "@workbook/course/internal/update/files";
 import { recordFile, writeRecord } from "@workbook/course/internal/update/record";
+import { exerciseIds } from "@workbook/grading/course";
+import { requireDependencies } from "../removed-exercises.ts";
 import { blackBoxManifest, buildBlackBoxFiles, sealProtocols } from "./black-boxes.ts";
 import { addHiddenPoints } from "./hidden-points.ts";
 import { commandStubs, learnerPackage } from "./instructors-only.ts";
 import { isForLearners, learnerLock, learnerManifest, listTrackedFiles } from "./learner-edition.ts";
 
 /** Files that are rewritten for learners, by path from the root. */
-const rewriters: Readonly<Record<string, (text: string) => string>> = {
+const rewriters: Readonly<Record<string, (text: string, root: string) => string>> = {
   // Updates need the record, even in a repository that is created from the edition.
   ".gitignore": (text) => text.replace(/^\.workbook\/$/m, `.workbook/*\n!${recordFile}`),
   "README.md": learnerReadme,
   "package.json": learnerManifest,
-  "package-lock.json": learnerLock,
+  "package-lock.json": (text, root) => learnerLock(text, (folder) => existsSync(join(root, folder, "package.json"))),
   "packages/protocols/package.json": blackBoxManifest,
   "packages/workbook/package.json": learnerPackage,
   "packages/site/package.json": learnerPackage,
@@ -29,6 +31,7 @@ const rewriters: Readonly<Record<string, (text: string) => string>> = {
  * @returns the number of files that were taken from the course
  */
 export async function writeEdition(root: string, folder: string): Promise<number> {
+  requireDependencies(root, [...exerciseIds(root).map((id) => `exercises/${id}`), "packages/protocols"]);
   const files = listTrackedFiles(root).filter((path) => isForLearners(path) && existsSync(join(root, path)));
   const generatedFiles: Record<string, string> = {
     ...(await buildBlackBoxFiles(root)),
@@ -38,7 +41,7 @@ export async function writeEdition(root: string, folder: string): Promise<number
   };
   for (const path of [...files, ...Object.keys(generatedFiles)]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    const text = generatedFiles[path] ?? rewriters[path]?.(readFileSync(join(root, path), "utf8"));
+    const text = generatedFiles[path] ?? rewriters[path]?.(readFileSync(join(root, path), "utf8"), root);
     if (text === undefined) cpSync(join(root, path), join(folder, path));
     else writeFileSync(join(folder, path), text);
   }

@@ -1,32 +1,14 @@
 /** The `table` marker: generated tables and plots. */
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ExampleTransition, exampleMachine } from "@workbook/13-saga-orchestration/given/example-machine.ts";
+import { exerciseIds } from "@workbook/grading";
+import { runSource } from "@workbook/launcher";
 import { turboExecArgs } from "../../tasks/turbo.ts";
-import { markdownTable, relativeUrl } from "../markdown.ts";
+import { relativeUrl } from "../markdown.ts";
 import { expectArgs, type GeneratedBlock, type Producer, type TableMaker } from "../producer.ts";
 import { anomalies } from "./anomalies.ts";
 import { courseTables } from "./course-tables.ts";
-
-/** The transition table of the example saga of exercise 13: a row for each state, a column for each event. */
-const exampleTransitions: TableMaker = {
-  needsSolutions: false,
-  make() {
-    const events = [...new Set(Object.values(exampleMachine).flatMap((entries) => Object.keys(entries)))];
-    const rows = Object.entries(exampleMachine).map(([state, entries]) => [
-      `**${state}**`,
-      ...events.map((event) => formatTransition(entries[event])),
-    ]);
-    return { text: markdownTable(["", ...events], rows) };
-  },
-};
-
-function formatTransition(transition: ExampleTransition | undefined): string {
-  if (!transition) return "·";
-  const [state, ...commands] = transition;
-  return commands.length > 0 ? `${state} (${commands.join(", ")})` : state;
-}
 
 /** The crash points of a coordinator that sends its decision before logging it, as `npm run postgres` shows them. */
 const crashPoints = fromMeasurement("measure-crash-points", (output) => ({
@@ -57,15 +39,20 @@ function withPlot(
 }
 
 /** The scripts of this package that turbo runs to take measurements. */
-export const measurements = ["measure-checkout", "measure-costs", "measure-crash-points"] as const;
+type Measurement = "measure-checkout" | "measure-costs" | "measure-crash-points";
+
+/** The measurements that a lesson of this course shows. The others may need an exercise that isn't there. */
+export function listShownMeasurements(root: string): string[] {
+  const lessons = exerciseIds(root).map((id) => readFileSync(join(root, "exercises", id, "README.md"), "utf8"));
+  const isShown = (name: string) => lessons.some((text) => text.includes(`<!-- table: ${name} -->`));
+  return [...new Set(Object.entries(makers).flatMap(([name, { task }]) => (task && isShown(name) ? [task] : [])))];
+}
 
 /** A table made from the output of a measurement, which turbo caches. */
-function fromMeasurement(
-  task: (typeof measurements)[number],
-  format: (output: string, page: string) => GeneratedBlock,
-): TableMaker {
+function fromMeasurement(task: Measurement, format: (output: string, page: string) => GeneratedBlock): TableMaker {
   return {
     needsSolutions: true,
+    task,
     make(root, page) {
       execFileSync(...turboExecArgs(root, `@workbook/tools#${task}`));
       return format(readFileSync(join(root, "packages", "tools", ".workbook", `${task}.txt`), "utf8"), page);
@@ -73,7 +60,16 @@ function fromMeasurement(
   };
 }
 
-/** All tables, by name. A new one needs a line here. */
+/** A table that belongs to one lesson is the output of the program `tables/NAME.ts` in its solution. */
+function findOwnTable(root: string, page: string, name: string): TableMaker | undefined {
+  const [, id = ""] = page.split("/");
+  const program = join(root, "solutions", id, "tables", `${name}.ts`);
+  if (!existsSync(program)) return undefined;
+  const run = () => execFileSync(process.execPath, [runSource, program], { encoding: "utf8" });
+  return { needsSolutions: true, make: () => ({ text: run().trimEnd() }) };
+}
+
+/** The tables that any page can show, by name. */
 const makers: Readonly<Record<string, TableMaker>> = {
   ...courseTables,
   anomalies,
@@ -81,7 +77,6 @@ const makers: Readonly<Record<string, TableMaker>> = {
   "checkout-report": checkoutReport,
   "commit-latencies": commitLatencies,
   "crash-points": crashPoints,
-  "example-machine": exampleTransitions,
   "protocol-costs": protocolCosts,
 };
 
@@ -89,11 +84,11 @@ export const table: Producer = {
   name: "table",
   usage: "table: NAME",
   isBlock: true,
-  needsSolutions: ({ args: [name = ""] }) => makers[name]?.needsSolutions ?? false,
+  needsSolutions: ({ args: [name = ""] }) => makers[name]?.needsSolutions ?? true,
   produce(marker, { root, page }) {
     expectArgs(table, marker, 1);
     const [name = ""] = marker.args;
-    const maker = makers[name];
+    const maker = makers[name] ?? findOwnTable(root, page, name);
     if (!maker) throw new Error(`there is no table "${name}"; available: ${Object.keys(makers).sort().join(", ")}`);
     return maker.make(root, page);
   },
