@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { loadCluster } from "@workbook/compiler/standalone";
 import type { SearchResult } from "@workbook/harness";
-import { describeUnreached } from "@workbook/harness/internal";
+import { describeUnreached, mutableCopy } from "@workbook/harness/internal";
 import { type Cluster, findSource } from "./cluster.ts";
 import { createExecutor } from "./executor.ts";
 import { Observer, type Property } from "./properties.ts";
@@ -69,7 +69,7 @@ async function report(error: unknown, call: Error, test: TestContext | undefined
 export async function prepare(given: Cluster, properties: readonly Property[], inFlightCap: number, isSearch: boolean) {
   const source = findSource(given);
   const cluster = { ...source.cluster, inFlightCap };
-  const loaded = loadCluster(await source.compile(), cluster.name, cluster.params ?? undefined);
+  const loaded = loadCluster(await source.compile(), cluster.name, mutableCopy(cluster.params) ?? undefined);
   const executor = createExecutor(cluster, loaded, isSearch);
   return { cluster, loaded, executor, observer: new Observer(properties, given.nodes) };
 }

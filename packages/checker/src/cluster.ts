@@ -2,6 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { type ClusterBundle, compileCluster } from "@workbook/compiler/standalone";
 import { type Context, copyPlain, type Cluster as EngineCluster } from "@workbook/harness";
+import { mutableCopy } from "@workbook/harness/internal";
 import * as z from "zod";
 import { parse, strictObject } from "./validation.ts";
 
@@ -63,7 +64,7 @@ export function defineCluster<Params = void>(
   let bundle: Promise<ClusterBundle> | undefined;
   return (givenParams) => {
     const params = givenParams === undefined ? null : copyPlain(givenParams, `the parameters of ${name}`);
-    const shape = build((params ?? undefined) as Params);
+    const shape = build((mutableCopy(params) ?? undefined) as Params);
     parse(shapeSchema, shape, `the cluster ${name}`);
     const cluster = { name, nodes: Object.keys(shape.nodes) };
     const compile = () => (bundle ??= compileCluster(file, name));

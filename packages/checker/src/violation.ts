@@ -1,5 +1,4 @@
 /** The error for a counterexample. */
-import { frozenWrite } from "@workbook/compiler/standalone";
 import { toSvg, toText } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
 
@@ -34,11 +33,8 @@ function reword(sentence: string): string {
     .replace(/, but this protocol needs at most.*/, ": look for a node that never stops sending, or raise maxInFlight")
     .replace(/; for a hash, canonical.*/, "")
     .replace(/returns nothing; return the reply/, 'returned undefined; return a reply, such as null or "ok"')
-    .replace(/; add on\w*[^\w,][^,]*, or make sure.*/, "; write the message's type in camelCase, or use onMessage")
-    .replace(new RegExp(`TypeError: .*(${frozenWrite.source}).*`), `$&. ${frozenAdvice}`);
+    .replace(/; add on\w*[^\w,][^,]*, or make sure.*/, "; write the message's type in camelCase, or use onMessage");
 }
-
-const frozenAdvice = "Messages, log records and parameters are frozen; to change one, copy it first";
 
 export const replayAdvice = "To replay this run, add this option:\n  ";
 

@@ -82,8 +82,8 @@ const sorting = defineCluster("sorting", () => ({
   },
 }));
 
-test("a handler's catch doesn't hide that it changed a frozen message", () =>
-  expect(explore(sorting(), { properties })).rejects.toThrow(/onCharge threw TypeError.*copy it/s));
+test("a handler may sort a message in place", () =>
+  expect(explore(sorting(), { properties })).rejects.toThrow(violation));
 
 const worker = (ctx: Context) => ({ onStart: () => ctx.emit("started") });
 const factories = {

@@ -251,13 +251,6 @@ const onGlobal = defineCluster("on globalThis", () => ticker(() => () => Object.
 const uuid = defineCluster("uuid", () => ticker(() => () => crypto.randomUUID().length));
 const disk = defineCluster("disk", () => ticker(() => () => Number(existsSync("."))));
 
-const mutatedMessage = defineCluster("mutated message", () => ({
-  nodes: {
-    sender: (ctx) => ({ onStart: () => ctx.send("receiver", { type: "list", items: [] }) }),
-    receiver: (ctx) => ({ onList: (_from, { items }) => ctx.emit(items.push(1)) }),
-  },
-}));
-
 const mutatedParameter = defineCluster("mutated parameter", (list: number[]) => ticker(() => () => list.push(1)));
 
 test.for<[string, Cluster, RegExp]>([
@@ -283,8 +276,7 @@ test.for<[string, Cluster, RegExp]>([
   ["a global", onGlobal(), /globalThis.n would be state outside the node/],
   ["a UUID", uuid(), /use ctx.random\(\) .* for a unique id$/],
   ["the disk", disk(), /depends on "node:fs".*use ctx.log/],
-  ["a mutated message", mutatedMessage(), /onList threw TypeError.*copy it/s],
-  ["a mutated parameter", mutatedParameter([]), /onTimer threw TypeError.*copy it/s],
+  ["a mutated parameter", mutatedParameter([]), /^node changed list, .*Keep it in a field/],
 ])("%s is rejected, with the way out", async ([, cluster, message]) => {
   await expect(explore(cluster, { properties })).rejects.toThrow(message);
   await expect(simulate(cluster, { properties, runs: 1 })).rejects.toThrow(message);

@@ -32,7 +32,8 @@ export interface CallOptions {
  */
 export interface Log<R = Plain> {
   /**
-   * All records in the log, including those that this node has written but not yet forced.
+   * All records in the log, including those that this node has written but not yet forced. Changing one never changes the log: they're
+   * frozen in the course, and copies in `@workbook/checker`.
    *
    * @example Recover a field after a crash
    * ```ts

@@ -1,6 +1,6 @@
 /**
  * Describes the state that a node's serialized fields don't show: the classes of its objects, which of them are frozen, and which belong to
- * its modules or to a message. Two histories with equal fields and equal marks provably leave the same node, so the search can merge them
+ * its modules. Two histories with equal fields and equal marks provably leave the same node, so the search can merge them
  * without an audit.
  */
 
@@ -13,7 +13,7 @@ const plainPrototypes: ReadonlySet<unknown> = new Set([
   null,
   ...[Object, Array, Set, Map].map((type) => type.prototype),
 ]);
-/** Ids for the frozen objects that a node received with its inputs. Its code may compare them by identity. */
+/** Ids for frozen objects, such as the records of a log. A node may compare them by identity. */
 const frozenIds = new ObjectIds();
 
 /**

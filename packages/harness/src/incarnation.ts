@@ -14,7 +14,7 @@ import { type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intr
 import { LocalState } from "./local-state.ts";
 import { assertMayAct, makeContext, namesOfPending, type PendingOperations, settlePending } from "./make-context.ts";
 import { handlerName } from "./message.ts";
-import { copyPlain, deepFreeze, type NodeId } from "./plain.ts";
+import { copyPlain, mutableCopy, type NodeId } from "./plain.ts";
 import { Refusal } from "./rules.ts";
 import type { Evaluation } from "./source.ts";
 import { StepErrors } from "./step-errors.ts";
@@ -230,7 +230,8 @@ export class Incarnation {
     const handler = specificHandler ?? this.handler(name);
     if (!handler) return this.errors.recordMissingHandler(specificName, `it received "${message.type}" from ${from}`);
     const sendReply = call === undefined ? undefined : (reply: unknown) => this.answer(name, from, call, reply);
-    this.handle(name, () => handler(from, deepFreeze(message)), sendReply, call === undefined ? "" : `${from} ${call}`);
+    const caller = call === undefined ? "" : `${from} ${call}`;
+    this.handle(name, () => handler(from, mutableCopy(message)), sendReply, caller);
   }
 
   /** The node's handler of that name. The lookup may run the node's code: a getter, a proxy's trap. */

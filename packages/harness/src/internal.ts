@@ -54,7 +54,7 @@ export {
   recoveryFrom,
 } from "./node-events.ts";
 export type { StepFollower } from "./outcome.ts";
-export { keepKeyOrder } from "./plain.ts";
+export { keepKeyOrder, mutableCopy } from "./plain.ts";
 export { neverReached } from "./property.ts";
 export type { RunToJudge, RunVerdict } from "./search-result.ts";
 export {

@@ -40,10 +40,11 @@ export class LocalState {
   /** The node's view of the virtual time, in milliseconds. */
   clock: number;
   decided: Decision | undefined;
+  /** The number of inputs so far. */
+  step = 0;
   private records: CowLog;
   private running = new CowMap<string, PendingTimer>();
   private pending = new CowMap<CallId, PendingCall>();
-  private step = 0;
   /** The largest number of a call so far. */
   private callCount = 0;
 
@@ -67,7 +68,7 @@ export class LocalState {
     return copy;
   }
 
-  /** The log. It's frozen, because nodes get this same array. */
+  /** The log. It's frozen, because nodes may get this same array. */
   get log(): readonly Plain[] {
     return this.records.all;
   }

@@ -8,22 +8,26 @@ import { notePromise } from "./host-environment.ts";
 import { describeThrown } from "./inspect.ts";
 import type { LocalState } from "./local-state.ts";
 import { handlerName, type Message } from "./message.ts";
-import { copyPlain, deepFreeze, type NodeId, type Plain } from "./plain.ts";
+import { copyPlain, mutableCopy, type NodeId, type Plain } from "./plain.ts";
 import { Refusal } from "./rules.ts";
 import type { Evaluation } from "./source.ts";
 import { makeStrict } from "./strict-context.ts";
 
-interface ContextBase extends LogBase {
+interface ContextBase {
   readonly id: NodeId;
+  readonly local: LocalState;
   /** The nodes to which messages may be sent. */
   readonly nodes: ReadonlySet<NodeId>;
   readonly pending: PendingOperations;
-  readonly evaluation: Pick<Evaluation, "answersAtOnce" | "limits" | "strict">;
+  readonly evaluation: Pick<Evaluation, "answersAtOnce" | "createLogReader" | "limits" | "strict">;
   /** The seed of the run's random numbers. A search has none. */
   readonly seed: number | undefined;
   /** The start time in a timed run. A search has none. */
   readonly at: number | undefined;
   readClock(): void;
+  effect(effect: Effect): void;
+  /** Runs an action, and records any rule that it breaks. */
+  guard<T>(act: () => T): T;
 }
 
 /** Makes the context of one incarnation. It's frozen, so that a node can't replace its methods. */
@@ -137,30 +141,24 @@ export function assertMayAct(running: boolean, effects: number): void {
  * major garbage collection.
  */
 class RecordsGetter extends PrivateFieldStamper {
-  readonly #local: LocalState;
+  readonly #read: () => readonly Plain[];
 
-  constructor(log: object, local: LocalState) {
+  constructor(log: object, read: () => readonly Plain[]) {
     super(log);
-    this.#local = local;
+    this.#read = read;
   }
 
   static readonly field = {
     enumerable: true,
     get(this: RecordsGetter): readonly Plain[] {
-      return this.#local.log;
+      return this.#read();
     },
   };
 }
 
-interface LogBase {
-  readonly local: LocalState;
-  effect(effect: Effect): void;
-  /** Runs an action, and records any rule that it breaks. */
-  guard<T>(act: () => T): T;
-}
-
 /** Makes the log of one incarnation. It is frozen, like the context. */
-function makeLog({ local, effect, guard }: LogBase): Context["log"] {
+function makeLog({ local, effect, guard, evaluation }: ContextBase): Context["log"] {
+  const read = evaluation.createLogReader?.(local) ?? (() => local.log);
   const copy = (record: unknown) => copyPlain(record, "a log record");
   const methods: Omit<Context["log"], "records"> = {
     write: (record) => guard(() => effect({ kind: "write", record: copy(record) })),
@@ -169,7 +167,7 @@ function makeLog({ local, effect, guard }: LogBase): Context["log"] {
     compact: (records) => guard(() => effect({ kind: "compact", records: copyRecords(records) })),
   };
   return Object.freeze(
-    Object.defineProperty(new RecordsGetter(methods, local), "records", RecordsGetter.field),
+    Object.defineProperty(new RecordsGetter(methods, read), "records", RecordsGetter.field),
   ) as Context["log"];
 }
 
@@ -213,12 +211,8 @@ export function settlePending(
     sleeps.delete(input.sleep);
     return;
   }
-  // Copied, because a history can contain the same input twice, and whether two equal replies are one object must not depend on the
-  // history.
   const result: CallResult =
-    input.kind === "reply"
-      ? { ok: true, reply: deepFreeze(copyPlain(input.message, "a reply")) }
-      : { ok: false, outcome: "indefinite" };
+    input.kind === "reply" ? { ok: true, reply: mutableCopy(input.message) } : { ok: false, outcome: "indefinite" };
   calls.get(input.call)?.(result);
   calls.delete(input.call);
 }

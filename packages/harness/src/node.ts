@@ -69,7 +69,7 @@ export interface SingleHandlerNode<M extends Message, T extends string = string>
    * Handles a message of any type. For a request, the return value is the reply.
    *
    * @param from the sender, to which a response can be addressed
-   * @param message a frozen copy of what was sent
+   * @param message the node's own copy of what was sent
    */
   onMessage(from: NodeId, message: M): Answered<M>;
 }

@@ -32,6 +32,15 @@ export function copyPlain(value: unknown, label: string): Plain {
   }
 }
 
+/** Deep-copies data that is known to be plain. Whoever gets the copy owns it, and may change it. */
+export function mutableCopy<T>(value: T): T {
+  if (value === null || typeof value !== "object") return value;
+  if (Array.isArray(value)) return value.map(mutableCopy) as T;
+  const copy = { ...value } as Record<string, unknown>;
+  for (const key of Object.keys(copy)) if (typeof copy[key] === "object") copy[key] = mutableCopy(copy[key]);
+  return copy as T;
+}
+
 /** Deep-freezes plain data in place. An object that is already frozen is assumed to be deeply frozen. */
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== "object" || Object.isFrozen(value)) return value;

@@ -4,7 +4,8 @@ import type { Context } from "./context.ts";
 import type { FieldLimits } from "./fields.ts";
 import { Sandbox } from "./in-process-sandbox.ts";
 import { type IntrinsicsCheck, sharedBy } from "./intrinsics.ts";
-import type { NodeId } from "./plain.ts";
+import type { LocalState } from "./local-state.ts";
+import type { NodeId, Plain } from "./plain.ts";
 import { Refusal } from "./rules.ts";
 
 /** One evaluation of the modules, with module-level variables that no other evaluation sees. */
@@ -15,6 +16,8 @@ export interface Evaluation {
   readonly answersAtOnce?: boolean | undefined;
   /** True to reject the arguments that a context would otherwise ignore. */
   readonly strict?: boolean;
+  /** Makes the getter of `ctx.log.records`. By default, a node reads the frozen log itself, which is fast however long the log is. */
+  readonly createLogReader?: (local: LocalState) => () => readonly Plain[];
   /** Makes one incarnation of the node. */
   create(node: NodeId, ctx: Context): object;
   readonly sandbox: Sandbox;

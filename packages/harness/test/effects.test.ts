@@ -179,11 +179,19 @@ describe("what crosses a node's boundary", () => {
     ]);
   });
 
+  it("a message belongs to its receiver, whose changes nobody else sees", async () => {
+    const node = (ctx: Context) => ({
+      onFirst: (_: string, message: { list: number[] }) => ctx.emit(message.list.push(2)),
+    });
+    const stage = new Stage({ n: node, peer });
+    await stage.start();
+    const message = { type: "first", list: [1] };
+    for (const _ of ["the original", "a duplicate"])
+      expect((await stage.inject("peer", "n", message)).effects).toEqual([{ kind: "emit", observation: 2 }]);
+    expect(message.list).toEqual([1]);
+  });
+
   it.each([
-    [
-      "a message",
-      (ctx: Context) => ({ onFirst: (_: string, message: { list: number[] }) => message.list.push(2) && ctx }),
-    ],
     [
       "a record",
       (ctx: Context) => ({

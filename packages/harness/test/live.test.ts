@@ -206,3 +206,28 @@ describe("a stepping executor", () => {
     await expect(executor.execute([{ node: "a", history: [], input: ping }])).rejects.toThrow("a has not started");
   });
 });
+
+describe("a node that swallows the error of changing a frozen log record", () => {
+  const swallowing: NodeFactory = (ctx: Context) => ({
+    onPing() {
+      try {
+        ctx.log.records[0].balance -= 80;
+      } catch {
+        ctx.emit("rejected");
+      }
+      ctx.emit(ctx.log.records[0]);
+    },
+  });
+
+  // Real processes and PostgreSQL run a learner's code through `begin`, so a grade skips no code that they would run.
+  it("does the same in a search as in a real process", async () => {
+    const restart: Input = { kind: "start", incarnation: 1, log: [{ balance: 100 }] };
+    const [searched] = await executorOf(swallowing).execute([{ node: "a", history: [restart], input: ping }]);
+    const run = executorOf(swallowing).begin();
+    await run.step("a", restart);
+    const { effects } = await run.step("a", ping);
+    run.close();
+    expect(effects).toEqual(["rejected", { balance: 100 }].map((observation) => ({ kind: "emit", observation })));
+    expect(searched?.effects).toEqual(effects);
+  });
+});

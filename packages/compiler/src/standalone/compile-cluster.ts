@@ -5,7 +5,6 @@ import { decodedMappings, TraceMap } from "@jridgewell/trace-mapping";
 import { isWatched } from "@workbook/harness";
 import { alternativeToPackage } from "@workbook/harness/internal";
 import { type Node, type Program, parse } from "acorn";
-import { simple } from "acorn-walk";
 import { type BuildFailure, type BuildOptions, build, type Plugin } from "esbuild";
 import { analyze } from "eslint-scope";
 import { topLevelStatements } from "../analysis/module-purity.ts";
@@ -13,7 +12,6 @@ import { isLocal } from "../analysis/syntax-index.ts";
 import type { Bundle } from "../bundle/compile.ts";
 import { rejectDynamicCode } from "../bundle/dynamic-code.ts";
 import { type BundleMap, formatLocation, locateNode, type Segment } from "../bundle/source-map.ts";
-import type { Insertion } from "../instrument/insertions.ts";
 import { instrument } from "../instrument/instrument.ts";
 import { exposePrivateNames } from "../instrument/private-names.ts";
 import { sliceCluster } from "./slice.ts";
@@ -23,9 +21,6 @@ export const defineName = "__defineCluster";
 
 /** The package's other functions. They do nothing in a bundle, where a module may declare properties next to its nodes. */
 const inertExports = "always sometimes eventually explore simulate assertIsolation assertLinearizable ViolationError";
-
-/** Matches the errors that V8 throws for a change to a frozen object. */
-export const frozenWrite = /not extensible|read only property|Cannot delete/;
 
 /** A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook. */
 export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits"> & {
@@ -55,8 +50,7 @@ async function compile(file: string, name: string): Promise<ClusterBundle> {
   rejectHiddenState(scopes, map);
   let tick = "__tick";
   while (bundledCode.includes(tick)) tick += "_";
-  const { code, insertions } = exposePrivateNames(bundledCode, program);
-  const others = [...insertions, ...rethrowFrozenWrites(program)];
+  const { code, insertions: others } = exposePrivateNames(bundledCode, program);
   const top = exposeTopLevel(program, scopes);
   const result = instrument({ code, others, program, map, tick, top, pausable: false, strict: true });
   const globals = new Set(scopes.globalScope!.through.map(({ identifier }) => identifier.name));
@@ -71,19 +65,6 @@ function exposeTopLevel(program: Program, scopes: Scopes) {
   const { variables } = scopes.globalScope!.childScopes[0]!;
   const names = variables.filter(({ defs }) => defs.length > 0).map(({ name }) => `["${name}",()=>${name}]`);
   return { names, end: topLevelStatements(program).at(-1)!.start };
-}
-
-/** Only the checker freezes messages, so a `catch` that swallowed the error would skip code that a real node runs. */
-function rethrowFrozenWrites(program: Program): Insertion[] {
-  const insertions: Insertion[] = [];
-  simple(program, {
-    CatchClause({ param, body }) {
-      if (param?.type !== "Identifier") return;
-      const isFrozenWrite = `${param.name} instanceof TypeError&&${frozenWrite}.test(${param.name}.message)`;
-      insertions.push({ offset: body.start + 1, text: `if(${isFrozenWrite})throw ${param.name};` });
-    },
-  });
-  return insertions;
 }
 
 /** Rejects the two constructs whose state the instrumentation can't expose, and the one built-in that can read the clock unnoticed. */
@@ -125,7 +106,6 @@ async function bundleCluster(file: string, name: string): Promise<{ code: string
     // A package.json with "sideEffects": false would make esbuild drop the whole cluster.
     ignoreAnnotations: true,
     keepNames: true,
-    supported: { "optional-catch-binding": false },
     plugins: [createPlugin(file, slice)],
   });
   const traceMap = new TraceMap(output.map);

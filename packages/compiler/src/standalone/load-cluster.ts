@@ -9,7 +9,7 @@ import { type ClusterBundle, defineName, explainAt } from "./compile-cluster.ts"
 import { createLifecycleCheck } from "./lifecycle-names.ts";
 import { isNative, SharedState } from "./shared-state.ts";
 
-export { type ClusterBundle, compileCluster, frozenWrite } from "./compile-cluster.ts";
+export { type ClusterBundle, compileCluster } from "./compile-cluster.ts";
 export { findOuterWrite } from "./outer-writes.ts";
 
 /** An instrumented cluster, evaluated once. */
