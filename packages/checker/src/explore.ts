@@ -4,6 +4,7 @@ import { type LoadedCluster, simplifyFields } from "@workbook/compiler/standalon
 import * as engine from "@workbook/explorer";
 import { describeGrowth } from "@workbook/grading-core/growth";
 import { type Choice, choiceSchema, type Cluster as EngineCluster, playback } from "@workbook/harness";
+import { isAllowed } from "@workbook/harness/internal";
 import * as z from "zod";
 import { createProgressLog, pause, prepare, requireCoverage, startWhenAwaited } from "./check.ts";
 import { type Cluster, findSource } from "./cluster.ts";
@@ -30,7 +31,7 @@ export interface ExploreOptions {
     readonly duplicates?: number | Readonly<Record<string, number>>;
     /** Timers that fire early, while a message could still be delivered. This is how a slow network looks to a node. */
     readonly timeouts?: number | Readonly<Record<string, number>>;
-    /** Process pauses, such as a long garbage collection. */
+    /** Process pauses, such as a long garbage collection. A pause may last as long as the other nodes keep going. */
     readonly pauses?: number | Readonly<Record<string, number>>;
     /** Partitions of the cluster into two sides, each of which may heal. */
     readonly partitions?: number;
@@ -41,6 +42,8 @@ export interface ExploreOptions {
   readonly maxStates?: number;
   /** The number of messages in flight above which a run fails. Default: 100. */
   readonly maxInFlight?: number;
+  /** How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a difference. */
+  readonly maxTimeoutsPerPause?: number;
   /** A run from a failure message, which is checked first. Once it passes or is no longer possible, the usual search follows. */
   readonly replay?: string;
 }
@@ -75,13 +78,19 @@ export function explore(cluster: Cluster, options: ExploreOptions): Promise<{ st
   return startWhenAwaited(explore, async (signal) => {
     findSource(cluster);
     const settings = parse(createSchema(cluster.nodes), options ?? {}, "the options of explore");
-    const { properties, network, faults, maxStates, maxInFlight, replay } = settings;
+    const { properties, network, faults, maxStates, maxInFlight, maxTimeoutsPerPause, replay } = settings;
     const { executor, observer, loaded, ...subject } = await prepare(cluster, properties, maxInFlight, true);
     // Emitted values are part of each state, so nodes that emit forever would fill the memory before maxStates.
     observer.capacity = Math.max(maxStates, defaultStates);
+    const isPauseUnbounded = maxTimeoutsPerPause === undefined && isAllowed(faults.pauses);
+    observer.boundAdvice = isPauseUnbounded ? pauseAdvice : "";
     const log = createProgressLog(cluster.name);
     const search: engine.ExploreOptions = {
-      ...{ ...observer.properties, executor, network, pause },
+      ...observer.properties,
+      executor,
+      network,
+      pause,
+      maxTimeoutsPerPause,
       // A bound on executions also turns off the reduction of spent messages, so the number of states is exact.
       bound: { states: maxStates, executions: 200_000 },
       faults: { ...faults, restarts: faults.restarts ?? faults.crashes },
@@ -93,13 +102,17 @@ export function explore(cluster: Cluster, options: ExploreOptions): Promise<{ st
     const result = await engine.explore(subject.cluster, search);
     const { violation, outcome, coverage } = result;
     if (violation) throw describeRun(violation.trace, `${replayAdvice}replay: "${encodeRun(violation.choices)}",`);
-    if (outcome !== "exhausted") throw new Error(describeBound(result, loaded, maxStates));
+    if (outcome === "stopped") throw new Error(`${describeStop(result)} The test was canceled, or it timed out.`);
+    if (outcome === "bounded") throw new Error(describeBound(result, loaded, maxStates) + observer.boundAdvice);
     requireCoverage(result, observer);
     return { states: coverage.states, transitions: coverage.transitions };
   });
 }
 
 const defaultStates = 2_000_000;
+
+const pauseAdvice =
+  " If it grows only while a node is paused, limit the length of a pause, as in maxTimeoutsPerPause: 3.";
 
 function createSchema(nodes: readonly string[]) {
   const count = z.union([z.int().nonnegative(), z.literal(Infinity)], "expected a whole number");
@@ -115,6 +128,7 @@ function createSchema(nodes: readonly string[]) {
     network: z.enum(["multiset", "forgetless"]).default("multiset"),
     maxStates: z.int().positive().default(defaultStates),
     maxInFlight: z.int().positive().default(100),
+    maxTimeoutsPerPause: z.int().nonnegative().optional(),
     replay: z.string().optional(),
   });
 }
@@ -141,14 +155,19 @@ async function replayRun(cluster: EngineCluster, search: engine.ExploreOptions, 
   return playback({ ...search, cluster }, choices.slice(0, verdict.step + 1), verdict);
 }
 
+function describeStop({ coverage }: engine.Exploration): string {
+  return `The search stopped after ${coverage.states.toLocaleString("en-US")} states, so it proves nothing.`;
+}
+
 /** Says which bound stopped a search, and what grew. */
-function describeBound({ coverage, longest }: engine.Exploration, loaded: LoadedCluster, maxStates: number): string {
-  const opening = `The search stopped after ${coverage.states.toLocaleString("en-US")} states, so it proves nothing.`;
+function describeBound(result: engine.Exploration, loaded: LoadedCluster, maxStates: number): string {
+  const { coverage, longest } = result;
+  const opening = describeStop(result);
   const steps = longest?.steps.map((step) => ({ ...step, fields: simplifyFields(step.fields) })) ?? [];
   const growth = longest && describeGrowth({ ...longest, steps }, loaded);
   const advice = "Cap what grows, such as the number of retries or rounds, or use simulate.";
   if (growth) return `${opening} ${growth} ${advice}`;
-  if (!longest) return `${opening} The test was canceled, or it timed out.`;
+  if (!longest) return `${opening} The number of messages in flight kept growing, and reached maxInFlight.`;
   if (coverage.states >= maxStates)
     return `${opening} The number of states reached maxStates. Raise it, use fewer nodes or faults, or use simulate.`;
   const inputs = [...new Set(steps.slice(-6).map(({ handler }) => handler))].join(", ");

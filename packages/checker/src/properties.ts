@@ -123,6 +123,8 @@ export class Observer {
   hasSeenOutput = false;
   /** How many more emitted values may be stored, summed over all states. */
   capacity = Infinity;
+  /** What to add to the error about a bound that the search has reached. */
+  boundAdvice = "";
   private readonly nodes: readonly string[];
 
   constructor(properties: readonly Property[], nodes: readonly string[]) {
@@ -137,7 +139,7 @@ export class Observer {
         this.capacity -= seen.emitted.length;
         if (this.capacity >= 0) return seen;
         throw new Error(
-          `The search stopped, so it proves nothing. The list of emitted values kept growing: ${describeEmitted(seen.emitted)}. Each order of them is a new state, so emit only when something changes, or use simulate.`,
+          `The search stopped, so it proves nothing. The list of emitted values kept growing: ${describeEmitted(seen.emitted)}. Each order of them is a new state, so emit only when something changes, or use simulate.${this.boundAdvice}`,
         );
       },
     };

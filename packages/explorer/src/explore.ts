@@ -8,7 +8,7 @@ import {
   type NodeStatus,
   type Violation,
 } from "@workbook/harness";
-import { describeUnreached } from "@workbook/harness/internal";
+import { describeUnreached, mayPause } from "@workbook/harness/internal";
 import { EffectiveState, hiddenStateNote, retryAfterAudit } from "./audit.ts";
 import { ClusterSystem, type ExecutionCounts } from "./cluster-system.ts";
 import { statuses } from "./compiled-reactions.ts";
@@ -25,7 +25,8 @@ import type { ViolationSite } from "./findings.ts";
 import { type BlockedState, checkLiveness, checkNonBlocking } from "./liveness.ts";
 import { longestHistory } from "./long-history.ts";
 import type { Monitors } from "./monitors.ts";
-import { eventsByStatus, type PossibleEvent } from "./move.ts";
+import { eventsByStatus } from "./move.ts";
+import { type FinishedSearch, lengthenPauses } from "./pause-length.ts";
 import { progressReporter, Search } from "./search.ts";
 import type { SpentFilter } from "./spent-filter.ts";
 import { searchWithoutSpent } from "./spent-messages.ts";
@@ -52,22 +53,31 @@ const outcomes = { finished: "exhausted", bound: "bounded", asked: "stopped" } a
  * @throws Refusal when the executor cannot load the nodes
  * @throws Error when the conditions contradict themselves
  */
-export function explore(cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
-  return exploreWith(checkLiveness, cluster, options);
+export async function explore(cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
+  const searchWith = (maxTimeoutsPerPause: number | undefined) =>
+    exploreWith(checkLiveness, cluster, { ...options, maxTimeoutsPerPause });
+  const { faults, network, maxTimeoutsPerPause } = options;
+  // On a forgetless network, no timer waits for a message, and copies don't pile up.
+  if (maxTimeoutsPerPause === undefined && network === "multiset" && mayPause(faults))
+    return lengthenPauses(options, searchWith);
+  return (await searchWith(maxTimeoutsPerPause)).exploration;
 }
 
-/** Like {@link explore}, without `eventually` and `possible`. A page that only calls this one doesn't download their algorithms. */
-export function exploreWithoutGoals(
+/**
+ * Like {@link explore}, without `eventually`, `possible` and the cutoff for long pauses. A page that only calls this one doesn't download
+ * their algorithms.
+ */
+export async function exploreWithoutGoals(
   cluster: Cluster,
   options: Omit<ExploreOptions, "eventually" | "possible">,
 ): Promise<Exploration> {
-  return exploreWith(checkNonBlocking, cluster, options);
+  return (await exploreWith(checkNonBlocking, cluster, options)).exploration;
 }
 
 /** The checks that need the complete state graph. */
 type GraphCheck = typeof checkNonBlocking;
 
-async function exploreWith(checkGraph: GraphCheck, cluster: Cluster, options: ExploreOptions): Promise<Exploration> {
+async function exploreWith(checkGraph: GraphCheck, cluster: Cluster, options: ExploreOptions): Promise<FinishedSearch> {
   validateConditions(options);
   const effort: ExecutionCounts = { executions: 0, audits: 0 };
   const unmergeable = new Set<number>();
@@ -123,7 +133,7 @@ class Attempt {
     this.asymmetryNotes = asymmetryNotes;
   }
 
-  async run(unmergeable: ReadonlySet<number>, checkGraph: GraphCheck): Promise<Exploration> {
+  async run(unmergeable: ReadonlySet<number>, checkGraph: GraphCheck): Promise<FinishedSearch> {
     const { options, monitors, system, asymmetryNotes } = this;
     const symmetry = this.createReduction();
     const search = await this.search(symmetry);
@@ -132,7 +142,7 @@ class Attempt {
     const outcome = violation ? "violated" : outcomes[search.stopReason ?? "finished"];
     const unreached = monitors.unreached("sometimes");
     const missedGoalRun = outcome === "exhausted" && findRunWithoutGoals(search, unreached);
-    return {
+    const exploration: Exploration = {
       outcome,
       setting: settingOf(this.cluster, options),
       ...(violation ? { violation } : {}),
@@ -144,6 +154,7 @@ class Attempt {
       notes: [...[...unmergeable].map((node) => hiddenStateNote(system.name(node))), ...asymmetryNotes],
       coverage: this.summarizeCoverage(search, outcome, symmetry !== undefined),
     };
+    return { exploration, search, system };
   }
 
   /**
@@ -155,7 +166,7 @@ class Attempt {
     const maxStates = options.bound?.states ?? defaultStates;
     const search = this.createSearch(symmetry);
     const events = eventsByStatus(search.budgets);
-    const mayOmitSpent = !symmetry && this.mayOmitSpent(events.flat());
+    const mayOmitSpent = !symmetry && this.mayOmitSpent;
     await search.run(mayOmitSpent ? Math.min(spentReductionThreshold, maxStates / 2) : maxStates);
     if (!mayOmitSpent || search.stopReason !== "bound" || system.endless || search.table.size > maxStates)
       return search;
@@ -176,10 +187,9 @@ class Attempt {
   }
 
   /** Returns whether the spent-message reduction applies. It costs executions, so it's off if the caller has bounded those. */
-  private mayOmitSpent(events: readonly PossibleEvent[]): boolean {
-    const { network, bound } = this.options;
-    const mayPause = events.some(({ pause }) => pause === "begins");
-    return network === "forgetless" && !this.checksLiveness && !mayPause && bound?.executions === undefined;
+  private get mayOmitSpent(): boolean {
+    const { network, bound, faults } = this.options;
+    return network === "forgetless" && !this.checksLiveness && !mayPause(faults) && bound?.executions === undefined;
   }
 
   private createSearch(symmetry: SymmetryReduction | undefined, spentFilter?: SpentFilter): Search {

@@ -64,12 +64,14 @@ export class Budgets {
   readonly duplicates: SlotOf;
   readonly timeouts: SlotOf;
   readonly partitions: number;
-  /** One slot per node, which counts the timers that may expire because of a pause. Only a pause increases it. */
+  /** The slot that counts the timers that may still expire during a pause. Each pause refills it. */
+  readonly pauseTimeouts: number;
+  /** One slot per node, which counts the timers that its pause has made overdue. */
   readonly leeway: SlotOf;
   private readonly faults: Faults;
   private readonly slots: ReadonlyMap<BudgetName, SlotOf>;
 
-  constructor(faults: Faults, nodes: readonly NodeId[]) {
+  constructor(faults: Faults, nodes: readonly NodeId[], maxTimeoutsPerPause = Infinity) {
     this.faults = faults;
     this.slots = new Map(budgetNames.map((name) => [name, this.allocate(name, nodes)]));
     this.free = slotLookup([], nodes.length, unbounded);
@@ -78,6 +80,7 @@ export class Budgets {
     this.duplicates = this.of("duplicates");
     this.timeouts = this.of("timeouts");
     this.partitions = this.of("partitions")(0);
+    this.pauseTimeouts = mayPause(faults) ? this.allocateSlot(maxTimeoutsPerPause, 0) : noBudget;
     this.leeway = this.allocateLeeway(nodes);
   }
 

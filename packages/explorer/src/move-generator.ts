@@ -144,15 +144,17 @@ export class MoveGenerator {
   private slotOfTimers(process: number, isQuiet: boolean): number {
     const { budgets, writer } = this;
     if (isQuiet && (this.isForgetless || this.messageCount === 0)) return unbounded;
-    const leeway = writer.availableSlot(budgets.leeway(process));
-    if (leeway !== noBudget && (isQuiet || !this.isAnyPaused())) return leeway;
-    return writer.availableSlot(budgets.timeouts(process));
+    let slot = budgets.leeway(process);
+    if (slot !== noBudget && this.countPaused() > 0) slot = isQuiet ? budgets.pauseTimeouts : noBudget;
+    slot = writer.availableSlot(slot);
+    return slot === noBudget ? writer.availableSlot(budgets.timeouts(process)) : slot;
   }
 
-  private isAnyPaused(): boolean {
+  private countPaused(): number {
+    let count = 0;
     for (let process = 0; process < this.layout.processes; process++)
-      if (this.writer.reactions.status(this.local(process)) === paused) return true;
-    return false;
+      if (this.writer.reactions.status(this.local(process)) === paused) count++;
+    return count;
   }
 
   private satisfiesGuard(guard: Guard | false): boolean {
@@ -220,7 +222,7 @@ export class MoveGenerator {
     }
   }
 
-  /** A pause gives leeway for the timers that are next at each process. When the process resumes, only its own timers keep it. */
+  /** A pause makes the next timers of its process overdue. Between pauses, the slot of their timeouts is full, so that equal states merge. */
   private pauseOrResume(kind: number, process: number, slot: number, isPause: boolean): void {
     const { writer, budgets, layout } = this;
     const { reactions } = writer;
@@ -230,9 +232,12 @@ export class MoveGenerator {
     for (let other = 0; other < layout.processes; other++) {
       const at = layout.budgets + budgets.leeway(other);
       const local = this.local(other);
-      if (isPause) writer.vector.set(at, reactions.timers(local).length);
+      if (other === process && isPause) writer.vector.set(at, reactions.timers(local).length);
       else if (other !== process && reactions.status(local) !== paused) writer.vector.set(at, 0);
     }
+    const { pauseTimeouts } = budgets;
+    if (pauseTimeouts >= 0 && (isPause || this.countPaused() === 1))
+      writer.vector.set(layout.budgets + pauseTimeouts, budgets.initial[pauseTimeouts]!);
     writer.emit(kind, process, 0, false, slot, failure);
   }
 

@@ -77,7 +77,7 @@ export class Search {
   constructor(system: System, options: SearchOptions) {
     const { monitors, conditions, inFlightCap, symmetry, keepsGraph, spentFilter } = options;
     const names = system.initial.map((_, process) => system.name(process));
-    const budgets = new Budgets(conditions.faults, names);
+    const budgets = new Budgets(conditions.faults, names, conditions.maxTimeoutsPerPause);
     const layout = computeLayout(system, budgets, monitors.instances.length);
     this.system = system;
     this.options = options;

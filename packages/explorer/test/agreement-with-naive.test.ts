@@ -2,7 +2,7 @@
 import { type Context, none, sometimes } from "@workbook/harness";
 import { budgetOfChoice, nodeFaults } from "@workbook/harness/internal";
 import { describe, expect, it } from "vitest";
-import { naiveSearch } from "./support/naive.ts";
+import { maxTimeoutsPerPause, naiveSearch } from "./support/naive.ts";
 import { clusterOf, exploreHere } from "./support/toy.ts";
 import { twoPhase } from "./support/two-phase.ts";
 
@@ -23,13 +23,14 @@ const cases = [
       { what: `one node may ${fault}, and one may crash`, votes: ["yes"] as const, faults: { ...faults, crashes: 1 } },
     ];
   }),
+  { what: "two pauses may overlap", votes: ["yes"], faults: { ...none, pauses: 2 } },
   { what: "a crash and a hasty timer", votes: ["no"], faults: { ...none, crashes: 1, timeouts: 1, restarts: 1 } },
 ] as const;
 
 describe("the explorer sees what a search written from the rules alone sees", () => {
   it.each(cases)("when $what", async ({ votes, faults }) => {
     const cluster = twoPhase(votes);
-    const { outcome, coverage } = await exploreHere(cluster, { faults, sometimes: seen });
+    const { outcome, coverage } = await exploreHere(cluster, { faults, maxTimeoutsPerPause, sometimes: seen });
     expect(outcome).toBe("exhausted");
     expect({ states: coverage.states, transitions: coverage.transitions }).toEqual(await naiveSearch(cluster, faults));
   });
@@ -69,7 +70,7 @@ describe("with two clients that stand for each other, the explorer counts as man
     ...nodeFaults.map((fault) => ({ what: `one may ${fault}`, faults: { ...none, [budgetOfChoice(fault)!]: 1 } })),
   ])("when $what", async ({ faults }) => {
     const cluster = { ...greeting, interchangeable: [["c1", "c2"]] };
-    const { coverage } = await exploreHere(cluster, { faults, symmetry: true, sometimes: seen });
+    const { coverage } = await exploreHere(cluster, { faults, maxTimeoutsPerPause, symmetry: true, sometimes: seen });
     expect(coverage.reductions).toEqual(["symmetry"]);
     expect(coverage.states).toBe((await naiveSearch(cluster, faults, ["c1", "c2"])).states);
   });

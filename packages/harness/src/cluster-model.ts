@@ -81,7 +81,7 @@ export class ClusterModel {
     effects: readonly Effect[],
     crash?: (unforced: number) => number,
   ): readonly MessageInFlight[] {
-    if (node.leeway > 0 && isExpiry(input) && !this.isIdle && !this.isEarly(node)) node.leeway--;
+    if (node.leeway > 0 && isExpiry(input) && !this.isIdle && !this.hasPausedNode) node.leeway--;
     advance(node, input, effects, this.follower);
     if (input.kind === "reply" || input.kind === "expire") this.flight.endCall(node, input.call);
     return crash ? this.crash(node, crash(node.local.unforced), effects) : this.send(node, effects);
@@ -150,10 +150,14 @@ export class ClusterModel {
     return to.status === "up" && from.side === to.side;
   }
 
-  /** Returns whether a timer that expires now at a node is early: a message is in flight, and no pause has made the timer overdue. */
+  /** Returns whether a timer that expires now at a node is early: a message is in flight, and no pause accounts for the delay. */
   isEarly(node: ModelNode, isQuiet = this.isQuiet): boolean {
-    if (isQuiet && this.isIdle) return false;
-    return node.leeway === 0 || (!isQuiet && this.nodes.some(({ status }) => status === "paused"));
+    if (this.hasPausedNode) return !isQuiet;
+    return node.leeway === 0 && !(isQuiet && this.isIdle);
+  }
+
+  private get hasPausedNode(): boolean {
+    return this.nodes.some(({ status }) => status === "paused");
   }
 
   /** True if no message can arrive. */
@@ -173,14 +177,13 @@ export class ClusterModel {
   }
 
   /**
-   * A paused node takes no input, so its messages and timers wait. A pause lasts just long enough for each node's next timers to expire.
+   * A paused node takes no input, so its messages and timers wait. Meanwhile, the other nodes' timers expire any number of times.
    * When the node resumes, its own timers are overdue, and they interleave in any order with the messages that waited.
    */
   private giveLeeway(node: ModelNode): void {
-    for (const other of this.nodes) {
-      if (node.status === "paused") other.leeway = other.local.expirable().length;
-      if (node.status === "up" && other !== node && other.status !== "paused") other.leeway = 0;
-    }
+    if (node.status === "down") return;
+    for (const other of this.nodes) if (other !== node && other.status !== "paused") other.leeway = 0;
+    if (node.status === "paused") node.leeway = node.local.expirable().length;
   }
 
   /** True if no message is in flight, not even to a paused node. A forgetless network keeps all messages, so there this is always true. */

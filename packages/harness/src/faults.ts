@@ -38,6 +38,8 @@ export interface Conditions {
   readonly faults: Faults;
   /** Where a node may crash. Default: between any two effects. */
   readonly crashCuts?: CrashCuts;
+  /** How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a difference. */
+  readonly maxTimeoutsPerPause?: number | undefined;
 }
 
 interface FaultKind {

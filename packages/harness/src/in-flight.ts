@@ -15,7 +15,7 @@ export class ModelNode {
   local = new LocalState(0, []);
   /** Its side of a partition. */
   side = false;
-  /** The number of timers that may still expire because of a pause, without being early. */
+  /** The number of its timers that a pause has made overdue, so that they aren't early. */
   leeway = 0;
   /** The requests and replies in flight, for each of its pending calls. */
   readonly exchanges = new Map<CallId, MessageInFlight[]>();

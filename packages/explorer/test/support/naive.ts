@@ -26,7 +26,12 @@ interface Position {
   readonly run: Run;
   readonly budgets: FaultBudgets;
   readonly twins: Twins | undefined;
+  /** The timers that have expired during the current pause, while messages waited. */
+  readonly pauseTimeouts: number;
 }
+
+/** The bound on the length of a pause. The search that is compared needs the same. */
+export const maxTimeoutsPerPause = 2;
 
 /** Two nodes that are alike. */
 type Twins = readonly [NodeId, NodeId];
@@ -70,15 +75,26 @@ interface Setting {
 async function play({ cluster, executor, faults, twins }: Setting, choices: readonly Choice[]): Promise<Position> {
   const run = new Run({ cluster, executor, network: "multiset" });
   const budgets = new FaultBudgets(faults);
+  let pauseTimeouts = 0;
   for (const choice of choices) {
     budgets.spend(choice, locateChoice(run.model, choice));
+    if (isPauseTimeout(run, choice)) pauseTimeouts++;
     await run.perform(choice);
+    if (choice.kind === "pause" || (choice.kind === "resume" && !hasPausedNode(run))) pauseTimeouts = 0;
   }
-  return { choices, run, budgets, twins };
+  return { choices, run, budgets, twins, pauseTimeouts };
+}
+
+function hasPausedNode({ model }: Run): boolean {
+  return model.nodes.some(({ status }) => status === "paused");
+}
+
+function isPauseTimeout(run: Run, choice: Choice): boolean {
+  return givesTurn(choice) && "early" in choice && !choice.early && hasPausedNode(run) && run.flight.size > 0;
 }
 
 /** A text that is equal for equal global states, and for those that differ only by an exchange of the twins. */
-function keyOf({ run, budgets, twins }: Position): string {
+function keyOf({ run, budgets, twins, pauseTimeouts }: Position): string {
   const seen = run.observed.reduce(
     (state, event) => (clusterMonitor.watches.includes(event.kind) ? clusterMonitor.observe(state, event) : state),
     clusterMonitor.initial(run.model.nodes.map(({ id }) => id)),
@@ -90,7 +106,7 @@ function keyOf({ run, budgets, twins }: Position): string {
       return [exchange(id), [identity, status === "down" ? "" : fields, view].map(exchange)];
     });
     const flight = [...run.flight.all()].map(({ envelope }) => exchange(envelopeKey(envelope))).sort();
-    return canonical([Object.fromEntries(nodes), flight, budgets.identity]);
+    return canonical([Object.fromEntries(nodes), flight, budgets.identity, pauseTimeouts]);
   };
   const text = textWith((same) => same);
   // Nodes start in a fixed order, so that none can change places before all have started.
@@ -106,6 +122,7 @@ type After = (choices: readonly Choice[]) => Promise<Position>;
 async function successors(position: Position, after: After): Promise<Position[]> {
   const found: Position[] = [];
   for (const choice of choicesOf(position.run.model, position.budgets)) {
+    if (position.pauseTimeouts === maxTimeoutsPerPause && isPauseTimeout(position.run, choice)) continue;
     const next = await after([...position.choices, choice]);
     found.push(next, ...(await cutsOf(next, after)));
   }
