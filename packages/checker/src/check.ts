@@ -6,7 +6,7 @@ import { describeUnreached, mutableCopy } from "@workbook/harness/internal";
 import { type Cluster, findSource } from "./cluster.ts";
 import { createExecutor } from "./executor.ts";
 import { Observer, type Property } from "./properties.ts";
-import { describeRun, ViolationError } from "./violation.ts";
+import { type CheckSettings, describeRun, ViolationError } from "./violation.ts";
 
 /** The part of Vitest's test context that a check uses. */
 interface TestContext {
@@ -88,9 +88,11 @@ export function createProgressLog(name: string): (progress: string) => void {
 }
 
 /** Throws if a check that found no counterexample was vacuous. */
-export function requireCoverage({ unreached: [goal], missed, outcome }: SearchResult, observer: Observer): void {
+export function requireCoverage(result: SearchResult, observer: Observer, settings: CheckSettings): void {
+  const { missed, outcome } = result;
+  const [goal] = result.unreached;
   const advice = "Allow more faults, or correct the nodes or the predicate.";
-  if (missed) throw describeRun(missed.trace, advice);
+  if (missed) throw describeRun(missed.trace, settings, advice);
   if (goal !== undefined) throw new ViolationError(`${describeUnreached(goal, outcome === "held")}. ${advice}`, goal);
   if (!observer.hasSeenOutput)
     throw new Error(

@@ -55,6 +55,7 @@ export interface ExploreOptions {
  * @param options the properties, and the faults that may happen
  * @returns the numbers of distinct states and of transitions that it searched
  * @throws ViolationError if a property is violated or a handler throws
+ * @throws ModelError if a node misuses the checker, for example by sending a `Date`
  * @throws Error if the search can't reach a verdict, for example because it hits a bound
  * @example
  * ```ts
@@ -98,13 +99,14 @@ export function explore(cluster: Cluster, options: ExploreOptions): Promise<{ st
       ...(signal && { signal }),
     };
     const replayed = replay === undefined ? undefined : await replayRun(subject.cluster, search, decodeRun(replay));
-    if (replayed) throw describeRun(replayed, "This is the run that the option replay names.");
+    if (replayed) throw describeRun(replayed, settings, "This is the run that the option replay names.");
     const result = await engine.explore(subject.cluster, search);
     const { violation, outcome, coverage } = result;
-    if (violation) throw describeRun(violation.trace, `${replayAdvice}replay: "${encodeRun(violation.choices)}",`);
+    if (violation)
+      throw describeRun(violation.trace, settings, `${replayAdvice}replay: "${encodeRun(violation.choices)}",`);
     if (outcome === "stopped") throw new Error(`${describeStop(result)} The test was canceled, or it timed out.`);
     if (outcome === "bounded") throw new Error(describeBound(result, loaded, maxStates) + observer.boundAdvice);
-    requireCoverage(result, observer);
+    requireCoverage(result, observer, settings);
     return { states: coverage.states, transitions: coverage.transitions };
   });
 }

@@ -13,4 +13,4 @@ export { type ExploreOptions, explore } from "./explore.ts";
 export { assertIsolation, assertLinearizable } from "./histories.ts";
 export { always, eventually, type Observations, type Property, sometimes } from "./properties.ts";
 export { type SimulateOptions, simulate } from "./simulate.ts";
-export { ViolationError } from "./violation.ts";
+export { ModelError, ViolationError } from "./violation.ts";

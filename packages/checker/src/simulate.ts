@@ -54,6 +54,7 @@ export interface SimulateOptions {
  * @param options the properties, and the probabilities of faults
  * @returns the numbers of runs and of events that it simulated
  * @throws ViolationError if a property is violated or a handler throws
+ * @throws ModelError if a node misuses the checker, for example by sending a `Date`
  * @throws Error if the simulation can't reach a verdict, for example because a run hits `maxEvents`
  * @example
  * ```ts
@@ -96,11 +97,11 @@ export function simulate(cluster: Cluster, options: SimulateOptions): Promise<{ 
       onProgress: (progress) => log(`${progress.runs} of ${runs} runs`),
     });
     const { violation, outcome, coverage } = result;
-    if (violation) throw describeRun(violation.trace, `${replayAdvice}seed: ${violation.seed},`);
+    if (violation) throw describeRun(violation.trace, settings, `${replayAdvice}seed: ${violation.seed},`);
     signal?.throwIfAborted();
     if (outcome !== "held")
       throw new Error("A run was cut off, so it proves nothing. Raise maxEvents, or shorten faultsMs and healingMs");
-    requireCoverage(result, observer);
+    requireCoverage(result, observer, settings);
     return { runs: coverage.runs, events: coverage.events };
   });
 }

@@ -1,18 +1,27 @@
-/** The error for a counterexample. */
+/** The errors for a counterexample, and their codes. */
 import { toSvg, toText } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
 
-/** The error that a check throws when it finds a bug, as opposed to when it can't reach a verdict. */
+/**
+ * The error that a check throws for a failing run, as opposed to when it can't reach a verdict. Unless it's a {@link ModelError}, the run
+ * shows a bug of the protocol.
+ */
 export class ViolationError extends Error {
   override readonly name = "ViolationError";
   /** The name of the violated property, or of the rule that a node broke. */
   readonly property: string;
+  /**
+   * What went wrong, as a string that stays the same when the message changes: `ERR_PROPERTY_VIOLATED` for a property that you have stated,
+   * and otherwise the code of a built-in rule, such as `ERR_HANDLER_THREW`.
+   */
+  readonly code: string;
   readonly #svg: string | undefined;
 
   /** @hidden */
-  constructor(message: string, property: string, svg?: string) {
+  constructor(message: string, property: string, svg?: string, code = "ERR_PROPERTY_VIOLATED") {
     super(message);
     this.property = property;
+    this.code = code;
     this.#svg = svg;
   }
 
@@ -23,32 +32,45 @@ export class ViolationError extends Error {
 
   /** @hidden Keeps the picture out of the error that a test runner prints. */
   toJSON(): object {
-    return { name: this.name, message: this.message, property: this.property };
+    return { name: this.name, message: this.message, property: this.property, code: this.code };
   }
 }
 
-/** Some of the harness's messages assume an exercise, with its given message types and its lesson. */
-function reword(sentence: string): string {
-  return sentence
-    .replace(/, but this protocol needs at most.*/, ": look for a node that never stops sending, or raise maxInFlight")
-    .replace(/; for a hash, canonical.*/, "")
-    .replace(/returns nothing; return the reply/, 'returned undefined; return a reply, such as null or "ok"')
-    .replace(/; add on\w*[^\w,][^,]*, or make sure.*/, "; write the message's type in camelCase, or use onMessage");
-}
+/**
+ * The error for a run in which a node misuses the checker, for example by sending a `Date` or by not replying to a call. It says nothing
+ * about the protocol: correct the model, and check again. Its `name` is also `"ViolationError"`.
+ */
+export class ModelError extends ViolationError {}
+
+/** The built-in rules that only a model can break. The others, such as an endless loop, would hurt a real system too. */
+const modelRules = ["plain-data", "too-large", "unknown-node", "missing-handler", "outside-handler", "nondeterminism"];
 
 export const replayAdvice = "To replay this run, add this option:\n  ";
 
+/** The options of a check that its errors depend on. */
+export interface CheckSettings {
+  readonly properties: readonly { readonly name: string }[];
+  readonly maxInFlight: number;
+}
+
 /** @param advice the last paragraph of the message */
-export function describeRun(run: Trace, advice: string): Error {
-  const violation = { ...run.violation!, sentence: reword(run.violation!.sentence) };
-  // Reading the real clock, for example, isn't a bug of the protocol.
-  if (violation.property === "real-world") return new Error(violation.sentence);
-  const steps = run.steps.map((step) => ({
-    ...step,
-    failure: step.failure && reword(step.failure),
-  }));
-  const trace = { ...run, steps, violation };
+export function describeRun(run: Trace, { properties, maxInFlight }: CheckSettings, advice: string): Error {
+  const { property, ...violation } = run.violation!;
+  // A property may have the name of a rule.
+  const isStated = properties.some(({ name }) => name === property) && !run.steps.some(({ failure }) => failure);
+  const rule = isStated ? undefined : property;
+  // Reading the real clock, for example, leaves the check without a verdict.
+  if (rule === "real-world") return new Error(violation.sentence);
+  const sentence = rule === "never stops sending" ? describeFlood(maxInFlight) : violation.sentence;
+  const trace = { ...run, violation: { ...violation, property, sentence } };
   // The diagram's heading would repeat the sentence, and wrap it.
   const diagram = toText(trace, { width: 100 }).replace(/^.*?\n\n/s, "");
-  return new ViolationError(`${violation.sentence}\n\n${diagram}\n\n${advice}`, violation.property, toSvg(trace));
+  const ErrorClass = rule !== undefined && modelRules.includes(rule) ? ModelError : ViolationError;
+  const code = rule && `ERR_${rule.toUpperCase().replace(/\W/g, "_")}`;
+  return new ErrorClass(`${sentence}\n\n${diagram}\n\n${advice}`, property, toSvg(trace), code);
+}
+
+/** An exercise knows how many messages its protocol needs. Here, the limit is only an option. */
+function describeFlood(maxInFlight: number): string {
+  return `more than ${maxInFlight} messages are in flight: look for a node that never stops sending, or raise maxInFlight`;
 }

@@ -106,7 +106,7 @@ describe.for(Object.entries({ explore, simulate }))("%s", ([, check]) => {
     ["rejects", /called without await threw RangeError: boom/],
     ["misspells", /there is no node "nod"; the cluster has node/],
     ["lacks a handler", /has no method onPing/],
-    ["floods", /20 messages are in flight: .* raise maxInFlight/],
+    ["floods", /more than 19 messages are in flight: .* raise maxInFlight/],
     ["loops", /never finishes/],
     ["does nothing", /No node called ctx.emit or ctx.decide/],
   ] as const)("fails if a node %s", async ([bug, message]) => {

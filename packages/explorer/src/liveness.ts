@@ -18,7 +18,7 @@ import {
   type Run,
   type TraceViolation,
 } from "@workbook/harness";
-import { describeStuck, nameWaitingNodes, stuckBecause } from "@workbook/harness/internal";
+import { describeStuck, hasHeld, nameWaitingNodes, stuckBecause } from "@workbook/harness/internal";
 import type { ExploreOptions } from "./exploration.ts";
 import type { ViolationSite } from "./findings.ts";
 import { continueFairly, turnOnce } from "./lasso.ts";
@@ -120,7 +120,8 @@ function stuckViolation(search: Search, monitors: Monitors, goal: Goal, state: n
     const trace = run.trace();
     const events = run.observed.filter(({ kind }) => monitor.watches.includes(kind));
     const finalState = events.reduce((before, event) => monitor.observe(before, event), monitor.initial(trace.nodes));
-    return nameWaitingNodes(name, describeStuck(goal, finalState, reason), trace);
+    const sentence = describeStuck(goal, finalState, reason, hasHeld(goal, trace.nodes, events));
+    return nameWaitingNodes(name, sentence, trace);
   };
   return {
     state,

@@ -12,7 +12,7 @@ import {
   type Goal,
   type LiveRun,
 } from "@workbook/harness";
-import { budgetOf, budgetsOf, describeStuck, locateChoice, stuckBecause } from "@workbook/harness/internal";
+import { budgetOf, budgetsOf, locateChoice, stuckBecause } from "@workbook/harness/internal";
 import { Rng } from "@workbook/simulator";
 import { PropertyChecker } from "@workbook/simulator/internal";
 import { type PropertyFailure, RandomWalk } from "./random-walk.ts";
@@ -176,9 +176,8 @@ export class LongRun {
   }
 
   private checkGoal(goal: Goal): PropertyFailure | undefined {
-    const state = this.walk.checker.stateOf(goal.monitor);
-    if (goal.reached(state)) return undefined;
-    return { property: goal.name, sentence: describeStuck(goal, state, this.reason), kind: "stuck" };
+    const { checker } = this.walk;
+    return goal.reached(checker.stateOf(goal.monitor)) ? undefined : checker.describeStuck(goal, this.reason);
   }
 
   private checkNonBlocking(): PropertyFailure | undefined {

@@ -1,5 +1,7 @@
 /** What a protocol uses instead of the modules and globals that the sandbox rejects. */
 
+const randomOrId = "ctx.random() for a random number, or ctx.id and a counter for a unique id";
+
 /** Each row has an alternative, which completes "use …", followed by the globals, Node.js modules and npm packages that it replaces. */
 const rows: readonly (readonly [alternative: string, names: string])[] = [
   ["ctx.now()", "Date performance Temporal process.hrtime process.uptime perf_hooks dayjs date-fns luxon moment"],
@@ -12,10 +14,9 @@ const rows: readonly (readonly [alternative: string, names: string])[] = [
   ['ctx.call(to, request, { retry: "until-reply" }), or a loop with ctx.sleep(ms)', "p-retry async-retry retry"],
   ["a direct call, or a method of ctx", "queueMicrotask process.nextTick"],
   ["ctx.random()", "Math.random seedrandom"],
-  [
-    "ctx.random() for a random number, or ctx.id and a counter for a unique id; for a hash, canonical(value) from @workbook/harness",
-    "crypto",
-  ],
+  [randomOrId, "crypto.randomUUID crypto.getRandomValues"],
+  [`${randomOrId}; for a hash, canonical(value) from @workbook/harness`, "crypto"],
+  ["the value itself instead of its hash", "crypto.subtle"],
   ["ctx.id and a counter for a unique id, or ctx.random()", "uuid nanoid ulid cuid @paralleldrive/cuid2"],
   [
     "ctx.send(to, message) or ctx.call(to, request)",

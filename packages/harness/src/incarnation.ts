@@ -247,7 +247,10 @@ export class Incarnation {
 
   private answer(name: string, to: NodeId, call: CallId, reply: unknown): void {
     if (reply === undefined)
-      throw new Refusal("plain-data", `${name} handles a call but returns nothing; return the reply`);
+      throw new Refusal(
+        "plain-data",
+        `${name} handles a call but returned undefined; return a reply, such as null or "ok"`,
+      );
     this.effect({ kind: "reply", call, to, message: copyPlain(reply, "a reply") });
   }
 

@@ -37,6 +37,7 @@ export {
   describeStuck,
   describeUnreached,
   endsWithout,
+  hasHeld,
   nameWaitingNodes,
   stuckBecause,
 } from "./missed-goal.ts";

@@ -1,6 +1,6 @@
 /** The messages about missed goals. A liveness failure names who is stuck and on what, and then says why that won't change. */
 import type { NodeId } from "./plain.ts";
-import { type ClusterView, clusterMonitor, type Goal, neverReached } from "./property.ts";
+import { type ClusterView, clusterMonitor, type Goal, neverReached, type Observed } from "./property.ts";
 import type { Trace, TraceStep, TraceViolation } from "./trace.ts";
 
 /** Why a run stays stuck. */
@@ -26,15 +26,38 @@ const verbPattern =
  *
  * @param state the state of the goal's monitor at the end of the run
  * @param reason one of {@link stuckBecause}
+ * @param heldEarlier true if the goal was true at some point of the run
  */
-export function describeStuck(goal: Goal, state: unknown, reason: string): string {
+export function describeStuck(goal: Goal, state: unknown, reason: string, heldEarlier = false): string {
+  const verdict = heldEarlier
+    ? `"${goal.name}" was true earlier in the run, but doesn't stay true`
+    : neverHappens(goal.name);
   const missing = goal.missing?.(state);
   if (missing && verbPattern.test(missing)) return `${missing}: ${reason}`;
-  if (missing) return `${neverHappens(goal.name)} (missing: ${missing}): ${reason}`;
+  if (missing) return `${verdict} (missing: ${missing}): ${reason}`;
   const { nodes = [] } = goal.monitor === clusterMonitor ? (state as ClusterView) : {};
   const undecided = nodes.filter(({ up, decision }) => up && !decision).map(({ id }) => id);
   const prefix = `${undecided.join(" and ")} ${undecided.length === 1 ? "is" : "are"} still undecided, and `;
-  return `${undecided.length === 0 ? "" : prefix}${neverHappens(goal.name)}: ${reason}`;
+  return `${undecided.length === 0 ? "" : prefix}${verdict}: ${reason}`;
+}
+
+/** Returns whether a goal was true at some point of a run. A claim about the nodes that are up doesn't count before one has started. */
+export function hasHeld({ monitor, reached }: Goal, nodes: readonly NodeId[], events: readonly Observed[]): boolean {
+  const holds = (state: unknown) => {
+    try {
+      return reached(state);
+    } catch {
+      return false; // A simulation's goal needs to be defined only at the end of a run.
+    }
+  };
+  let state = monitor.initial(nodes);
+  if (!monitor.watches.includes("start") && holds(state)) return true;
+  for (const event of events) {
+    if (!monitor.watches.includes(event.kind)) continue;
+    state = monitor.observe(state, event);
+    if (holds(state)) return true;
+  }
+  return false;
 }
 
 /** The beginning of the message about a `sometimes` goal that no run reaches. */

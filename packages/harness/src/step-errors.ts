@@ -25,9 +25,12 @@ export class StepErrors {
 
   /** Records that the node has no handler for an event. */
   recordMissingHandler(handler: string, event: string): void {
+    const advice = /^\w+$/.test(handler)
+      ? `add ${handler}, or make sure this can't happen`
+      : "write the message's type in camelCase, or use onMessage";
     this.firstFailure ??= {
       rule: "missing-handler",
-      sentence: `${this.describeNode()} has no method ${handler}, but ${event}; add ${handler}, or make sure this can't happen`,
+      sentence: `${this.describeNode()} has no method ${handler}, but ${event}; ${advice}`,
     };
   }
 

@@ -163,7 +163,11 @@ describe("a call", () => {
   });
 
   it.each([
-    ["nothing", () => undefined, "onCharge handles a call but returns nothing; return the reply"],
+    [
+      "nothing",
+      () => undefined,
+      'onCharge handles a call but returned undefined; return a reply, such as null or "ok"',
+    ],
     ["a set", () => new Set([1]), "a reply contains an instance of Set at the top level; use an array: [...set]"],
   ])("answered by %s is refused", async (_, onCharge, sentence) => {
     const stage = new Stage({ client: (ctx) => new Client(ctx), bank: () => ({ onCharge }) });

@@ -1,6 +1,6 @@
 /** Runtime verification of one run: monitors fold the observed events, and properties are checked after every change or at the end. */
 import type { Always, Effect, Goal, Input, Monitor, NodeId, Observed, TraceViolation } from "@workbook/harness";
-import { describeStuck, stuckBecause } from "@workbook/harness/internal";
+import { describeStuck, hasHeld, stuckBecause } from "@workbook/harness/internal";
 
 export interface PropertyFailure {
   readonly property: string;
@@ -47,6 +47,8 @@ interface MonitorRun {
   readonly monitor: Monitor<unknown>;
   readonly invariants: readonly Always[];
   readonly goals: readonly Goal[];
+  /** The events so far, if the message about a missed goal may need them. */
+  readonly events: Observed[] | undefined;
   state: unknown;
 }
 
@@ -58,6 +60,7 @@ export class PropertyChecker {
   readonly reached = new Set<string>();
   private readonly monitorRuns: readonly MonitorRun[];
   private readonly runsByEventKind: Partial<Record<Observed["kind"], readonly MonitorRun[]>> = {};
+  private readonly nodes: readonly NodeId[];
   private readonly lateInvariants: readonly Always[];
   private readonly eventually: readonly Goal[];
   private readonly observer: ((event: Observed) => void) | undefined;
@@ -75,11 +78,13 @@ export class PropertyChecker {
       monitor,
       invariants: always.filter((invariant) => invariant.monitor === monitor),
       goals: sometimes.filter((goal) => goal.monitor === monitor),
+      events: eventually.some((goal) => goal.monitor === monitor && !goal.missing) ? [] : undefined,
       state: monitor.initial(nodes),
     }));
     for (const monitorRun of this.monitorRuns)
       for (const kind of monitorRun.monitor.watches)
         this.runsByEventKind[kind] = [...(this.runsByEventKind[kind] ?? []), monitorRun];
+    this.nodes = nodes;
     this.lateInvariants = late;
     this.eventually = eventually;
     this.observer = observer;
@@ -106,6 +111,7 @@ export class PropertyChecker {
     const monitorRuns = this.runsByEventKind[event.kind];
     if (monitorRuns === undefined) return;
     for (const monitorRun of monitorRuns) {
+      monitorRun.events?.push(event);
       const before = monitorRun.state;
       monitorRun.state = monitorRun.monitor.observe(before, event);
       if (monitorRun.state !== before) this.evaluate(monitorRun);
@@ -128,8 +134,14 @@ export class PropertyChecker {
 
   /** The violation of a goal that is not reached after all faults have healed. */
   describeMissedGoal(goal: Goal, ending: RunEnding, healingMs: number): PropertyFailure {
-    const reason = ending === "quiet" ? stuckBecause.quiet : stuckBecause.late(healingMs);
-    return { property: goal.name, sentence: describeStuck(goal, this.stateOf(goal.monitor), reason), kind: "stuck" };
+    return this.describeStuck(goal, ending === "quiet" ? stuckBecause.quiet : stuckBecause.late(healingMs));
+  }
+
+  /** @param reason why the run can't reach the goal any more */
+  describeStuck(goal: Goal, reason: string): PropertyFailure {
+    const { state, events } = this.monitorRuns.find(({ monitor }) => monitor === goal.monitor)!;
+    const heldEarlier = events !== undefined && hasHeld(goal, this.nodes, events);
+    return { property: goal.name, sentence: describeStuck(goal, state, reason, heldEarlier), kind: "stuck" };
   }
 
   stateOf(monitor: Goal["monitor"]): unknown {

@@ -20,7 +20,8 @@ import { sliceCluster } from "./slice.ts";
 export const defineName = "__defineCluster";
 
 /** The package's other functions. They do nothing in a bundle, where a module may declare properties next to its nodes. */
-const inertExports = "always sometimes eventually explore simulate assertIsolation assertLinearizable ViolationError";
+const inertExports =
+  "always sometimes eventually explore simulate assertIsolation assertLinearizable ModelError ViolationError";
 
 /** A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook. */
 export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits"> & {
