@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { always, type Context, defineCluster, eventually, explore, simulate } from "@workbook/checker";
+import { always, defineCluster, eventually, explore, simulate } from "@workbook/checker";
 import { describe, expect, test } from "vitest";
 
 /** A standby takes over after some missed health checks, without fencing. A primary that has crashed never serves again. */
@@ -63,7 +63,7 @@ describe("a split brain", () => {
 
 const retrying = defineCluster("retrying", (style: string) => ({
   nodes: {
-    client: (ctx: Context) => {
+    client: (ctx) => {
       let attempt = 0;
       const ask = () => {
         ctx.send("server", { type: "ask", attempt: style === "numbered messages" ? attempt++ : 0 });

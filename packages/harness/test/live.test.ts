@@ -211,11 +211,11 @@ describe("a node that swallows the error of changing a frozen log record", () =>
   const swallowing: NodeFactory = (ctx: Context) => ({
     onPing() {
       try {
-        ctx.log.records[0].balance -= 80;
+        (ctx.log.records[0] as { balance: number }).balance -= 80;
       } catch {
         ctx.emit("rejected");
       }
-      ctx.emit(ctx.log.records[0]);
+      ctx.emit(ctx.log.records[0]!);
     },
   });
 
