@@ -7,7 +7,7 @@ import MessageText from "./message-text.vue";
 import type { ReplayedRun, ReplayRequest } from "./messages.ts";
 import RunBoard from "./run-board.vue";
 import { fetchMetadata } from "./run-in-picture.ts";
-import { hasFaultsOf, toSchedule } from "./schedules.ts";
+import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "./schedules.ts";
 import type { RunningLine } from "./source-locations.ts";
 import type { Workbench } from "./workbench.ts";
 
@@ -34,24 +34,29 @@ const isFollowed = shallowRef(false);
 /** Only the latest search for a run may show its result. */
 let latestSearch = 0;
 
-async function listCandidates(): Promise<(readonly [Origin, ReplayRequest])[]> {
-  const lesson = picture === undefined ? undefined : await fetchMetadata(picture);
+/** The schedule in the step's picture. */
+async function fetchLessonSchedule(): Promise<Schedule | undefined> {
+  const metadata = picture === undefined ? undefined : await fetchMetadata(picture);
+  return metadata?.token ? toSchedule(metadata.token, metadata.run) : undefined;
+}
+
+function listCandidates(lesson: Schedule | undefined): (readonly [Origin, ReplayRequest])[] {
   // An earlier step's bug can break this step's requirements too, in a run that has nothing to do with this step.
-  const own = bench.results
-    .listFailingSchedules(step)
-    .find(({ token }) => !lesson?.token || hasFaultsOf(token, lesson.token));
+  const own = bench.results.listFailingSchedules(step).find((schedule) => !lesson || isSameStory(schedule, lesson));
   const script = step.requirements.map(({ id }) => bench.results.byId.get(id)?.record).find((one) => one?.trace);
   return [
     ...(own ? [["own", own] as const] : []),
-    ...(lesson?.token ? [["lesson", toSchedule(lesson.token, lesson.run)] as const] : []),
+    ...(lesson ? [["lesson", lesson] as const] : []),
     ...(script?.status === "passed" ? [["script", { token: script.trace }] as const] : []),
   ];
 }
 
-/** A replay proves something only if the learner's code took part in it, and a requirement could check it. */
-function isEvidence(origin: Origin, { run, holds, broken }: ReplayedRun): boolean {
-  const isJudged = holds || (isOutdated.value && broken !== undefined);
-  return isJudged && (origin === "script" || run.told.some(({ code }) => code.length > 0));
+/** A replay proves something only if the step's faults happen in it, the learner's code took part, and a requirement could check it. */
+function isEvidence(origin: Origin, replayed: ReplayedRun, lesson: Schedule | undefined): boolean {
+  const { run, holds, broken } = replayed;
+  const runsOwnCode = origin === "script" || run.told.some(({ code }) => code.length > 0);
+  if (!runsOwnCode) return false;
+  return holds ? !lesson || showsFaultsOf(replayed, lesson) : isOutdated.value && broken !== undefined;
 }
 
 /** Shows the first candidate that applies to the current code. */
@@ -59,11 +64,12 @@ async function findRun(): Promise<void> {
   const search = ++latestSearch;
   // Until the search ends, the page mustn't claim that there is no schedule.
   if (!isOutdated.value) shown.value = undefined;
-  for (const [origin, request] of await listCandidates()) {
+  const lesson = await fetchLessonSchedule();
+  for (const [origin, request] of listCandidates(lesson)) {
     if (search !== latestSearch) return;
     const run = new LiveRun((latest) => bench.replay(latest));
     await run.begin(request);
-    if (search === latestSearch && run.playedRun.value && isEvidence(origin, run.playedRun.value))
+    if (search === latestSearch && run.playedRun.value && isEvidence(origin, run.playedRun.value, lesson))
       return void (shown.value = { origin, run });
   }
   if (search === latestSearch) shown.value = null;
@@ -79,7 +85,9 @@ function describe(origin: Origin, { departsAt, addedSteps, holds, isOwn }: Repla
   const outcome = holds ? " The property that was violated now holds." : "";
   if (departsAt !== undefined)
     return `Your code takes a different path, so from event ${departsAt} on, ${origins[origin]} no longer applies as it was. This is what happens instead.${outcome}`;
-  const rest = addedSteps ? `, then ${addedSteps} more ${addedSteps === 1 ? "event" : "events"} without faults` : "";
+  const rest = addedSteps
+    ? `, then ${addedSteps} more ${addedSteps === 1 ? "event" : "events"} without new faults`
+    : "";
   return `Replayed on your code: ${origins[origin]}${rest}.${outcome}`;
 }
 </script>

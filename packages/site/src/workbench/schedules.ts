@@ -1,5 +1,7 @@
 /** The schedule of a failing run, kept so that it can be replayed once the code is fixed. */
+import type { PlayedRun } from "@workbook/adversary/play";
 import type { NarratedRun } from "@workbook/diagram/board";
+import type { Choice } from "@workbook/harness";
 import { budgetsOf } from "@workbook/harness/internal";
 import { decodeToken } from "@workbook/token";
 
@@ -13,18 +15,36 @@ export function toSchedule(token: string, run: NarratedRun): Schedule {
   return { token, messages: identifyMessages(run) };
 }
 
-/** True if a token's run has every kind of fault that another's has. A token that can't be read has none of them. */
-export function hasFaultsOf(token: string, other: string): boolean {
+/** True if two schedules break the same property with the same faults. A token that can't be read tells no story. */
+export function isSameStory(one: Schedule, other: Schedule): boolean {
+  const summarize = ({ token, messages }: Schedule) => {
+    const { choices, violation } = decodeToken(token);
+    return [violation?.property, ...listFaults(choices, messages)].join();
+  };
   try {
-    const faults = new Set(listFaults(token));
-    return listFaults(other).every((fault) => faults.has(fault));
+    return summarize(one) === summarize(other);
   } catch {
     return false;
   }
 }
 
-function listFaults(token: string): string[] {
-  return decodeToken(token).choices.flatMap(budgetsOf);
+/** True if a replayed run has every fault of a schedule. Other code may leave the schedule early, or give a fault another victim. */
+export function showsFaultsOf(
+  { choices, run }: Pick<PlayedRun, "choices" | "run">,
+  { token, messages }: Schedule,
+): boolean {
+  const shownFaults = listFaults(choices, identifyMessages(run));
+  return listFaults(decodeToken(token).choices, messages).every((fault) => shownFaults.includes(fault));
+}
+
+/** The distinct faults, sorted. A loss or a duplicate names its kind of message, because a lost request isn't a lost reply. */
+function listFaults(choices: readonly Choice[], messages: Schedule["messages"]): string[] {
+  const faults = choices.flatMap((choice) =>
+    choice.kind === "drop" || choice.kind === "duplicate"
+      ? `${choice.kind} ${messages[choice.message]?.split(" ").at(-1)}`
+      : budgetsOf(choice),
+  );
+  return [...new Set(faults)].sort();
 }
 
 /** Identifies each message by its sender, its receiver and the first word of its label. Its values may change with the fix. */

@@ -37,14 +37,19 @@ function findDeparture(played: ReplayedRun, { choices }: Token, recorded: Schedu
   return index < 0 ? undefined : stepsAfterStarts(choices.slice(0, index)) + 1;
 }
 
-/** Fault-free moves, until nothing can happen or a timer fires again. */
+/** Fault-free moves, and the restarts that the schedule has, until nothing can happen or a timer fires again. */
 async function continueRun(code: PlayedCode, token: Token, choices: readonly Choice[]): Promise<Choice[]> {
   // A lossy network always has an old message to deliver, and a simulation's moves need times.
   if (token.network === "forgetless" || choices.some(({ at }) => at !== undefined)) return [];
   let position = await Position.after(boardWith(code, { ...token, choices: [...choices] }, repairs), choices);
   const added = new Map<string, Choice>();
+  const restarted = token.choices.flatMap((choice) => (choice.kind === "restart" ? choice.node : []));
+  const isAllowed = (move: Choice) =>
+    move.kind === "restart"
+      ? restarted.includes(move.node) && !move.crash
+      : isProgress(move) && budgetsOf(move).length === 0;
   while (added.size < maxAddedSteps) {
-    const moves = position.moves().filter((move) => isProgress(move) && budgetsOf(move).length === 0);
+    const moves = position.moves().filter(isAllowed);
     const move = moves.find((one) => !added.has(canonical(one as Plain)));
     if (!move) break;
     added.set(canonical(move as Plain), move);
