@@ -9,7 +9,7 @@ import { usePlay } from "./play.ts";
 
 const { isDark } = useData();
 const play = usePlay(withBase("/adversary/"));
-const { game, look, cursor, shortestLength, solution, problem, isSearching, isOwnProtocol, hasDraft } = play;
+const { game, look, cursor, shortestLength, solution, problem, isSearching, isShown, isOwnProtocol, hasDraft } = play;
 const indexOf = games.indexOf.bind(games);
 const view = computed(() => look.value?.view);
 const host = ref<HTMLElement | null>(null);
@@ -62,7 +62,7 @@ function formatMoves(count: number): string {
           <button type="button" @click="play.begin(each)">{{ each.title }}</button>
         </li>
         <li class="now">
-          <div class="step" :class="{ hurt: view?.won }">
+          <div class="step" :class="{ won: view?.won && !isShown }">
             <h1>{{ game.title }}</h1>
             <p role="status">
               <template v-if="problem"><strong role="alert">{{ problem }}</strong></template>
@@ -71,7 +71,8 @@ function formatMoves(count: number): string {
               <template v-else>{{ game.task }}</template>
             </p>
             <p class="tip">
-              <template v-if="view?.won">
+              <template v-if="view?.won && isShown">The checker found this solution, in {{ formatMoves(view.steps) }}. Start over to play it yourself.</template>
+              <template v-else-if="view?.won">
                 Done in {{ formatMoves(view.steps) }}. {{ shortestLength === 0 ? "" : view.steps <= shortestLength ? "That's the shortest solution." : `The shortest solution takes ${shortestLength}.` }}
               </template>
               <template v-else-if="view && view.offers.length === 0">There are no moves left. Undo one and try something else.</template>

@@ -51,6 +51,8 @@ class Play {
   /** The length of a shortest solution; 0 while it is unknown. */
   readonly shortestLength = shallowRef(0);
   readonly solution = shallowRef<Solution | Withstood>();
+  /** True if the moves are the checker's, until the player has taken them all back. */
+  readonly isShown = shallowRef(false);
   readonly problem = shallowRef<string>();
   readonly isSearching = shallowRef(false);
   client: GameClient | undefined;
@@ -72,6 +74,7 @@ class Play {
     }
     this.isOwnProtocol.value = isOwnProtocol;
     this.solution.value = undefined;
+    this.isShown.value = false;
     [this.game.value, this.shortestLength.value] = [game, 0];
     this.setChoices([]);
   }
@@ -79,6 +82,7 @@ class Play {
   /** Makes a choice at the cursor, and discards the choices after it. */
   choose(choice: Choice): void {
     const { look } = this;
+    if (this.rows <= 1) this.isShown.value = false;
     if (look.value) this.setChoices([...look.value.choices.slice(0, this.cursor.value), choice]);
   }
 
@@ -112,6 +116,7 @@ class Play {
     this.solution.value = response.solution;
     if (!("choices" in response.solution)) return;
     this.shortestLength.value = response.solution.steps;
+    this.isShown.value = true;
     await this.autoplay(response.solution.choices);
   }
 
@@ -157,7 +162,11 @@ class Play {
     this.look.value = response.look;
     const hash =
       choices.length === 0 && game === games[0] && !this.isOwnProtocol.value ? "" : `#${response.look.view.token}`;
-    history.replaceState(history.state, "", location.pathname + location.search + hash);
+    history.replaceState(
+      { ...history.state, isShown: this.isShown.value },
+      "",
+      location.pathname + location.search + hash,
+    );
   }
 
   /** Restores the position in the URL's hash, if there is one. */
@@ -166,6 +175,7 @@ class Play {
     if (!position) return;
     this.begin(position.game, position.isOwnProtocol);
     this.setChoices(position.choices);
+    this.isShown.value = history.state?.isShown === true;
   }
 
   /** Sends a query to whichever worker runs the current protocol. */

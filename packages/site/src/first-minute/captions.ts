@@ -10,19 +10,13 @@ export interface Caption {
   readonly tip?: string;
   /** The label of the button that leads to the next step. */
   readonly nextLabel?: string;
-  readonly isBad?: boolean;
+  /** The title's class: `hurt` if the reader's line is wrong, and `won` if they've done what the step asks. */
+  readonly mood?: "hurt" | "won";
 }
 
 export function chooseCaption(minute: FirstMinute): Caption {
   return [watchCaption, breakCaption, fixCaption, searchCaption][minute.step.value]!(minute);
 }
-
-const violationCaption: Caption = {
-  title: "You broke it.",
-  text: "The coordinator committed even though p2 never voted Yes.",
-  tip: "Look at the count below the code: p1 was counted twice.",
-  isBad: true,
-};
 
 function watchCaption(): Caption {
   return {
@@ -33,8 +27,14 @@ function watchCaption(): Caption {
   };
 }
 
-function breakCaption({ isBroken, isPlaying, look }: FirstMinute): Caption {
-  if (isBroken.value && !isPlaying.value) return { ...violationCaption, nextLabel: "Fix the line" };
+function breakCaption({ isBroken, isPlaying, isShown, look }: FirstMinute): Caption {
+  if (isBroken.value && !isPlaying.value)
+    return {
+      ...(isShown ? { title: "That's how it breaks." } : { title: "You broke it.", mood: "won" }),
+      text: "The coordinator committed even though p2 never voted Yes.",
+      tip: "Look at the count below the code: p1 was counted twice.",
+      nextLabel: "Fix the line",
+    };
   const hasAborted = findOutcome(look.value?.view.trace) === "abort";
   return {
     title: "You are the network.",
@@ -60,7 +60,8 @@ function fixCaption({ isBroken, isPlaying, line, look, selectedSchedule }: First
   if (isPlaying.value) return { title: "Replaying your moves.", text: "Does the coordinator still commit without p2?" };
   if (isBroken.value)
     return {
-      ...violationCaption,
+      title: "It still breaks.",
+      mood: "hurt",
       text: "With this line, the coordinator still commits even though one participant never voted Yes.",
       tip: "Try another line.",
     };
@@ -84,14 +85,14 @@ function searchCaption({ progress }: FirstMinute): Caption {
     return {
       title: "Now it never commits.",
       text: "Both participants vote Yes, but the coordinator still doesn't commit. Click the red schedule to replay it.",
-      isBad: true,
+      mood: "hurt",
     };
   if (violationCount > 0)
     return {
       title: violationCount === 1 ? "One schedule breaks it." : "Some schedules break it.",
       text: "Click a red one to replay it.",
       tip: "Rule: each participant's vote counts once, no matter how many times it arrives.",
-      isBad: true,
+      mood: "hurt",
     };
   if (!isDone)
     return {

@@ -69,7 +69,7 @@ function enter(next: number): void {
       <ol class="path">
         <li v-for="(name, index) in steps" :key="name" :class="{ past: index < step, now: index === step }">
           <button v-if="index !== step" type="button" :disabled="!isMounted" @click="enter(index)">{{ name }}</button>
-          <div v-else class="step" :class="{ hurt: caption.isBad }">
+          <div v-else class="step" :class="caption.mood">
             <h1 ref="heading" tabindex="-1">{{ caption.title }}</h1>
             <p role="status">{{ problem || caption.text }}</p>
             <p v-if="caption.tip" class="tip">{{ caption.tip }}</p>

@@ -43,6 +43,8 @@ export class FirstMinute {
   readonly isBroken = computed(() => this.look.value?.view.won ?? false);
   /** Animates a press on the choice that autoplay is about to make. */
   press: (choice: Choice) => void = () => {};
+  /** True if the moves are those of "Show me", until the reader has taken them all back. */
+  isShown = false;
   private votes: readonly Vote[] = ["yes", "yes"];
   private choices: readonly Choice[] = happyPath;
   private cursor: number | undefined;
@@ -65,6 +67,7 @@ export class FirstMinute {
 
   /** Makes a choice at the time cursor, and discards the choices after it. */
   choose(choice: Choice): void {
+    if (this.rows <= 1) this.isShown = false;
     const earlierChoices = this.look.value?.choices.slice(0, this.cursor) ?? [];
     void this.show([...earlierChoices, choice]);
   }
@@ -90,6 +93,7 @@ export class FirstMinute {
   }
 
   showSolution(): void {
+    this.isShown = true;
     void this.autoplay(shortestAttack, this.votes, 700);
   }
 

@@ -23,6 +23,7 @@ describe("the adversary's page", () => {
     await choose("deliver vote yes, p1 → coordinator", 4);
     await words.getByText("Count voters, not votes.").waitFor();
     await page.getByText("Done in 4 moves. That's the shortest solution.").waitFor();
+    expect(await page.locator(".step").getAttribute("class")).toBe("step won");
     expect(await page.getByRole("list", { name: "Guarantees" }).textContent()).toContain(
       "coordinator committed, although not every participant voted Yes",
     );
@@ -94,7 +95,11 @@ describe("the adversary's page", () => {
       const { page, complaints } = await playedPage(browser, site.at("/be-the-adversary.html"));
       if (title !== games[0]!.title) await page.getByRole("button", { name: title, exact: true }).click({ timeout: 0 });
       await page.getByRole("button", { name: "Show me" }).click({ timeout: 0 });
-      await page.getByText("That's the shortest solution.").waitFor({ timeout: 0 });
+      const ending = page.getByText(/Done in|found this solution/);
+      expect(await ending.textContent({ timeout: 0 })).toContain("The checker found this solution");
+      await page.reload();
+      expect(await ending.textContent({ timeout: 0 })).toContain("The checker found this solution");
+      expect(await page.locator(".won").count()).toBe(0);
       expect(complaints).toEqual([]);
       await page.close();
     },

@@ -21,6 +21,10 @@ describe("the first page", () => {
     await choose("deliver vote yes, p1 → coordinator", 3);
     await choose("deliver vote yes, p1 → coordinator", 4);
     await words.getByText("The coordinator committed even though p2 never voted Yes.").waitFor({ timeout: 0 });
+    expect(await page.locator(".step.won h1").allTextContents()).toEqual(["You broke it."]);
+    await page.getByRole("button", { name: "Start over" }).click();
+    await page.getByRole("button", { name: "Show me" }).click();
+    await page.getByRole("heading", { name: "That's how it breaks." }).waitFor();
     await page.getByRole("button", { name: "Fix the line" }).click();
     await page.getByLabel("Your line").fill("this.count = this.voters.add(from).size;");
     await page.getByLabel("Your line").press("Enter");
