@@ -11,6 +11,7 @@ import { codeColors } from "./markdown/code-colors.ts";
 import { collapseSections } from "./markdown/collapsible.ts";
 import { insertCourseMap } from "./markdown/course-map.ts";
 import { rewriteProjectLinks } from "./markdown/links.ts";
+import { sizePictures } from "./markdown/picture-sizes.ts";
 import { makeScrollable } from "./markdown/scrolling.ts";
 import { insertWorkbenches } from "./markdown/workbench.ts";
 import { apiSidebar, navigation, sidebar } from "./navigation.ts";
@@ -63,6 +64,7 @@ export default defineConfig({
       rewriteProjectLinks(md, root);
       linkCitations(md, root);
       makeScrollable(md);
+      sizePictures(md, root);
       insertWorkbenches(md, root, exercises);
       insertCourseMap(md, root);
       collapseSections(md, root);

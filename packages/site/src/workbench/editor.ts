@@ -1,12 +1,12 @@
 /** The workbench's CodeMirror editor. It shows one file at a time, and keeps an undo history for each. */
 
-import { acceptCompletion } from "@codemirror/autocomplete";
+import { acceptCompletion, startCompletion } from "@codemirror/autocomplete";
 import { indentWithTab } from "@codemirror/commands";
 import { javascript } from "@codemirror/lang-javascript";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter } from "@codemirror/lint";
-import { Compartment, EditorState, type Extension, Prec } from "@codemirror/state";
-import { Decoration, EditorView, type KeyBinding, keymap } from "@codemirror/view";
+import { Compartment, EditorState, type Extension, Prec, StateField } from "@codemirror/state";
+import { Decoration, EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { type Mark, runningLine, showMarks, showRunning, toOffset } from "./editor-marks.ts";
@@ -79,6 +79,27 @@ const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
   return Decoration.set(decorations);
 });
 
+/** A type error or a result that appears takes its room from the editor. The line that the learner is typing must stay in view. */
+const cursorKeeper = ViewPlugin.define((view) => {
+  const { scrollDOM } = view;
+  let height = scrollDOM.clientHeight;
+  const observer = new ResizeObserver(() => {
+    const { top, bottom } = view.lineBlockAt(view.state.selection.main.head);
+    const { scrollTop, clientHeight } = scrollDOM;
+    const hidden = bottom + view.documentPadding.top - scrollTop - clientHeight;
+    if (view.hasFocus && hidden > 0 && top < scrollTop + height) scrollDOM.scrollBy(0, Math.ceil(hidden));
+    height = clientHeight;
+  });
+  observer.observe(scrollDOM);
+  return { destroy: () => observer.disconnect() };
+});
+
+/** True while the learner's last action in the file was to type. */
+const isTyping = StateField.define({
+  create: () => false,
+  update: (was, tr) => tr.isUserEvent("input.type") || (was && !tr.docChanged && !tr.selection),
+});
+
 export interface EditorFile {
   /** The path as a tab shows it. */
   readonly path: string;
@@ -135,6 +156,14 @@ export class Editor {
   setLanguage(languageFor: (path: string) => Extension): void {
     this.languageFor = languageFor;
     this.view.dispatch({ effects: this.language.reconfigure(languageFor(this.path)) });
+  }
+
+  /** Opens the completions for a name that the learner is typing. The language service may have missed its last key. */
+  resumeCompletion(): void {
+    const { state } = this.view;
+    const { head } = state.selection.main;
+    if (this.hasFocus && state.field(isTyping) && /[\w$.]/.test(state.sliceDoc(head - 1, head)))
+      startCompletion(this.view);
   }
 
   get hasFocus(): boolean {
@@ -208,6 +237,8 @@ export class Editor {
     const extensions = [
       this.createKeymap(),
       multilineInput,
+      cursorKeeper,
+      isTyping,
       appearance,
       listener,
       attributes,

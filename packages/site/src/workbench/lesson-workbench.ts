@@ -33,7 +33,8 @@ export const LessonWorkbench = defineComponent(
     };
     // The split view copies these elements, and finds the originals by their attributes.
     const attributes = experiment === undefined ? { class: "opens-task" } : { "data-experiment": experiment };
-    return () => (isServed.value ? h("div", attributes, [render()]) : null);
+    // The prerendered page reserves the space, or else a link to an anchor below would land too high.
+    return () => h("div", { ...attributes, style: isServed.value ? undefined : "visibility:hidden" }, [render()]);
   },
   { props: ["exercise", "experiment", "offer"] },
 );

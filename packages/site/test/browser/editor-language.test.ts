@@ -1,5 +1,5 @@
 /** The editor's type errors, descriptions and completion, as a learner meets them in lesson 01. */
-import type { Locator, Page } from "playwright-core";
+import type { Locator, Page, Route } from "playwright-core";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
 import { openWorkbench, replaceLine, type Visit, visitLesson } from "./one-lesson.ts";
@@ -103,6 +103,32 @@ it("grades despite a type error, reports a syntax error once, and lets the keybo
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
   expect(await page.locator(".editor :focus").count()).toBe(0);
+  await page.close();
+});
+
+it("completes what was typed while the language service was loading", async () => {
+  const { page, bench } = await openLesson01({});
+  const requests: Route[] = [];
+  await page.route(languageAssets, (route) => void requests.push(route));
+  await replaceLine(bench, 'todo("1a', "");
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.type("this.ctx.");
+  await expect.poll(() => requests.length, { timeout: 600_000 }).toBe(3);
+  for (const route of requests) await route.continue();
+  await bench.getByRole("option", { name: "setTimer" }).waitFor({ timeout: 120_000 });
+  await page.close();
+});
+
+it.each([1280, 390])("keeps the cursor's line in view when a type error appears, at %i px", async (width) => {
+  const { page, bench } = await openLesson01({ width, height: 600 });
+  await bench.locator(".cm-content").press("Control+End");
+  await page.keyboard.insertText('\nexport const count: number = "one";');
+  await shown(bench.locator(".cm-problems").getByText("not assignable"));
+  const measureBottom = (selector: string) =>
+    bench.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+  const measureOverlap = async () => (await measureBottom(".cm-activeLine")) - (await measureBottom(".cm-scroller"));
+  await expect.poll(measureOverlap, { timeout: 20_000 }).toBeLessThanOrEqual(1);
+  await keep(page, `editor-last-line-${width}`);
   await page.close();
 });
 

@@ -43,7 +43,11 @@ export function connect(session: EditorSession): void {
   });
   onScopeDispose(() => clearTimeout(debounce));
   const extend = (path: string) => [theme, typeProblems(path, shown, session.goTo), assist(session, path)];
-  watch(checked, () => editor.setLanguage(extend), { once: true });
+  const activate = () => {
+    editor.setLanguage(extend);
+    editor.resumeCompletion();
+  };
+  watch(checked, activate, { once: true });
   tryCheck();
 }
 
