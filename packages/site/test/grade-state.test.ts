@@ -25,7 +25,7 @@ const steps = [
   { requirements: { todo: 1, livelock: 1, long: 1, short: 1, hidden: 1 } },
   { requirements: { later: 2 } },
 ];
-const exercise = { steps, version: "1", given: {}, tests: [] } as unknown as WorkbenchExercise;
+const exercise = { steps, version: "1", starter: {}, given: {}, tests: [] } as unknown as WorkbenchExercise;
 
 beforeEach(() => {
   const values = new Map<string, string>();
@@ -44,7 +44,7 @@ it("shows the plainest failure of the open step, also after a reload", () => {
   graded.requirements.value = records;
   graded.begin(new Map());
   for (const record of records) graded.receive({ record, plainness: rankPlainness(record) });
-  graded.end("ended");
+  graded.end();
   for (const state of [graded, new GradeState("19", exercise)]) {
     state.viewStep(0);
     expect(state.failure.value?.record.id).toBe("short");

@@ -9,6 +9,7 @@ function summarize(outOf: number, hiddenPoints?: number): string {
     passedCount: { value: 1 },
     points: { value: outOf },
     outOf: { value: outOf },
+    wasCancelled: { value: false },
     stage: { value: "ended" },
   };
   return summarizeGrade({ exercise: { hiddenPoints }, results, isOutdated: { value: false } } as unknown as Workbench);

@@ -92,11 +92,12 @@ export async function serveBuiltSite(folder: string, port: number, cookie: strin
 /** Responds with the progress that the learner has made in the terminal. */
 function sendProgress(response: ServerResponse): void {
   const startedExercises = readCourseStatus(root).exercises.filter(({ state }) => state !== "untouched");
-  const progress = startedExercises.map(({ id, points, outOf, state }) => ({
+  const progress = startedExercises.map(({ id, points, outOf, state, changed }) => ({
     id,
     points,
     outOf,
     passed: state !== "begun",
+    changed,
   }));
   response.setHeader("content-type", "application/json").setHeader("cache-control", "no-store");
   response.end(JSON.stringify(progress));

@@ -6,7 +6,7 @@ export const playerStyle = `${baseStyle}
 .player{container-type:inline-size}
 .frame{border:1px solid var(--line);border-radius:8px;overflow:clip;background:var(--paper)}
 .stage{display:flex;flex-direction:column;max-height:var(--room,min(70vh,680px))}
-.window{flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto}
+.window{position:relative;flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto}
 .unfold{position:absolute;left:0;top:60px;width:100%;min-height:34px;font-size:13px;color:var(--ink);background:var(--paper);border:solid var(--lane);border-width:1px 0;border-style:dashed;border-radius:0;outline-offset:-3px}
 .unfold:hover{background:var(--dawn)}
 .remarks{margin-bottom:6px;font-size:13px}

@@ -28,11 +28,11 @@ export class RowPanel {
     html("p", { class: "sentence" }, details, printable(text));
     renderChanges(run, rows - 1, details);
     renderCode(run, rows - 1, details);
+    renderList("ul", "Printed", printed, details);
     const container = this.isBrief
       ? renderCollapsible("Effects and nodes", details, this.showsMore, (isOpen) => (this.showsMore = isOpen))
       : details;
     renderList("ol", "Effects, in order", effects, container);
-    renderList("ul", "Printed", printed, container);
     this.renderNodes(run, rows, lanes, container);
   }
 

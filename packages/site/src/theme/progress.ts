@@ -10,6 +10,8 @@ interface Progress {
   readonly points: number;
   readonly outOf: number;
   readonly passed: boolean;
+  /** True if the files differ from the graded ones. */
+  readonly changed?: boolean;
 }
 
 /** The progress in every exercise that the learner has started, by id. `trackProgress` keeps it current. */
@@ -79,7 +81,7 @@ function markSidebar(exercises: readonly ExerciseLink[]): void {
     const entry = document.querySelector(`.VPSidebar a[href="${withBase(link)}"]`);
     const progress = progressById.value.get(id);
     if (!progress) entry?.removeAttribute("data-progress");
-    else entry?.setAttribute("data-progress", progress.passed ? "solved" : `${progress.points}/${progress.outOf}`);
+    else entry?.setAttribute("data-progress", formatProgress(progress, true));
   }
 }
 
@@ -107,18 +109,26 @@ function rankOf({ passed, points }: Progress): number {
   return passed ? Number.POSITIVE_INFINITY : points;
 }
 
-export function formatProgress({ points, outOf, passed }: Progress): string {
-  return passed ? "solved" : `${points} of ${outOf} points`;
+/** @param isBrief true for the sidebar */
+export function formatProgress({ points, outOf, passed, changed }: Progress, isBrief = false): string {
+  if (isBrief) return changed ? "changed since" : passed ? "solved" : `${points}/${outOf}`;
+  return `${passed ? "solved" : `${points} of ${outOf} points`}${changed ? ", changed since" : ""}`;
 }
 
 /** The last grade from the exercise's workbench. */
 function readStoredProgress(id: string): Progress | undefined {
   const grade = (readStored(`${id}:grade`) ?? {}) as Partial<StoredGrade>;
-  const { requirements = [], judged: results = [], ended = false } = grade;
+  const { requirements = [], judged: results = [], ended, files, isStarter } = grade;
   const records = results.map(([, { record }]) => record);
-  if (records.every(({ status }) => status === "not-started")) return undefined;
-  const passed = ended && records.every(({ status }) => status === "passed");
-  return { id, points: sumPoints(records), outOf: sumPoints(requirements), passed };
+  if (!ended || records.every(({ status }) => status === "not-started")) return undefined;
+  const passed = records.every(({ status }) => status === "passed");
+  const draft = readStored(id) as { readonly files?: unknown } | undefined;
+  const changed = serializeFiles(draft?.files) !== serializeFiles(isStarter ? undefined : files);
+  return { id, points: sumPoints(records), outOf: sumPoints(requirements), passed, changed };
+}
+
+function serializeFiles(files: unknown): string {
+  return `${Object.entries(files ?? {}).sort()}`;
 }
 
 function sumPoints(items: readonly { readonly points: number }[]): number {

@@ -1,13 +1,14 @@
-/** The results of an exercise's last grade. They arrive one by one, and are stored so that they survive a reload. */
+/** The results of an exercise's last grade. They arrive one by one, and only a whole grade is stored, to survive a reload. */
 
 import { findCurrentStep } from "@workbook/grading/citation";
+import { findFailureToShow, findStage } from "@workbook/grading/plainest";
 import { computed, shallowReactive, shallowRef } from "vue";
-import { type Files, fingerprint, isStringRecord, withoutLabels } from "./drafts.ts";
+import { areFilesEqual, type Files, fingerprint, isStringRecord, withoutLabels } from "./drafts.ts";
 import type { RequirementInfo, RequirementResult, WorkbenchExercise } from "./messages.ts";
 import { type Schedule, toSchedule } from "./schedules.ts";
 import { readStored, writeStored } from "./storage.ts";
 
-/** A grade in the browser's storage. It is partial if the grade was stopped. */
+/** A grade in the browser's storage. Earlier versions of the site also stored stopped grades, which haven't `ended`. */
 export interface StoredGrade {
   /** A fingerprint of everything that the grade depends on, apart from the learner's files. */
   readonly task: string;
@@ -15,6 +16,8 @@ export interface StoredGrade {
   readonly requirements: readonly RequirementInfo[];
   readonly judged: readonly (readonly [string, RequirementResult])[];
   readonly ended: boolean;
+  /** True if the files are the starter's, which have no draft to compare them with. */
+  readonly isStarter?: boolean;
   /** The schedule of each requirement's last failing run, from this grade or an earlier one. Earlier versions of the site ignore it. */
   readonly schedules?: Readonly<Record<string, FailingSchedule>>;
 }
@@ -34,7 +37,9 @@ export class GradeState {
   readonly requirements = shallowRef<readonly RequirementInfo[]>([]);
   /** The results by requirement id. */
   readonly byId = shallowReactive(new Map<string, RequirementResult>());
-  readonly stage = shallowRef<"none" | "grading" | "ended" | "stopped">("none");
+  readonly stage = shallowRef<"none" | "grading" | "ended">("none");
+  /** True if the latest grade was cancelled. The results are those of the one before it. */
+  readonly wasCancelled = shallowRef(false);
   /** The files that were graded. */
   readonly files = shallowRef<Files>(new Map());
   /** True if the exercise has changed since the stored grade. */
@@ -73,28 +78,34 @@ export class GradeState {
   readonly failures = computed(() => {
     const { steps } = this.exercise;
     const results = this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []);
-    const findStage = ({ record: { id, visibility } }: RequirementResult) =>
-      visibility === "hidden" ? steps.length : steps.findIndex(({ requirements }) => id in requirements);
     const rank = ({ record, plainness = 0 }: RequirementResult) =>
       record.status === "not-started" ? Number.MAX_SAFE_INTEGER : plainness;
     return results
       .filter(({ record }) => record.status !== "passed")
-      .sort((one, other) => findStage(one) - findStage(other) || rank(one) - rank(other));
+      .sort((one, other) => findStage(steps, one.record) - findStage(steps, other.record) || rank(one) - rank(other));
   });
-  /** The one failure that the page shows: the chosen one, or else one of the open step. During a grade, the first to arrive stays. */
+  /** The one failure that the page shows: the chosen one, or else one of the open step, as soon as no other can take its place. */
   readonly failure = computed(() => {
     const selectedFailure = this.failures.value.find(({ record }) => record.id === this.selectedId.value);
     const step = this.viewedStep.value;
     if (selectedFailure || step?.isPassed) return selectedFailure;
-    const results = this.stage.value === "grading" ? [...this.byId.values()] : this.failures.value;
-    const failures = results.filter(({ record }) => record.status !== "passed");
-    if (!step) return failures[0];
-    const ofStep = failures.filter(({ record }) => step.requirements.some(({ id }) => id === record.id));
-    const visibleFailure = ofStep.find(({ record }) => record.visibility !== "hidden");
-    return visibleFailure ?? (this.stage.value === "grading" ? undefined : ofStep[0]);
+    const standings = (step?.requirements ?? this.requirements.value).map((requirement) => {
+      const result = this.byId.get(requirement.id);
+      return { ...requirement, status: result?.record.status, plainness: result?.plainness };
+    });
+    const isVisibleKnown = standings.every(({ status, visibility }) => status || visibility === "hidden");
+    const first = this.failures.value.find(({ record }) => standings.some(({ id }) => id === record.id));
+    // The shared rule passes over a `todo`, which the page shows too.
+    const isKnown =
+      this.stage.value !== "grading" ||
+      (isVisibleKnown && first?.record.visibility !== "hidden") ||
+      findFailureToShow(this.exercise.steps, standings)?.id === first?.record.id;
+    return isKnown ? first : undefined;
   });
   private readonly viewedIndex = shallowRef(-1);
   private schedules: Record<string, FailingSchedule> = {};
+  /** The last whole grade. If the storage is full, it lasts until the page closes. */
+  private lastGrade: StoredGrade | undefined;
   private readonly storageName: string;
   private readonly exerciseHash: string;
   private readonly exercise: WorkbenchExercise;
@@ -105,14 +116,9 @@ export class GradeState {
     this.exercise = exercise;
     this.exerciseHash = fingerprint(JSON.stringify([exercise.version, withoutLabels(exercise.given), exercise.tests]));
     const stored = readStored(this.storageName) as StoredGrade | undefined;
-    if (!stored || !isStringRecord(stored.files)) return;
-    this.exerciseChanged.value = stored.task !== this.exerciseHash;
-    if (this.exerciseChanged.value) return;
-    for (const [id, result] of stored.judged) this.byId.set(id, result);
-    this.requirements.value = stored.requirements;
-    this.schedules = { ...stored.schedules };
-    this.files.value = new Map(Object.entries(stored.files));
-    this.stage.value = stored.ended ? "ended" : "stopped";
+    this.lastGrade = stored && isStringRecord(stored.files) ? stored : undefined;
+    if (this.lastGrade?.task === this.exerciseHash) this.requirements.value = this.lastGrade.requirements;
+    this.showLastGrade();
   }
 
   viewStep(index: number): void {
@@ -127,25 +133,31 @@ export class GradeState {
     return schedules.sort((one, other) => Number(one.isTimed) - Number(other.isTimed));
   }
 
+  /** Orders the requirements so that the failure to show is known soonest: the open step's, the other steps', and the hidden ones. */
+  rank(requirement: RequirementInfo): number {
+    if (requirement.visibility === "hidden") return Infinity;
+    const stage = findStage(this.exercise.steps, requirement);
+    return stage === this.viewedIndex.value + 1 ? -1 : stage;
+  }
+
   begin(files: Files): void {
     this.byId.clear();
     this.selectedId.value = undefined;
     this.exerciseChanged.value = false;
+    this.wasCancelled.value = false;
     this.files.value = files;
     this.stage.value = "grading";
   }
 
   receive(result: RequirementResult): void {
-    const { record, run, isTimed = false } = result;
-    this.byId.set(record.id, result);
-    if (record.status === "failed" && run && record.trace)
-      this.schedules[record.id] = { ...toSchedule(record.trace, run), isTimed };
-    // Save after each result, because the page can be closed at any time.
-    this.save();
+    this.byId.set(result.record.id, result);
   }
 
-  end(stage: "ended" | "stopped"): void {
-    this.stage.value = stage;
+  end(): void {
+    this.stage.value = "ended";
+    for (const [id, { record, run, isTimed = false }] of this.byId)
+      if (record.status === "failed" && run && record.trace)
+        this.schedules[id] = { ...toSchedule(record.trace, run), isTimed };
     // A step that passes must not hide that an earlier one has broken, or that a requirement outside the steps fails.
     const openIndex = this.steps.value.findIndex(({ isPassed }) => !isPassed);
     if (this.viewedStep.value?.isPassed && openIndex < this.viewedIndex.value)
@@ -153,15 +165,34 @@ export class GradeState {
     this.save();
   }
 
-  /** If the storage is full, the grade lasts until the page closes. */
+  /** Discards the results of the grade in progress. */
+  cancel(): void {
+    this.wasCancelled.value = true;
+    this.showLastGrade();
+  }
+
+  private showLastGrade(): void {
+    this.exerciseChanged.value = this.lastGrade !== undefined && this.lastGrade.task !== this.exerciseHash;
+    const current = this.exerciseChanged.value ? undefined : this.lastGrade;
+    const grade = current?.ended ? current : undefined;
+    this.schedules = { ...current?.schedules };
+    this.selectedId.value = undefined;
+    this.byId.clear();
+    for (const [id, result] of grade?.judged ?? []) this.byId.set(id, result);
+    this.files.value = new Map(Object.entries(grade?.files ?? {}));
+    this.stage.value = grade ? "ended" : "none";
+  }
+
   private save(): void {
-    writeStored(this.storageName, {
+    this.lastGrade = {
       task: this.exerciseHash,
       files: Object.fromEntries(this.files.value),
+      isStarter: areFilesEqual(this.files.value, new Map(Object.entries(this.exercise.starter))),
       requirements: this.requirements.value,
       judged: [...this.byId].map(([id, { run: _run, ...result }]) => [id, result]),
-      ended: this.stage.value === "ended",
+      ended: true,
       schedules: this.schedules,
-    } satisfies StoredGrade);
+    };
+    writeStored(this.storageName, this.lastGrade);
   }
 }

@@ -2,11 +2,17 @@
 import type { Workbench } from "./workbench.ts";
 
 /** It doesn't change while requirements are being graded, so that a screen reader announces it only once. */
-export function summarizeGrade({ exercise, results, isReady, isOutdated, problem, experiment }: Workbench): string {
-  const { byId, passedCount, points, outOf, stage, exerciseChanged } = results;
+export function summarizeGrade(bench: Workbench): string {
+  const { results, isReady, isOutdated } = bench;
+  if (results.stage.value !== "grading")
+    return `${results.wasCancelled.value ? "Stopped. " : ""}${summarizeLastGrade(bench)}`;
+  if (isOutdated.value) return "You've changed your files since this grade started.";
+  return isReady.value ? `Checking ${results.requirements.value.length} requirements…` : "Loading the checker…";
+}
+
+function summarizeLastGrade({ exercise, results, isReady, isOutdated, problem, experiment }: Workbench): string {
+  const { passedCount, points, outOf, stage, exerciseChanged } = results;
   const count = results.requirements.value.length;
-  if (stage.value === "grading") return isReady.value ? `Checking ${count} requirements…` : "Loading the checker…";
-  if (stage.value === "stopped") return `Stopped after checking ${byId.size} of ${count} requirements.`;
   if (stage.value === "ended" && isOutdated.value)
     return `You've changed your files since they got ${points.value} of ${outOf.value} points. Grade them again.`;
   if (stage.value === "ended" && experiment?.requirementId)

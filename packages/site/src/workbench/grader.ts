@@ -54,8 +54,9 @@ export class BrowserGrader {
   /**
    * Grades the learner's files with one worker per processor.
    * @param only a requirement id, to grade only that one
+   * @param rank requirements of a lower rank run earlier
    */
-  async grade(files: Files, only?: string): Promise<void> {
+  async grade(files: Files, only?: string, rank?: (requirement: RequirementInfo) => number): Promise<void> {
     const { workers } = this;
     const submission = this.bundle(files);
     const requirements = await workers[0]!.loaded;
@@ -65,6 +66,7 @@ export class BrowserGrader {
     const queue = new TestCaseQueue<GradedMessage>({
       times: this.times,
       only,
+      rank: rank && ((index) => rank(requirements[index]!)),
       onJudged: (message) => {
         this.times.set(message.record.id, message.record.elapsedMs);
         this.receive(message);

@@ -101,6 +101,12 @@ watch(
   },
   { flush: "post" },
 );
+// A failing run is shown as soon as it's found, so that scrolls too.
+watch(
+  () => bench.value?.isGrading.value && bench.value.results.failure.value !== undefined,
+  (isFound) => isFound && windowWidth.value > phoneWidth && boardHost.scrollIntoView({ block: "nearest" }),
+  { flush: "post" },
+);
 
 /** The first step that doesn't pass, or the last if all do. */
 function findOpenStep(): LessonPart {

@@ -46,6 +46,9 @@ const section = ref<HTMLElement>();
 const summary = computed(() => summarizeGrade(bench));
 const hint = computed(() => hints.find(({ name }) => name === failure.value?.record.hint));
 const isSuccess = computed(() => isSolved.value && !isOutdated.value && !experiment);
+const usesConsole = computed(() =>
+  [...texts.value.values()].some((text) => /^(?!\s*(\/\/|\/?\*)).*\bconsole\.\w+\(/m.test(text)),
+);
 const helpId = useId();
 /** The confirmation after Ctrl+S. */
 const saveNotice = ref("");
@@ -102,7 +105,7 @@ onBeforeUnmount(() => {
         </div>
         <button v-if="atTests && tests?.isGrading.value" type="button" @click="tests.stop()">Stop</button>
         <button v-else-if="atTests" type="button" class="grade" @click="tests?.grade()">Grade tests</button>
-        <button v-else-if="isGrading" type="button" @click="bench.stop()">Stop</button>
+        <button v-else-if="isGrading && !isOutdated" type="button" @click="bench.stop()">Stop</button>
         <button v-else type="button" class="grade" @click="bench.grade()">Grade</button>
       </div>
       <div ref="editorHost" class="editor" />
@@ -119,10 +122,13 @@ onBeforeUnmount(() => {
           <p class="summary" :class="{ success: isSuccess }" role="status">{{ summary }}</p>
           <template v-if="isGrading">
             <progress :value="byId.size" :max="requirements.length || 1" aria-label="Requirements checked" />
-            <p class="progress">{{ progress }}</p>
+            <p class="progress"><button v-if="isOutdated" type="button" class="place" @click="bench.stop()">Stop</button> {{ progress }}</p>
           </template>
           <p v-if="problem" class="broken" role="alert">{{ problem }}</p>
           <SolvedExercise v-if="isSuccess" :bench="bench" @tests="openFiles.showTests()" />
+          <p v-if="isSuccess && usesConsole" class="progress">
+            <code>console.log</code> prints nothing during a grade, which runs each handler many times. Step through the run on the board to see what each event printed.
+          </p>
           <div v-if="failure" class="failure" :class="failure.record.status">
             <h3><MessageText :text="failure.record.title" /></h3>
             <p class="message"><LinkedMessage :message="failure.record.message" @go="openFiles.goTo($event)" /></p>

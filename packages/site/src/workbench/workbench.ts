@@ -43,6 +43,8 @@ export class Workbench {
   /** True if the files have changed since the last grade. */
   readonly isOutdated = computed(() => !areFilesEqual(this.files.texts.value, this.results.files.value));
   private grader: BrowserGrader | undefined;
+  /** The number of grades so far. Only the latest may start once the grader has loaded. */
+  private gradeCount = 0;
   private starting: Promise<void> | undefined;
   /** The replay worker takes one request at a time. */
   private lastReplay: Promise<unknown> = Promise.resolve();
@@ -63,18 +65,27 @@ export class Workbench {
     void this.check();
   }
 
-  /** Grades the current files, as soon as the grader has loaded. */
+  /**
+   * Grades the current files, as soon as the grader has loaded. That cancels a grade of earlier files. Typing alone doesn't, so that
+   * the failing run stays on the board while the learner fixes it.
+   */
   async grade(): Promise<void> {
-    if (this.isGrading.value) return;
+    if (this.isGrading.value && !this.isOutdated.value) return;
+    this.stop();
+    const number = ++this.gradeCount;
     const files = this.files.texts.value;
     this.results.begin(files);
     this.progress.value = "";
     await this.starting;
-    if (this.isGrading.value) await this.grader?.grade(files, this.experiment?.requirementId);
+    if (!this.isGrading.value || number !== this.gradeCount) return;
+    await this.grader?.grade(files, this.experiment?.requirementId, (requirement) => this.results.rank(requirement));
   }
 
+  /** Cancels the grade in progress, which leaves nothing behind. */
   stop(): void {
-    if (this.isGrading.value) this.finish("stopped");
+    if (!this.isGrading.value) return;
+    this.results.cancel();
+    this.grader?.restart();
   }
 
   /** Compiles the files and, if that succeeds, replays the run on the board. */
@@ -105,6 +116,7 @@ export class Workbench {
 
   /** Terminates the grader workers, including any that are still loading. */
   async close(): Promise<void> {
+    if (this.isGrading.value) this.results.cancel();
     this.files.close();
     this.tests?.close();
     await this.starting;
@@ -140,7 +152,7 @@ export class Workbench {
     }
     if (message.kind === "progress") this.progress.value = message.text;
     if (message.kind === "error") this.fail(message.message);
-    if (message.kind === "done") this.finish("ended");
+    if (message.kind === "done") this.results.end();
     if (message.kind !== "graded") return;
     this.progress.value = "";
     this.results.receive(message);
@@ -148,11 +160,6 @@ export class Workbench {
 
   private fail(message: string): void {
     this.problem.value = `${message}; reload the page`;
-    if (this.isGrading.value) this.finish("stopped");
-  }
-
-  private finish(stage: "ended" | "stopped"): void {
-    this.results.end(stage);
-    if (stage === "stopped") this.grader?.restart();
+    this.stop();
   }
 }

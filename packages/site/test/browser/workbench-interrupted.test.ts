@@ -24,15 +24,15 @@ async function replaceSite(page: Page): Promise<void> {
 }
 
 describe("the workbench", () => {
-  it("has files and verdicts after a reload in the middle of a grade, and grades again", async () => {
+  it("has its files and no partial verdict after a reload in the middle of a grade, and grades again", async () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", slow);
     await bench.getByRole("button", { name: "Grade" }).click();
     await bench.locator("li.passed").first().waitFor({ state: "attached", timeout: 0 });
     await page.reload();
     await openedWorkbench(page);
-    expect(await summary.textContent()).toMatch(/^Stopped after checking [1-3] of 4 requirements\.$/);
-    expect(await bench.locator("li.passed").count()).toBeGreaterThan(0);
+    expect(await summary.textContent()).toMatch(/^Click Grade to check your code\./);
+    expect(await bench.locator("li.passed").count()).toBe(0);
     await replaceLine(bench, "id === 3", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
     await summary.getByText("All requirements pass").waitFor({ timeout: 0 });

@@ -128,7 +128,7 @@ describe("the workbench on a lesson's page", () => {
     await bench.getByRole("button", { name: "Grade" }).click();
     await summary.getByText("Checking 4 requirements").waitFor({ timeout: 0 });
     await bench.getByRole("button", { name: "Stop" }).click();
-    await summary.getByText("Stopped after checking 0 of 4 requirements.").waitFor({ timeout: 0 });
+    await summary.getByText("Stopped. Click Grade to check your code.").waitFor({ timeout: 0 });
     await replaceLine(bench, "indexOf", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
     await summary.getByText("All requirements pass").waitFor({ timeout: 0 });

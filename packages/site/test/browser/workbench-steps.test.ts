@@ -9,6 +9,7 @@ import { watchedPage } from "./watched-page.ts";
 
 const answer = "      this.shipped.add(id);";
 const forever = { timeout: 0 };
+const patience = { timeout: 60_000 };
 
 let browser: Browser;
 let site: ServedSite;
@@ -77,6 +78,8 @@ describe("a step that passes", () => {
     await outcome.getByText("Your edit breaks this run").waitFor(forever);
     expect(await summary.textContent()).toContain("You've changed your files since they got 100 of 100 points.");
     expect(await page.locator(".solved, .holds, .path > .passed").count()).toBe(0);
+    const entry = page.locator('.VPSidebar a[href="/exercises/00-warm-up/"]');
+    await expect.poll(() => entry.getAttribute("data-progress"), patience).toBe("changed since");
 
     // No schedule can be replayed on code that doesn't compile, so the step tries again after the next edit.
     await replaceLine(bench, "clear()", "      this.shipped.add(id;");
@@ -145,7 +148,53 @@ describe("a step that passes", () => {
   });
 });
 
+describe("a grade that passes", () => {
+  it("says where the output of console.log is", async () => {
+    const { page, bench, summary } = await openLesson(browser, site);
+    await replaceLine(bench, "todo(", `${answer} console.log("shipping", id);`);
+    await page.keyboard.press("Control+Enter");
+    await summary.getByText("All requirements pass").waitFor(forever);
+    expect(await bench.locator(".results").textContent()).toContain("console.log prints nothing during a grade");
+    await bench.locator(".holds").getByRole("slider", { name: "Time" }).press("Home", forever);
+    const stepOn = async () => {
+      await page.keyboard.press("ArrowDown");
+      return bench.locator("ul.printed").filter({ visible: true }).allTextContents();
+    };
+    await expect.poll(stepOn, patience).toEqual(["shipping 1"]);
+    await keep(page, "solved-with-logs");
+    await page.close();
+  });
+});
+
 describe("a part of a lesson", () => {
+  it.each([1280, 390])("is where a fresh link lands before the pictures have loaded, at %i px", async (width) => {
+    const { page } = await watchedPage(browser, { width });
+    const url = site.at("/exercises/01-two-phase-commit/#the-rules");
+    const measure = (one: Page) =>
+      one.locator("#the-rules").evaluate((rules) => Math.round(rules.getBoundingClientRect().top + scrollY));
+    const prerendered = await browser.newPage({ javaScriptEnabled: false, viewport: page.viewportSize() });
+    await prerendered.route("**/*.svg", () => {});
+    await prerendered.goto(url, { waitUntil: "domcontentloaded" });
+    await page.goto(url, { waitUntil: "networkidle", timeout: 0 });
+    await page.getByRole("button", { name: "Open this protocol" }).first().waitFor(forever);
+    expect((await page.locator("#the-rules").boundingBox())!.y).toBeLessThan(200);
+    await expect.poll(() => measure(prerendered), patience).toBe(await measure(page));
+    await Promise.all([page.close(), prerendered.close()]);
+  });
+
+  it("has no blank space below it on a phone, however long its run is", async () => {
+    const { page } = await watchedPage(browser, { width: 390, height: 400 });
+    await page.goto(site.at("/exercises/01-two-phase-commit/#step-5-the-first-decision-is-final"));
+    await page.getByRole("slider", { name: "Time" }).waitFor(forever);
+    // As in later lessons, most of the run is scrolled out of its window.
+    await page.locator(".split .board").evaluate((board) => board.style.setProperty("margin-bottom", "2000px"));
+    const blank = await page
+      .locator(".split")
+      .evaluate((split) => document.documentElement.scrollHeight - split.getBoundingClientRect().bottom - scrollY);
+    expect(blank).toBeLessThan(1);
+    await page.close();
+  });
+
   it("has a URL that survives a reload, and Back and Forward follow the reader's way", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/exercises/01-two-phase-commit/#step-5-the-first-decision-stands"));
