@@ -8,18 +8,27 @@ declare function importScripts(url: string): void;
 
 const global = globalThis as unknown as { madeFromText?: unknown };
 
-/** Compiles a function body, which stack traces show as `filename`. */
-export function compileFunction(
-  code: string,
-  parameters: readonly string[],
-  { filename }: { readonly filename: string },
-): unknown {
-  // The header shares the code's first line, so that line numbers don't shift.
-  const text = `madeFromText=function(${parameters.join()}){${code}\n}\n//# sourceURL=${filename}`;
+interface ScriptOptions {
+  /** What stack traces call the code. */
+  readonly filename: string;
+  /** -1 if the first line is a header that stack traces don't count. */
+  readonly lineOffset?: 0 | -1;
+}
+
+/** Compiles a function body. */
+export function compileFunction(code: string, parameters: readonly string[], { filename }: ScriptOptions): unknown {
+  return runInThisContext(`function(${parameters.join()}){\n${code}\n}`, { filename, lineOffset: -1 });
+}
+
+/** Evaluates a script that is a single expression. */
+export function runInThisContext(expression: string, { filename, lineOffset = 0 }: ScriptOptions): unknown {
+  // A header shares the code's first line, so that line numbers don't shift.
+  const code = lineOffset === 0 ? expression : expression.replace("\n", "");
+  const text = `madeFromText=${code}\n//# sourceURL=${filename}`;
   const url = URL.createObjectURL(new Blob([text], { type: "text/javascript" }));
   importScripts(url);
   URL.revokeObjectURL(url);
-  const compiled = global.madeFromText;
+  const value = global.madeFromText;
   delete global.madeFromText;
-  return compiled;
+  return value;
 }
