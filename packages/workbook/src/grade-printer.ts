@@ -81,9 +81,8 @@ export class GradePrinter {
     if (all || verbose) return;
     this.enterExercise(failure);
     const target = targetIn(this.settings, failure.exercise, failure.target);
-    const text = failureText(failure, records, target, isOwnWork(target) ? findTypeErrors : undefined);
     this.clearSummary();
-    print(text);
+    print(failureText(failure, records, target));
     this.shownFailure = failure;
     this.redrawSummary();
   }
@@ -139,10 +138,9 @@ export class GradePrinter {
     if (!first) return;
     const target = targetIn(this.settings, first.exercise, first.target);
     const { all } = this.options;
+    const checkTypes = isOwnWork(target) ? findTypeErrors : undefined;
     const reportText = () =>
-      shownFailure
-        ? closingText(shownFailure, group, target)
-        : gradeText(group, target, isOwnWork(target) ? findTypeErrors : undefined);
+      shownFailure ? closingText(shownFailure, group, target, checkTypes) : gradeText(group, target, checkTypes);
     const text = all ? `${scoreText(group)}\n` : reportText();
     this.clearSummary();
     print(text);

@@ -82,21 +82,14 @@ function adviceLines(record: RequirementRecord): string[] {
  * them in view.
  *
  * @param records the exercise's records, at least up to the failure's step
- * @param findTypeErrors lists an exercise's type errors, which may be the cause
  */
-export function failureText(
-  failure: RequirementRecord,
-  records: readonly RequirementRecord[],
-  target: Target,
-  findTypeErrors: (exercise: string) => readonly string[] = () => [],
-): string {
-  const { exercise, message, run } = failure;
+export function failureText(failure: RequirementRecord, records: readonly RequirementRecord[], target: Target): string {
+  const { message, run } = failure;
   const lines = [
     ...openingLines(failure, records, target),
     "",
     ...(run ? [drawRun(run, 2, maxReportLines), ""] : []),
     bold(red(`✗ ${message}`)),
-    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
     ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
     ...adviceLines(failure),
   ];
@@ -106,11 +99,14 @@ export function failureText(
 /**
  * The rest of a report, which needs the whole grade: how to replay the failure that was shown, and the score. If nothing fails, the first
  * `todo` follows.
+ *
+ * @param findTypeErrors lists an exercise's type errors, which may be the cause. That takes too long for the run to wait for it.
  */
 export function closingText(
   failure: RequirementRecord | undefined,
   records: readonly RequirementRecord[],
   target: Target,
+  findTypeErrors: (exercise: string) => readonly string[] = () => [],
 ): string {
   const summary = `${summaryText(records)}\n${scoreText(records)}\n`;
   if (!failure) {
@@ -124,6 +120,7 @@ export function closingText(
   const isSaved = isOwnWork(target) && outOf > 0;
   const replay = isSaved ? `npm run replay -- ${exercise.slice(0, 2)} ${id}` : replayCommand(trace, root, target);
   const lines = [
+    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
     ...(trace ? [`replay:   ${replay}`, `page:     ${pathToFileURL(runPagePath(exercise)).href}`] : []),
     ...(sameCauseFailures.length > 0 ? [`For the same reason: ${joinIds(sameCauseFailures)}`] : []),
     ...(otherFailures.length > 0 ? [dim("To see every run, add --all.")] : []),
@@ -138,8 +135,8 @@ export function gradeText(
   findTypeErrors?: (exercise: string) => readonly string[],
 ): string {
   const [failure] = sortFailures(records);
-  const opening = failure ? failureText(failure, records, target, findTypeErrors) : "";
-  return opening + closingText(failure, records, target);
+  const opening = failure ? failureText(failure, records, target) : "";
+  return opening + closingText(failure, records, target, findTypeErrors);
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */

@@ -14,7 +14,7 @@ import { runWorkbook } from "./dashboard/run-workbook.ts";
 import { runPagePath, sortFailures } from "./grade-text.ts";
 import { root } from "./installation.ts";
 import { pollEvery } from "./polling.ts";
-import { indented, openUrl, print } from "./print.ts";
+import { indented, openUrl, print, setStatusLine } from "./print.ts";
 import { closeAndExit, waitForSignal } from "./shutdown.ts";
 
 /** A grade that has been printed and saved. */
@@ -98,7 +98,7 @@ class GradeScheduler {
     if (signal.aborted) return;
     this.keys.clear();
     const finishedGrade = await this.grade(signal, (failure) => this.keys.offerHint(failure));
-    if (!finishedGrade) return;
+    if (!finishedGrade) return setStatusLine("");
     const { run, writePages } = finishedGrade;
     print(`${describeCached(run)}\n${this.keys.prepareAdvice(run)}\n`);
     await writePages();

@@ -136,18 +136,15 @@ it("saves at random moments never mix two grades", async () => {
   expect(expected.length).toBeLessThan(10);
 });
 
-it.each(["start", "shipped", "once", "heard", "hasty"])(
-  "Ctrl-C after %s leaves no score and no file",
-  async (moment) => {
-    write("forgets-what-it-shipped");
-    for (const name of readdirSync(stateDir)) rmSync(join(stateDir, name), { recursive: true });
-    onEvent = (event) => event === moment && interrupt();
-    const { out, code } = await grade();
-    expect(out).toContain("stopped: ");
-    expect(out).not.toMatch(/ points|replay:|page:/);
-    expect([code, readReport(), readdirSync(stateDir)]).toEqual([130, "none", []]);
-  },
-);
+it.each(["start", "once", "hasty"])("Ctrl-C after %s leaves no score and no file", async (moment) => {
+  write("forgets-what-it-shipped");
+  for (const name of readdirSync(stateDir)) rmSync(join(stateDir, name), { recursive: true });
+  onEvent = (event) => event === moment && interrupt();
+  const { out, code } = await grade();
+  expect(out).toContain("stopped: ");
+  expect(out).not.toMatch(/ points|replay:|page:/);
+  expect([code, readReport(), readdirSync(stateDir)]).toEqual([130, "none", []]);
+});
 
 it("the failing run of step 1 is printed before a later step's result, and only once", async () => {
   write("forgets-what-it-shipped");

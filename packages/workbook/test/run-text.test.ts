@@ -76,7 +76,7 @@ describe("the grade of an exercise in which everything fails", () => {
 
   it("has the verdict after the run, followed by the type errors that may be its cause", () => {
     const text = gradeText(failed(runOf(2, "p1 never decides")), { kind: "submission" }, mistakes);
-    expect(text).toMatch(/✗2 [\s\S]*\n\n {2}✗ p1 never decides\n {2}types: +shard.ts:35: /);
+    expect(text).toMatch(/✗2 [\s\S]*\n\n {2}✗ p1 never decides\n(.+\n)* {2}types: +shard.ts:35: /);
   });
 
   it("shows a violated invariant before a livelock, and then the shorter run", () => {

@@ -177,7 +177,7 @@ export class RestartingWorker implements GradingWorker<Result> {
     try {
       if (!this.child) await this.load();
       const result = await this.child!.judge(index);
-      // A test case that was stopped before it began returns a record that looks whole.
+      // After the signal, the record may come from searches that were cut short.
       if (!signal.aborted) cache?.store(index, this.names[index]!, result);
       return result.record;
     } catch (error) {

@@ -10,6 +10,7 @@ import { Command, Option } from "commander";
 import { createTwoFilesPatch } from "diff";
 import { bold, cyan, dim, green, red } from "../colours.ts";
 import { isHandout, root } from "../installation.ts";
+import { print } from "../print.ts";
 
 interface Options {
   readonly solution?: boolean;
@@ -43,7 +44,7 @@ function diff(number: string, { solution, showMe, json }: Options): void {
   const beside = solution || showMe ? "reference" : "starter";
   if (json) return printJson("diff", { exercise: id, beside, patch });
   const colouredPatch = patch.split("\n").map(colourLine).join("\n");
-  process.stdout.write(patch === "" ? `exercises/${id}/src is the same as the ${beside}\n` : colouredPatch);
+  print(patch === "" ? `exercises/${id}/src is the same as the ${beside}\n` : colouredPatch);
 }
 
 function allowReference(id: string, showMe: boolean): void {

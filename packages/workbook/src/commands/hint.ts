@@ -6,6 +6,7 @@ import { findExercises, readHints } from "@workbook/grading/course";
 import { Command, InvalidArgumentError } from "commander";
 import { bold, dim } from "../colours.ts";
 import { root } from "../installation.ts";
+import { print } from "../print.ts";
 
 interface Options {
   readonly level: number;
@@ -35,7 +36,7 @@ function hint(number: string, name: string | undefined, options: Options): void 
   if (name === undefined) {
     if (options.json) return printJson("hints", { exercise: id, names });
     const example = `to read one: npm run hint -- ${number} ${names[0]}`;
-    process.stdout.write(`${bold(id!)} has hints on: ${names.join(", ")}\n${dim(example)}\n`);
+    print(`${bold(id!)} has hints on: ${names.join(", ")}\n${dim(example)}\n`);
     return;
   }
   const selectedHint = hints.find((candidate) => candidate.name === name);
@@ -46,5 +47,5 @@ function hint(number: string, name: string | undefined, options: Options): void 
     return printJson("hint", { exercise: id, name, level: options.level, levels: selectedHint.levels.length, text });
   const nextLevelCommand = `npm run hint -- ${number} ${name} --level ${options.level + 1}`;
   const nextLevelNote = options.level < 3 ? dim(`\nfor a stronger hint: ${nextLevelCommand}`) : "";
-  process.stdout.write(`${text}${nextLevelNote}\n`);
+  print(`${text}${nextLevelNote}\n`);
 }
