@@ -7,6 +7,7 @@ import {
   classFolder,
   lastOnTime,
   memoize,
+  problemsOf,
   readData,
   settingsFor,
 } from "@workbook/intake/internal";
@@ -91,7 +92,7 @@ export function getStanding(data: ClassData, student: string, task: string) {
   const [grade, submission] = [data.gradeOf(student, task), data.submissionOf(student, task)];
   const result = grade && data.resultOf(grade);
   /** The collector's reasons for a rejection. Empty if the student has resubmitted since. */
-  const refusals = submission?.status === "refused" ? submission.problems : [];
+  const refusals = submission?.status === "refused" ? problemsOf(submission) : [];
   const [isOld, gap] = [grade !== undefined && data.isOld(grade), findGap(data, student, task)];
   return { student, task, grade, submission, result, records: result?.records ?? [], refusals, isOld, gap };
 }

@@ -3,14 +3,23 @@
  * grade depends on anything but the behavior of code that was clearly submitted on time. Work that is clearly late or clearly missing
  * isn't listed.
  */
-import { findUpload, grouped, isTests, lastOnTime, settingsFor } from "@workbook/intake/internal";
-import { toCurrentWording } from "./compat/former-reasons.ts";
+import {
+  findUpload,
+  grouped,
+  isTests,
+  lastOnTime,
+  type ProblemCode,
+  problemsOf,
+  reasonOf,
+  settingsFor,
+} from "@workbook/intake/internal";
 import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { describeLoadFailure } from "./exports/results-files.ts";
 import { fillKeptTables } from "./exports/uploads.ts";
 import type { Gradebook } from "./grade/gradebook.ts";
 import { type ClassData, exportedPoints, getStanding, isResubmitted, listGradeStandings } from "./graded-class.ts";
-import type { Note } from "./notes.ts";
+import { changeOf, isAccepted, type Note } from "./notes.ts";
+import { describeReason, type Reason } from "./reasons.ts";
 import { countedAttempt } from "./report/student-page.ts";
 
 /** Something that the instructor has to check, with the reason and the next step. Unmatched work has no student. */
@@ -19,28 +28,15 @@ export interface Look {
   readonly task?: string;
   readonly why: string;
   readonly next: string;
+  /** The reason as a stable code with its data. `why` and `next` are made from it. */
+  readonly reason?: Reason;
 }
 
-type Reasons = Iterable<readonly [why: string, next: keyof typeof nextSteps]>;
+type Reasons = Iterable<Reason>;
 type GradeStanding = ReturnType<typeof listGradeStandings>[0];
 
-const nextSteps = {
-  page: "check the student's page before you upload",
-  files: "check the files on the student's page; ask for a new upload, or grade it manually",
-  code: "read the code and grade it manually",
-  draft: "if the draft should not count, set the grade manually",
-  time: "look up the time on your platform, and enter it with --handed-in",
-  deadline: "check the deadline and the time zone in class.json, or give an extension with --due",
-  download: "download the worksheet and the submissions again, or give an extension with --due",
-  groups: "download the group list and pass it to the command",
-  members: "give all members the same extension, submission time or points",
-  keep: "to keep the platform's grade, set it manually with --points",
-  table: "if the student is in the course, download the table again",
-};
-const newWorkAfterOverride = "a new submission arrived after you set the grade manually, and your grade still counts";
-
 /** Lists the grades that need a decision, except those that the instructor has accepted, and the unmatched work. */
-export function lookAt(data: ClassData): Look[] {
+export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] {
   const standings = listGradeStandings(data);
   const fileKey = ({ student, task, submission }: GradeStanding) =>
     `${task} ${(submission?.hash && submission.source) || student}`;
@@ -51,20 +47,18 @@ export function lookAt(data: ClassData): Look[] {
     const { student, task, grade } = one;
     const reasons = [...checkGrade(one, data, groups.get(fileKey(one))!), ...checkUpload(one, columns)];
     if (!grade.override) reasons.push(...checkWork(one), ...checkMissing(one, data), ...checkTime(one, data));
-    const issues = [
-      ...(grade.override ? [] : checkRefusal(one)),
-      ...reasons.map(([why, next]) => [why, nextSteps[next]] as const),
-    ];
-    const accepted = data.noteFor(student, task)?.accepted?.map(toCurrentWording) ?? [];
-    return issues.flatMap(([why, next]) =>
-      accepted.includes(toCurrentWording(why)) ? [] : { student, task, why, next },
-    );
+    const allReasons = [...(grade.override ? [] : checkRefusal(one)), ...reasons].map(stripDownloadPaths);
+    const note = data.noteFor(student, task);
+    return allReasons.flatMap((reason) => (isAccepted(note, reason) ? [] : { student, task, reason }));
   });
-  const unmatchedWork = data.collection.strangers.map(({ source, why }) => {
-    const [reason = "", ...next] = why.split("; ");
-    return { why: `${stripDownloadPaths(source)}: ${reason}`, next: next.join("; ") };
-  });
-  return [...studentIssues, ...unmatchedWork];
+  const unmatchedWork = data.collection.strangers.map((one) => ({
+    reason: stripDownloadPaths({ code: "unmatched", source: one.source, problem: reasonOf(one) }),
+  }));
+  return [...studentIssues, ...unmatchedWork].map(({ reason, ...who }) => ({
+    ...who,
+    ...describeReason(reason),
+    reason,
+  }));
 }
 
 /** @param group everyone who submitted the same file */
@@ -74,10 +68,11 @@ function* checkGrade(
   group: GradeStanding[],
 ): Reasons {
   const isNewer = grade.override && Date.parse(submission?.handedIn ?? "") > Date.parse(grade.override.at);
-  const change = data.noteFor(student, task)?.change ?? (isNewer && newWorkAfterOverride);
-  if (change) yield [change, "page"];
+  const change = changeOf(data.noteFor(student, task));
+  if (change) yield change;
+  else if (isNewer) yield { code: "new-work-after-override" };
   const points = [...new Set(group.map(({ grade }) => grade.final))];
-  if (points.length > 1) yield [`the group has different grades for one file: ${points.join(", ")}`, "members"];
+  if (points.length > 1) yield { code: "group-differs", points };
 }
 
 function* checkUpload(
@@ -86,78 +81,82 @@ function* checkUpload(
 ): Reasons {
   const matches = columns.filter((one) => one.task === task);
   for (const { before, after } of matches.flatMap(({ replaced }) => replaced.filter((one) => one.student === student)))
-    yield [`the upload replaces ${before} on the platform with ${after || "no grade"}`, "keep"];
+    yield { code: "upload-replaces", before, after };
   // Moodle writes a worksheet for each group.
-  if (matches[0] && matches.every(({ absent }) => absent.includes(student))) yield ["is not in the upload", "table"];
+  if (matches[0] && matches.every(({ absent }) => absent.includes(student))) yield { code: "not-in-upload" };
 }
 
-function checkRefusal({ task, grade, isOld, refusals }: GradeStanding): [why: string, next: string][] {
-  if (isOld && ["refused", "fault"].includes(grade.status))
-    return [["resubmitted since grading: grade the class again", ""]];
-  if (grade.status !== "refused") return [];
-  const resubmitAdvice = `ask the student to run npm run pack -- ${task.slice(0, 2)} and upload the archive`;
-  // Unmatched work has already been uploaded, and only the instructor can say whose it is.
-  const [, advice = resubmitAdvice] =
-    /(?:this student's: [^;]*|not installed); (.*)$/.exec(refusals.at(-1) ?? "") ?? [];
-  const why = refusals.map(stripDownloadPaths).join("; ") || "nothing could be collected";
-  return [[why, `${advice}; or grade it manually`]];
+function* checkRefusal({ task, grade, isOld, refusals }: GradeStanding): Reasons {
+  if (isOld && ["refused", "fault"].includes(grade.status)) yield { code: "resubmitted" };
+  else if (grade.status === "refused") yield { code: "refused", task, problems: refusals };
 }
+
+/** The collector's remarks that a mark of lateness had to be interpreted. */
+const lateMarks: readonly ProblemCode[] = ["late-without-deadline", "late-with-extension", "late-without-time"];
 
 /** The collector's remarks that leave no doubt about which files were meant. Any other remark is listed. */
-const harmlessRemark =
-  /was taken as |files were left out|^(kept from an|the platform marks|it is not known|these are the)/;
+const harmlessRemarks: readonly ProblemCode[] = [
+  "renamed",
+  "many-left-out",
+  "kept",
+  "unknown-time",
+  "unchanged-starter",
+  ...lateMarks,
+];
 
 function* checkWork({ task, grade, submission, result, records, isOld, gap }: GradeStanding): Reasons {
-  if (grade.status === "fault" && !isOld) yield [`no verdict: ${result?.sentence}`, "code"];
+  if (grade.status === "fault" && !isOld)
+    yield { code: "no-verdict", hash: submission?.hash ?? "", detail: result?.sentence ?? "" };
   if (grade.status !== "graded" || !submission || gap === "not due") return;
-  const { lacks, leftOut, source } = countedAttempt(submission, grade);
+  const { hash, lacks, leftOut, source } = countedAttempt(submission, grade);
   const isBroken = describeLoadFailure(records) || (isTests(task) && grade.points === 0);
-  if (lacks) yield [`the submission is missing ${lacks.join(" and ")}`, "files"];
-  else if (records.every(({ status }) => status === "not-started")) yield ["submitted the unchanged starter", "files"];
-  else if (isBroken) yield [`the submission does not run: ${records[0]?.message}`, "files"];
-  for (const { path, why } of leftOut)
-    if (!/^is (not a TypeScript source file|a file of the course)$/.test(toCurrentWording(why)))
-      yield [`${path} was left out: ${why}`, "files"];
-  const isKept = submission.problems.includes("kept from an earlier collection");
-  const suffix = isKept ? ", so the earlier submission counts" : "";
+  if (lacks) yield { code: "missing-files", files: lacks };
+  else if (records.every(({ status }) => status === "not-started")) yield { code: "unchanged-starter" };
+  else if (isBroken) yield { code: "does-not-run", hash, detail: records[0]?.message ?? "" };
+  for (const file of leftOut) {
+    const problem = reasonOf(file);
+    if (problem.code !== "not-source" && problem.code !== "course-file")
+      yield { code: "left-out", path: file.path, problem };
+  }
+  const problems = problemsOf(submission);
+  const isKept = problems.some(({ code }) => code === "kept");
   // Blackboard and Brightspace include all of a student's attempts, each with a timestamp.
-  const isDated = (problem: string) => problem.endsWith("; the newest was taken") && findUpload(source)?.clock;
-  for (const problem of submission.problems)
-    if (!harmlessRemark.test(problem) && !isDated(problem)) yield [stripDownloadPaths(problem) + suffix, "files"];
+  const isDated = (code: ProblemCode) => code === "took-newest" && findUpload(source)?.clock;
+  for (const problem of problems)
+    if (!harmlessRemarks.includes(problem.code) && !isDated(problem.code)) yield { code: "remark", problem, isKept };
 }
 
 function* checkMissing({ student, task, grade, gap }: GradeStanding, data: ClassData): Reasons {
   if (grade.status !== "missing" || gap) return;
   const row = data.rowFor(student, task);
-  if (row?.mayNotBeMissing) yield [`gets 0 for missing work, but Moodle says "${row.status}"`, "download"];
-  if (data.collection.strangers.some(({ why }) => why.includes("name of a group")))
-    yield ["gets 0 for missing work, but may be in a group whose upload was not collected", "groups"];
+  if (row?.mayNotBeMissing) yield { code: "missing-disputed", status: row.status };
+  // A platform puts a member's number next to the name of a group.
+  const problems = data.collection.strangers.map(reasonOf);
+  if (problems.some((problem) => (problem.cause ?? problem).code === "name-differs")) yield { code: "maybe-in-group" };
 }
 
 function* checkTime({ student, task, grade, submission }: GradeStanding, data: ClassData): Reasons {
   if (grade.status !== "graded" || !submission) return;
   const [row, { tasks, late }] = [data.rowFor(student, task), data.settings];
-  if (row?.isDraft) yield [`was graded, but Moodle says "${row.status}"`, "draft"];
-  const { hash, source, handedIn = "", markedLate, problems } = countedAttempt(submission, grade);
+  if (row?.isDraft) yield { code: "draft", status: row.status };
+  const attempt = countedAttempt(submission, grade);
+  const { hash, source, handedIn = "", markedLate } = attempt;
   if (data.noteFor(student, task)?.handedIn?.hash === hash) return;
-  if (row?.handedIn && row.handedIn !== submission.handedIn)
-    return yield ["the worksheet and the submissions show different attempts", "download"];
+  if (row?.handedIn && row.handedIn !== submission.handedIn) return yield { code: "attempts-differ" };
   if (late.percentADay === 0 && late.closedAfterDays === undefined) return;
   const [due, ownDue] = [tasks[task]?.due, settingsFor(data.settings, student).tasks[task]?.due];
   const isAfter = (ms: number, deadline?: string) => deadline !== undefined && ms > lastOnTime(deadline, 0);
   const [isLate, isPastDue] = [grade.lateDays > 0, isAfter(Date.parse(handedIn), due)];
   const platform = findUpload(source)?.platform;
-  if (grade.isTimeUnknown) yield ["the submission time is unknown, so it does not count as late", "time"];
+  if (grade.isTimeUnknown) yield { code: "unknown-time" };
   else if (row?.handedIn) {
     const isDisputed = row.isLate ? !isPastDue && due === ownDue : isLate && row.isLate === false;
-    if (isDisputed) yield [`counts as ${isLate ? "late" : "on time"}, but Moodle says "${row.status}"`, "deadline"];
+    if (isDisputed) yield { code: "lateness-disputed", isLate, status: row.status };
   } else if (markedLate) {
-    const isGuessed = isLate ? problems.some((one) => one.startsWith("the platform marks")) : !isPastDue;
-    const guess = isLate ? "1 day late" : "on time";
-    if (isGuessed && (!due || isAfter(data.downloadTime(source), ownDue)))
-      yield [`Canvas does not say how late the submission is, so it counts as ${guess}`, "time"];
+    const isGuessed = isLate ? problemsOf(attempt).some(({ code }) => lateMarks.includes(code)) : !isPastDue;
+    if (isGuessed && (!due || isAfter(data.downloadTime(source), ownDue))) yield { code: "lateness-guessed", isLate };
   } else if (isLate && (platform === "Canvas" || platform === "Moodle"))
-    yield [`is late according to its file dates, which ${platform} does not confirm`, "time"];
+    yield { code: "lateness-unconfirmed", platform };
 }
 
 /**
@@ -173,16 +172,24 @@ export function describeChanges(published: Gradebook, current: ClassData, before
     const oldGap = before && getStanding(before, student, task).gap;
     if (!grade || (oldGap && oldGap !== "not graded" && old.final === 0)) return [];
     const isNewWork = isResubmitted(old, submission, published.grader) || old.status !== grade.status;
-    const note = { student, task, accepted: undefined };
-    if (override && override.at === grade.override?.at && isNewWork) return { ...note, change: newWorkAfterOverride };
-    const otherCause = old.points === grade.points ? "a deadline, a time or a setting changed" : "it was graded again";
-    const cause =
-      override?.at !== grade.override?.at ? "graded manually" : isNewWork ? "a new submission arrived" : otherCause;
-    const points = exportedPoints(standing) ?? `empty (${gap})`;
-    return points === old.final ? [] : { ...note, change: `changed from ${old.final} to ${points}: ${cause}` };
+    if (override && override.at === grade.override?.at && isNewWork)
+      return noteChange(old, { code: "new-work-after-override" });
+    const otherCause = old.points === grade.points ? "settings" : "regrade";
+    const by = override?.at !== grade.override?.at ? "override" : isNewWork ? "submission" : otherCause;
+    const to = exportedPoints(standing) ?? gap!;
+    return to === old.final ? [] : noteChange(old, { code: "changed", from: old.final, to, by });
   });
 }
 
-function stripDownloadPaths(text: string): string {
-  return text.replace(/\S*[/\\]downloads[/\\]works[/\\]\w+[/\\]/g, "");
+/** Once a grade has changed, what the instructor accepted about it no longer applies. */
+function noteChange({ student, task }: Note, changeReason: Reason): Note {
+  const change = describeReason(changeReason).why;
+  return { student, task, change, changeReason, accepted: undefined, acceptedReasons: undefined };
+}
+
+/** Removes the folder of the stored download from all paths in a reason. It differs for each download. */
+function stripDownloadPaths(reason: Reason): Reason {
+  const strip = (_: string, value: unknown) =>
+    typeof value === "string" ? value.replace(/\S*[/\\]downloads[/\\]works[/\\]\w+[/\\]/g, "") : value;
+  return JSON.parse(JSON.stringify(reason), strip) as Reason;
 }

@@ -2,6 +2,8 @@
 import { existsSync } from "node:fs";
 import { type ClassFolder, readData, writeData } from "@workbook/intake";
 import { z } from "zod";
+import { parseChange, wasAcceptedAsSentence } from "./compat/former-reasons.ts";
+import { isSameReason, type Reason, reasonSchema } from "./reasons.ts";
 
 const noteSchema = z.strictObject({
   student: z.string(),
@@ -12,7 +14,11 @@ const noteSchema = z.strictObject({
   handedIn: z.strictObject({ at: z.iso.datetime({ offset: true }), hash: z.string() }).optional(),
   /** The last change since the grade was first published. */
   change: z.string().optional(),
+  /** The same change as a code with data. It counts only while there is a `change`. */
+  changeReason: reasonSchema.optional(),
   /** Reasons to look at the grade that the instructor has accepted. */
+  acceptedReasons: z.array(reasonSchema).optional(),
+  /** Those that were accepted with a released version, which stored sentences. */
   accepted: z.array(z.string()).optional(),
 });
 const notesSchema = z.strictObject({ schema: z.literal("workbook.notes/1"), notes: z.array(noteSchema) });
@@ -22,6 +28,15 @@ export type Note = z.infer<typeof noteSchema>;
 
 export function readNotes({ notes }: ClassFolder): Note[] {
   return existsSync(notes) ? readData(notes, notesSchema).notes : [];
+}
+
+export function changeOf(note: Note | undefined): Reason | undefined {
+  return note?.change ? (note.changeReason ?? parseChange(note.change)) : undefined;
+}
+
+export function isAccepted(note: Note | undefined, reason: Reason): boolean {
+  const { acceptedReasons = [], accepted = [] } = note ?? {};
+  return acceptedReasons.some((one) => isSameReason(one, reason)) || wasAcceptedAsSentence(reason, accepted);
 }
 
 /** Merges fields into the notes. A field that is `undefined` is removed. */

@@ -92,9 +92,9 @@ test("a platform's mark for late work does not count against an extension, of wh
   await handIn(join(from, "bob_LATE_902_82_work.zip"), "2020-01-18T11:00:00Z");
   await handIn(join(from, "cyd_LATE_903_83_work.zip"), "2020-01-09T11:00:00Z");
   const { submissions } = await collectClass(dir, from);
-  expect(submissions.map(({ handedIn, problems }) => [handedIn, ...problems])).toEqual([
-    ["2020-01-15T11:00:00.000Z", expect.stringContaining("with the extension, it does not count as late")],
+  expect(submissions.map(({ handedIn, reasons = [] }) => [handedIn, ...reasons])).toEqual([
+    ["2020-01-15T11:00:00.000Z", { code: "late-with-extension" }],
     ["2020-01-18T11:00:00.000Z"],
-    ["2020-01-10T12:00:00.001Z", expect.stringContaining("as submitted just after the deadline")],
+    ["2020-01-10T12:00:00.001Z", { code: "late-without-time" }],
   ]);
 });

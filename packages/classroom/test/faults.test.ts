@@ -42,7 +42,8 @@ test.skipIf(process.platform === "win32")(
     expect(existsSync(process.execPath)).toBe(false);
     expect(await new Worker().grade(job, manner)).toMatchObject({
       kind: "unanswered",
-      sentence: expect.stringMatching(/^the machine did not start a grading process: spawn .* ENOENT/),
+      code: "start-failed",
+      sentence: expect.stringMatching(/spawn .* ENOENT/),
     });
     writeFileSync(process.execPath, "#!/bin/sh\necho 'no thread to be had' >&2\nexit 1\n");
     chmodSync(process.execPath, 0o755);

@@ -1,34 +1,69 @@
-/** Reasons that an earlier release stored in its own wording. */
+/** Who is listed depends on codes, and reasons that a released version stored as sentences keep their meaning. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { classFolder, readClass } from "../src/index.ts";
 import { lookAt } from "../src/needs-attention.ts";
-import { updateNotes } from "../src/notes.ts";
+import { type Note, updateNotes } from "../src/notes.ts";
 import { gradedClass, task } from "./graded-class.ts";
 
-/** Lists the reasons to look at Ann, given what the collector stored and what the instructor accepted. */
-function listReasons(collected: object, accepted: string[] = []): string[] {
+/** Lists the reasons to look at a student, given what the collector stored for Ann and what the instructor noted. */
+function listReasons(collected: object, note: Partial<Note> = {}) {
+  const { student = "ann" } = note;
   const folder = classFolder(gradedClass());
   const collection = JSON.parse(readFileSync(folder.collected, "utf8"));
   Object.assign(collection.submissions[0], collected);
   writeFileSync(folder.collected, JSON.stringify(collection));
-  updateNotes(folder, [{ student: "ann", task, accepted }]);
-  return lookAt(readClass(folder.dir)).flatMap(({ student, why }) => (student === "ann" ? why : []));
+  updateNotes(folder, [{ student, task, ...note }]);
+  return lookAt(readClass(folder.dir)).flatMap((one) =>
+    "student" in one && one.student === student ? one.reason : [],
+  );
 }
 
 test("a reason that was accepted in its former wording stays accepted", () => {
   const lacks = ["shop.ts"];
-  expect(listReasons({ lacks })).toEqual(["the submission is missing shop.ts"]);
-  expect(listReasons({ lacks }, ["the work lacks shop.ts"])).toEqual([]);
-  expect(listReasons({ lacks }, ["the work lacks bank.ts"])).toEqual(["the submission is missing shop.ts"]);
+  const missing = [{ code: "missing-files", files: lacks }];
+  expect(listReasons({ lacks })).toEqual(missing);
+  expect(listReasons({ lacks }, { accepted: ["the work lacks shop.ts"] })).toEqual([]);
+  expect(listReasons({ lacks }, { accepted: ["the work lacks bank.ts"] })).toEqual(missing);
 });
 
 test("a remark stays accepted, whether or not the submission has been collected again", () => {
   const former = "shop.ts is empty; ask the student for the work";
-  expect(listReasons({ problems: [former] }, [former])).toEqual([]);
-  expect(listReasons({ problems: ["shop.ts is empty; ask the student to resubmit"] }, [former])).toEqual([]);
+  const reworded = { problems: ["any wording"], reasons: [{ code: "empty-file", file: "shop.ts" }] };
+  for (const collected of [
+    { problems: [former] },
+    { problems: ["shop.ts is empty; ask the student to resubmit"] },
+    reworded,
+  ]) {
+    const acceptedReasons = listReasons(collected);
+    expect(acceptedReasons).toMatchObject([{ code: "remark", problem: { code: "empty-file" } }]);
+    expect(listReasons(collected, { accepted: [former] })).toEqual([]);
+    expect(listReasons(reworded, { acceptedReasons })).toEqual([]);
+  }
 });
 
 test.each(["is no TypeScript source", "is not a TypeScript source file"])("a file that %s isn't listed", (why) => {
   expect(listReasons({ leftOut: [{ path: "notes.pdf", why }] })).toEqual([]);
+});
+
+test("a harmless remark isn't listed in any wording", () => {
+  const leftOut = [{ path: "notes.pdf", why: "any wording", reason: { code: "not-source" } }];
+  expect(listReasons({ leftOut, problems: ["any wording"], reasons: [{ code: "kept" }] })).toEqual([]);
+});
+
+test("a failure stays accepted when the grader rewords it, but not for other work", () => {
+  const accept = (hash: string): Partial<Note> => ({
+    student: "bob",
+    acceptedReasons: [{ code: "no-verdict", hash, detail: "an earlier wording" }],
+  });
+  expect(listReasons({}, accept("bob"))).toEqual([]);
+  expect(listReasons({}, accept("other"))).toMatchObject([{ code: "no-verdict" }]);
+});
+
+test("a change that a released version stored is listed until it is accepted", () => {
+  const change = "changed from 20 to 6: new work came";
+  const acceptedReasons = listReasons({}, { change });
+  expect(acceptedReasons).toEqual([{ code: "changed-earlier", text: change }]);
+  expect(listReasons({}, { change, acceptedReasons })).toEqual([]);
+  expect(listReasons({}, { change, accepted: [change] })).toEqual([]);
 });

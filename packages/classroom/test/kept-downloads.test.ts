@@ -102,5 +102,6 @@ it("the next step for work that can be of two students is to name its student, a
   const book = new ClassToGrade(findRoot(import.meta.dirname), dir).gradebook("A");
   writeFiles(dir, { "gradebook.json": JSON.stringify(book) });
   const [first] = lookAt(readClass(dir));
-  expect([first?.student, first?.next]).toEqual(["70001", "rename this to the student's id; or grade it manually"]);
+  const problems = [{ code: "maybe-theirs", cause: { code: "ambiguous" } }];
+  expect(first).toMatchObject({ student: "70001", reason: { code: "refused", problems } });
 });

@@ -1,6 +1,7 @@
 /** Grades on the report's pages. They are the same as in exports, or the page gives the reason for their absence. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { describeForStudent, describeProblem } from "@workbook/intake/internal";
 import { expect, test } from "vitest";
 import { classFolder, exportClass, Results, writeReport } from "../src/index.ts";
 import { classToExport, future, type Given, past } from "./class-to-export.ts";
@@ -58,13 +59,19 @@ test("lateness is shown in days, and not beside points by hand, of which it take
 test("a student whose work was refused reads why, and what to do next", () => {
   const dir = classOf({ status: "refused" });
   const { collected } = classFolder(dir);
-  const problem = "/downloads/of-class/ann.7z: is a 7z archive, which this command cannot read; unpack it";
-  writeFileSync(collected, readFileSync(collected, "utf8").replace('"problems":[]', `"problems":["${problem}"]`));
+  const problem = {
+    code: "unsupported-archive",
+    at: "/downloads/of-class/ann.7z",
+    format: "7z",
+    student: "ann",
+  } as const;
+  const stored = `"problems":[""],"reasons":${JSON.stringify([problem])}`;
+  writeFileSync(collected, readFileSync(collected, "utf8").replace('"problems":[]', stored));
   const { page, index } = pagesOf(dir);
-  expect(page).toContain("<li>ann.7z: is a 7z archive, which cannot be read</li>");
+  expect(page).toContain(`<li>${describeForStudent(problem)}</li>`);
   expect(page).toContain("<code>npm run pack -- 00</code>");
   expect(page).not.toMatch(/of-class|The starter, unchanged/);
-  expect(index).toContain(problem);
+  expect(index).toContain(describeProblem(problem));
 });
 
 test("a bug without a run is shown once, whatever it fails", () => {

@@ -87,7 +87,8 @@ function verdictAfterReturn(testCase: TestCase, log: SearchLog): Verdict {
 function verdictAfterThrow(testCase: TestCase, error: unknown, { failed }: SearchLog): Verdict {
   if (error instanceof Refusal) return { status: "failed", message: toOneLine(error) };
   if (error instanceof UnfinishedError) return { status: "error", message: toOneLine(error), fault: "unfinished" };
-  if (error instanceof NoAnswer) return { status: "error", message: toOneLine(error), fault: "no-answer" };
+  if (error instanceof NoAnswer)
+    return { status: "error", message: toOneLine(error), fault: "no-answer", faultCode: error.code };
   if (failed || (error instanceof Error && error.name === "AssertionError"))
     return { status: "failed", message: toOneLine(error) };
   return internalError(testCase, toOneLine(error));

@@ -20,6 +20,8 @@ export interface Verdict {
   readonly message: string;
   /** The cause of an error. */
   readonly fault?: Fault | undefined;
+  /** Why there was no answer, as a stable code such as `timed-out`. */
+  readonly faultCode?: string | undefined;
 }
 
 /** A requirement's result, with the details that the terminal and the Vitest UI show. */
@@ -44,6 +46,8 @@ export interface RequirementRecord extends RequirementResult {
   readonly notes: readonly string[];
   /** The cause of an error. */
   readonly fault?: Fault | undefined;
+  /** Why there was no answer, as a stable code such as `timed-out`. */
+  readonly faultCode?: string | undefined;
   /** The counterexample, or the run of a script. */
   readonly run?: Trace | undefined;
 }
@@ -52,7 +56,7 @@ export interface RequirementRecord extends RequirementResult {
 export function recordOf(
   testCase: TestCase,
   log: SearchLog,
-  { status, message, fault }: Verdict,
+  { status, message, fault, faultCode }: Verdict,
   elapsedMs: number,
 ): RequirementRecord {
   const { exercise, visibility, title, options, graded } = testCase;
@@ -84,6 +88,7 @@ export function recordOf(
     steps: shownRun?.steps ?? 0,
     notes: collectNotes(status, log),
     fault,
+    faultCode,
     run: shownRun && withPropertyId(shownRun.trace, shownSearch.conditions),
   };
 }

@@ -3,7 +3,16 @@
  *
  * @module-tag thorough
  */
-import { type Context, decisions, defineCluster, eventually, type NodeId, none, possible } from "@workbook/harness";
+import {
+  type Context,
+  decisions,
+  defineCluster,
+  eventually,
+  NoAnswer,
+  type NodeId,
+  none,
+  possible,
+} from "@workbook/harness";
 import { calm } from "@workbook/simulator";
 import { expect, it } from "vitest";
 import type { RequirementBody } from "../src/test-case.ts";
@@ -91,6 +100,11 @@ it("a learner's own requirement stays undecided", async () => {
     status: "error",
     fault: "unfinished",
   });
+});
+
+it("a submission that gives no answer leaves the cause's code in its record", async () => {
+  const fail = () => Promise.reject(Object.assign(new NoAnswer("any wording"), { code: "start-failed" }));
+  expect(await grade(fail)).toMatchObject({ status: "error", fault: "no-answer", faultCode: "start-failed" });
 });
 
 it.each<[string, Habits, string]>([

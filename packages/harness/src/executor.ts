@@ -73,7 +73,10 @@ export function resultsEqual(one: StepResult, other: StepResult): boolean {
  * Thrown when an execution runs out of time or memory. That is neither a pass nor a failure, because another machine might have finished
  * it. Infinite loops are detected by counting iterations, not by this limit.
  */
-export class NoAnswer extends Error {}
+export class NoAnswer extends Error {
+  /** A stable name for the cause, such as `timed-out`, if the executor knows it. */
+  readonly code?: string;
+}
 
 /** Runs learner code, in this process or in another. Results come in the order of the requests. */
 export interface Executor {

@@ -1,5 +1,6 @@
 /** The collected submissions of a class, as in `collected.json`. */
 import { z } from "zod";
+import { problemSchema } from "./problems/problem.ts";
 
 /** One collected file. */
 export const takenFileSchema = z.strictObject({
@@ -22,9 +23,11 @@ export const attemptSchema = z.strictObject({
   /** Files of the task's starter that the submission lacks. */
   lacks: z.array(z.string()).optional(),
   /** Files of the submission that were left out, with the reasons. */
-  leftOut: z.array(z.strictObject({ path: z.string(), why: z.string() })),
+  leftOut: z.array(z.strictObject({ path: z.string(), why: z.string(), reason: problemSchema.optional() })),
   /** Remarks for the instructor. */
   problems: z.array(z.string()),
+  /** The same remarks as codes with data. Absent if there are none, and in files of earlier versions. */
+  reasons: z.array(problemSchema).optional(),
 });
 /** One attempt at a task. */
 export type Attempt = z.infer<typeof attemptSchema>;
@@ -46,7 +49,7 @@ export const collectionSchema = z.strictObject({
   /** One submission for each student and task, in the order of the roster and of the tasks. */
   submissions: z.array(collectedSubmissionSchema),
   /** Sources that belong to no student of the roster. */
-  strangers: z.array(z.strictObject({ source: z.string(), why: z.string() })),
+  strangers: z.array(z.strictObject({ source: z.string(), why: z.string(), reason: problemSchema.optional() })),
 });
 
 /** One student's submission for one task. */

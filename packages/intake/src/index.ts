@@ -31,7 +31,7 @@ export {
   collectionSchema,
   takenFileSchema,
 } from "./collection.ts";
-export { writeWhole } from "./compat.ts";
+export { writeWhole } from "./compat/former-names.ts";
 export { contentsOf, filesBelow, namesAt, unwritten, writeData, writeFolder } from "./files.ts";
 export { grouped } from "./lists.ts";
 export { roleOf } from "./read/column-headers.ts";
@@ -54,4 +54,4 @@ export {
 
 // Earlier names, which keep working.
 
-export { type Tell, tellOnTerminal } from "./compat.ts";
+export { type Tell, tellOnTerminal } from "./compat/former-names.ts";

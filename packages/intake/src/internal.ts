@@ -3,8 +3,10 @@
 export { parseClassTime } from "./class-settings.ts";
 export { listUploads } from "./collect/find-sources.ts";
 export { findUpload } from "./collect/platforms.ts";
+export { problemsOf, reasonOf, toStoredSentence, updatePhrases } from "./compat/stored-sentences.ts";
 export { saveFile } from "./files.ts";
 export * from "./index.ts";
 export { memoize } from "./lists.ts";
+export { describeForStudent, describeProblem, type Problem, type ProblemCode, toMessage } from "./problems/problem.ts";
 export { isParticipant } from "./read/student-id.ts";
 export { findTaskById } from "./read/task-name.ts";

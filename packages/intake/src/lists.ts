@@ -1,4 +1,5 @@
 /** Small collection helpers. `Map.groupBy` isn't available in Node.js 20. */
+import { isDeepStrictEqual } from "node:util";
 
 /** Groups items by a key, in the order in which the keys appear. */
 export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
@@ -12,6 +13,11 @@ export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) =
 
 export function unique<Item>(items: readonly Item[]): Item[] {
   return [...new Set(items)];
+}
+
+/** Like {@link unique}, but compares by value. */
+export function uniqueValues<Item>(items: readonly Item[]): Item[] {
+  return items.filter((item, index) => items.findIndex((other) => isDeepStrictEqual(item, other)) === index);
 }
 
 export function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {

@@ -7,19 +7,23 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { classFolder, collectClass } from "../src/index.ts";
+import type { ProblemCode } from "../src/problems/problem.ts";
 import { writeFiles } from "./fixtures.ts";
 import { classOf, task } from "./hand-in.ts";
 import { packed } from "./packed.ts";
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
+/** The code of a problem, and some of its data. */
+type Expected = { readonly code: ProblemCode; readonly [field: string]: unknown };
+
 interface Case {
   /** Files in the folder of submissions, or the archive itself. */
   readonly from: Files | Buffer;
-  /** By the student's id: the texts of the files that are taken, in the order of their names, or a part of the first problem. */
-  readonly gives: Readonly<Record<string, string | RegExp>>;
-  /** Parts of the messages on places that nobody's work is taken from. */
-  readonly leaves?: readonly RegExp[];
+  /** By the student's id: the texts of the files that are taken, in the order of their names, or one of the problems. */
+  readonly gives: Readonly<Record<string, string | Expected>>;
+  /** The places that nobody's work is taken from. */
+  readonly leaves?: readonly { source?: unknown; reason: Expected }[];
   readonly tasks?: readonly string[];
   readonly roster?: string;
 }
@@ -83,7 +87,7 @@ const attempts: Readonly<Record<string, Case>> = {
   },
   "numbers that do not tell the attempt of a file": {
     from: canvas(...first, `9001_83 ${c}-1.ts new`),
-    gives: { 9001: /several attempts.*coordinator-1\.ts; put those that count into a folder named 9001/ },
+    gives: { 9001: { code: "mixed-attempts", files: expect.arrayContaining(["coordinator-1.ts"]), student: "9001" } },
   },
   "an archive with old files, uploaded after the loose files": {
     from: { ...canvas(...first), "leeann_9001_99_work.zip": packed(both("new")) },
@@ -162,7 +166,7 @@ const downloads: Readonly<Record<string, Case>> = {
   "one for each task, by nothing": {
     from: { "submissions.zip": packed(ann), "submissions (1).zip": packed(ann) },
     tasks: [task, recovery],
-    gives: { 9001: /name it with --task; if not, collect the download of each task by itself/ },
+    gives: { 9001: { code: "unclear-task" } },
   },
   "one for each section, with a stranger and a format that cannot be read": {
     from: {
@@ -172,14 +176,14 @@ const downloads: Readonly<Record<string, Case>> = {
     },
     gives: { 9001: "ann ann", 9002: "jorg jorg" },
     leaves: [
-      /^Section A\.zip\/Eve Day.*add the student or a group column to roster\.csv/,
-      /^Section C\.7z: is a 7-Zip archive.*unpack it/,
+      { source: expect.stringMatching(/^Section A\.zip\/Eve Day/), reason: { code: "no-match-or-group" } },
+      { source: "Section C.7z", reason: { code: "unsupported-download", format: "a 7-Zip archive" } },
     ],
   },
   "one for each student, and one of nobody": {
     from: { "Ann Lee.zip": packed(both("ann")), "9002.zip": packed(both("jorg")), "work.zip": packed(both("x")) },
     gives: { 9001: "ann ann", 9002: "jorg jorg" },
-    leaves: [/^work\.zip: .*rename this to the student's id/],
+    leaves: [{ source: "work.zip", reason: { code: "no-match" } }],
   },
   "one of each attempt on Canvas": {
     from: {
@@ -218,12 +222,16 @@ const downloads: Readonly<Record<string, Case>> = {
   "a stranger's folder that names a student": {
     from: { ...inFolder("Eve Day/with Ann Lee", "eve"), ...inFolder("Jörg Müller", "jorg") },
     gives: { 9002: "jorg jorg" },
-    leaves: [/^Eve Day: /],
+    leaves: [{ source: "Eve Day", reason: { code: "no-match" } }],
   },
   "two people with one name, of whom the roster has one": {
     from: { ...moodle("Ann Lee_51", "one"), ...moodle("Ann Lee_52", "two"), ...moodle("Jörg Müller_53", "jorg") },
     gives: {
-      9001: /Ann Lee_51.* and .*Ann Lee_52.* other people with this name.*a folder named 9001/,
+      9001: {
+        code: "namesakes",
+        paths: [expect.stringContaining("Ann Lee_51"), expect.stringContaining("Ann Lee_52")],
+        student: "9001",
+      },
       9002: "jorg jorg",
     },
   },
@@ -234,7 +242,7 @@ const downloads: Readonly<Record<string, Case>> = {
   "names that the platform hides": {
     from: { "anon_Xy1_81_coordinator.ts": "x", "Participant 77_assignsubmission_file_/coordinator.ts": "x" },
     gives: {},
-    leaves: [/hides the students' names; turn this off/, /hides the students' names; turn this off/],
+    leaves: [{ reason: { code: "anonymous" } }, { reason: { code: "anonymous" } }],
   },
 };
 
@@ -252,23 +260,23 @@ const forms: Readonly<Record<string, Case>> = {
   modules: { from: { "Ann Lee/coordinator.mts": "x", "Ann Lee/participant.mts": "x" }, gives: { 9001: "x x" } },
   JavaScript: {
     from: { "Ann Lee/coordinator.js": "x" },
-    gives: { 9001: /ask the student for the files that end with \.ts/ },
+    gives: { 9001: { code: "no-source" } },
   },
   "an empty file": {
     from: { "Ann Lee/coordinator.ts": "x", "Ann Lee/participant.ts": "" },
-    gives: { 9001: /participant\.ts is empty/ },
+    gives: { 9001: { code: "empty-file", file: "participant.ts" } },
   },
-  "the starter with the line ends of Windows": { from: starter, gives: { 9001: /unchanged starter files/ } },
+  "the starter with the line ends of Windows": { from: starter, gives: { 9001: { code: "unchanged-starter" } } },
   "paths of Windows": {
     from: { "Ann Lee.zip": packed({ "w\\src\\coordinator.ts": "x", "w\\src\\participant.ts": "x" }) },
     gives: { 9001: "x x" },
   },
   "a method of packing that cannot be read": {
     from: { "Ann Lee.zip": packed(both("x"), "utf8", 14) },
-    gives: { 9001: /holds no usable source file/ },
+    gives: { 9001: { code: "no-usable-source" } },
   },
-  "a part of an archive": { from: { "Ann Lee.zip.001": "PK" }, gives: { 9001: /join the parts/ } },
-  "half a download": { from: { "Ann Lee.zip.crdownload": "PK" }, gives: { 9001: /download it again/ } },
+  "a part of an archive": { from: { "Ann Lee.zip.001": "PK" }, gives: { 9001: { code: "only-archive-part" } } },
+  "half a download": { from: { "Ann Lee.zip.crdownload": "PK" }, gives: { 9001: { code: "only-partial-download" } } },
 };
 
 describe.each(Object.entries({ attempts, encodings, downloads, forms }))("%s", (_, cases) => {
@@ -285,13 +293,11 @@ describe.each(Object.entries({ attempts, encodings, downloads, forms }))("%s", (
       const taken = (student: string) => tasks.flatMap((id) => textsIn(classFolder(dir).submission(student, id)) ?? []);
       for (const student of students) {
         const expected = gives[student] ?? "";
-        const problems = submissions.filter((one) => one.student === student).flatMap((one) => one.problems);
+        const problems = submissions.filter((one) => one.student === student).flatMap((one) => one.reasons ?? []);
         if (typeof expected === "string") expect([student, taken(student).join(", ")]).toEqual([student, expected]);
-        else expect(problems.join("\n")).toMatch(expected);
+        else expect(problems).toContainEqual(expect.objectContaining(expected));
       }
-      expect(strangers.map(({ source, why }) => `${source}: ${why}`)).toEqual(
-        leaves.map((part) => expect.stringMatching(part)),
-      );
+      expect(strangers).toMatchObject(leaves);
       // The same download brings no new attempts.
       expect(await collectClass(dir, place)).toEqual(collection);
     },

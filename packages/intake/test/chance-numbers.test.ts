@@ -5,23 +5,29 @@ import { writeFiles } from "./fixtures.ts";
 import { below, classOf } from "./hand-in.ts";
 
 const [ann, bo] = ["id,name,login,group\n9001,Ann Lee,alee,Team A\n", "1,Bo Ek,b_ek,Team A\n"];
+const nameDiffers = { code: "name-differs", id: "9001", name: "Ann Lee" };
 
 it.each([
-  ["of a person who is not in the roster", "Eve Day_9001_assignsubmission_file", [], /the number is that of 9001/],
-  ["on Canvas", "dayeve_9001_77_work", [], /the number is that of 9001 \(Ann Lee\), but the name is not/],
-  ["on Brightspace", "9001-55 - Eve Day - Nov 30, 2026 1023 AM", [], /the number is that of 9001/],
-  ["of a group that the roster does not have", "Team B_9001_assignsubmission_file", [], /add a group column/],
-  ["of a hidden person", "Participant_9001_assignsubmission_file", [], /hides the students' names/],
-  ["of a person whom Moodle hides in German", "Teilnehmerin_77_assignsubmission_file", [], /if the platform hides/],
-  ["in a title on Blackboard", "Homework 1_eday_attempt_2026-11-30-10-23-00", [], /no student or group/],
+  ["of a person who is not in the roster", "Eve Day_9001_assignsubmission_file", [], nameDiffers],
+  ["on Canvas", "dayeve_9001_77_work", [], nameDiffers],
+  ["on Brightspace", "9001-55 - Eve Day - Nov 30, 2026 1023 AM", [], nameDiffers],
+  ["of a group that the roster does not have", "Team B_9001_assignsubmission_file", [], nameDiffers],
+  ["of a hidden person", "Participant_9001_assignsubmission_file", [], { code: "anonymous" }],
+  [
+    "of a person whom Moodle hides in German",
+    "Teilnehmerin_77_assignsubmission_file",
+    [],
+    { code: "no-match-or-anonymous" },
+  ],
+  ["in a title on Blackboard", "Homework 1_eday_attempt_2026-11-30-10-23-00", [], { code: "no-match-or-group" }],
   ["in a group's name on Blackboard", "Homework 1_Team A_attempt_2026-11-30-10-23-00", ["9001", "1"], undefined],
   ["beside a login with an underscore", "Homework_9001_b_ek_attempt_2026-11-30-10-23-00", ["1"], undefined],
-  ["beside a name with a further part", "Ann Marie Lee_9001_assignsubmission_file", [], /the number is that of 9001/],
-])("a number %s tells no student by itself", async (_, folder, students, why) => {
+  ["beside a name with a further part", "Ann Marie Lee_9001_assignsubmission_file", [], nameDiffers],
+])("a number %s tells no student by itself", async (_, folder, students, reason) => {
   const { dir, from } = classOf(ann + bo);
   writeFiles(from, below(folder));
   const { submissions, strangers } = await collectClass(dir, from);
   const collected = submissions.filter(({ status }) => status === "collected");
   expect(collected.map(({ student }) => student)).toEqual(students);
-  expect(strangers.map((one) => one.why)).toEqual(why === undefined ? [] : [expect.stringMatching(why)]);
+  expect(strangers.map((one) => one.reason)).toEqual(reason ? [reason] : []);
 });

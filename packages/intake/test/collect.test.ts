@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { classFolder, collectClass } from "../src/index.ts";
+import { storeProblems } from "../src/problems/problem.ts";
 import { newClass, writeFiles, writeZip } from "./fixtures.ts";
 
 const first = "00-warm-up";
@@ -57,19 +58,17 @@ test("leaves out what is no source, and says why", async () => {
   execFileSync("mkfifo", [join(from, src, "pipe.ts")]);
   const { submissions, strangers } = await collectClass(dir, from);
   expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["customer.ts", "shop.ts"]);
-  expect(Object.fromEntries(submissions[0]!.leftOut.map(({ path, why }) => [path, why]))).toEqual({
-    "aux.ts": "its name is reserved on some systems",
-    "back\\\\slash.ts": "its name contains a character that some systems don't allow",
-    "big.ts": "has more than 262144 bytes",
-    folder: "is a link",
-    "link.ts": "is a link",
-    "notes.md": "is not a TypeScript source file",
-    "pipe.ts": "is no file",
-    "Shop.ts": "another file has this name",
+  expect(Object.fromEntries(submissions[0]!.leftOut.map(({ path, reason }) => [path, reason]))).toEqual({
+    "aux.ts": { code: "reserved-name" },
+    "back\\\\slash.ts": { code: "forbidden-character" },
+    "big.ts": { code: "too-large", max: 262144 },
+    folder: { code: "link" },
+    "link.ts": { code: "link" },
+    "notes.md": { code: "not-source" },
+    "pipe.ts": { code: "not-a-file" },
+    "Shop.ts": { code: "duplicate-name" },
   });
-  expect(strangers).toEqual([
-    { source: "secret.txt", why: expect.stringMatching(/^no student in the roster has this name or id; add/) },
-  ]);
+  expect(strangers).toMatchObject([{ source: "secret.txt", reason: { code: "no-match" } }]);
 });
 
 test("an archive is read and never unpacked: names that lead elsewhere, bombs, links and too many files", async () => {
@@ -90,11 +89,14 @@ test("an archive is read and never unpacked: names that lead elsewhere, bombs, l
   });
   const { submissions } = await collectClass(dir, from);
   const [up, bomb, link, many] = submissions;
-  expect(up).toMatchObject({ status: "refused", problems: [expect.stringMatching(/up\.zip: invalid relative path/)] });
-  expect(bomb).toMatchObject({ status: "refused", leftOut: [{ path: "shop.ts", why: "has more than 262144 bytes" }] });
-  expect(link).toMatchObject({ status: "refused", leftOut: [{ path: "shop.ts", why: "is a link or a device" }] });
+  expect(up).toMatchObject({ status: "refused", reasons: [{ code: "escaping-entry", at: join(from, "up.zip") }] });
+  expect(bomb).toMatchObject({
+    status: "refused",
+    leftOut: [{ path: "shop.ts", reason: { code: "too-large", max: 262144 } }],
+  });
+  expect(link).toMatchObject({ status: "refused", leftOut: [{ path: "shop.ts", reason: { code: "link-or-device" } }] });
   expect(many?.files).toHaveLength(64);
-  expect(many?.problems).toEqual(["136 files were left out, of which 50 are listed"]);
+  expect(many?.reasons).toEqual([{ code: "many-left-out", count: 136, max: 50 }]);
   expect(existsSync(join(dir, "escape.ts"))).toBe(false);
 });
 
@@ -122,7 +124,10 @@ test("a repository's hooks, filters and links do nothing", async () => {
   for (const hook of ["post-checkout", "pre-commit", "reference-transaction"])
     writeFileSync(join(from, "ann", ".git", "hooks", hook), `#!/bin/sh\ntouch ${canary}\n`, { mode: 0o755 });
   const { submissions } = await collectClass(dir, from);
-  expect(submissions[0]).toMatchObject({ status: "collected", leftOut: [{ path: "link.ts", why: "is a link" }] });
+  expect(submissions[0]).toMatchObject({
+    status: "collected",
+    leftOut: [{ path: "link.ts", reason: { code: "link" } }],
+  });
   expect(existsSync(canary)).toBe(false);
 });
 
@@ -131,9 +136,7 @@ test("a source that is a link is not followed; one that holds two students' ids 
   mkdirSync(join(from, "ann-and-bob"));
   symlinkSync("/etc", join(from, "bo"));
   const { submissions, strangers } = await collectClass(dir, from);
-  expect(strangers).toEqual([
-    { source: "ann-and-bob", why: "it could be ann or bob; rename this to the student's id" },
-  ]);
+  expect(strangers).toMatchObject([{ source: "ann-and-bob", reason: { code: "ambiguous", ids: ["ann", "bob"] } }]);
   expect(submissions.map(({ status }) => status)).toEqual(["refused", "refused", "refused"]);
 });
 
@@ -145,7 +148,7 @@ test("what was collected before stays when a later source cannot be taken", asyn
   writeFileSync(join(from, "ann.zip"), "no archive");
   const [after] = (await collectClass(dir, from)).submissions;
   expect(after).toMatchObject({ status: "collected", hash: before.submissions[0]!.hash });
-  expect(after?.problems.at(-1)).toBe("kept from an earlier collection");
+  expect(after?.reasons?.at(-1)).toEqual({ code: "kept" });
   expect(text(dir, "ann", first, "shop.ts")).toBe("good");
 });
 
@@ -159,9 +162,9 @@ test("a place for each task: what an earlier one held is kept and said to be, un
   const [before, , refused] = (await collectClass(dir, join(from, "first"))).submissions;
   for (const _ of ["once", "again"]) {
     const { submissions } = await collectClass(dir, join(from, "second"));
-    expect(submissions[0]).toEqual({ ...before, problems: ["kept from an earlier collection"] });
+    expect(submissions[0]).toEqual({ ...before, ...storeProblems([{ code: "kept" }]) });
     expect(submissions[1]).toMatchObject({ status: "collected", problems: [] });
-    expect(submissions[2]).toEqual({ ...refused, problems: [...refused!.problems, "kept from an earlier collection"] });
+    expect(submissions[2]).toEqual({ ...refused, ...storeProblems([...refused!.reasons!, { code: "kept" }]) });
   }
   expect(text(dir, "ann", first, "shop.ts")).toBe("ann");
   expect((await collectClass(dir, join(from, "first"))).submissions[0]).toEqual(before);
@@ -184,15 +187,16 @@ test.each([
   [
     "1-two-phase-commit/coordinator.ts",
     "work",
-    `: holds 1-two-phase-commit/coordinator.ts, but no folder ${second}; rename the submission's folder to ${second}, and collect again`,
+    "ann",
+    { code: "no-task-folder", example: "1-two-phase-commit/coordinator.ts", task: second },
   ],
-  ["attached/work.zip", "work", "/attached/work.zip: is damaged or is not an archive; download it again"],
-  ["attached/work.zip", "", "/attached/work.zip: is empty"],
-])("work in which no task is recognised is refused, not missing: %s with %j", async (path, text, sentence) => {
+  ["attached/work.zip", "work", "ann/attached/work.zip", { code: "damaged" }],
+  ["attached/work.zip", "", "ann/attached/work.zip", { code: "empty-archive" }],
+])("work in which no task is recognised is refused, not missing: %s with %j", async (path, text, at, problem) => {
   const { dir, from } = newClass(["ann"], [second]);
   writeFiles(from, { [`ann/${path}`]: text });
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission).toMatchObject({ status: "refused", problems: [join(from, "ann") + sentence] });
+  expect(submission).toMatchObject({ status: "refused", reasons: [{ ...problem, at: join(from, at) }] });
 });
 
 test("a file in the place of the folder of submissions is refused", async () => {

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { classFolder, collectClass } from "../src/index.ts";
+import { describeProblem } from "../src/problems/problem.ts";
 import { writeFiles } from "./fixtures.ts";
 import { below, classOf, tarOf, task, work, zipOf } from "./hand-in.ts";
 
@@ -34,7 +35,7 @@ it.each(["submissions.zip", "submissions.tar.gz"])("%s gives what its unpacked f
   const known = JSON.parse(JSON.stringify(expected).replaceAll(`${unpacked}/`, `${archive}/`));
   expect(collection).toEqual(known);
   expect(collection.submissions.map(({ status }) => status)).toEqual(["collected", "collected", "missing"]);
-  expect(collection.submissions[1]?.leftOut).toEqual([{ path: "film.mov", why: "is not a TypeScript source file" }]);
+  expect(collection.submissions[1]?.leftOut).toMatchObject([{ path: "film.mov", reason: { code: "not-source" } }]);
   expect(readFileSync(join(classFolder(dir).submission("9002", task), "coordinator.ts"), "utf8")).toBe(late);
   // A second collection changes nothing, and no unpacked file stays.
   expect(await collectClass(dir, archive)).toEqual(known);
@@ -48,9 +49,9 @@ it("a name that leads out of the folder or is too long stops nobody else's work"
   await tarOf(archive, { ...below("Ann Lee"), "../../escaped.ts": "", [long]: "" });
   const { submissions, strangers } = await collectClass(dir, archive);
   expect(submissions[0]?.status).toBe("collected");
-  expect(strangers).toEqual([
-    { source: "../../escaped.ts", why: "its path points outside the folder" },
-    { source: long.slice(0, 200), why: "its name is too long" },
+  expect(strangers).toMatchObject([
+    { source: "../../escaped.ts", reason: { code: "escaping-path" } },
+    { source: long.slice(0, 200), reason: { code: "long-name" } },
   ]);
   expect(existsSync(join(dir, "../escaped.ts"))).toBe(false);
 });
@@ -59,8 +60,10 @@ it("a file that is no archive, or one that cannot be read, is refused with a way
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "a.rar"), "Rar!");
   writeFileSync(join(from, "a.html"), "<html>");
-  await expect(collectClass(dir, join(from, "a.rar"))).rejects.toThrow("unpack it and pass the folder");
-  await expect(collectClass(dir, join(from, "a.html"))).rejects.toThrow("is neither a folder nor an archive");
+  await expect(collectClass(dir, join(from, "a.rar"))).rejects.toThrow(
+    describeProblem({ code: "unsupported-download", format: "a RAR archive" }),
+  );
+  await expect(collectClass(dir, join(from, "a.html"))).rejects.toThrow(describeProblem({ code: "not-a-download" }));
 });
 
 it("work that was not taken stays refused after another download whose name begins alike", async () => {

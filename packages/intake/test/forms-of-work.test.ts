@@ -61,25 +61,25 @@ it("a format that cannot be read is named, with what to do about it", async () =
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "ann.7z"), Buffer.from([0x37, 0x7a, 0xbc, 0xaf, 0x27, 0x1c, 0, 4]));
   writeFiles(from, { "ann/work.rar": "Rar!\u001a\u0007" });
-  const [{ status, problems } = { status: "", problems: [] }] = (await collectClass(dir, from)).submissions;
-  expect([status, problems]).toEqual([
+  const [submission] = (await collectClass(dir, from)).submissions;
+  expect([submission?.status, submission?.reasons]).toEqual([
     "refused",
     [
-      expect.stringMatching(/ann\/work\.rar: is a RAR archive.*unpack it into a folder named ann/),
-      expect.stringMatching(/ann\.7z: is a 7-Zip archive.*unpack it into a folder named ann/),
+      { code: "unsupported-archive", at: join(from, "ann/work.rar"), format: "a RAR archive", student: "ann" },
+      { code: "unsupported-archive", at: join(from, "ann.7z"), format: "a 7-Zip archive", student: "ann" },
     ],
   ]);
 });
 
 describe("a tar archive is as bounded as a zip", () => {
   it.each([
-    ["../escape.ts", "invalid relative path"],
-    ["/escape.ts", "absolute path"],
-  ])("%s", async (path, why) => {
+    ["../escape.ts", "escaping-entry"],
+    ["/escape.ts", "absolute-entry"],
+  ])("%s", async (path, code) => {
     const { dir, from } = classOf(roster);
     await tarOf(join(from, "ann.tar"), { ...work, [path]: "out" });
     const [submission] = (await collectClass(dir, from)).submissions;
-    expect(submission).toMatchObject({ status: "refused", problems: [expect.stringContaining(why)] });
+    expect(submission).toMatchObject({ status: "refused", reasons: [{ code }] });
     expect(existsSync(join(from, "..", "escape.ts"))).toBe(false);
   });
 
@@ -90,9 +90,9 @@ describe("a tar archive is as bounded as a zip", () => {
     await tarOf(join(from, "many.tgz"), Object.fromEntries(many));
     await tarOf(join(from, "long.tgz"), { [`${"x".repeat(3_000_000)}.ts`]: "" });
     const [big, lots, long] = (await collectClass(dir, from)).submissions;
-    expect(big?.leftOut).toEqual([{ path: "coordinator.ts", why: "has more than 262144 bytes" }]);
-    expect(lots?.problems).toEqual([expect.stringContaining("more than 5000 files")]);
-    expect(long?.problems).toEqual([expect.stringContaining("a name that is too long")]);
+    expect(big?.leftOut).toMatchObject([{ path: "coordinator.ts", reason: { code: "too-large", max: 262144 } }]);
+    expect(lots?.reasons).toMatchObject([{ code: "too-many-files", max: 5000 }]);
+    expect(long?.reasons).toMatchObject([{ code: "long-entry-name" }]);
   });
 });
 
@@ -115,7 +115,7 @@ describe("files get the names of the starter's", () => {
     writeFiles(join(from, "ann"), { "coordinator (1).ts": "1", "coordinator (2).ts": "2", "participant.ts": "3" });
     const [submission] = (await collectClass(dir, from)).submissions;
     expect(submission?.lacks).toEqual(["coordinator.ts"]);
-    expect(submission?.problems).toEqual([expect.stringContaining("could each be coordinator.ts")]);
+    expect(submission?.reasons).toMatchObject([{ code: "conflicting-copies", file: "coordinator.ts" }]);
   });
 });
 
@@ -131,7 +131,7 @@ it("of two folders with all files the newer is taken, and both are named", async
   writeFiles(join(from, "ann"), { ...below("a", starter()), ...below("b") });
   for (const path of Object.keys(below("a"))) utimesSync(join(from, "ann", path), new Date(0), new Date("2026-11-01"));
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission?.problems).toEqual(["the work is in b/ and in a/; that in b/ was taken"]);
+  expect(submission?.reasons).toEqual([{ code: "several-folders", folders: ["b/", "a/"], taken: "b/" }]);
   expect(submission?.files[0]?.bytes).toBe(work["coordinator.ts"]?.length);
 });
 
@@ -151,7 +151,7 @@ it("work that was never committed is found beside the last commit", async () => 
   git("-c", "user.name=c", "-c", "user.email=c@c", "commit", "-qm", "as handed out");
   writeFiles(join(from, "ann"), below("src"));
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission?.problems).toEqual([expect.stringContaining("the last commit has none of these files")]);
+  expect(submission?.reasons).toEqual([{ code: "working-tree" }]);
   expect(readFileSync(join(classFolder(dir).submission("ann", task), "coordinator.ts"), "utf8")).toBe(
     work["coordinator.ts"],
   );
@@ -161,18 +161,18 @@ it("what lies beside the work is listed as left out", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(from, { "ann/report.pdf": "%PDF" });
   await zipOf(join(from, "ann", "work.zip"), below("src"));
-  const left = [{ path: "report.pdf", why: "is not a TypeScript source file" }];
+  const left = [{ path: "report.pdf", reason: { code: "not-source" } }];
   expect((await collectClass(dir, from)).submissions).toMatchObject([{ status: "collected", leftOut: left }]);
 });
 
 it.each([
-  ["damaged", Buffer.from("PK"), "is damaged or is not an archive"],
-  ["empty", Buffer.concat([Buffer.from("PK\u0005\u0006"), Buffer.alloc(18)]), "is empty"],
-])("an archive that is %s is refused, and not missing", async (_, content, why) => {
+  ["damaged", Buffer.from("PK"), "damaged"],
+  ["empty", Buffer.concat([Buffer.from("PK\u0005\u0006"), Buffer.alloc(18)]), "empty-archive"],
+])("an archive that is %s is refused, and not missing", async (_, content, code) => {
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "ann.zip"), content);
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission).toMatchObject({ status: "refused", problems: [expect.stringContaining(why)] });
+  expect(submission).toMatchObject({ status: "refused", reasons: [{ code }] });
 });
 
 it("a file that is missing is named", async () => {
@@ -198,8 +198,8 @@ describe("work for another task is refused, and its task is named", () => {
   ])("%s", async (_, name, folder) => {
     const { dir, from } = classOf(roster, [other]);
     await zipOf(join(from, name), below(folder));
-    const sentence = `${join(from, name)}: holds a submission for ${task}, but none for ${other}`;
-    expect((await collectClass(dir, from)).submissions).toMatchObject([{ status: "refused", problems: [sentence] }]);
+    const problem = { code: "other-task", at: join(from, name), other: task, task: other };
+    expect((await collectClass(dir, from)).submissions).toMatchObject([{ status: "refused", reasons: [problem] }]);
   });
 });
 
@@ -222,8 +222,8 @@ describe("where nothing names the task, the files must be those of the class's o
   ])("%s", async (_, files, wanted, named) => {
     const { dir, from } = classOf(roster, [wanted]);
     writeFiles(from, below("ann", files));
-    const sentence = `${join(from, "ann")}: holds a submission for ${named}, but none for ${wanted}`;
-    const expected = named === undefined ? { status: "collected" } : { status: "refused", problems: [sentence] };
+    const problem = { code: "other-task", at: join(from, "ann"), other: named, task: wanted };
+    const expected = named === undefined ? { status: "collected" } : { status: "refused", reasons: [problem] };
     expect((await collectClass(dir, from)).submissions).toMatchObject([expected]);
   });
 });
@@ -257,14 +257,14 @@ describe("a download of one task whose names do not tell the task", () => {
 
 describe("a second download adds what was missing, and takes nothing back", () => {
   it.each([
-    ["one file of two", { "coordinator.ts": "newer" }, /has no participant\.ts$/],
-    ["the starter", undefined, /holds only the unchanged starter$/],
-  ])("%s", async (_, files, why) => {
+    ["one file of two", { "coordinator.ts": "newer" }, { code: "newer-is-incomplete", files: ["participant.ts"] }],
+    ["the starter", undefined, { code: "newer-is-starter" }],
+  ])("%s", async (_, files, problem) => {
     const { dir, from } = classOf(roster);
     writeFiles(from, { ...below("first/ann"), ...below("second/ann", files ?? starter()) });
     await collectClass(dir, join(from, "first"));
     const [submission] = (await collectClass(dir, join(from, "second"))).submissions;
-    expect(submission?.problems).toEqual([expect.stringMatching(why), "kept from an earlier collection"]);
+    expect(submission?.reasons).toMatchObject([problem, { code: "kept" }]);
     expect(readFileSync(join(classFolder(dir).submission("ann", task), "coordinator.ts"), "utf8")).toBe(
       work["coordinator.ts"],
     );

@@ -79,16 +79,16 @@ test("an archive that names no zone is read in that of the deadline, wherever it
 });
 
 test.each([
-  [late, early, "first", "the newest was taken"],
-  [late, late, "second", "of several equally recent ones, the last by name was taken"],
-])("of attempts from %s and %s the %s is taken", async (one, other, taken, remark) => {
+  [late, early, "first", "took-newest"],
+  [late, late, "second", "took-last-by-name"],
+])("of attempts from %s and %s the %s is taken", async (one, other, taken, code) => {
   const { dir, from } = newClass(["ann"], [first]);
   for (const [day, time, text] of [["01", one, "first"] as const, ["02", other, "second"] as const])
     await writeZip(join(from, `${first}_ann_attempt_2026-11-${day}.zip`), (zip) =>
       zip.addBuffer(Buffer.from(text), "shop.ts", { mtime: new Date(time) }),
     );
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission?.problems).toEqual([`2 sources hold this task; ${remark}`]);
+  expect(submission?.reasons).toEqual([{ code, count: 2 }]);
   expect(readFileSync(join(classFolder(dir).submission("ann", first), "shop.ts"), "utf8")).toBe(taken);
 });
 
@@ -108,7 +108,7 @@ test("in a shallow clone, the time of the oldest commit that is there is nobody'
     ["collected", undefined],
     ["collected", undefined],
   ]);
-  expect(submissions[0]?.problems).toEqual([expect.stringMatching(/not known when.*clone the whole history$/)]);
+  expect(submissions[0]?.reasons).toEqual([{ code: "unknown-time", cause: { code: "shallow-clone" } }]);
 });
 
 const [past, roster] = ["2001-01-01T12:00:00Z", "id,name\n901,Ann Lee\n902,Bo Ek\n"];
@@ -119,7 +119,7 @@ test("files that are as old as their copies are not late", async () => {
   for (const path of Object.keys(below("902"))) utimesSync(join(from, path), new Date(early), new Date(early));
   const { submissions } = await collectClass(dir, from);
   expect(submissions.map(({ handedIn }) => handedIn)).toEqual([undefined, early]);
-  expect(submissions[0]?.problems).toEqual([expect.stringMatching(/not known when.*copy with cp -a$/)]);
+  expect(submissions[0]?.reasons).toEqual([{ code: "unknown-time", cause: { code: "copy-dates" } }]);
 });
 
 test("an archive whose files have no dates is not late", async () => {
@@ -128,7 +128,7 @@ test("an archive whose files have no dates is not late", async () => {
     zip.addBuffer(Buffer.from("1"), "coordinator.ts", { mtime: new Date(1980, 0, 1), forceDosTimestamp: true }),
   );
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission).toMatchObject({ problems: [expect.stringMatching(/not known when.*have no dates$/)] });
+  expect(submission).toMatchObject({ reasons: [{ code: "unknown-time", cause: { code: "no-dates" } }] });
   expect(submission?.handedIn).toBeUndefined();
 });
 
@@ -140,7 +140,7 @@ test("the mark of a platform counts, and its download dates no loose file", asyn
     utimesSync(join(from, name), new Date("2026-12-30"), new Date("2026-12-30"));
   const [ann, bo] = (await collectClass(dir, from)).submissions;
   expect(ann).toMatchObject({ markedLate: true, handedIn: "2026-12-01T12:00:00.001Z" });
-  expect(ann?.problems).toEqual([expect.stringContaining("marks it as late")]);
+  expect(ann?.reasons).toEqual([{ code: "late-without-time" }]);
   expect([bo?.status, bo?.handedIn, bo?.problems]).toEqual(["collected", undefined, []]);
 });
 

@@ -78,15 +78,15 @@ it("Teams keeps drafts beside the work, and a folder for each version", async ()
 });
 
 it.each([
-  ["leeann_1_text.html", /entered text or a link on the platform/],
-  ["leeann_1_link.html", /entered text or a link on the platform/],
-  ["Ann Lee_77_assignsubmission_onlinetext/onlinetext.html", /entered text or a link on the platform/],
-  ["Homework Ann Lee.eml", /save the email's attachments in a folder/],
-])("%s is no work, and the command says what to do", async (path, advice) => {
+  ["leeann_1_text.html", "only-text"],
+  ["leeann_1_link.html", "only-text"],
+  ["Ann Lee_77_assignsubmission_onlinetext/onlinetext.html", "only-text"],
+  ["Homework Ann Lee.eml", "only-email"],
+])("%s is no work, and the command says what to do", async (path, code) => {
   const { dir, from } = classOf("id,name\n1,Ann Lee\n");
   writeFiles(from, { [path]: "x" });
   const [submission] = (await collectClass(dir, from)).submissions;
-  expect(submission).toMatchObject({ status: "refused", problems: [expect.stringMatching(advice)] });
+  expect(submission).toMatchObject({ status: "refused", reasons: [{ code }] });
 });
 
 it("an archive can have no ending", async () => {

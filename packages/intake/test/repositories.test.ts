@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { collectClass } from "../src/index.ts";
+import type { Problem } from "../src/problems/problem.ts";
 import { writeFiles } from "./fixtures.ts";
 import { below, classOf, task, work } from "./hand-in.ts";
 
@@ -12,7 +13,7 @@ type Git = (...words: string[]) => void;
 /** Collects a repository after these steps. Gives the status and the messages for the instructor. */
 async function collectedFrom(
   prepare: (folder: string, git: Git) => void,
-): Promise<readonly [string | undefined, readonly string[] | undefined]> {
+): Promise<readonly [string | undefined, readonly Problem[] | undefined]> {
   const { dir, from } = classOf("id,name\nann,Ann Lee\n");
   const folder = join(from, "ann");
   const git: Git = (...words) =>
@@ -21,7 +22,7 @@ async function collectedFrom(
   git("init", "-q", "-b", "main");
   prepare(folder, git);
   const [submission] = (await collectClass(dir, from)).submissions;
-  return [submission?.status, submission?.problems];
+  return [submission?.status, submission?.reasons];
 }
 
 function commit(git: Git): void {
@@ -40,7 +41,7 @@ function branchOff(folder: string, git: Git): void {
 
 it("a branch with other commits is named if the current one has no work", async () => {
   const [status, problems] = await collectedFrom(branchOff);
-  expect([status, problems?.[0]]).toEqual(["refused", expect.stringMatching(/the branch solution has other commits/)]);
+  expect([status, problems?.[0]]).toMatchObject(["refused", { code: "other-branch", branch: "solution" }]);
 });
 
 it("and if the current one has the unchanged starter", async () => {
@@ -49,15 +50,15 @@ it("and if the current one has the unchanged starter", async () => {
     for (const path of Object.keys(work)) writeFiles(folder, { [`src/${path}`]: readFileSync(join(starter, path)) });
     branchOff(folder, git);
   });
-  expect([status, problems]).toEqual([
+  expect([status, problems]).toMatchObject([
     "collected",
-    [expect.stringMatching(/the branch solution has/), expect.stringMatching(/unchanged starter files/)],
+    [{ code: "other-branch", branch: "solution" }, { code: "unchanged-starter" }],
   ]);
 });
 
 it("a repository without a commit is explained", async () => {
   const [status, problems] = await collectedFrom(() => {});
-  expect([status, problems?.[0]]).toEqual(["refused", expect.stringMatching(/has no commit on its current branch/)]);
+  expect([status, problems?.[0]]).toMatchObject(["refused", { code: "no-commit" }]);
 });
 
 it("a module is named, because a clone does not have its files", async () => {
@@ -65,7 +66,7 @@ it("a module is named, because a clone does not have its files", async () => {
     git("update-index", "--add", "--cacheinfo", `160000,${"1".repeat(40)},${task}`);
     git("commit", "-qm", "work");
   });
-  expect(problems?.[0]).toMatch(`${task} is another repository; put a clone of it into the student's folder`);
+  expect(problems?.[0]).toMatchObject({ code: "work-in-submodule", module: task });
 });
 
 it("changes after the last commit are named, but not those of line ends", async () => {
@@ -74,7 +75,5 @@ it("changes after the last commit are named, but not those of line ends", async 
     commit(git);
     writeFiles(folder, { "src/coordinator.ts": "later", "src/participant.ts": "export const votes = 1;\r\n" });
   });
-  expect(problems).toEqual([
-    expect.stringMatching(/used, without uncommitted changes to coordinator\.ts; if they count/),
-  ]);
+  expect(problems).toEqual([{ code: "uncommitted", files: ["coordinator.ts"] }]);
 });

@@ -38,9 +38,7 @@ test("a repository on a machine without Git is refused with that cause", async (
   writeFiles(from, below("ann", { HEAD: "", "objects/none": "" }));
   vi.stubEnv("PATH", from);
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect((await collectClass(dir, from)).submissions[0]?.problems).toEqual([
-    expect.stringContaining("Git is not installed"),
-  ]);
+  expect((await collectClass(dir, from)).submissions[0]?.reasons).toMatchObject([{ code: "no-git" }]);
 });
 
 test("a folder keeps its old files if the new ones cannot take their place", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import iconv from "iconv-lite";
 import { describe, expect, it } from "vitest";
 import { collectClass } from "../src/index.ts";
+import { uniqueValues } from "../src/lists.ts";
 import { writeFiles } from "./fixtures.ts";
 import { below, classOf, collected, task, work, zipOf } from "./hand-in.ts";
 
@@ -57,8 +58,11 @@ it("where a name and a number tell different students, nobody's work is taken, a
   writeFiles(from, below("Ann Lee_1002_assignsubmission_file_"));
   const { submissions, strangers } = await collectClass(dir, from);
   expect(submissions.map(({ status }) => status)).toEqual(["refused", "refused"]);
-  expect(strangers).toEqual([
-    { source: "Ann Lee_1002_assignsubmission_file_", why: expect.stringMatching(/1001 \(Ann Lee\).*1002 \(Bo Ek\)/) },
+  expect(strangers).toMatchObject([
+    {
+      source: "Ann Lee_1002_assignsubmission_file_",
+      reason: { code: "two-students", id: "1001", name: "Ann Lee", otherId: "1002", otherName: "Bo Ek" },
+    },
   ]);
 });
 
@@ -273,8 +277,8 @@ describe("someone with a student's name but another number in the platform's tab
     );
     const { submissions, strangers } = await collectClass(dir, from);
     expect(submissions.map(({ status }) => status)).toEqual(["refused", "collected"]);
-    const why = `the name is that of ${mia}, but ${platform} numbers this person 509, and the student 501;`;
-    expect(new Set(strangers.map((one) => one.why.split("; ")[0]))).toEqual(new Set([why.slice(0, -1)]));
+    const reason = { code: "number-differs", id: mia, platform, number: "509", known: "501" };
+    expect(uniqueValues(strangers.map((one) => one.reason))).toEqual([reason]);
   });
 
   it("but Moodle numbers everybody anew in the next assignment, also if both lie in one folder", async () => {

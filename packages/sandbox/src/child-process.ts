@@ -4,9 +4,9 @@ import type { Socket } from "node:net";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import type { Bundle, ClusterCall } from "@workbook/compiler";
-import { NoAnswer } from "@workbook/harness";
 import { build } from "esbuild";
-import { heapMegabytes, type Launch } from "./confinement.ts";
+import type { Launch } from "./confinement.ts";
+import { ChildError, type ChildFailure } from "./failures.ts";
 import {
   type ChildCommand,
   type ChildRequest,
@@ -72,13 +72,13 @@ export class Child {
     runningChildren.add(this.process);
     this.closed = new Promise((resolve) => this.process.on("close", () => resolve()));
     this.process.on("close", () => runningChildren.delete(this.process));
-    this.process.on("error", ({ message }) => this.fail(describeStartFailure(message)));
-    this.process.on("close", (exit, signal) => this.fail(this.describeExit(exit, signal)));
+    this.process.on("error", ({ message }) => this.fail({ code: "start-failed", cause: message }));
+    this.process.on("close", (exit, signal) => this.fail(this.explainExit(exit, signal)));
     spawned.stderr.setEncoding("utf8").on("data", (chunk: string) => {
       this.stderr = (this.stderr + chunk).slice(0, maxStderrLength);
     });
     this.replies.setEncoding("utf8");
-    const onFlood = () => this.fail("the submission produced more data in one step than the sandbox allows");
+    const onFlood = () => this.fail({ code: "flooded" });
     const readLines = createLineReader((line) => this.receive(line), maxResponseLength, onFlood);
     this.replies.on("data", readLines);
     spawned.code.end(code);
@@ -147,8 +147,8 @@ export class Child {
     this.watchdog.answered(this.timeoutMs);
     try {
       this.pendingBatch.responses.push(parseResponse(line));
-    } catch (error) {
-      return this.fail((error as Error).message);
+    } catch {
+      return this.fail({ code: "invalid-response" });
     }
     const { responses, requests, resolve } = this.pendingBatch;
     if (responses.length < requests.length && isSuccess(responses.at(-1))) return this.armWatchdog();
@@ -159,11 +159,13 @@ export class Child {
   private armWatchdog(): void {
     if (!this.isReady)
       return this.watchdog.wait(startTimeoutMs, () =>
-        this.fail(describeStartFailure(`no response for ${startTimeoutMs / 1000} s`)),
+        this.fail({ code: "start-failed", cause: `no response for ${startTimeoutMs / 1000} s` }),
       );
-    this.watchdog.wait(this.pendingBatch?.timeoutMs ?? 0, (expiry) =>
-      this.fail(expiry === "slowness" ? this.describeSlowness() : this.describeTimeout()),
-    );
+    this.watchdog.wait(this.pendingBatch?.timeoutMs ?? 0, (expiry) => {
+      const request = this.findPendingRequest();
+      const seconds = Math.round(this.timeoutMs / 1000);
+      this.fail(expiry === "slowness" ? { code: "too-slow", request } : { code: "timed-out", seconds, request });
+    });
   }
 
   private stopWaiting(): void {
@@ -172,8 +174,8 @@ export class Child {
     this.keepAlive(false);
   }
 
-  private fail(reason: string): void {
-    this.failure ??= new NoAnswer(reason);
+  private fail(failure: ChildFailure): void {
+    this.failure ??= new ChildError(failure);
     this.process.kill("SIGKILL");
     const pending = this.pendingBatch;
     this.stopWaiting();
@@ -186,36 +188,17 @@ export class Child {
       isNeeded ? handle.ref() : handle.unref();
   }
 
-  private describeTimeout(): string {
-    const seconds = Math.round(this.timeoutMs / 1000);
-    return `${this.describeRequest()} didn't respond for ${seconds} s, so its process was killed; look for slow work outside loops, such as a huge string or a slow regular expression`;
+  private explainExit(exit: number | null, signal: string | null): ChildFailure {
+    if (!this.isReady) return { code: "start-failed", cause: findCause(this.stderr) || `exit code ${exit ?? signal}` };
+    const request = this.findPendingRequest();
+    // V8 has no exit code for this.
+    if (/heap out of memory|Allocation failed/.test(this.stderr)) return { code: "out-of-memory", request };
+    return { code: "exited", exit, signal, request };
   }
 
-  private describeSlowness(): string {
-    return `${this.describeRequest()} and the steps before it took too long in total, so its process was killed; look for slow work in every step, such as filling a huge array`;
+  private findPendingRequest(): ChildRequest | undefined {
+    return this.pendingBatch?.requests[this.pendingBatch.responses.length];
   }
-
-  private describeExit(exit: number | null, signal: string | null): string {
-    if (!this.isReady) return describeStartFailure(findCause(this.stderr) || `exit code ${exit ?? signal}`);
-    if (/heap out of memory|Allocation failed/.test(this.stderr))
-      return `${this.describeRequest()} needed more than ${heapMegabytes} MB of memory, so its process crashed; store less data`;
-    const exitStatus = signal === null ? `exit code ${exit}` : signal;
-    return `${this.describeRequest()} terminated its own process (${exitStatus}); look for code that exits or crashes, then grade again`;
-  }
-
-  private describeRequest(): string {
-    const request = this.pendingBatch?.requests[this.pendingBatch.responses.length];
-    return request ? `node ${request.node}, on its ${describeInput(request.input)},` : "the submission";
-  }
-}
-
-function describeStartFailure(reason: string): string {
-  const advice = "if it's low on memory or processes, grade fewer submissions at a time";
-  return `the machine did not start a process for the submission (${reason}), which isn't the submission's fault; ${advice}`;
-}
-
-function describeInput(input: ChildRequest["input"]): string {
-  return input.kind === "deliver" ? `"${input.message.type}" from ${input.from}` : input.kind;
 }
 
 /** The child's script for standard input, bundled on first use. */

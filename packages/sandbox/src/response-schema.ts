@@ -1,6 +1,7 @@
 /** Validates the child's responses, which are untrusted. */
 import type { CallId, Effect, LiveStep, Message, Plain, Rule, StepResult } from "@workbook/harness";
 import { z } from "zod";
+import { ChildError } from "./failures.ts";
 import type { ChildResponse } from "./messages.ts";
 
 const rules = {
@@ -90,6 +91,6 @@ export function parseResponse(line: string): ChildResponse {
     if (line.length <= maxCachedLineLength) cache.set(line, response);
     return response;
   } catch {
-    throw new Error("the submission's process sent an invalid response; grade again");
+    throw new ChildError({ code: "invalid-response" });
   }
 }

@@ -111,9 +111,8 @@ describe("a child process", () => {
 
   test("that is silent is killed, and the message says which node was asked", async () => {
     const executor = await childOf(pongerThat(String.raw`/^(a|a)+\1b$/.test("a".repeat(60));`), 300);
-    expect(await refusalOf(() => ask(executor))).toMatch(
-      /^node ponger, on its "ping" from pinger, didn't respond for 0 s, so its process was killed; look for slow work/,
-    );
+    const request = { node: "ponger", input: { kind: "deliver", from: "pinger", message: { type: "ping" } } };
+    await expect(ask(executor)).rejects.toMatchObject({ failure: { code: "timed-out", seconds: 0, request } });
     await executor.close();
   });
 
@@ -122,7 +121,7 @@ describe("a child process", () => {
     const oneByOne = async () => {
       for (let round = 0; round < 2_000; round++) await executor.execute([pingOf(round)]);
     };
-    expect(await refusalOf(oneByOne)).toMatch(/^node ponger, .* and the steps before it took too long in total/);
+    await expect(oneByOne()).rejects.toMatchObject({ failure: { code: "too-slow", request: { node: "ponger" } } });
     await executor.close();
   });
 
@@ -130,9 +129,9 @@ describe("a child process", () => {
     const executor = await childOf(
       pongerThat("const all: unknown[] = []; for (let i = 0; i < 999; i++) all.push(Array(1e6).fill(i));"),
     );
-    expect(await refusalOf(() => ask(executor))).toMatch(
-      /^node ponger, .* needed more than 1024 MB of memory, so its process/,
-    );
+    await expect(ask(executor)).rejects.toMatchObject({
+      failure: { code: "out-of-memory", request: { node: "ponger" } },
+    });
     expect(await ask(executor, { node: "ponger", history: [], input: start })).toMatchObject({ effects: [] });
     await executor.close();
   });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { bundleSubmission } from "@workbook/compiler";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { ask, pingPong, refusalOf } from "../../compiler/test/fixtures/steps.ts";
+import { ask, pingPong } from "../../compiler/test/fixtures/steps.ts";
 import { toy, toyCourse } from "../../compiler/test/fixtures/toy-course.ts";
 import { launchAt } from "../src/confinement.ts";
 import { childExecutor, endIdleChildren } from "../src/open-executor.ts";
@@ -32,9 +32,8 @@ describe.skipIf(process.platform === "win32")("a process for a submission", () =
     await endIdleChildren();
     process.execPath = program("node", "echo 'cannot make a thread' >&2; exit 1").file;
     const executor = childExecutor(bundle, pingPong);
-    expect(await refusalOf(() => ask(executor))).toMatch(
-      /^the machine did not start a process .*\(cannot make a thread\), which isn't the submission's fault; .* fewer submissions/,
-    );
+    const failure = { code: "start-failed", cause: "cannot make a thread" };
+    await expect(ask(executor)).rejects.toMatchObject({ code: "start-failed", failure });
     await executor.close();
   });
 

@@ -30,7 +30,7 @@ describe("an answer", () => {
     ["a field too many", answer({ score: 100 })],
     ["an unknown rule", `{ "kind": "refused", "failure": { "rule": "luck", "sentence": "" } }`],
   ])("is refused when it is %s", (_, line) => {
-    expect(() => parseResponse(line)).toThrow("sent an invalid response; grade again");
+    expect(() => parseResponse(line)).toThrow(expect.objectContaining({ code: "invalid-response" }));
   });
 
   test("has one line, whatever the other side says", () => {

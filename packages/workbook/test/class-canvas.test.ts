@@ -27,7 +27,7 @@ test("a grade that was entered on Canvas is named, the upload has no other colum
   const submissions = await zip({ [onCanvas(0, archive)]: right, [`studenttest_599_1_${archive}`]: right });
   download(11, { "Grades.csv": gradebook(["", "18.00"]), "submissions.zip": submissions });
   const { look } = await update();
-  expect(look).toMatchObject([{ student: "502", why: "the upload replaces 18.00 on the platform with 0" }]);
+  expect(look).toMatchObject([{ student: "502", reason: { code: "upload-replaces", before: "18.00", after: "0" } }]);
   expect(read("exports/canvas-gradebook.csv")).toBe(
     'Student,ID,SIS User ID,Section,Warm-up (2)\n    Points Possible,,,,20\n"Lee, Ann",501,,A,20\n"Ek, Bo",502,,A,0\n',
   );
@@ -49,13 +49,13 @@ test("work that does not load, lacks a file or has several copies is named, and 
     "submissions.zip": await zip(Object.fromEntries(uploads)),
   });
   const { reasons, points } = await update();
-  expect(reasons()).toEqual([
-    "",
-    has("does not run"),
-    has("working/"),
-    has("my/final/version/shop.ts"),
-    has("is missing shop.ts"),
-    "",
+  expect(reasons()).toMatchObject([
+    [],
+    [{ code: "does-not-run" }],
+    [{ code: "remark", problem: { code: "several-folders", folders: expect.arrayContaining([has("working/")]) } }],
+    [{ code: "remark", problem: { code: "other-version", copy: has("my/final/version/shop.ts") } }],
+    [{ code: "missing-files", files: ["shop.ts"] }],
+    [],
   ]);
   expect(points()[0]).toBe(20);
 });
@@ -73,11 +73,12 @@ test.each(["with", "before"])(
     const { points, reasons } = await update(...(when === "with" ? secondTask : []));
     expect([points(), reasons()]).toEqual([
       [20, 20],
-      ["", ""],
+      [[], []],
     ]);
-    expect([points(second), reasons(second)]).toEqual([
+    const refused = [{ code: "refused", problems: [{ code: "other-task", other: first }] }];
+    expect([points(second), reasons(second)]).toMatchObject([
       [null, null],
-      [has(`holds a submission for ${first}`), has(`holds a submission for ${first}`)],
+      [refused, refused],
     ]);
   },
 );
@@ -116,12 +117,13 @@ test("a list of groups counts whenever it is given, for its own task, and member
     [`team2_LATE_504_9001_${archive}`]: await zip(code(100), 13),
   };
   download(14, { "Grades.csv": gradebook(["", "", "", ""]), "submissions.zip": await zip(uploads) });
-  expect((await update()).reasons().slice(1, 3)).toEqual([has("may be in a group"), has("may be in a group")]);
+  expect((await update()).reasons().slice(1, 3)).toEqual([[{ code: "maybe-in-group" }], [{ code: "maybe-in-group" }]]);
   download(15, { "groups.csv": groupList(1, 1, 2, 2) });
   expect((await update()).points()).toEqual([20, 20, 14, 14]);
   await update("--accept");
   const { reasons } = await update("--student", "Di Wu", "--due", "2020-03-14");
-  expect(reasons()).toEqual(["", "", has("different grades for one file: 14, 20"), has("different grades")]);
+  const differs = { code: "group-differs", points: [14, 20] };
+  expect(reasons()).toEqual([[], [], [differs], [{ code: "changed", from: 14, to: 20, by: "settings" }, differs]]);
   download(21, {
     "groups (1).csv": groupList(1, 2, 1, 2),
     "next.zip": await zip({ [`team1_501_9100_${second}.zip`]: await zip(code(50, second)) }),
@@ -141,11 +143,11 @@ test("a change stays listed until the instructor accepts it, and the next change
   };
   await again(50, 12);
   await update();
-  expect((await update()).reasons()).toEqual(["", "changed from 20 to 10: a new submission arrived"]);
+  expect((await update()).reasons()).toEqual([[], [{ code: "changed", from: 20, to: 10, by: "submission" }]]);
   expect(read("report/instructor/502.html")).toContain("changed from 20 to 10");
   expect((await update("--student", "Bo Ek", "--accept")).look).toEqual([]);
   await again(30, 13);
-  expect((await update("--accept")).reasons()).toEqual(["", has("changed from 10 to 6")]);
+  expect((await update("--accept")).reasons()).toMatchObject([[], [{ code: "changed", from: 10, to: 6 }]]);
 });
 
 test("work that was not due at the last download is no change", async () => {
@@ -163,7 +165,7 @@ test("a hand-in time settles a penalty that Canvas does not confirm, and holds f
     "Grades.csv": gradebook([""]),
     "a.zip": await zip({ [onCanvas(0, archive)]: await zip(code(100), 13) }),
   });
-  expect((await update()).reasons()).toEqual([has("which Canvas does not confirm")]);
+  expect((await update()).reasons()).toEqual([[{ code: "lateness-unconfirmed", platform: "Canvas" }]]);
   await update("--student", "Ann Lee", "--handed-in", "2020-03-10 18:00");
   const settled = await update();
   expect([settled.points(), settled.look]).toEqual([[20], []]);

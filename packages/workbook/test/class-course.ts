@@ -148,12 +148,7 @@ export async function type(dir: string, ...words: string[]) {
     err,
     /** The points for the upload; `null` for an empty grade. */
     points: (task = first) => own(task).map((one) => (isEmpty(one) ? null : one.final)),
-    /** The reasons to look at each student, as one text. */
-    reasons: (task = first) =>
-      own(task).map((one) =>
-        reasonsFor(one)
-          .map(({ why }) => why)
-          .join(" | "),
-      ),
+    /** The reasons to look at each student, as codes with data. */
+    reasons: (task = first) => own(task).map((one) => reasonsFor(one).map(({ reason }) => reason)),
   };
 }

@@ -110,7 +110,7 @@ test.each(["canvas", "moodle"] as const)(
         if (options) await update("--student", names[at]!, ...options);
       download(17, await downloadsOf(platform, students, 1));
       const { points, reasons, look } = await update();
-      const found = students.map(({ name }, at) => [name, points()[at], reasons()[at] !== ""]);
+      const found = students.map(({ name }, at) => [name, points()[at], reasons()[at]!.length > 0]);
       expect(found).toEqual(
         students.map(({ name, points, isListed }) => [name, points && Math.round(points * 20) / 100, isListed]),
       );

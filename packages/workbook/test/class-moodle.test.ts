@@ -29,7 +29,16 @@ test("the worksheet's times and extensions count, and drafts are named", async (
   download(16, { [sheet]: worksheet(rows), [all]: await handedIn(0, 1, 2, 3, 6) });
   const { points, reasons } = await update();
   expect(points()).toEqual([20, 12, 20, 20, null, 0, 16, 0]);
-  expect(reasons()).toEqual(["", "", "", has("Draft"), "", "", has("counts as late, but Moodle"), has("gets 0")]);
+  expect(reasons()).toMatchObject([
+    [],
+    [],
+    [],
+    [{ code: "draft", status: has("Draft") }],
+    [],
+    [],
+    [{ code: "lateness-disputed", isLate: true }],
+    [{ code: "missing-disputed" }],
+  ]);
 });
 
 test("a worksheet in German is read, too", async () => {
@@ -42,7 +51,7 @@ Teilnehmer/in702,Bo Ek,b@example.org,"Entwurf - Verlängertes Abgabeende bis: So
   const { points, reasons } = await update();
   expect([points(), reasons()]).toEqual([
     [16, 20],
-    ["", has("Entwurf")],
+    [[], [{ code: "draft", status: has("Entwurf") }]],
   ]);
 });
 
@@ -55,7 +64,7 @@ test("a worksheet gives its time to no other attempt than the one that it shows"
   const stale = await update();
   expect([stale.points(), stale.reasons()]).toEqual([
     [20, 7],
-    ["", has("different attempts")],
+    [[], [{ code: "changed", from: 20, to: 7, by: "submission" }, { code: "attempts-differ" }]],
   ]);
   download(18, {
     [sheet]: worksheet([
@@ -66,7 +75,7 @@ test("a worksheet gives its time to no other attempt than the one that it shows"
   const ahead = await update("--accept");
   expect([ahead.points(), ahead.reasons()]).toEqual([
     [20, 7],
-    [has("different attempts"), ""],
+    [[{ code: "attempts-differ" }], []],
   ]);
 });
 

@@ -1,76 +1,12 @@
 /**
- * An accepted reason is stored in `notes.json` as text, and so are the collector's remarks in `collected.json`. If you reword either, add a
- * row here, or students whom an instructor has already accepted will be listed again.
+ * Released versions stored accepted reasons and changes in `notes.json` only as sentences. This file records how they worded each reason,
+ * so don't change it when you reword one, and add nothing for a new code.
  */
+import { toStoredSentence, updatePhrases } from "@workbook/intake/internal";
+import type { Reason } from "../reasons.ts";
 
-/** Phrases from earlier releases, each with its replacement. A longer phrase comes before any phrase that it contains. */
-const rewordings: readonly (readonly [former: string, current: string])[] = [
-  ["is damaged, or is no archive", "is damaged or is not an archive"],
-  ["join the parts to one archive", "join the parts into one archive"],
-  [
-    "check out the branch that counts, or ask the student to commit and push the work",
-    "check out the branch to grade, or ask the student to commit and push",
-  ],
-  ["switch this off in the assignment", "turn this off in the assignment"],
-  [
-    "no student and no group in the roster has this name; add the student to roster.csv, or a column group, or rename this to the id of its student",
-    "no student or group in the roster has this name; add the student or a group column to roster.csv, or rename this to the student's id",
-  ],
-  ["its parts stand in the wrong order", "its parts are in the wrong order"],
-  [
-    "holds no source file that could be taken; the reasons stand beside the files",
-    "holds no usable source file; the reason is listed next to each file",
-  ],
-  ["can be of other people with this name", "may belong to other people with this name"],
-  [
-    "the last commit has none of this work; the folder's own files were taken",
-    "the last commit has none of these files; the working tree was used instead",
-  ],
-  ["of the newest, which are equally old, the last by name", "of several equally recent ones, the last by name"],
-  ["the last commit was taken, without later changes of", "the last commit was used, without uncommitted changes to"],
-  [
-    "the roster does not have this id any more; write it there again",
-    "this id is no longer in the roster; add it back",
-  ],
-  ["was not taken, and can be this student's", "was not collected, but may be this student's"],
-  ["its name leads elsewhere", "its path points outside the folder"],
-  ["its name holds control characters", "its name contains control characters"],
-  [
-    "its name holds a character that some systems do not have",
-    "its name contains a character that some systems don't allow",
-  ],
-  ["its name means something else on some systems", "its name is reserved on some systems"],
-  [
-    "save the attachments of the e-mail into a folder named as its student",
-    "save the email's attachments in a folder named after the student",
-  ],
-  [
-    "the student wrote a text or a link on the platform, and uploaded no file",
-    "the student entered text or a link on the platform instead of uploading a file",
-  ],
-  [", and no TypeScript source", ", but no TypeScript source"],
-  ["rename the work's folder to", "rename the submission's folder to"],
-  ["holds tests, but no name tells their task", "holds tests, but no name shows which exercise they are for"],
-  ["holds work for", "holds a submission for"],
-  [", and none for", ", but none for"],
-  ["rename this to the id of its student", "rename this to the student's id"],
-  ["but the id or the address is another one", "but the id or the email address differs"],
-  [
-    "add a column group to roster.csv; if this is the student's work, give its path in the column source",
-    "add a group column to roster.csv; if this is the student's submission, put its path in the source column",
-  ],
-  ["so it can be another person's", "so it may be someone else's"],
-  [
-    "to take it, give its path in the roster's column source",
-    "to collect it, put its path in the roster's source column",
-  ],
-  ["is no TypeScript source", "is not a TypeScript source file"],
-  ["ask the student for the work", "ask the student to resubmit"],
-  ["is neither a folder, nor an archive, nor a repository", "is not a folder, an archive or a repository"],
-  [
-    "these files are of several attempts, and Canvas's numbers do not tell which",
-    "these files come from several attempts, and Canvas's numbers do not show which",
-  ],
+/** The phrases of the earliest releases, each with the one in `storedSentences`. */
+const earlierPhrases: readonly (readonly [earlier: string, later: string])[] = [
   [
     "new work arrived after you gave points by hand, and those points still count",
     "a new submission arrived after you set the grade manually, and your grade still counts",
@@ -91,7 +27,46 @@ const rewordings: readonly (readonly [former: string, current: string])[] = [
   [": points by hand", ": graded manually"],
 ];
 
-/** Converts a stored reason to today's wording. A reason that already has it is returned unchanged. */
-export function toCurrentWording(reason: string): string {
-  return rewordings.reduce((text, [former, current]) => text.replaceAll(former, current), reason);
+const newWorkAfterOverride = "a new submission arrived after you set the grade manually, and your grade still counts";
+
+const storedSentences: { [One in Reason as One["code"]]?: (reason: One) => string } = {
+  "changed-earlier": ({ text }) => text,
+  "new-work-after-override": () => newWorkAfterOverride,
+  "group-differs": ({ points }) => `the group has different grades for one file: ${points.join(", ")}`,
+  "upload-replaces": ({ before, after }) => `the upload replaces ${before} on the platform with ${after || "no grade"}`,
+  "not-in-upload": () => "is not in the upload",
+  resubmitted: () => "resubmitted since grading: grade the class again",
+  refused: ({ problems }) => problems.map(toStoredSentence).join("; ") || "nothing could be collected",
+  "no-verdict": ({ detail }) => `no verdict: ${detail}`,
+  "missing-files": ({ files }) => `the submission is missing ${files.join(" and ")}`,
+  "unchanged-starter": () => "submitted the unchanged starter",
+  "does-not-run": ({ detail }) => `the submission does not run: ${detail}`,
+  "left-out": ({ path, problem }) => `${path} was left out: ${toStoredSentence(problem)}`,
+  remark: ({ problem, isKept }) => `${toStoredSentence(problem)}${isKept ? ", so the earlier submission counts" : ""}`,
+  "missing-disputed": ({ status }) => `gets 0 for missing work, but Moodle says "${status}"`,
+  "maybe-in-group": () => "gets 0 for missing work, but may be in a group whose upload was not collected",
+  draft: ({ status }) => `was graded, but Moodle says "${status}"`,
+  "attempts-differ": () => "the worksheet and the submissions show different attempts",
+  "unknown-time": () => "the submission time is unknown, so it does not count as late",
+  "lateness-disputed": ({ isLate, status }) => `counts as ${isLate ? "late" : "on time"}, but Moodle says "${status}"`,
+  "lateness-guessed": ({ isLate }) =>
+    `Canvas does not say how late the submission is, so it counts as ${isLate ? "1 day late" : "on time"}`,
+  "lateness-unconfirmed": ({ platform }) => `is late according to its file dates, which ${platform} does not confirm`,
+};
+
+/** Whether an instructor accepted this reason with a released version. */
+export function wasAcceptedAsSentence(reason: Reason, sentences: readonly string[]): boolean {
+  const sentence = (storedSentences[reason.code] as ((reason: Reason) => string) | undefined)?.(reason);
+  return sentence !== undefined && sentences.map(normalize).includes(normalize(sentence));
+}
+
+/** Gives a code to a change that a released version stored. */
+export function parseChange(text: string): Reason {
+  return normalize(text) === newWorkAfterOverride
+    ? { code: "new-work-after-override" }
+    : { code: "changed-earlier", text };
+}
+
+function normalize(sentence: string): string {
+  return updatePhrases(updatePhrases(sentence), earlierPhrases);
 }

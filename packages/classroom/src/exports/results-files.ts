@@ -3,7 +3,13 @@
  * formats. An autograder adds explanations, and withholds more before the deadline.
  */
 import type { RequirementRecord } from "@workbook/grading";
-import { type ClassSettings, type CollectedSubmission, lastMoment } from "@workbook/intake";
+import {
+  type ClassSettings,
+  type CollectedSubmission,
+  describeForStudent,
+  lastMoment,
+  problemsOf,
+} from "@workbook/intake/internal";
 import type { Grade } from "../grade/gradebook.ts";
 import { roundPoints, scaleTo100, sumPoints } from "../grade/make-gradebook.ts";
 import type { Result } from "../grade/results.ts";
@@ -49,14 +55,6 @@ export function describeScaling(records: readonly VisibleRecord[]): string {
   return outOf === 100 || outOf === 0
     ? ""
     : `The requirements earned ${roundPoints(points)} of ${roundPoints(outOf)} points, scaled to 100.`;
-}
-
-/** Removes the instructor's folders, and the advice after a semicolon, which is for the instructor. */
-export function redactProblem(problem: string): string {
-  return problem
-    .replace(/^[^:]*\/(?=[^/:]+(:| holds ))/, "")
-    .replace(/;.*$/s, "")
-    .replace("which this command cannot read", "which cannot be read");
 }
 
 /** `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. All points are scaled to 100. */
@@ -211,12 +209,12 @@ function truncate(text: string, maxLength: number): string {
 
 /** Explains the outcome to the student. Returns an empty string if the requirements say it all. */
 function explainOutcome({ submission, result }: GradedSubmission): string {
-  const { task, status, problems, lacks = [], leftOut } = submission;
+  const { task, status, lacks = [], leftOut } = submission;
   if (result && result.verdict !== "graded") return noVerdict;
   const ignoredNote = leftOut.length > 0 && `Ignored: ${leftOut.map(({ path, why }) => `${path} (${why})`).join(", ")}`;
   const missingNote = lacks.length > 0 && `Missing starter files: ${lacks.join(", ")}`;
   if (result) return joinParts("\n", describeLoadFailure(result.records), missingNote, ignoredNote);
-  const refusal = ["The files could not be graded.", ...problems.map(redactProblem)];
+  const refusal = ["The files could not be graded.", ...problemsOf(submission).map(describeForStudent)];
   const reasons = status === "missing" ? ["Nothing was submitted."] : refusal;
   const next = `Next step: run npm run pack -- ${task.split("-")[0]} in your course folder and submit the archive it creates.`;
   return joinParts("\n", ...reasons, ignoredNote, next);

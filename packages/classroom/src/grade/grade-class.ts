@@ -163,7 +163,7 @@ export function serveQueue(graders: Graders, onResult: OnResult, tell: Log = log
       const result = await pool.grade({ key, task, dir });
       if (!result) throw new Error("the grader was stopped");
       if (result.verdict === "fault") [folder, join(root, "node_modules", ".cache")].forEach(requireDiskSpace);
-      if (/the machine did not start a /.test(result.sentence)) throw new Error(result.sentence);
+      if (result.code === "start-failed") throw new Error(result.sentence);
       onResult(result);
       return result;
     } finally {

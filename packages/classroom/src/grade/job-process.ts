@@ -31,7 +31,13 @@ async function gradeCode({ task, dir }: Job, { root, version, level, patienceMs 
   const { records, errors } = await runRequirements(settings, abortOnTimeout, controller.signal);
   const [error] = errors;
   const timeoutRecord = records.find(({ fault }) => fault === "no-answer");
-  if (timeoutRecord) return { kind: "unanswered", sentence: `${timeoutRecord.id}: ${timeoutRecord.message}`, records };
+  if (timeoutRecord)
+    return {
+      kind: "unanswered",
+      code: timeoutRecord.faultCode,
+      sentence: `${timeoutRecord.id}: ${timeoutRecord.message}`,
+      records,
+    };
   const graderFault = records.find(({ fault }) => fault === "workbook");
   if (graderFault) return { kind: "broken", sentence: `${graderFault.id}: ${graderFault.message}` };
   if (error !== undefined) return { kind: "broken", sentence: error };

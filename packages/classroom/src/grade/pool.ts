@@ -42,6 +42,8 @@ export interface JobOutcome {
   readonly kind: "graded" | "unanswered" | "broken";
   /** The reason why there is no verdict. */
   readonly sentence?: string;
+  /** The same reason as a code: one of the sandbox, `job-timed-out` or `job-exited`. A broken job needs none. */
+  readonly code?: string | undefined;
   readonly records?: readonly RequirementRecord[];
 }
 
@@ -63,9 +65,10 @@ export class Worker {
   async grade(job: Job, options: JobOptions): Promise<JobOutcome> {
     const shouldRecycle = this.jobs++ % jobsPerProcess === 0;
     const child = this.child && isRunning(this.child) && !shouldRecycle ? this.child : await this.restart();
-    const noAnswer = (sentence: string): JobOutcome => ({ kind: "unanswered", sentence });
+    const noAnswer = (code: string, sentence: string): JobOutcome => ({ kind: "unanswered", code, sentence });
     const stderrTail = () => this.stderr.trim() || noOutputMessage;
-    if (!isRunning(child)) return noAnswer(`the machine did not start a grading process: ${stderrTail()}`);
+    if (!isRunning(child))
+      return noAnswer("start-failed", `the machine did not start a grading process: ${stderrTail()}`);
     return new Promise((resolve) => {
       const finish = (outcome: JobOutcome) => {
         watchdog.stop();
@@ -75,9 +78,9 @@ export class Worker {
       const watchdog = new Watchdog(() => starvedMs(child.pid));
       watchdog.wait(options.jobMs, () => {
         this.end();
-        finish(noAnswer(`was not graded within ${Math.round(options.jobMs / 60_000)} min`));
+        finish(noAnswer("job-timed-out", `was not graded within ${Math.round(options.jobMs / 60_000)} min`));
       });
-      const onExit = () => finish(noAnswer(`the grading process ended: ${stderrTail()}`));
+      const onExit = () => finish(noAnswer("job-exited", `the grading process ended: ${stderrTail()}`));
       child.once("exit", onExit).once("message", finish).send?.({ job, options });
     });
   }
@@ -182,8 +185,18 @@ export function createResult(
 ): Result {
   const { kind, sentence = "", records = [] } = outcome;
   const verdict = kind === "graded" ? kind : "fault";
+  const code = kind === "broken" ? "grader-failed" : outcome.code;
   const { key, task } = job;
-  return { schema: "workbook.result/1", key, task, ...runInfo, verdict, sentence, records: [...records] };
+  return {
+    schema: "workbook.result/1",
+    key,
+    task,
+    ...runInfo,
+    verdict,
+    sentence,
+    ...(code && { code }),
+    records: [...records],
+  };
 }
 
 /** The isolation level to use, and why no stronger one is. */

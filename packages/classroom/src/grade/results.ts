@@ -22,6 +22,8 @@ export const resultSchema = z.strictObject({
   verdict: z.enum(["graded", "fault"]),
   /** The reason for the outcome in one line, or an empty string. */
   sentence: z.string(),
+  /** The cause of a fault as a stable code, such as `start-failed` or `timed-out`. Results of earlier versions have none. */
+  code: z.string().optional(),
   level: levelSchema,
   /** The number of attempts: more than 1 if the job was retried. */
   attempts: z.number().int().positive(),

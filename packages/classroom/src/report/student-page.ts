@@ -15,12 +15,12 @@ import {
   starterFolder,
   zoneHere,
 } from "@workbook/intake";
+import { describeForStudent } from "@workbook/intake/internal";
 import { DateTime } from "luxon";
 import {
   describeScaling,
   isConcealed,
   joinParts,
-  redactProblem,
   type VisibleRecord,
   visibleRecords,
 } from "../exports/results-files.ts";
@@ -127,7 +127,7 @@ function renderRefusal({ task, grade, refusals }: Standing): Html {
 <p>Next step: run <code>npm run pack -- ${task.split("-")[0]}</code> in your course folder and submit the archive it creates.
 If submissions are closed, ask your instructor.</p>`;
   return html`<p>The submitted files could not be graded${refusals.length === 0 ? "." : ":"}</p>
-${refusals.length > 0 && html`<ul>${refusals.map((problem) => html`<li>${redactProblem(problem)}</li>`)}</ul>`}${!grade?.override && next}`;
+${refusals.length > 0 && html`<ul>${refusals.map((problem) => html`<li>${describeForStudent(problem)}</li>`)}</ul>`}${!grade?.override && next}`;
 }
 
 /** Renders the submission time and the student's deadline, if known, and any missing files. */

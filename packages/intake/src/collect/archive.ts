@@ -7,6 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { extract } from "tar-stream";
 import { fromBufferPromise, getFileNameLowLevel, openPromise, type Entry as ZipEntry, type ZipFile } from "yauzl";
+import { type Problem, ProblemError, toProblem } from "../problems/problem.ts";
 import { withOffset } from "../read/date-time.ts";
 import { diskPath, escapeBytes } from "../read/path-encoding.ts";
 import { normalizeSeparators } from "./file-names.ts";
@@ -44,25 +45,22 @@ function readHeader(file: string): Buffer {
   }
 }
 
-export const damagedMessage = "is damaged or is not an archive; download it again";
-
-const errorMessages: readonly (readonly [pattern: RegExp, sentence: string])[] = [
-  [/multi-disk/i, "is one part of a split archive; join the parts into one archive, and collect again"],
-  [/encryption/i, "is encrypted; unpack it with its password into a folder, and collect again"],
-  [/compression method/i, "is compressed in a way that this command cannot read; unpack it, and collect again"],
+/** Archive libraries and Git give their errors no codes, so this is where they get one. */
+const foreignErrors: readonly (readonly [pattern: RegExp, problem: Problem])[] = [
+  [/multi-disk/i, { code: "split-archive" }],
+  [/encryption/i, { code: "encrypted-archive" }],
+  [/compression method/i, { code: "unknown-compression" }],
   [
     /central directory|header signature|file bounds|extra field|tar header|checksum|unexpected (eof|end)|header check|(invalid|incorrect) (data|block|distance|code|stored|literal)|end of archive/i,
-    damagedMessage,
+    { code: "damaged" },
   ],
-  [
-    /needed a single revision/i,
-    "has no commit on its current branch; check out the branch to grade, or ask the student to commit and push",
-  ],
+  [/needed a single revision/i, { code: "no-commit" }],
 ];
 
-/** Translates errors from archive libraries and Git into advice. Other messages pass through. */
-export function explainError({ message }: Error): string {
-  return errorMessages.find(([pattern]) => pattern.test(message))?.[1] ?? message;
+/** Finds the problem behind an error from reading a source. */
+export function explainError(error: Error): Problem {
+  if (error instanceof ProblemError) return error.problem;
+  return foreignErrors.find(([pattern]) => pattern.test(error.message))?.[1] ?? toProblem(error);
 }
 
 export interface ArchiveEntry {
@@ -71,9 +69,11 @@ export interface ArchiveEntry {
   readonly changed: Date | undefined;
   readonly bytes: number;
   /** Describes the entry if it isn't a readable file, such as a link. */
-  readonly other: string | undefined;
+  readonly other: Problem | undefined;
   readonly open: () => Promise<Readable>;
 }
+
+const linkOrDevice: Problem = { code: "link-or-device" };
 
 type EntryVisitor = (file: ArchiveEntry) => Promise<void>;
 
@@ -113,13 +113,13 @@ async function forEachInTar({ archive, format }: ArchiveInput, visit: EntryVisit
       for (let at = 0; at < chunk.length; at += chunkLength) {
         const part = chunk.subarray(at, at + chunkLength);
         headerBytes += part.length;
-        if (headerBytes > maxTarHeaderBytes) throw new Error("holds a name that is too long");
+        if (headerBytes > maxTarHeaderBytes) throw new ProblemError({ code: "long-entry-name" });
         yield part;
       }
   };
   unpacker.on("entry", ({ name, type, size = 0, mtime }, stream, next) => {
     headerBytes = -size;
-    const other = type === "file" || type === "contiguous-file" ? undefined : "a link or a device";
+    const other = type === "file" || type === "contiguous-file" ? undefined : linkOrDevice;
     const path = normalizeSeparators(name.replace(/^(\.\/)+/, ""));
     const file = { path, changed: mtime, bytes: size, other, open: async () => stream };
     // An unread entry would stall the stream.
@@ -162,14 +162,14 @@ function toArchiveEntry(zip: ZipFile, entry: ZipEntry, zone: string): ArchiveEnt
       ? getFileNameLowLevel(generalPurposeBitFlag | utf8NamesFlag, fileNameRaw, extraFields, false)
       : normalizeSeparators(escapeBytes(fileNameRaw));
   const type = (externalFileAttributes >>> 16) & fileTypeMask;
-  const encryptionNote = generalPurposeBitFlag & encryptedFlag ? "encrypted; unpack it with its password" : undefined;
+  const encryptionNote = generalPurposeBitFlag & encryptedFlag ? ({ code: "encrypted-file" } as const) : undefined;
   const time = entry.getLastModDate({ timezone: "UTC" });
   return {
     path: path.replace(/^(\.\/)+/, ""),
     // Using the local zone would give the same archive a different time on each machine.
     changed: has(...utcTimestampFields) ? time : new Date(withOffset(time.toISOString().replace("Z", ""), zone)),
     bytes: uncompressedSize,
-    other: type !== 0 && type !== regularFileType ? "a link or a device" : encryptionNote,
+    other: type !== 0 && type !== regularFileType ? linkOrDevice : encryptionNote,
     open: () => zip.openReadStreamPromise(entry),
   };
 }

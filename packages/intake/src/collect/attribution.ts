@@ -2,15 +2,17 @@
 
 import { basename, dirname, isAbsolute, join } from "node:path";
 import type { ClassFolder } from "../class-folder.ts";
+import { reasonOf } from "../compat/stored-sentences.ts";
 import { filesBelow } from "../files.ts";
 import { grouped, unique } from "../lists.ts";
+import type { Problem } from "../problems/problem.ts";
 import { withOffset } from "../read/date-time.ts";
 import { decodePath } from "../read/path-encoding.ts";
 import { findTaskById, findTaskByTitle, stripTask, stripTitles } from "../read/task-name.ts";
 import { knownStudents } from "../roster.ts";
 import { listVisible, statKind } from "./entries.ts";
 import { isWorkName, stripArchiveExtension } from "./file-names.ts";
-import { type Identified, type MatchKind, noMatchMessage, type People } from "./people.ts";
+import type { Identified, MatchKind, People } from "./people.ts";
 import { type GradescopeEntry, isoTime, parseUploadName, readSakaiTimestamp, type UploadName } from "./platforms.ts";
 import { type Attribution, isSource, isUnmatched, type PlatformUser, type Source, type Unmatched } from "./source.ts";
 import type { TaskCatalog } from "./starter.ts";
@@ -29,12 +31,8 @@ export type NameMatch = Source | Omit<Unmatched, "source">;
 /** Names that platforms use in anonymous assignments. */
 const anonymousName = /^(LATE_)?anon_|^participant[ _]\d+$/i;
 const platformNumbers = /^\d+-\d+ - |(_LATE)?_\d+$/g;
-const anonymousMessage = "the platform hides the students' names; turn this off in the assignment, and download again";
 /** For anonymous users, Moodle writes a single word in the user's language. */
 const maybeAnonymous = /^[^\s_]+_\d+_assignsubmission_/;
-const noMatchOrAnonymousMessage = `no student in the roster has this name; if ${anonymousMessage}`;
-const noMatchOrGroupMessage =
-  "no student or group in the roster has this name; add the student or a group column to roster.csv, or rename this to the student's id";
 
 /** Returns a source for each submitter in Gradescope's metadata, because a group can submit together. */
 export function attributeByMetadata(path: string, { submitters, at }: GradescopeEntry, people: People): NameMatch[] {
@@ -42,9 +40,8 @@ export function attributeByMetadata(path: string, { submitters, at }: Gradescope
     const [name = "", ...marks] = person;
     const match = people.find({ name, marks });
     if ("student" in match) return { student: match.student, isDownload: true, path, at };
-    const description = person.filter(Boolean).join(", ");
-    const why = `the platform's list says ${description}: ${match.why}`;
-    return { path, why, perhaps: people.perhaps(person.join(" ")) };
+    const reason: Problem = { code: "listed-as", person: person.filter(Boolean), cause: reasonOf(match) };
+    return { path, reason, perhaps: people.perhaps(person.join(" ")) };
   });
 }
 
@@ -64,21 +61,21 @@ export function attributeByName(path: string, ancestors: readonly string[], cont
   const at = (kind === "folder" && readSakaiTimestamp(path)) || isoTime(clock && withOffset(clock, context.zone));
   const files = kind === "file" ? [{ name: upload, path }] : undefined;
   const source = { path, task, hint, at, files, isDownload, isLate, number };
-  const { students, by, why = noMatchMessage } = findOwners(path, context);
+  const { students, by, reason = { code: "no-match" } } = findOwners(path, context);
   const personOf = (student: string) =>
     by === "name" ? parsePlatformUser(uploadName, context.people, student) : undefined;
   if (students.length > 0) return students.map((student) => ({ ...source, student, person: personOf(student) }));
   if (uploadName.platform === "Canvas" && /^(studenttest|teststudent)_/.test(who)) return [];
-  if (files && !isWorkName(upload) && why === noMatchMessage)
-    return [{ path, why: "is not a submission and matches no student; you can ignore it" }];
+  if (files && !isWorkName(upload) && reason.code === "no-match")
+    return [{ path, reason: { code: "not-a-submission" } }];
   // An unknown login or an anonymous name could be any student's.
   const isRepository = !isDownload && kind === "folder" && (task ?? hint ?? stripAssignmentPrefix(path, who)) !== who;
   const isNameless = login !== undefined || isRepository || anonymousName.test(who) || maybeAnonymous.test(name);
   const unmatched = { path, perhaps: context.people.perhaps(who, isNameless), task: task ?? hint };
-  if (anonymousName.test(who)) return [{ ...unmatched, why: anonymousMessage }];
-  if (why !== noMatchMessage) return [{ ...unmatched, why }];
-  if (maybeAnonymous.test(name)) return [{ ...unmatched, why: noMatchOrAnonymousMessage }];
-  return [{ ...unmatched, why: isDownload ? noMatchOrGroupMessage : noMatchMessage }];
+  if (anonymousName.test(who)) return [{ ...unmatched, reason: { code: "anonymous" } }];
+  if (reason.code !== "no-match") return [{ ...unmatched, reason }];
+  if (maybeAnonymous.test(name)) return [{ ...unmatched, reason: { code: "no-match-or-anonymous" } }];
+  return [{ ...unmatched, reason: { code: isDownload ? "no-match-or-group" : "no-match" } }];
 }
 
 /** Extracts the person's name from an upload's name, without the platform's numbers. */
@@ -102,7 +99,7 @@ function parsePlatformUser(
 interface Owners {
   readonly students: readonly string[];
   readonly by: MatchKind | "group" | "nobody";
-  readonly why?: string;
+  readonly reason?: Problem;
 }
 
 export function findOwners(path: string, { people, known, files }: MatchContext): Owners {
@@ -130,7 +127,9 @@ export function findOwners(path: string, { people, known, files }: MatchContext)
 }
 
 function toOwners(match: Identified, by?: MatchKind): Owners {
-  return "why" in match ? { ...match, students: [], by: "nobody" } : { students: [match.student], by: by ?? match.by };
+  return "why" in match
+    ? { reason: reasonOf(match), students: [], by: "nobody" }
+    : { students: [match.student], by: by ?? match.by };
 }
 
 /** Finds the login after an assignment's title. Both can contain underscores, but a login has no spaces and isn't all digits. */
@@ -189,13 +188,11 @@ export function rejectNameCollisions(
   const isNamesake = (one: Source) => hasOtherNumber(one) || isTurned(one) || isAmbiguous(one);
   const namesakes = sources.filter(isNamesake).map((one): Unmatched => {
     const { student, person, path, task } = one;
-    const contradiction = hasOtherNumber(one)
-      ? `${person?.platform} numbers this person ${person?.number}, and the student ${knownNumbers(one)[0]}`
-      : isTurned(one)
-        ? "its parts are in the wrong order"
-        : "another person has it, too";
-    const why = `the name is that of ${student}, but ${contradiction}; if it is the student's, rename it to ${student}`;
-    return { source: decodePath(basename(path)), why, perhaps: [student], path, task };
+    const { platform = "", number = "" } = person ?? {};
+    const reason: Problem = hasOtherNumber(one)
+      ? { code: "number-differs", id: student, platform, number, known: knownNumbers(one)[0]! }
+      : { code: isTurned(one) ? "name-order" : "shared-name", id: student };
+    return { source: decodePath(basename(path)), reason, perhaps: [student], path, task };
   });
   return [...sources.filter((one) => !isNamesake(one)), ...unmatched, ...namesakes];
 }

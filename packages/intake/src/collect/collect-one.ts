@@ -2,7 +2,9 @@
 
 import type { ClassFolder } from "../class-folder.ts";
 import type { Attempt, CollectedSubmission } from "../collection.ts";
-import { grouped, unique } from "../lists.ts";
+import { problemsOf } from "../compat/stored-sentences.ts";
+import { grouped, unique, uniqueValues } from "../lists.ts";
+import { type Problem, storeProblems, storeReason } from "../problems/problem.ts";
 import { createTaskFinder, exerciseOf, isTests } from "../read/task-name.ts";
 import type { Entry } from "./entries.ts";
 import { byName, escapePath, fileNameOf, folderOf, isGiven, isSourceName } from "./file-names.ts";
@@ -12,7 +14,6 @@ import {
   isNotStarted,
   isSameText,
   maxReported,
-  notSourceReason,
   type SelectedFiles,
   selectFiles,
   summarizeFiles,
@@ -56,16 +57,15 @@ export async function collectOne(
   if (best ? best.isStarter : remarks.length > 0) problems.push(...(await listOtherBranches(sources)));
   for (const one of candidates) if (best && !isUsed(one)) problems.push(...describeUncommitted(one, best, starter));
   const emptyRequest = { ...request, earlier, source: sources[0]?.source.path ?? "" };
-  if (!best) return emptySubmission(emptyRequest, [...problems, ...unique(remarks)], []);
+  if (!best) return emptySubmission(emptyRequest, [...problems, ...uniqueValues(remarks)], []);
   if (best.contents.size === 0) {
-    const noSourceProblem = `${best.location.path} holds no usable source file; the reason is listed next to each file`;
+    const noSourceProblem: Problem = { code: "no-usable-source", path: best.location.path };
     return emptySubmission(emptyRequest, isNotStarted(best) ? problems : [...problems, noSourceProblem], best.leftOut);
   }
   const downgradeReason = earlier && explainIfWorse(earlier, best, starter);
   if (downgradeReason) return keepEarlier(earlier, [...problems, downgradeReason]);
   problems.push(...describeChoice(best, others));
-  if (best.isStarter)
-    problems.push("these are the unchanged starter files; ask the student if they meant to submit something else");
+  if (best.isStarter) problems.push({ code: "unchanged-starter" });
   const leftOut = [...best.leftOut, ...unrelated].slice(0, maxReported);
   const latest = toAttempt({ ...best, leftOut, problems: [...problems, ...best.problems] });
   // A platform's download can include all of a student's attempts.
@@ -78,14 +78,21 @@ export async function collectOne(
 }
 
 function toAttempt({ location, hash, files, lacks, leftOut, time, problems }: Candidate): Attempt {
-  const attempt = { source: location.path, hash, files, leftOut, ...time, problems: [...problems, ...time.problems] };
+  const attempt = {
+    source: location.path,
+    hash,
+    files,
+    leftOut,
+    ...time,
+    ...storeProblems([...problems, ...time.problems]),
+  };
   return lacks.length === 0 ? attempt : { ...attempt, lacks };
 }
 
 /** Handles sources without work. Earlier work is kept, because each assignment has its own download, and this may be another's. */
 function emptySubmission(
   request: CollectRequest & { source: string },
-  problems: string[],
+  problems: Problem[],
   leftOut: Attempt["leftOut"],
 ) {
   const { student, task, tasks, earlier, source } = request;
@@ -94,12 +101,15 @@ function emptySubmission(
   if (earlier && status === "missing" && (tasks.told ?? task) !== task) return earlier;
   if (earlier?.status === "collected" || (earlier?.status === "refused" && status === "missing"))
     return keepEarlier(earlier, problems);
-  const stub = { student, task, source: status === "refused" ? source : "", hash: "", files: [], leftOut, problems };
-  return { ...stub, status } as CollectedSubmission;
+  const stub = { student, task, source: status === "refused" ? source : "", hash: "", files: [], leftOut };
+  return { ...stub, ...storeProblems(problems), status } as CollectedSubmission;
 }
 
-function keepEarlier(earlier: CollectedSubmission, problems: readonly string[]): CollectedSubmission {
-  return { ...earlier, problems: unique([...earlier.problems, ...problems, "kept from an earlier collection"]) };
+function keepEarlier(earlier: CollectedSubmission, problems: readonly Problem[]): CollectedSubmission {
+  return {
+    ...earlier,
+    ...storeProblems(uniqueValues<Problem>([...problemsOf(earlier), ...problems, { code: "kept" }])),
+  };
 }
 
 /** Explains why new work doesn't replace earlier work: a student may resubmit one file, or upload the whole course for the next task. */
@@ -107,33 +117,40 @@ function explainIfWorse(
   earlier: CollectedSubmission,
   { location, lacks, isStarter, hash }: Candidate,
   starter: Starter,
-) {
+): Problem | undefined {
   if (earlier.status !== "collected" || earlier.hash === hash) return undefined;
-  if (isStarter) return `${location.path} holds only the unchanged starter`;
+  if (isStarter) return { code: "newer-is-starter", path: location.path };
   const wasComplete = [...starter.keys()].every((file) => earlier.files.some(({ path }) => path === file));
-  return wasComplete && lacks.length > 0 ? `${location.path} has no ${lacks.join(", ")}` : undefined;
+  return wasComplete && lacks.length > 0
+    ? { code: "newer-is-incomplete", path: location.path, files: lacks }
+    : undefined;
 }
 
 /** Finds the task's work in the sources, along with rejections and unrelated files. */
 async function findCandidates(sources: readonly SourceToRead[], request: CollectRequest) {
-  const [candidates, unrelated]: [Candidate[], Attempt["leftOut"]] = [[], []];
-  const [problems, remarks, otherTaskPaths]: [string[], string[], string[]] = [[], [], []];
-  for (const { source, places, problems: readProblems } of sources) {
+  const candidates: Candidate[] = [];
+  const unrelated: Candidate["leftOut"] = [];
+  const problems: Problem[] = [];
+  const remarks: Problem[] = [];
+  const otherTaskPaths: string[] = [];
+  for (const { source, places, ...unreadable } of sources) {
     const declaredTask = source.task ?? request.tasks.told;
     const isForOtherTask =
       declaredTask !== undefined &&
       declaredTask !== exerciseOf(request.task) &&
       request.tasks.ofClass.includes(declaredTask);
-    if (!isForOtherTask) problems.push(...readProblems);
+    if (!isForOtherTask) problems.push(...problemsOf(unreadable));
     for (const location of places) {
       const result = await readCandidate(location, request);
       if (result && "contents" in result) candidates.push(result);
       if (!result || "contents" in result) continue;
       const isWork = result.holds !== "no work";
-      (isWork && !location.isSpare ? problems : remarks).push(`${location.path}: ${result.problem}`);
+      (isWork && !location.isSpare ? problems : remarks).push({ ...result.problem, at: location.path });
       if (result.holds === "other work") otherTaskPaths.push(location.path);
       if (!isWork)
-        unrelated.push(...location.entries.map(({ path }) => ({ path: escapePath(path), why: notSourceReason })));
+        unrelated.push(
+          ...location.entries.map(({ path }) => ({ path: escapePath(path), ...storeReason({ code: "not-source" }) })),
+        );
     }
   }
   // If the earlier work turns out to be for another task, it was collected by mistake.
@@ -154,8 +171,7 @@ async function readCandidate(
   const guessedTask = guessTask(selection.contents, tasks) ?? task;
   if (guessedTask !== task) return rejectOtherTask(guessedTask, task);
   const folders = [folder, ...rivals].map(escapePath);
-  if (rivals.length > 0)
-    selection.problems.push(`the work is in ${folders.join(" and in ")}; that in ${folders[0]} was taken`);
+  if (rivals.length > 0) selection.problems.push({ code: "several-folders", folders, taken: escapePath(folder) });
   else if (!isTests(task)) selection.problems.push(...(await findCopies(entries, folder, selection, task, tasks)));
   return { ...selection, location, time: await findSubmissionTime(location, folder, deadline) };
 }
@@ -180,7 +196,7 @@ async function findCopies(
   }
   return copies
     .slice(0, 1)
-    .map((copy) => `${escapePath(folder) || "./"} was taken, and not the other version in ${copy}`);
+    .map((copy): Problem => ({ code: "other-version", taken: escapePath(folder) || "./", copy }));
 }
 
 /**
@@ -188,12 +204,10 @@ async function findCopies(
  * it is dropped.
  * @param problems receives the reason
  */
-function dropNamesakes(student: string, candidates: Candidate[], problems: string[]): Candidate[] {
+function dropNamesakes(student: string, candidates: Candidate[], problems: Problem[]): Candidate[] {
   if (unique(candidates.flatMap(({ location }) => location.source.person?.number ?? [])).length < 2) return candidates;
   const others = candidates.filter(({ location }) => location.source.person?.isKnown === false);
-  const why = "may belong to other people with this name, because the platform numbers them differently";
-  const advice = `put the files of this student into a folder named ${student}, remove the others, and collect again`;
-  problems.push(`${others.map(({ location }) => location.path).join(" and ")} ${why}; ${advice}`);
+  problems.push({ code: "namesakes", paths: others.map(({ location }) => location.path), student });
   return candidates.filter((one) => !others.includes(one));
 }
 
@@ -241,28 +255,27 @@ function mergeParts([work, ...others]: readonly Candidate[], starter: Starter): 
     const content = part?.contents.get(file);
     if (!part || !content || !more.every((other) => other.contents.get(file)?.equals(content))) continue;
     contents.set(file, content);
-    problems.push(`${file} was taken from ${part.location.path}`);
+    problems.push({ code: "merged", file, path: part.location.path });
   }
   return contents.size > work.contents.size ? { ...work, ...summarizeFiles(contents, starter), problems } : undefined;
 }
 
 /** Tells the instructor which of several attempts was taken. */
-function describeChoice(best: Candidate, others: readonly Candidate[]): string[] {
-  if (best.location.isSpare) return ["the last commit has none of these files; the working tree was used instead"];
+function describeChoice(best: Candidate, others: readonly Candidate[]): Problem[] {
+  if (best.location.isSpare) return [{ code: "working-tree" }];
   if (!others[0]) return [];
   const newer = others.find((one) => rankOf(one) > rankOf(best) && newestFirst(one, best) < 0);
-  const isTie = newestFirst(best, others[0]) === 0;
-  const newest = isTie ? "of several equally recent ones, the last by name" : "the newest";
-  const which = newer ? `the newest that is complete was taken, and not ${newer.location.path}` : `${newest} was taken`;
-  return [`${others.length + 1} sources hold this task; ${which}`];
+  const count = others.length + 1;
+  if (newer) return [{ code: "took-complete", count, path: newer.location.path }];
+  return [{ code: newestFirst(best, others[0]) === 0 ? "took-last-by-name" : "took-newest", count }];
 }
 
 /** Lists branches and submodules that might hold the work. */
-async function listOtherBranches(sources: readonly OpenedSource[]): Promise<string[]> {
-  const messages: string[] = [];
+async function listOtherBranches(sources: readonly OpenedSource[]): Promise<Problem[]> {
+  const problems: Problem[] = [];
   for (const { path, history } of sources.flatMap(({ places }) => places))
-    for (const message of (await history?.elsewhere()) ?? []) messages.push(`${path}: ${message}`);
-  return messages;
+    for (const problem of (await history?.elsewhere()) ?? []) problems.push({ ...problem, at: path });
+  return problems;
 }
 
 /** Reports uncommitted changes to the task's files. */
@@ -270,11 +283,10 @@ function describeUncommitted(
   { location, contents, isStarter }: Candidate,
   committedWork: Candidate,
   starter: Starter,
-): string[] {
+): Problem[] {
   const isChanged = (file: string) =>
     contents.has(file) && !isSameText(contents.get(file)!, committedWork.contents.get(file));
-  const changedFiles = [...starter.keys()].filter(isChanged).join(" and ");
-  if (location.path !== committedWork.location.path || isStarter || changedFiles === "") return [];
-  const advice = "if they count, remove .git from the folder, and collect again";
-  return [`the last commit was used, without uncommitted changes to ${changedFiles}; ${advice}`];
+  const changedFiles = [...starter.keys()].filter(isChanged);
+  if (location.path !== committedWork.location.path || isStarter || changedFiles.length === 0) return [];
+  return [{ code: "uncommitted", files: changedFiles }];
 }

@@ -7,8 +7,10 @@ import { exerciseIds, findExercises, findRoot } from "@workbook/grading";
 import { type ClassFolder, classFolder } from "../class-folder.ts";
 import { type ClassSettings, readClassSettings, settingsFor, sharesDeadline, zoneOf } from "../class-settings.ts";
 import { type CollectedSubmission, type Collection, collectionSchema } from "../collection.ts";
+import { problemsOf } from "../compat/stored-sentences.ts";
 import { filesBelow, writeData } from "../files.ts";
 import { grouped, memoize, unique } from "../lists.ts";
+import { describeProblem, type Problem, storeProblems, storeReason } from "../problems/problem.ts";
 import { readData } from "../read/json.ts";
 import { decodePath } from "../read/path-encoding.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
@@ -109,7 +111,7 @@ function readGroups({ roster, downloads }: ClassFolder, task = "99"): KnownStude
 /** Attributes everything in a download to students, and loads the previous collection. It doesn't read any submission. */
 async function scanDownload(from: string, { folder, settings, tasks }: CollectContext, unpacker: Unpacker) {
   const top = statSync(from).isDirectory() ? { path: from, unread: [] } : await unpacker.open(from);
-  if ("why" in top) throw new Error(`${decodePath(from)} ${top.why}`);
+  if ("reason" in top) throw new Error(`${decodePath(from)} ${describeProblem(top.reason)}`);
   const students = readRoster(folder.roster);
   const ids = students.map(({ id }) => id);
   const context = createMatchContext({ folder, settings, tasks });
@@ -131,7 +133,7 @@ async function scanDownload(from: string, { folder, settings, tasks }: CollectCo
     earlier: grouped(keptSubmissions, ({ student }) => student),
     byPath: grouped(attributions, ({ path }) => decodePath(path)),
     hasMarks: sources.some(({ isLate }) => isLate),
-    strangers: [...unmatched.map(({ source, why }) => ({ source, why })), ...top.unread],
+    strangers: [...unmatched, ...top.unread].map(({ source, reason }) => ({ source, ...storeReason(reason) })),
     /** Work that wasn't attributed to any student. */
     unattributed: [...unmatched, ...findOrphanedWork(previous, context.people, folder.roster, new Set(ids))],
   };
@@ -157,11 +159,10 @@ function findOrphanedWork(
   const orphans = previous.filter(({ student, status }) => status === "collected" && !ids.has(student));
   const names = readIdsInUse(roster);
   const newcomers = [...ids].filter((id) => !previous.some(({ student }) => student === id));
-  const why = "this id is no longer in the roster; add it back, or collect the download of this task again";
   return orphans.map(({ student, task, source }): Unmatched => {
     const name = names.get(student) ?? "";
     const perhaps = [...people.perhaps(`${student} ${name}`), ...(name === "" ? newcomers : [])];
-    return { source: `the work of ${student}`, path: source, task, perhaps, why };
+    return { source: `the work of ${student}`, path: source, task, perhaps, reason: { code: "left-roster" } };
   });
 }
 
@@ -204,9 +205,15 @@ function refuseIfUnmatched(
     (one) => one.perhaps?.includes(entry.student) && tasks.includes(one.task ?? defaultTask),
   );
   if (entry.status !== "missing" || !unattributed[0]) return entry;
-  const describe = ({ source, why }: Unmatched) => `${source} was not collected, but may be this student's: ${why}`;
-  const problems = unattributed.map(describe);
-  return { ...entry, status: "refused", source: unattributed[0].path, problems: [...entry.problems, ...problems] };
+  const problems = unattributed.map(
+    ({ source, reason }): Problem => ({ code: "maybe-theirs", path: source, cause: reason }),
+  );
+  return {
+    ...entry,
+    status: "refused",
+    source: unattributed[0].path,
+    ...storeProblems([...problemsOf(entry), ...problems]),
+  };
 }
 
 /** Whether a download can count for a task. An archive has both code and tests, but may have been submitted for only one of them. */

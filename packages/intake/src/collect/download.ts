@@ -6,19 +6,17 @@
 import { createWriteStream, mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { Collection } from "../collection.ts";
 import { unwritten } from "../files.ts";
+import { type Problem, toProblem } from "../problems/problem.ts";
 import { decodePath, diskPath } from "../read/path-encoding.ts";
 import { type ArchiveEntry, detectFormat, explainError, forEachFile } from "./archive.ts";
 import { escapePath, isIgnored, isWorkName, mayBeArchive } from "./file-names.ts";
 import { gradescopeMetadataFile } from "./platforms.ts";
 
 /** An unpacked download with the files that couldn't be written, or the reason why the archive is unreadable. */
-type UnpackResult = { readonly path: string; readonly unread: Collection["strangers"] } | { readonly why: string };
+type UnpackResult = { readonly path: string; readonly unread: UnreadFile[] } | { readonly reason: Problem };
+type UnreadFile = { readonly source: string; readonly reason: Problem };
 
-const singleFileMessage = "is a single file; put it in a folder and pass the folder";
-const notArchiveMessage = "is neither a folder nor an archive; download it again";
-const unsupportedMessage = "which this command cannot read; unpack it and pass the folder";
 const prefix = ".download-";
 /** No platform accepts larger files by default. */
 const maxFileBytes = 2 ** 30;
@@ -46,23 +44,23 @@ export class Unpacker {
    */
   async open(archive: string): Promise<UnpackResult> {
     const format = detectFormat(archive);
-    if (format === undefined) return { why: isWorkName(archive) ? singleFileMessage : notArchiveMessage };
-    if (typeof format === "object") return { why: `is ${format.unreadable}, ${unsupportedMessage}` };
+    if (format === undefined) return { reason: { code: isWorkName(archive) ? "single-file" : "not-a-download" } };
+    if (typeof format === "object") return { reason: { code: "unsupported-download", format: format.unreadable } };
     this.#top ??= mkdtempSync(join(this.#dir, prefix));
     const path = join(this.#top, String(++this.#count));
     mkdirSync(path);
     this.#archives.set(path, this.toArchivePaths(decodePath(archive)));
-    const unread: Collection["strangers"] = [];
+    const unread: UnreadFile[] = [];
     let fatalError: Error | undefined;
     try {
       await forEachFile({ archive, format, zone: this.#zone }, async (file) => {
-        const why = await unpack(file, path).catch((error: Error) => Promise.reject((fatalError = error)));
-        if (why !== undefined) unread.push({ source: escapePath(decodePath(file.path)), why });
+        const reason = await unpack(file, path).catch((error: Error) => Promise.reject((fatalError = error)));
+        if (reason) unread.push({ source: escapePath(decodePath(file.path)), reason });
       });
       return { path, unread };
     } catch (error) {
       if (fatalError) throw fatalError;
-      return { why: explainError(error as Error) };
+      return { reason: explainError(error as Error) };
     }
   }
 
@@ -100,13 +98,13 @@ function replacePaths<Data>(data: Data, pairs: readonly (readonly [path: string,
  * @returns the reason if only this entry can't be written
  * @throws Error when the disk isn't writable
  */
-async function unpack({ path, changed, bytes, other, open }: ArchiveEntry, into: string): Promise<string | undefined> {
+async function unpack({ path, changed, bytes, other, open }: ArchiveEntry, into: string): Promise<Problem | undefined> {
   const parts = path.split("/");
   // Keep `.git`: the history says when the work was submitted.
   if (path === "" || parts.some((part) => part !== ".git" && isIgnored(part))) return undefined;
-  if (other !== undefined) return `is ${other}`;
-  if (path.startsWith("/") || path.includes("\0") || parts.includes("..")) return "its path points outside the folder";
-  if (bytes > maxFileBytes) return `has more than ${maxFileBytes} bytes`;
+  if (other !== undefined) return other;
+  if (path.startsWith("/") || path.includes("\0") || parts.includes("..")) return { code: "escaping-path" };
+  if (bytes > maxFileBytes) return { code: "too-large", max: maxFileBytes };
   const name = basename(path);
   const isWork = isWorkName(name) || mayBeArchive(name) || name === gradescopeMetadataFile;
   const [file, target] = [join(into, path), diskPath(join(into, path))];
@@ -117,8 +115,8 @@ async function unpack({ path, changed, bytes, other, open }: ArchiveEntry, into:
     if (changed) utimesSync(target, changed, changed);
     return undefined;
   } catch (error) {
-    const { code = "", message } = error as NodeJS.ErrnoException;
+    const { code = "" } = error as NodeJS.ErrnoException;
     if (["ENOSPC", "EDQUOT", "EROFS", "EACCES"].includes(code)) throw unwritten(dirname(file), error as Error);
-    return code === "ENAMETOOLONG" ? "its name is too long" : message;
+    return code === "ENAMETOOLONG" ? { code: "long-name" } : toProblem(error as Error);
   }
 }

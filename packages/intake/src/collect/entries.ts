@@ -3,6 +3,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { type Problem, ProblemError } from "../problems/problem.ts";
 import { decodePath, diskPath, readRawNames } from "../read/path-encoding.ts";
 import { type ArchiveInput, forEachFile } from "./archive.ts";
 import { isArchiveName, isIgnored, isWorkName, mayBeArchive, normalizeSeparators } from "./file-names.ts";
@@ -11,7 +12,7 @@ export interface Entry {
   /** The path relative to the source's root, with `/`. */
   readonly path: string;
   /** Describes the entry if it isn't a regular file: a link, a device or a submodule. */
-  readonly what?: string | undefined;
+  readonly what?: Problem | undefined;
   /** The modification time in epoch milliseconds, if the source records one per file. */
   readonly changed?: number | undefined;
   /** For a file on disk, whether `changed` may just be the time it was copied here. */
@@ -29,9 +30,9 @@ export interface Listing {
 
 export interface GitHistory {
   /** Finds the time of the last commit that touched a folder, or the reason why it is unknown. */
-  lastChange(folder: string): Promise<{ readonly changed?: number; readonly doubt?: string }>;
+  lastChange(folder: string): Promise<{ readonly changed?: number; readonly doubt?: Problem }>;
   /** Describes branches and submodules that might hold the work if the entries don't. */
-  elsewhere(): Promise<readonly string[]>;
+  elsewhere(): Promise<readonly Problem[]>;
 }
 
 /** The limit per source. */
@@ -49,21 +50,21 @@ export async function openArchive(input: ArchiveInput): Promise<Listing> {
   let [keptBytes, unpackedBytes, nameCount] = [0, 0, 0];
   await forEachFile(input, async ({ path: rawPath, changed, bytes, other, open }) => {
     const path = decodePath(rawPath).replaceAll("\\", "/");
-    if (/^\/|^[a-z]:/i.test(path)) throw new Error(`absolute path: ${path}`);
-    if (path.split("/").includes("..")) throw new Error(`invalid relative path: ${path}`);
+    if (/^\/|^[a-z]:/i.test(path)) throw new ProblemError({ code: "absolute-entry", entry: path });
+    if (path.split("/").includes("..")) throw new ProblemError({ code: "escaping-entry", entry: path });
     // Skipping a tar entry still decompresses it.
     if (input.format !== "zip") unpackedBytes += bytes;
-    if (unpackedBytes > maxUnpackedBytes) throw new Error(`holds more than ${maxUnpackedBytes} bytes`);
-    if (++nameCount > maxNames) throw new Error(`has more than ${maxNames} files`);
+    if (unpackedBytes > maxUnpackedBytes) throw new ProblemError({ code: "unpacks-too-large", max: maxUnpackedBytes });
+    if (++nameCount > maxNames) throw new ProblemError({ code: "too-many-files", max: maxNames });
     if (isIgnored(path)) return;
-    if (entries.length >= maxEntries) throw new Error(`has more than ${maxEntries} files`);
+    if (entries.length >= maxEntries) throw new ProblemError({ code: "too-many-files", max: maxEntries });
     const mayBeWork = other === undefined && (isWorkName(path) || mayBeArchive(path));
     const isKept = mayBeWork && bytes <= maxFileBytes && keptBytes + bytes <= maxKeptBytes;
     if (isKept) keptBytes += bytes;
     const contents = isKept && (await open().then(buffer).catch(asValue));
     const read = async (limit: number) => {
       if (contents instanceof Error) throw contents;
-      if (!contents || bytes > limit) throw new Error(`has more than ${Math.min(limit, maxFileBytes)} bytes`);
+      if (!contents || bytes > limit) throw new ProblemError({ code: "too-large", max: Math.min(limit, maxFileBytes) });
       return contents;
     };
     entries.push({ path, what: other, changed: changed?.getTime(), read });
@@ -92,7 +93,7 @@ export function listVisible(folder: string): string[] {
 /** Lists a folder recursively. Symbolic links are listed but never followed. */
 export function listEntries(dir: string, subfolder = "", entries: Entry[] = []): Entry[] {
   for (const name of readRawNames(join(dir, subfolder))) {
-    if (entries.length >= maxEntries) throw new Error(`has more than ${maxEntries} files`);
+    if (entries.length >= maxEntries) throw new ProblemError({ code: "too-many-files", max: maxEntries });
     if (isIgnored(name)) continue;
     const path = subfolder === "" ? name : `${subfolder}/${name}`;
     if (statKind(join(dir, path)) === "folder") listEntries(dir, path, entries);
@@ -114,7 +115,7 @@ const copyMs = 60_000;
 export function statEntry({ name, path }: LooseFile): Entry {
   const stats = lstatSync(diskPath(path));
   const entry = { path: decodePath(name), read: async (limit: number) => readNoFollow(path, limit) };
-  if (!stats.isFile()) return { ...entry, what: stats.isSymbolicLink() ? "a link" : "no file" };
+  if (!stats.isFile()) return { ...entry, what: { code: stats.isSymbolicLink() ? "link" : "not-a-file" } };
   const age = stats.mtimeMs - (stats.birthtimeMs || stats.ctimeMs);
   return { ...entry, changed: stats.mtimeMs, isCopy: age > -1000 && age < copyMs };
 }
@@ -125,13 +126,13 @@ function readNoFollow(file: string, limit: number): Buffer {
   const descriptor = openSync(diskPath(file), O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   try {
     const stats = fstatSync(descriptor);
-    if (!stats.isFile()) throw new Error("is no file any more");
-    if (stats.size > limit) throw new Error(`has more than ${limit} bytes`);
+    if (!stats.isFile()) throw new ProblemError({ code: "replaced-while-read" });
+    if (stats.size > limit) throw new ProblemError({ code: "too-large", max: limit });
     const contents = Buffer.alloc(stats.size + 1);
     let length = 0;
     for (let bytesRead = -1; bytesRead !== 0 && length <= stats.size; length += bytesRead)
       bytesRead = readSync(descriptor, contents, length, contents.length - length, null);
-    if (length > stats.size) throw new Error("has grown while it was read");
+    if (length > stats.size) throw new ProblemError({ code: "grown-while-read" });
     return contents.subarray(0, length);
   } finally {
     closeSync(descriptor);

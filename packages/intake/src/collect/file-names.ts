@@ -1,6 +1,7 @@
 /** Classifies files by name: archives, sources, course files, ignored files and unsafe paths. */
 
 import { isSourceName as isImportable } from "@workbook/compiler";
+import type { Problem } from "../problems/problem.ts";
 
 const archiveExtension = /\.(zip|tar|tgz|tar\.gz|gz|7z|rar|tar\.bz2|tbz2?|bz2|tar\.xz|txz|xz|tar\.zst|zst)$/i;
 
@@ -55,13 +56,13 @@ export function isIgnored(path: string): boolean {
   return /(^|\/)(\.[^./]|(node_modules|__macosx|\$recycle\.bin|thumbs\.db|desktop\.ini)(\/|$))/i.test(path);
 }
 
-const unsafePaths: readonly (readonly [pattern: RegExp, why: string])[] = [
-  [/^.{201}/s, "its name is too long"],
+const unsafePaths: readonly (readonly [pattern: RegExp, problem: Problem])[] = [
+  [/^.{201}/s, { code: "long-name" }],
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern looks for them.
-  [/[\u0000-\u001f\u007f]/, "its name contains control characters"],
-  [/[\\:*?"<>|]/, "its name contains a character that some systems don't allow"],
-  [/(^|\/)\.{0,2}(\/|$)/, "its path points outside the folder"],
-  [/(^|\/)(con|prn|aux|nul|com\d|lpt\d)([./]|$)|[. ](\/|$)/i, "its name is reserved on some systems"],
+  [/[\u0000-\u001f\u007f]/, { code: "control-character" }],
+  [/[\\:*?"<>|]/, { code: "forbidden-character" }],
+  [/(^|\/)\.{0,2}(\/|$)/, { code: "escaping-path" }],
+  [/(^|\/)(con|prn|aux|nul|com\d|lpt\d)([./]|$)|[. ](\/|$)/i, { code: "reserved-name" }],
 ];
 
 /** Explains why a path from a source is unsafe; `undefined` for a safe path. */
@@ -75,17 +76,14 @@ export function normalizeSeparators(name: string): string {
   return name.includes("/") ? name : name.replace(/(?<![\udc80-\udcff])\\/g, "/");
 }
 
-const adviceByName: readonly (readonly [pattern: RegExp, advice: string])[] = [
-  [/\.(\d{3}|[rz]\d\d)$/i, "it is one part of a split archive; join the parts into one archive, and collect again"],
-  [/\.(crdownload|part|partial|download)$/i, "the download is not complete; download it again"],
-  [/\.(eml|msg)$/i, "save the email's attachments in a folder named after the student, and collect again"],
-  [
-    /(^|_)(text|link|onlinetext)\.html$/i,
-    "the student entered text or a link on the platform instead of uploading a file; ask for the files that end with .ts",
-  ],
-];
+const codesByName = [
+  [/\.(\d{3}|[rz]\d\d)$/i, "only-archive-part"],
+  [/\.(crdownload|part|partial|download)$/i, "only-partial-download"],
+  [/\.(eml|msg)$/i, "only-email"],
+  [/(^|_)(text|link|onlinetext)\.html$/i, "only-text"],
+] as const;
 
-/** Tells the instructor what to do about a file that holds no source. */
-export function adviceFor(name: string): string {
-  return adviceByName.find(([pattern]) => pattern.test(name))?.[1] ?? "ask the student for the files that end with .ts";
+/** Explains why a location holds no source, from the name of a file that it does hold. */
+export function explainNoSource(example: string): Problem {
+  return { code: codesByName.find(([pattern]) => pattern.test(example))?.[1] ?? "no-source", example };
 }

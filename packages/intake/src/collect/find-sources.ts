@@ -62,7 +62,7 @@ async function scanRecursively(
   const displayRoot = names.length === 1 ? join(top, names[0]!) : top;
   const displayPath = (path: string) => decodePath(relative(displayRoot, path) || basename(path));
   const matches = attributeFolder(top, ancestors, search).map((one) =>
-    "why" in one ? { ...one, source: displayPath(one.path) } : one,
+    "reason" in one ? { ...one, source: displayPath(one.path) } : one,
   );
   const items = [...groupIntoAttempts(matches.filter(isSource), search.files), ...matches.filter(isUnmatched)];
   if (ancestors.length > maxDownloadDepth) return items;
@@ -83,7 +83,7 @@ async function scanArchive(
 ): Promise<Attribution[] | undefined> {
   const source = decodePath(archive.slice(top.length + 1));
   const download = await search.unpacker.open(archive);
-  if ("why" in download) return [{ ...download, source, path: archive }];
+  if ("reason" in download) return [{ ...download, source, path: archive }];
   const attributions = await scanRecursively(download.path, [basename(archive), ...ancestors], search);
   const sources = attributions.filter(isSource);
   // Among students' archives, one that names a single student may be from an outsider who worked with that student.

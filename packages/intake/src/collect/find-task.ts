@@ -1,14 +1,23 @@
 /** Heuristics that find the folder with a task's files in a submission, without ever mistaking another task's work for it. */
 
 import { grouped, unique } from "../lists.ts";
+import type { Problem } from "../problems/problem.ts";
 import { createTaskFinder, exerciseOf, findTaskById, findTaskByTitle, type TaskFinder } from "../read/task-name.ts";
 import type { Entry } from "./entries.ts";
-import { adviceFor, escapePath, fileNameOf, folderOf, isGiven, isRenamedName, isSourceName } from "./file-names.ts";
+import {
+  escapePath,
+  explainNoSource,
+  fileNameOf,
+  folderOf,
+  isGiven,
+  isRenamedName,
+  isSourceName,
+} from "./file-names.ts";
 import type { WorkLocation } from "./source.ts";
 import { matchStarterFile, type Starter, type TaskCatalog } from "./starter.ts";
 
 export interface Rejection {
-  readonly problem: string;
+  readonly problem: Problem;
   /** Whether the location may hold work for this task, holds work for another, or holds none. */
   readonly holds: "work" | "other work" | "no work";
 }
@@ -55,14 +64,9 @@ export function findTask(location: WorkLocation, task: string, tasks: TaskCatalo
 function rejectNotFound(entries: readonly Entry[], task: string, { ofClass }: TaskCatalog): Rejection {
   const paths = entries.map(({ path }) => path).sort();
   const first = paths.find((path) => sourceOrArchive.test(path));
-  const examplePath = escapePath(first ?? paths[0]!);
-  if (!first)
-    return { problem: `holds ${examplePath}, but no TypeScript source; ${adviceFor(examplePath)}`, holds: "no work" };
-  const advice =
-    ofClass.length === 1
-      ? `rename the submission's folder to ${task}, and collect again`
-      : "if all of this download is for one task, name it with --task; if not, collect the download of each task by itself";
-  return { problem: `holds ${examplePath}, but no folder ${task}; ${advice}`, holds: "work" };
+  const example = escapePath(first ?? paths[0]!);
+  if (!first) return { problem: explainNoSource(example), holds: "no work" };
+  return { problem: { code: ofClass.length === 1 ? "no-task-folder" : "unclear-task", example, task }, holds: "work" };
 }
 
 /** Platforms and browsers add a counter to a repeated file name: `mine.test-1.ts`. */
@@ -86,15 +90,15 @@ export function findTests(location: WorkLocation, task: string, tasks: TaskCatal
   if (match) return { ...match, entries };
   if (declaredId === "" && !isForExercise && location.entries.some(({ path }) => testSuffix.test(path)))
     return {
-      problem: "holds tests, but no name shows which exercise they are for; name it with --task",
+      problem: { code: "unclear-tests" },
       holds: "work",
     };
   if (tasks.told !== task || location.entries.length === 0) return undefined;
-  return { problem: `holds no tests for ${exercise} in a file such as mine.test.ts`, holds: "work" };
+  return { problem: { code: "no-tests", exercise }, holds: "work" };
 }
 
 export function rejectOtherTask(other: string, task: string): Rejection {
-  return { problem: `holds a submission for ${other}, but none for ${task}`, holds: "other work" };
+  return { problem: { code: "other-task", other, task }, holds: "other work" };
 }
 
 /** The task according to the enclosing names, innermost first, or else the instructor's default. */

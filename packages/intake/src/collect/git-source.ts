@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { unique } from "../lists.ts";
+import { type Problem, ProblemError } from "../problems/problem.ts";
 import { type Entry, type Listing, maxEntries } from "./entries.ts";
 import { isIgnored } from "./file-names.ts";
 
@@ -29,7 +30,7 @@ async function git(dir: string, argv: readonly string[], maxBuffer = 32 * 2 ** 2
   const env = { PATH: process.env["PATH"], HOME: ensureGitHome(), ...safeEnv };
   const args = [...safeConfig.flatMap((setting) => ["-c", setting]), "-C", dir, ...argv];
   const { stdout } = await promisify(execFile)("git", args, { env, encoding: "buffer", maxBuffer }).catch((error) => {
-    if (error.code === "ENOENT") throw new Error("is a repository, but Git is not installed; install git");
+    if (error.code === "ENOENT") throw new ProblemError({ code: "no-git" });
     throw new Error(error.stderr?.toString().trim().split("\n").at(-1) || error.message);
   });
   return stdout;
@@ -50,34 +51,33 @@ export async function openRepository(dir: string): Promise<Listing> {
   const commit = await gitText(dir, "rev-parse", "--verify", "HEAD^{commit}");
   const lines = (await gitText(dir, "ls-tree", "-r", "-l", "-z", "--full-tree", commit)).split("\0").filter(Boolean);
   const entries = lines.map((line) => parseTreeLine(dir, line)).filter(({ path }) => !isIgnored(path));
-  if (entries.length > maxEntries) throw new Error(`has more than ${maxEntries} files`);
+  if (entries.length > maxEntries) throw new ProblemError({ code: "too-many-files", max: maxEntries });
   const lastChange = (folder: string) => findLastCommitTime(dir, commit, folder);
   return { entries, history: { lastChange, elsewhere: () => describeOtherRefs(dir, commit, entries) } };
 }
 
-const submodule = "another repository";
-const kindsByMode: Readonly<Record<string, string>> = { 120000: "a link", 160000: submodule };
+const kindsByMode: Readonly<Record<string, Problem>> = { 120000: { code: "link" }, 160000: { code: "submodule" } };
 
 /** Parses a line of `ls-tree -l`: mode, type, hash, size, a tab, and the path. */
 function parseTreeLine(dir: string, line: string): Entry {
   const tab = line.indexOf("\t");
   const [mode = "", , hash = "", size] = line.slice(0, tab).split(/ +/);
   const read = async (limit: number) => {
-    if (Number(size) > limit) throw new Error(`has more than ${limit} bytes`);
+    if (Number(size) > limit) throw new ProblemError({ code: "too-large", max: limit });
     return git(dir, ["cat-file", "blob", hash], limit + 1);
   };
   return { path: line.slice(tab + 1), what: kindsByMode[mode], read };
 }
 
 /** Describes submodules and unmerged branches. */
-async function describeOtherRefs(dir: string, commit: string, entries: readonly Entry[]): Promise<string[]> {
-  const modules = entries.filter(({ what }) => what === submodule).map(({ path }) => path);
+async function describeOtherRefs(dir: string, commit: string, entries: readonly Entry[]): Promise<Problem[]> {
+  const modules = entries.filter(({ what }) => what?.code === "submodule").map(({ path }) => path);
   const refs = ["--format=%(refname:short)", "refs/heads", "refs/remotes"];
   const refNames = await gitText(dir, "for-each-ref", `--no-merged=${commit}`, ...refs);
   const branches = unique(refNames.replace(/^origin\//gm, "").split("\n")).filter(Boolean);
   return [
-    ...modules.map((path) => `${path} is ${submodule}; put a clone of it into the student's folder, and collect again`),
-    ...branches.map((name) => `the branch ${name} has other commits; if they count, check it out, and collect again`),
+    ...modules.map((module): Problem => ({ code: "work-in-submodule", module })),
+    ...branches.map((branch): Problem => ({ code: "other-branch", branch })),
   ];
 }
 
@@ -85,8 +85,8 @@ async function describeOtherRefs(dir: string, commit: string, entries: readonly 
 async function findLastCommitTime(dir: string, commit: string, folder: string) {
   const lastCommit = await gitText(dir, "rev-list", "-1", "--timestamp", commit, "--", `:(top,literal)${folder}`);
   const [, seconds, hash] = /^(\d+) (\w+)/.exec(lastCommit) ?? [];
-  if (hash === undefined) return { doubt: "no commit dates it" };
-  if (await isShallowBoundary(dir, hash)) return { doubt: "the clone is shallow; clone the whole history" };
+  if (hash === undefined) return { doubt: { code: "no-commit-date" } } as const;
+  if (await isShallowBoundary(dir, hash)) return { doubt: { code: "shallow-clone" } } as const;
   return { changed: Number(seconds) * 1000 };
 }
 

@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import type { ClassSettings } from "../class-settings.ts";
 import type { Attempt } from "../collection.ts";
 import { grouped } from "../lists.ts";
+import type { Problem } from "../problems/problem.ts";
 import { lastOnTime } from "../read/time-zones.ts";
 import { type Entry, listEntries, statEntry, statKind } from "./entries.ts";
 import { isWorkName } from "./file-names.ts";
@@ -11,7 +12,7 @@ import { isRepository } from "./git-source.ts";
 import type { Source, WorkLocation } from "./source.ts";
 
 /** A submission time, with remarks for the instructor. */
-export type SubmissionTime = Pick<Attempt, "handedIn" | "markedLate" | "problems">;
+export type SubmissionTime = Pick<Attempt, "handedIn" | "markedLate"> & { readonly problems: readonly Problem[] };
 
 /** The deadline, and the rules for late work. */
 export interface Deadline {
@@ -42,43 +43,40 @@ export async function findSubmissionTime(
   const isLate = at !== undefined && Date.parse(at) >= firstLateMs;
   if (source.isLate) {
     if (isLate && !doubt) return { handedIn: at, markedLate: true, problems: [] };
-    if (!due) return markedLate(at, ', but class.json names no deadline for this task; add it as "due"');
-    const extensionNote = ", perhaps by the class's deadline; with the extension, it does not count as late";
-    if (deadline.isExtended) return markedLate(isLate ? undefined : at, extensionNote);
-    const noTimeNote = ", but does not say how late; it counts as submitted just after the deadline";
-    return markedLate(new Date(firstLateMs).toISOString(), noTimeNote);
+    if (!due) return markedLate(at, { code: "late-without-deadline" });
+    if (deadline.isExtended) return markedLate(isLate ? undefined : at, { code: "late-with-extension" });
+    return markedLate(new Date(firstLateMs).toISOString(), { code: "late-without-time" });
   }
   // A platform that marks other work as late knows the deadline, so unmarked work was on time.
   if (isLate && deadline.hasMarks && source.isDownload)
-    return doubt ? { problems: [] } : unknownTime(`its files are from ${at}, but the platform does not mark it`);
+    return doubt ? { problems: [] } : unknownTime({ code: "not-marked-late", time: at });
   return doubt && (at === undefined || isLate) ? unknownTime(doubt) : { handedIn: at, problems: [] };
 }
 
-function markedLate(handedIn: string | undefined, caveat: string): SubmissionTime {
-  return { handedIn, markedLate: true, problems: [`the platform marks it as late${caveat}`] };
+function markedLate(handedIn: string | undefined, problem: Problem): SubmissionTime {
+  return { handedIn, markedLate: true, problems: [problem] };
 }
 
-function unknownTime(why: string): SubmissionTime {
-  return { problems: [`it is not known when this was submitted, so it does not count as late: ${why}`] };
+function unknownTime(cause: Problem): SubmissionTime {
+  return { problems: [{ code: "unknown-time", cause }] };
 }
 
 /** Finds the newest modification time in a folder, and any reason to distrust it. */
 function findNewestFile(
   { all, source }: WorkLocation,
   folder: string,
-): { changed?: number | undefined; doubt?: string } {
+): { changed?: number | undefined; doubt?: Problem } {
   const datedFiles = all.filter(({ path, changed = 0 }) => path.startsWith(folder) && changed >= minTimeMs);
   const [newest] = datedFiles.sort((a, b) => b.changed! - a.changed!);
-  if (!newest) return { doubt: "its files have no dates" };
+  if (!newest) return { doubt: { code: "no-dates" } };
   const { changed, isCopy } = newest;
   // Files in an archive keep their own dates.
   if (isCopy === undefined) return { changed };
   // Platforms date files when they build the download, not when the student submits.
-  if (source.isDownload) return { changed, doubt: "its file dates come from the platform's download" };
-  if (source.isDatedTogether)
-    return { changed, doubt: "all students' files have the same date, which comes from a download or a copy" };
+  if (source.isDownload) return { changed, doubt: { code: "download-dates" } };
+  if (source.isDatedTogether) return { changed, doubt: { code: "shared-dates" } };
   if (!isCopy) return { changed };
-  return { changed, doubt: "its file dates only show when they were copied to this disk; copy with cp -a" };
+  return { changed, doubt: { code: "copy-dates" } };
 }
 
 /** A platform packs a whole class within minutes, whereas several students don't all submit that close together. */

@@ -5,6 +5,7 @@
  */
 
 import { grouped, unique } from "../lists.ts";
+import { type Problem, storeReason } from "../problems/problem.ts";
 import { normalizeKey, normalizeWords, tokenize } from "../read/normalize.ts";
 import { listDecodings } from "../read/path-encoding.ts";
 import { isParticipant, normalizeId } from "../read/student-id.ts";
@@ -17,7 +18,9 @@ import type { KnownStudent, Student } from "../roster.ts";
 export type MatchKind = "name" | "whole" | "mark" | "number";
 
 /** The student's id, or the reason why there is no certain match. */
-export type Identified = { readonly student: string; readonly by: MatchKind } | { readonly why: string };
+export type Identified =
+  | { readonly student: string; readonly by: MatchKind }
+  | { readonly why: string; readonly reason?: Problem };
 
 /** A person as a platform describes one. */
 export interface Person {
@@ -27,9 +30,6 @@ export interface Person {
   /** The platform's own numbers. One may equal a student id by chance, so it counts only together with the student's name. */
   readonly numbers?: readonly string[];
 }
-
-export const noMatchMessage =
-  "no student in the roster has this name or id; add the student to roster.csv, or rename this to the student's id";
 
 /** Words that people and platforms put next to a name. */
 const fillerWord =
@@ -95,22 +95,20 @@ export class People {
     const overlap = markHits.filter((one) => nameHits.includes(one));
     const candidates = [emailHits, overlap, markHits, nameHits].find(({ length }) => length > 0) ?? [];
     const [only, ...others] = candidates;
-    if (!only) return { why: noMatchMessage };
+    if (!only) return storeReason({ code: "no-match" });
     if (others.length > 0) return rejectAmbiguous(candidates);
     if (markHits.length === 0) {
       const isLogin = (mark: string) => /^[^\s@]*\p{L}[^\s@]*$/u.test(mark) && !isParticipant(mark);
       if (!hasConflictingId(only, identifiers) && !(only.hasLogin && identifiers.some(isLogin)))
         return { student: only.id, by: "name" };
-      return { why: `the name is that of ${only.id} (${only.name}), but the id or the email address differs` };
+      return storeReason({ code: "id-differs", id: only.id, name: only.name });
     }
     if (nameHits[0] && !nameHits.includes(only)) return rejectConflict(nameHits[0], only);
     const isSure = nameHits.includes(only) || emailHits.length > 0 || isUnnamed(only);
     const isPlausible = () =>
       exactHits.includes(only) && !hasConflictingId(only, identifiers) && isCompatibleName(name, only.name);
     if (isSure || isPlausible()) return { student: only.id, by: "whole" };
-    return {
-      why: `the number is that of ${only.id} (${only.name}), but the name is not; if it is the name of a group, add a group column to roster.csv; if this is the student's submission, put its path in the source column`,
-    };
+    return storeReason({ code: "name-differs", id: only.id, name: only.name });
   }
 
   /** Finds this class's id for a student from another list. */
@@ -127,7 +125,7 @@ export class People {
     const results = listDecodings(text).map((decoding) => this.#matchText(decoding, by));
     const matches = results.filter((one) => "student" in one);
     const [first] = results;
-    if ("student" in first! || matches.length === 0 || first!.why !== noMatchMessage) return first!;
+    if ("student" in first! || matches.length === 0 || first!.reason?.code !== "no-match") return first!;
     // Different decodings can match different students.
     const students = unique(matches.map(({ student }) => student));
     return students.length === 1 ? matches[0]! : rejectAmbiguous(students.map((id) => ({ id })));
@@ -187,7 +185,8 @@ export class People {
     const pool =
       overlap.length > 0 ? overlap : nameHits.length === 0 ? markHits : markHits.length === 0 ? nameHits : [];
     const [only, ...others] = pool;
-    if (!only) return nameHits[0] && markHits[0] ? rejectConflict(nameHits[0], markHits[0]) : { why: noMatchMessage };
+    if (!only)
+      return nameHits[0] && markHits[0] ? rejectConflict(nameHits[0], markHits[0]) : storeReason({ code: "no-match" });
     if (others.length > 0) return rejectAmbiguous(pool);
     const isInRun = (at: number) => runs.some(({ from, to }) => from <= at && at < to);
     const rest = words.filter((word, at) => !isInRun(at) && (!fillerWord.test(word) || hasConflictingId(only, [word])));
@@ -196,13 +195,9 @@ export class People {
     rest.push(...tokens.filter((part) => part.includes("@") && hasConflictingId(only, [part])));
     const parts = tokens.filter((part) => only.marks.includes(normalizeWords(part)));
     if (rest.length > 0 && !parts.some((part) => part.includes("@") || isUnnamed(only)))
-      return {
-        why: `has the name, the id or the login of ${only.id} (${only.name}), but also "${rest.join(" ")}", so it may be someone else's; if it is this student's, rename it to ${only.id}`,
-      };
+      return storeReason({ code: "extra-words", id: only.id, name: only.name, words: rest });
     if (markHits.length === 0 && ((by === "login" && only.hasLogin) || (by === "handle" && only.handles)))
-      return {
-        why: `this is the name of ${only.id} (${only.name}), but not the login; if it is this student's, rename it to ${only.id}`,
-      };
+      return storeReason({ code: "login-differs", id: only.id, name: only.name });
     const kind = /^\d{1,3}$/.test(only.id) ? "number" : "mark";
     return { student: only.id, by: nameHits.length > 0 ? "name" : kind };
   }
@@ -251,13 +246,11 @@ export function studentNamed(students: readonly Student[], text: string): Studen
 }
 
 function rejectAmbiguous(students: readonly Pick<IndexedStudent, "id">[]): Identified {
-  return { why: `it could be ${students.map(({ id }) => id).join(" or ")}; rename this to the student's id` };
+  return storeReason({ code: "ambiguous", ids: students.map(({ id }) => id) });
 }
 
 function rejectConflict(name: IndexedStudent, mark: IndexedStudent): Identified {
-  return {
-    why: `the name is that of ${name.id} (${name.name}), but a number or a login is that of ${mark.id} (${mark.name}); to collect it, put its path in the roster's source column`,
-  };
+  return storeReason({ code: "two-students", id: name.id, name: name.name, otherId: mark.id, otherName: mark.name });
 }
 
 /** Whether `others` has a different mark of the same kind as the student's: a number of equal length, or an address in the same domain. */

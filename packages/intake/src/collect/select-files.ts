@@ -1,7 +1,7 @@
 /** Selects which files of a task's folder are collected, within size limits. */
 
 import { createHash } from "node:crypto";
-import type { Attempt } from "../collection.ts";
+import { type Problem, storeReason } from "../problems/problem.ts";
 import { explainError } from "./archive.ts";
 import type { Entry } from "./entries.ts";
 import { checkPath, escapePath, isGiven, isModuleName, isRenamedName, isSourceName } from "./file-names.ts";
@@ -11,28 +11,26 @@ import { matchStarterFile, renameFiles, type Starter } from "./starter.ts";
 const [maxFileBytes, maxFiles, maxTotalBytes] = [256 * 1024, 64, 1024 * 1024];
 /** Limits the list of files that were left out. */
 export const maxReported = 50;
-export const notSourceReason = "is not a TypeScript source file";
-const courseFileReason = "is a file of the course";
 
 export type SelectedFiles = Awaited<ReturnType<typeof selectFiles>>;
 
 /** Reads a folder's TypeScript files and anything they may import, and lists the rest as left out. */
 export async function selectFiles(entries: readonly Entry[], folder: string, starter: Starter) {
   const contents = new Map<string, Buffer>();
-  const leftOut: Attempt["leftOut"] = [];
+  const leftOut: { path: string; why: string; reason: Problem }[] = [];
   const lowercasePaths = new Set<string>();
   let bytes = 0;
   const folderEntries = entries.filter(({ path }) => path.startsWith(folder));
   const relativeEntries = folderEntries.map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }));
   const hasSources = relativeEntries.some(({ path }) => isSourceName(path));
-  const readOrReject = async (entry: Entry) => {
+  const readOrReject = async (entry: Entry): Promise<Buffer | Problem> => {
     const { path, what } = entry;
-    if (lowercasePaths.has(path.toLowerCase())) return "another file has this name";
-    if (what !== undefined) return `is ${what}`;
+    if (lowercasePaths.has(path.toLowerCase())) return { code: "duplicate-name" };
+    if (what !== undefined) return what;
     if (!(hasSources ? isModuleName(path) : isRenamedName(path) && matchStarterFile(path, starter)))
-      return notSourceReason;
+      return { code: "not-source" };
     if (!/(^|\/)src\/$/i.test(folder) && isGiven(path)) return explainCourseFile(entry, starter);
-    if (contents.size >= maxFiles) return `comes after ${maxFiles} others`;
+    if (contents.size >= maxFiles) return { code: "past-file-limit", max: maxFiles };
     return entry.read(Math.min(maxFileBytes, maxTotalBytes - bytes)).catch(explainError);
   };
   // The task's own files come first, so that others can't use up the limits.
@@ -40,7 +38,7 @@ export async function selectFiles(entries: readonly Entry[], folder: string, sta
   relativeEntries.sort((a, b) => rankOf(b) - rankOf(a) || (a.path < b.path ? -1 : 1));
   for (const entry of relativeEntries) {
     const result = checkPath(entry.path) ?? (await readOrReject(entry));
-    if (typeof result === "string") leftOut.push({ path: escapePath(entry.path), why: result });
+    if ("code" in result) leftOut.push({ path: escapePath(entry.path), ...storeReason(result) });
     else {
       contents.set(entry.path, toUtf8(result));
       lowercasePaths.add(entry.path.toLowerCase());
@@ -49,21 +47,20 @@ export async function selectFiles(entries: readonly Entry[], folder: string, sta
   }
   const reportedPaths = leftOut.map(({ path }) => path);
   const problems = [...renameFiles(contents, starter, reportedPaths), ...reportEmptyFiles(contents, starter)];
-  if (leftOut.length > maxReported)
-    problems.push(`${leftOut.length} files were left out, of which ${maxReported} are listed`);
+  if (leftOut.length > maxReported) problems.push({ code: "many-left-out", count: leftOut.length, max: maxReported });
   return { ...summarizeFiles(contents, starter), leftOut: leftOut.slice(0, maxReported), problems };
 }
 
-async function explainCourseFile({ path, read }: Entry, starter: Starter): Promise<string> {
+async function explainCourseFile({ path, read }: Entry, starter: Starter): Promise<Problem> {
   const original = starter.get(/^starter\/(.+)$/i.exec(path)?.[1] ?? "");
   const isSame = !original || isSameText(await read(maxFileBytes).catch(() => Buffer.alloc(0)), original);
-  return isSame ? courseFileReason : "was changed in the starter's folder, whose files are not graded";
+  return { code: isSame ? "course-file" : "changed-starter-file" };
 }
 
 /** Whether a folder has only the files that ship with the course, meaning that the student hasn't started the task. */
 export function isNotStarted({ leftOut }: SelectedFiles): boolean {
   const isCourse = leftOut.some(({ path }) => /^exercise\.json$/i.test(path));
-  return isCourse && leftOut.every(({ why }) => why === courseFileReason || why === notSourceReason);
+  return isCourse && leftOut.every(({ reason: { code } }) => code === "course-file" || code === "not-source");
 }
 
 /** Computes a submission's hash and file list, independent of the order of the files. */
@@ -88,10 +85,12 @@ export function isSameText(content: Buffer, other: Buffer | undefined): boolean 
 }
 
 /** A failed upload can leave empty files. */
-function reportEmptyFiles(contents: ReadonlyMap<string, Buffer>, starter: Starter): string[] {
+function reportEmptyFiles(contents: ReadonlyMap<string, Buffer>, starter: Starter): Problem[] {
   const emptyFiles = [...starter.keys()].filter((path) => contents.get(path)?.toString().trim() === "");
   if (emptyFiles.length === 0) return [];
-  return [`${emptyFiles.join(" and ")} ${emptyFiles.length === 1 ? "is" : "are"} empty; ask the student to resubmit`];
+  return [
+    emptyFiles.length === 1 ? { code: "empty-file", file: emptyFiles[0]! } : { code: "empty-files", files: emptyFiles },
+  ];
 }
 
 /** Some Windows editors save UTF-16, which compilers don't read. Without a byte order mark, the zero bytes in ASCII reveal it. */

@@ -1,8 +1,9 @@
 /** A source is a folder, archive or repository attributed to a student. Opening it yields a location for it and for each nested archive. */
 
 import { basename, join } from "node:path";
+import { type Problem, ProblemError, storeProblems, toProblem } from "../problems/problem.ts";
 import { decodePath } from "../read/path-encoding.ts";
-import { damagedMessage, detectFormat, explainError } from "./archive.ts";
+import { detectFormat, explainError } from "./archive.ts";
 import { type Entry, type Listing, type LooseFile, listEntries, openArchive, statEntry, statKind } from "./entries.ts";
 import { isArchiveName, mayBeArchive } from "./file-names.ts";
 import { isRepository, openRepository } from "./git-source.ts";
@@ -29,7 +30,7 @@ export interface Source extends DownloadItem, Partial<Pick<UploadName, "isDownlo
   readonly attempt?: number | undefined;
   readonly person?: PlatformUser | undefined;
   /** The reason why nothing can be collected from this source. */
-  readonly unclear?: string;
+  readonly unclear?: Problem;
 }
 
 export interface PlatformUser {
@@ -44,7 +45,7 @@ export interface PlatformUser {
 /** A file or folder that matches no student. */
 export interface Unmatched extends DownloadItem {
   readonly source: string;
-  readonly why: string;
+  readonly reason: Problem;
   /** Students whose work this could be. */
   readonly perhaps?: readonly string[];
 }
@@ -54,7 +55,7 @@ export type Attribution = Source | Unmatched;
 
 export const isSource = (item: Attribution) => "student" in item;
 
-export const isUnmatched = (item: Attribution) => "why" in item;
+export const isUnmatched = (item: Attribution) => "reason" in item;
 
 /** An opened folder, archive or repository within a source. */
 export interface WorkLocation extends Listing {
@@ -74,9 +75,13 @@ type LocationInfo = Pick<WorkLocation, "source" | "path" | "names" | "isSpare">;
 export interface OpenedSource {
   readonly places: WorkLocation[];
   readonly problems: string[];
+  /** The same problems as codes with data. */
+  readonly reasons?: readonly Problem[];
 }
 
-interface OpenState extends OpenedSource {
+interface OpenState {
+  readonly places: WorkLocation[];
+  readonly problems: Problem[];
   /** The number of nested archives found so far. */
   archives: number;
   readonly zone: string;
@@ -93,17 +98,17 @@ export async function openSource(source: Source, zone: string): Promise<OpenedSo
   const location = { source, path: decodePath(unclear ? path : displayPath), names: [], isSpare: false };
   const kind = statKind(path);
   const openFolder = async () => ({ entries: listEntries(path) });
-  if (unclear) state.problems.push(`${location.path}: ${unclear}`);
+  if (unclear) state.problems.push({ ...unclear, at: location.path });
   else if (files) await addLocation(state, location, async () => ({ entries: files.map(statEntry) }));
   else if (kind === "archive") await addLocation(state, location, () => openAnyArchive(path, source, zone));
-  else if (kind !== "folder") state.problems.push(`${location.path}: is not a folder, an archive or a repository`);
+  else if (kind !== "folder") state.problems.push({ code: "not-a-source", at: location.path });
   else if (!isRepository(path)) await addLocation(state, location, openFolder);
   else {
     await addLocation(state, location, () => openRepository(path));
     if (statKind(join(path, ".git")) !== "neither")
       await addLocation(state, { ...location, isSpare: true }, openFolder);
   }
-  return state;
+  return { places: state.places, ...storeProblems(state.problems) };
 }
 
 /** Adds a location and, recursively, the archives in it. */
@@ -114,19 +119,21 @@ async function addLocation(state: OpenState, location: LocationInfo, open: () =>
     state.places.push({ ...location, ...listing, entries, all: listing.entries });
     for (const entry of listing.entries) if (!(await tryOpenNested(entry, location, state))) entries.push(entry);
   } catch (error) {
-    state.problems.push(`${location.path}: ${explainError(error as Error)}`);
+    state.problems.push({ ...explainError(error as Error), at: location.path });
   }
 }
 
 async function openAnyArchive(archive: string | Buffer, { student }: Source, zone: string): Promise<Listing> {
   const format = detectFormat(archive);
-  const advice = `unpack it into a folder named ${student}, put that in its place, and collect again`;
-  if (typeof format === "object") throw new Error(`is ${format.unreadable}, which this command cannot read; ${advice}`);
+  if (typeof format === "object")
+    throw new ProblemError({ code: "unsupported-archive", format: format.unreadable, student });
   // A self-extracting zip starts with a program instead of the magic number.
   if (!format)
-    return openArchive({ archive, format: "zip", zone }).catch(() => Promise.reject(new Error(damagedMessage)));
+    return openArchive({ archive, format: "zip", zone }).catch(() =>
+      Promise.reject(new ProblemError({ code: "damaged" })),
+    );
   const listing = await openArchive({ archive, format, zone });
-  if (listing.entries.length === 0) throw new Error("is empty");
+  if (listing.entries.length === 0) throw new ProblemError({ code: "empty-archive" });
   return listing;
 }
 
@@ -138,12 +145,12 @@ async function tryOpenNested({ path, what, read }: Entry, outer: LocationInfo, s
   if (what || !mayBeArchive(path) || outer.names.length >= maxDepth || state.archives >= maxArchives) return false;
   const inner = { ...outer, path: `${outer.path}/${path}`, names: [basename(path), ...outer.names] };
   const contents = await read(maxArchiveBytes).catch((error: Error) => error);
-  if (contents instanceof Error) state.problems.push(`${inner.path}: ${contents.message}`);
+  if (contents instanceof Error) state.problems.push({ ...toProblem(contents), at: inner.path });
   else if (detectFormat(contents)) {
     state.archives++;
     await addLocation(state, inner, () => openAnyArchive(contents, outer.source, state.zone));
   } else if (isArchiveName(path))
-    state.problems.push(`${inner.path}: ${contents.length === 0 ? "is empty" : damagedMessage}`);
+    state.problems.push({ code: contents.length === 0 ? "empty-archive" : "damaged", at: inner.path });
   else return false;
   return true;
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sourcesIn } from "@workbook/grading";
 import { grouped } from "../lists.ts";
+import type { Problem } from "../problems/problem.ts";
 import { containsPhrase, normalizeKey, normalizeWords } from "../read/normalize.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
 import { escapePath, fileNameOf, isGiven } from "./file-names.ts";
@@ -78,8 +79,6 @@ function guessStarterFile(name: string, starter: Starter): string | undefined {
   return matchStarterFile(name, starter) ?? (matches.length === 1 ? matches[0] : undefined);
 }
 
-const formatPaths = (paths: readonly string[]) => paths.map(escapePath).join(" and ");
-
 /**
  * Renames files to their starter names where the match is unambiguous.
  *
@@ -87,9 +86,9 @@ const formatPaths = (paths: readonly string[]) => paths.map(escapePath).join(" a
  * @param leftOut paths that the collection already reports
  * @returns a message for each rename and each ambiguity
  */
-export function renameFiles(contents: Map<string, Buffer>, starter: Starter, leftOut: readonly string[]): string[] {
-  const message = keepHighestNumbered(contents, starter);
-  if (message !== undefined) return [message];
+export function renameFiles(contents: Map<string, Buffer>, starter: Starter, leftOut: readonly string[]): Problem[] {
+  const problem = keepHighestNumbered(contents, starter);
+  if (problem) return [problem];
   return [...starter.keys()].flatMap((file) => {
     const others = leftOut.includes(file) ? [] : [...contents.keys()].filter((path) => !starter.has(path));
     const copies = others.filter((path) => !path.includes("/") && matchStarterFile(path, starter) === file);
@@ -100,7 +99,7 @@ export function renameFiles(contents: Map<string, Buffer>, starter: Starter, lef
 }
 
 /** Browsers and platforms number repeated uploads. If every number has a complete set of files, keeps the highest. */
-function keepHighestNumbered(contents: Map<string, Buffer>, starter: Starter): string | undefined {
+function keepHighestNumbered(contents: Map<string, Buffer>, starter: Starter): Problem | undefined {
   const fileOf = (path: string) => matchStarterFile(path, starter)!;
   const countOf = (path: string) => {
     const [, dashNumber, parenNumber] = /(?:-(\d+)| ?\((\d+)\))\.\w+$/.exec(path) ?? [];
@@ -114,24 +113,24 @@ function keepHighestNumbered(contents: Map<string, Buffer>, starter: Starter): s
   const newestPaths = sets.get(Math.max(...sets.keys()))!;
   for (const path of newestPaths) contents.set(fileOf(path), contents.get(path)!);
   for (const path of matchingPaths) if (!starter.has(path)) contents.delete(path);
-  return `${formatPaths(newestPaths)} were taken, because they have the highest count; if others count, remove these, and collect again`;
+  return { code: "took-highest-count", files: newestPaths.map(escapePath) };
 }
 
 /** Renames the candidates to `file`, provided they all have the same contents. */
-function rename(contents: Map<string, Buffer>, file: string, paths: readonly string[]): string | undefined {
+function rename(contents: Map<string, Buffer>, file: string, paths: readonly string[]): Problem | undefined {
   const [content, ...others] = paths.map((path) => contents.get(path)!);
   if (!content) return undefined;
   if (!others.every((other) => other.equals(content)))
-    return `${formatPaths(paths)} could each be ${file}, and differ; none was taken for it; remove all but the one that counts, and collect again`;
+    return { code: "conflicting-copies", files: paths.map(escapePath), file };
   for (const path of paths) contents.delete(path);
   contents.set(file, content);
-  return `${formatPaths(paths)} was taken as ${file}`;
+  return { code: "renamed", files: paths.map(escapePath), file };
 }
 
 /** Removes the copies of a file, and reports those with other contents. */
-function dropCopies(contents: Map<string, Buffer>, file: string, copies: readonly string[]): string | undefined {
+function dropCopies(contents: Map<string, Buffer>, file: string, copies: readonly string[]): Problem | undefined {
   const conflicts = copies.filter((path) => !contents.get(path)?.equals(contents.get(file)!));
   for (const path of copies) contents.delete(path);
   if (conflicts.length === 0) return undefined;
-  return `${file} was taken, and not ${formatPaths(conflicts)}, which differs; if the other counts, remove ${file} there, and collect again`;
+  return { code: "took-original", file, files: conflicts.map(escapePath) };
 }

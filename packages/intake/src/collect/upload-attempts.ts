@@ -53,7 +53,7 @@ function assignByNumber(sources: Source[], files: ReadonlySet<string>): Source[]
   const names = uploads.map(({ name }) => name);
   const fileOf = (name: string) => matchStarterFile(name, files) ?? stripCounter(name, names);
   const starts = findAttemptStarts(uploads.map((one) => ({ ...one, name: fileOf(one.name) })));
-  const unclear = `these files come from several attempts, and Canvas's numbers do not show which belong together: ${names.join(", ")}; put those that count into a folder named ${sources[0]!.student}, remove the others, and collect again`;
+  const unclear = { code: "mixed-attempts", files: names, student: sources[0]!.student } as const;
   if (!starts) return sources.map((source) => ({ ...source, unclear }));
   const firstNumbers = starts.map((start) => uploads[start]!.number);
   return sources.map((source) => ({

@@ -1,6 +1,6 @@
 /** Recognizes tasks in free text and paths, by id, number or title. */
 import { type Exercise, exerciseIds, findRoot, readExercise } from "@workbook/grading";
-import { formerTitles } from "../compat.ts";
+import { formerTitles } from "../compat/former-names.ts";
 import { memoize } from "../lists.ts";
 import { containsPhrase, normalizeWords, tokenize } from "./normalize.ts";
 

@@ -75,7 +75,10 @@ async function gradeBeforeTimeout(job: Job, level: SandboxLevel): Promise<Result
   clearTimeout(timer);
   pool.end();
   const sentence = `was not graded within ${Math.round(jobMs / 60_000)} minutes`;
-  return result ?? createResult(job, { kind: "unanswered", sentence }, { level, attempts: 1, elapsedMs: jobMs });
+  return (
+    result ??
+    createResult(job, { kind: "unanswered", code: "job-timed-out", sentence }, { level, attempts: 1, elapsedMs: jobMs })
+  );
 }
 
 /** Writes to the log, which only instructors read. */

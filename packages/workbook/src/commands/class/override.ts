@@ -114,9 +114,9 @@ export async function acceptGrades(folder: ClassFolder, options: NoteOptions): P
     (one) => one.student === (id ?? one.student) && one.task === (taskFilter ?? one.task),
   );
   const notes = data.gradebook.grades.flatMap(({ student, task }) => {
-    const reasons = attentionItems.flatMap((one) => (one.student === student && one.task === task ? one.why : []));
-    const accepted = [...(data.noteFor(student, task)?.accepted ?? []), ...reasons];
-    return reasons.length === 0 ? [] : { student, task, accepted };
+    const reasons = attentionItems.flatMap((one) => (one.student === student && one.task === task ? one.reason : []));
+    const acceptedReasons = [...(data.noteFor(student, task)?.acceptedReasons ?? []), ...reasons];
+    return reasons.length === 0 ? [] : { student, task, acceptedReasons };
   });
   updateNotes(folder, notes);
 }

@@ -1,5 +1,5 @@
 /** Old names of exports and exercises, kept so that released programs and existing classes still work. */
-import { saveFile } from "./files.ts";
+import { saveFile } from "../files.ts";
 
 /** Titles from earlier releases, by exercise. Instructors have named assignments after them, and used them in `class.json`. */
 export const formerTitles: Readonly<Record<string, readonly string[]>> = {
@@ -23,4 +23,4 @@ export {
   type Log as Tell,
   /** @deprecated Use `logToStderr`. @hidden */
   logToStderr as tellOnTerminal,
-} from "./read/text.ts";
+} from "../read/text.ts";

@@ -1,0 +1,121 @@
+/**
+ * The reasons to look at a student: each is a code with data, from which this file makes the sentence and the next step. Codes and the
+ * names of their data are stored in `notes.json`, so they never change. The wording may.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { describeProblem, type Problem, toMessage } from "@workbook/intake/internal";
+import { z } from "zod";
+
+type Text = readonly [why: string, next: string];
+
+/** A failure of the work with this hash. `detail` is the grader's own message, which is shown but never compared. */
+type Failure = { hash: string; detail: string };
+
+/** `to` is the new grade, or the reason why it is empty. */
+type Change = { from: number; to: number | string; by: keyof typeof causes };
+
+const causes = {
+  override: "graded manually",
+  submission: "a new submission arrived",
+  settings: "a deadline, a time or a setting changed",
+  regrade: "it was graded again",
+};
+
+const checkPage = "check the student's page before you upload";
+const checkFiles = "check the files on the student's page; ask for a new upload, or grade it manually";
+const enterTime = "look up the time on your platform, and enter it with --handed-in";
+const downloadAgain = "download the worksheet and the submissions again, or give an extension with --due";
+
+const texts = {
+  changed: ({ from, to, by }: Change) => [
+    `changed from ${from} to ${typeof to === "number" ? to : `empty (${to})`}: ${causes[by]}`,
+    checkPage,
+  ],
+  /** A change that a released version stored as a sentence. */
+  "changed-earlier": ({ text }: { text: string }) => [text, checkPage],
+  "new-work-after-override": () => [
+    "a new submission arrived after you set the grade manually, and your grade still counts",
+    checkPage,
+  ],
+  "group-differs": ({ points }: { points: readonly number[] }) => [
+    `the group has different grades for one file: ${points.join(", ")}`,
+    "give all members the same extension, submission time or points",
+  ],
+  "upload-replaces": ({ before, after }: { before: string; after: string }) => [
+    `the upload replaces ${before} on the platform with ${after || "no grade"}`,
+    "to keep the platform's grade, set it manually with --points",
+  ],
+  "not-in-upload": () => ["is not in the upload", "if the student is in the course, download the table again"],
+  resubmitted: () => ["resubmitted since grading: grade the class again", ""],
+  refused: describeRefusal,
+  "no-verdict": ({ detail }: Failure) => [`no verdict: ${detail}`, "read the code and grade it manually"],
+  "missing-files": ({ files }: { files: readonly string[] }) => [
+    `the submission is missing ${files.join(" and ")}`,
+    checkFiles,
+  ],
+  "unchanged-starter": () => ["submitted the unchanged starter", checkFiles],
+  "does-not-run": ({ detail }: Failure) => [`the submission does not run: ${detail}`, checkFiles],
+  "left-out": ({ path, problem }: { path: string; problem: Problem }) => [
+    `${path} was left out: ${describeProblem(problem)}`,
+    checkFiles,
+  ],
+  remark: ({ problem, isKept }: { problem: Problem; isKept: boolean }) => [
+    `${describeProblem(problem)}${isKept ? ", so the earlier submission counts" : ""}`,
+    checkFiles,
+  ],
+  "missing-disputed": ({ status }: { status: string }) => [
+    `gets 0 for missing work, but Moodle says "${status}"`,
+    downloadAgain,
+  ],
+  "maybe-in-group": () => [
+    "gets 0 for missing work, but may be in a group whose upload was not collected",
+    "download the group list and pass it to the command",
+  ],
+  draft: ({ status }: { status: string }) => [
+    `was graded, but Moodle says "${status}"`,
+    "if the draft should not count, set the grade manually",
+  ],
+  "attempts-differ": () => ["the worksheet and the submissions show different attempts", downloadAgain],
+  "unknown-time": () => ["the submission time is unknown, so it does not count as late", enterTime],
+  "lateness-disputed": ({ isLate, status }: { isLate: boolean; status: string }) => [
+    `counts as ${isLate ? "late" : "on time"}, but Moodle says "${status}"`,
+    "check the deadline and the time zone in class.json, or give an extension with --due",
+  ],
+  "lateness-guessed": ({ isLate }: { isLate: boolean }) => [
+    `Canvas does not say how late the submission is, so it counts as ${isLate ? "1 day late" : "on time"}`,
+    enterTime,
+  ],
+  "lateness-unconfirmed": ({ platform }: { platform: string }) => [
+    `is late according to its file dates, which ${platform} does not confirm`,
+    enterTime,
+  ],
+  unmatched: ({ source, problem }: { source: string; problem: Problem }) => {
+    const [fact, advice = ""] = toMessage(problem);
+    return [`${source}: ${fact}`, advice];
+  },
+} satisfies Record<string, (data: never) => Text>;
+
+function describeRefusal({ task, problems }: { task: string; problems: readonly Problem[] }): Text {
+  const last = problems.at(-1);
+  // A new upload doesn't help if only the instructor can say whose the work is, or can install what reads it.
+  const ownAdvice = last?.code === "maybe-theirs" || last?.code === "no-git" ? toMessage(last)[1] : undefined;
+  const advice = ownAdvice ?? `ask the student to run npm run pack -- ${task.slice(0, 2)} and upload the archive`;
+  return [problems.map(describeProblem).join("; ") || "nothing could be collected", `${advice}; or grade it manually`];
+}
+
+type Code = keyof typeof texts;
+type Data<One extends Code> = Parameters<(typeof texts)[One]> extends [infer First] ? First : unknown;
+
+/** A reason to look at a student, or at work that matches none. */
+export type Reason = { [One in Code]: { readonly code: One } & Readonly<Data<One>> }[Code];
+
+export const reasonSchema = z.custom<Reason>((value) => Object.hasOwn(texts, (value as Reason | null)?.code ?? ""));
+
+export function describeReason(reason: Reason): { why: string; next: string } {
+  const [why, next] = (texts[reason.code] as (data: Reason) => Text)(reason);
+  return { why, next };
+}
+
+export function isSameReason(one: Reason, other: Reason): boolean {
+  return isDeepStrictEqual({ ...one, detail: "" }, { ...other, detail: "" });
+}
