@@ -21,6 +21,11 @@ test.each([
   ["names in a Set", ponger("onPing() { this.kept = new Set(['a']); }")],
   ["a function that keeps only its node", ponger("onPing() { this.kept = () => this.ctx; }")],
   ["an object of a class", ponger("onPing() { this.kept = new Vote(); }", "class Vote { yes = [1]; }")],
+  ["equal messages", ponger("onPing(from: string, message: object) { this.kept = new Set([message]); }")],
+  [
+    "a message, and a copy of it",
+    ponger("onPing(from: string, message: object) { this.kept = from === 'one' ? message : { ...message }; }"),
+  ],
 ])("equal fields prove an equal node: %s", async (_, source) => {
   const [first, second] = await after(source);
   expect(first?.proof).toBeDefined();
@@ -28,10 +33,12 @@ test.each([
 });
 
 test.each([
-  ["different messages", ponger("onPing(from: string, message: object) { this.kept = new Set([message]); }")],
+  ["different log records", ponger("onPing() { this.ctx.log.force({}); this.kept = new Set(this.ctx.log.records); }")],
   [
-    "a message, and a copy of it that can be changed",
-    ponger("onPing(from: string, message: object) { this.kept = from === 'one' ? message : { ...message }; }"),
+    "a log record, and a copy of it that can be changed",
+    ponger(
+      "onPing(from: string) { this.ctx.log.force({}); this.kept = from === 'one' ? this.ctx.log.records[0] : {}; }",
+    ),
   ],
   [
     "different functions",
