@@ -34,7 +34,8 @@ export async function check(
     network: "multiset",
     faults: { ...none, ...faults },
     // A client that sends many requests at once has far more schedules than the reference, and is then tested with random runs.
-    bound: { states: 120_000 },
+    // Executions take most of the time here, and the reference needs less than half of these.
+    bound: { states: 120_000, executions: 3_000 },
     always: [...safety, neverAborts([...mustCommit, ...clients.flatMap((id) => listReadOnly(id, plans[id]!))])],
     sometimes: clients.map((client) => canCommit(client)),
     eventually: [allFinish(clients)],

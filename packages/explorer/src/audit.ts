@@ -35,8 +35,10 @@ export class EffectiveState implements Executor {
   private readonly executor: Executor;
   private readonly reducedNodes = new Set<NodeId>();
   private readonly fullStateNodes = new Set<NodeId>();
+  private readonly onFailedAudit: (() => void) | undefined;
 
-  constructor(cluster: Cluster, executor: Executor) {
+  constructor(cluster: Cluster, executor: Executor, onFailedAudit?: () => void) {
+    this.onFailedAudit = onFailedAudit;
     this.nodes = Object.keys(cluster.nodes);
     this.executor = executor;
   }
@@ -54,6 +56,7 @@ export class EffectiveState implements Executor {
   /** Uses a node's full state from now on. Returns false if nothing had been dropped. */
   useFullState(node: number): boolean {
     const name = this.nodes[node]!;
+    this.onFailedAudit?.();
     this.fullStateNodes.add(name);
     return this.reducedNodes.delete(name);
   }

@@ -59,6 +59,8 @@ export interface ExploreOptions extends Conditions {
   readonly onProgress?: (progress: Progress) => void;
   /** Awaited periodically, so that the caller's event loop can handle signals and messages, or render. */
   readonly pause?: () => Promise<void>;
+  /** Called when an audit finds that a node hides state, before the search starts over. @internal */
+  readonly onFailedAudit?: () => void;
   /** Stops the search once it is aborted. The outcome is then `stopped`, and the coverage up to there is reported. */
   readonly signal?: { readonly aborted: boolean };
 }

@@ -81,7 +81,7 @@ async function exploreWith(checkGraph: GraphCheck, cluster: Cluster, options: Ex
   validateConditions(options);
   const effort: ExecutionCounts = { executions: 0, audits: 0 };
   const unmergeable = new Set<number>();
-  const state = new EffectiveState(cluster, options.executor);
+  const state = new EffectiveState(cluster, options.executor, options.onFailedAudit);
   const notes = asksForSymmetry(cluster, options) ? symmetryObstacles(options) : [];
   const begin = () => {
     const monitors = createMonitors(options);

@@ -1,2 +1,3 @@
 /** Internal: what other packages of the workbook need beyond the public API. */
 export { exploreWithoutGoals } from "./explore.ts";
+export { replayHistory } from "./long-history.ts";

@@ -1,5 +1,5 @@
 /** Diagnoses state explosion: when a search reaches its bound, the longest input history of a node shows what keeps making its states new. */
-import type { Effect, Executor, NodeId, Plain } from "@workbook/harness";
+import type { Effect, Executor, Input, NodeId, Plain } from "@workbook/harness";
 import type { ClusterSystem } from "./cluster-system.ts";
 import { describeInput, inputsOf, type Local } from "./interning.ts";
 
@@ -21,18 +21,22 @@ export interface LongHistory {
   readonly steps: readonly HistoryStep[];
 }
 
-/** Replays the longest history that the search found, and records the node's state after each input. */
-export async function longestHistory(system: ClusterSystem, executor: Executor): Promise<LongHistory> {
+/** Replays the longest history that the search found. */
+export function longestHistory(system: ClusterSystem, executor: Executor): Promise<LongHistory> {
   const lengthOf = ({ firstHistory }: Local) => firstHistory?.length ?? 0;
   const longest = system.locals.values.reduce((best, local) => (lengthOf(local) > lengthOf(best) ? local : best));
-  const node = system.name(longest.node);
-  const inputs = inputsOf(longest.firstHistory);
+  return replayHistory(system.name(longest.node), inputsOf(longest.firstHistory), executor);
+}
+
+/** Records a node's state after each of these inputs, without what static analysis has found irrelevant. */
+export async function replayHistory(node: NodeId, inputs: readonly Input[], executor: Executor): Promise<LongHistory> {
   const results = await executor.execute(
     inputs.map((input, index) => ({ node, history: inputs.slice(0, index), input })),
   );
   const start = inputs[0];
   let log: readonly Plain[] = start?.kind === "start" ? start.log : [];
-  const steps = results.map(({ effects, fields, readsClock, waiting = "" }, index) => {
+  const steps = results.map((result, index) => {
+    const { effects, fields, readsClock, waiting = "" } = { ...result, ...result.effective };
     log = effects.reduce(applyToLog, log);
     return { handler: describeInput(inputs[index]!), fields, log, readsClock, variables: parseVariables(waiting) };
   });

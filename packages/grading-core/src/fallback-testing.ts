@@ -1,11 +1,11 @@
 /**
- * Random testing, the fallback for a search that hit its bound. An uncapped counter or backoff makes the state space infinite, whether the
+ * Random testing, the fallback for a search that was widened or hit its bound. An uncapped counter or backoff makes the state space infinite, whether the
  * code is correct or gives up at some limit. Only concrete runs that go past every limit in the code can tell the two apart.
  *
  * Many short runs (see `long-run.ts`) find the distinct ways to stall the cluster. Each stall is then extended past the numbers in the
  * code.
  */
-import type { Exploration } from "@workbook/explorer";
+import type { Exploration, LongHistory } from "@workbook/explorer";
 import {
   type Cluster,
   type Executor,
@@ -24,6 +24,8 @@ import { platform, type TargetCode, type TargetExecutor } from "./platform.ts";
 
 /** Short runs: how many (more if the code contains a possible limit), and the number of timeouts in each one's stall. */
 const shortRuns = { runs: 150, runsWithLimit: 600, rounds: 12 };
+/** A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have a limit. */
+const spotCheck = { runs: 24, stalls: 2 };
 /** Long stalls: the minimum and maximum number of timeouts in each, and the total budget for all stalls of one length. */
 const longStalls = { minRounds: 150, maxRounds: 250_000, budget: 60_000, minStalls: 8 };
 /** Code that reads the clock may have a time limit. A stall outlasts its largest number, or else a minute, within this many timeouts. */
@@ -35,26 +37,28 @@ const maxHistoryWithFields = 100;
 /** How many steps of a failed recovery are shown, unless its repeating part ends elsewhere. */
 const recoveryStepsShown = 12;
 
-/** A search that stopped at its bound, and what is needed to run its code. */
+/** A search that was widened or stopped at its bound, and what is needed to run its code. */
 export interface UnfinishedSearch {
   readonly cluster: Cluster;
   readonly spec: SearchSpec;
   readonly result: Exploration;
+  /** A history of a node that shows what grows. */
+  readonly history: LongHistory | undefined;
   readonly executor: TargetExecutor;
   readonly code: TargetCode;
   readonly signal: AbortSignal;
 }
 
-/** Tests the code of a search that did not finish. The result is `violated`, or still `bounded` and marked as tested. */
+/** Tests the code of a search that did not finish. The result is `violated`, or else keeps its outcome and is marked as tested. */
 export async function testRandomly(search: UnfinishedSearch): Promise<Exploration> {
-  const { result, code, signal } = search;
+  const { result, history, code, signal } = search;
   const tester = new RandomTester(search);
   const failedRun = (await tester.runShort()) ?? (await tester.runLong());
   if (signal.aborted) return { ...result, outcome: "stopped" };
-  const growth = result.longest && describeGrowth(result.longest, code);
-  const { unreached, todos, rounds, runs } = tester;
+  const growth = history && describeGrowth(history, code);
+  const { unreached, todos, runs } = tester;
   const summarize = (word: string) => {
-    const summary = `${result.coverage.summary.replace(/^bounded/, word)}, then ${runs} test runs`;
+    const summary = `${result.coverage.summary.replace(/^(bounded|exhausted)/, word)}, then ${runs} test runs`;
     return { ...result.coverage, summary };
   };
   if (failedRun) {
@@ -63,17 +67,14 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
     const violation = await tester.buildViolation(failedRun);
     return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
   }
-  const cause = growth ?? `The search stopped after ${formatCount(result.coverage.states)} states.`;
-  const extent = `${runs} random runs${rounds > shortRuns.rounds ? ` with up to ${formatCount(rounds)} timeouts in a row` : ""}`;
+  const cause = growth ?? "Your code has too many schedules to try them all.";
   const verdict = "tested, not proved: passed with full points, and you don't need to change anything.";
-  const note = `${verdict} The exhaustive search did not finish, so the checker tested your code with ${extent}. ${cause}`;
+  const note = `${verdict} ${cause}`;
   return { ...result, tested: true, unreached, todos, notes: [...result.notes, note], coverage: summarize("tested") };
 }
 
 class RandomTester {
   runs = 0;
-  /** The longest stall so far. */
-  rounds = 0;
   readonly todos: string[];
   private readonly reachedGoals = new Set<string>();
   /** One seed for each distinct stall that could be extended. */
@@ -94,8 +95,7 @@ class RandomTester {
   /** Returns the shortest run that fails. */
   async runShort(): Promise<LongRun | undefined> {
     const failedRuns: LongRun[] = [];
-    const runs = findRetryLimits(this.search).length > 0 ? shortRuns.runsWithLimit : shortRuns.runs;
-    for (let seed = 0; seed < runs && failedRuns.length < 5 && !this.search.signal.aborted; seed++) {
+    for (let seed = 0; seed < this.countShortRuns() && failedRuns.length < 5 && !this.search.signal.aborted; seed++) {
       const run = await this.run({ seed, rounds: seed % 4 === 3 ? 0 : shortRuns.rounds });
       const stall = [...run.stallSignature].sort().join();
       if (run.walk.checker.violation) failedRuns.push(run);
@@ -104,10 +104,20 @@ class RandomTester {
     return failedRuns.sort((one, other) => countFailureSteps(one) - countFailureSteps(other))[0];
   }
 
+  private countShortRuns(): number {
+    if (isSpotCheck(this.search)) return spotCheck.runs;
+    // A limit can only hide from an exhausted search where some node keeps retrying.
+    const mayHideLimit = this.search.result.outcome === "bounded" || this.stalls.size > 0;
+    return mayHideLimit && findRetryLimits(this.search).length > 0 ? shortRuns.runsWithLimit : shortRuns.runs;
+  }
+
   /** Extends each stall past each number in the code, smallest first. Returns the first run that fails. */
   async runLong(): Promise<LongRun | undefined> {
     for (const plan of planLongStalls(this.search)) {
-      for (const seed of [...this.stalls.values()].slice(0, plan.stalls)) {
+      for (const seed of [...this.stalls.values()].slice(
+        0,
+        isSpotCheck(this.search) ? spotCheck.stalls : plan.stalls,
+      )) {
         if (this.search.signal.aborted) return undefined;
         const run = await this.run({ ...plan, seed });
         if (run.walk.checker.violation) return run;
@@ -137,7 +147,6 @@ class RandomTester {
     await run.run().finally(() => liveRun.close());
     const { checker, todo } = run.walk;
     this.runs++;
-    this.rounds = Math.max(this.rounds, run.rounds);
     for (const name of checker.reached) this.reachedGoals.add(name);
     if (todo !== undefined && !this.todos.includes(todo)) this.todos.push(todo);
     if (this.runs % 25 === 0 || plan.rounds > shortRuns.rounds) await platform().turn();
@@ -162,8 +171,14 @@ function findRetryLimits(search: UnfinishedSearch): number[] {
   return roundCounts.filter((rounds) => rounds <= (readsClock(search) ? clockStalls.rounds : longStalls.maxRounds));
 }
 
-function readsClock({ result }: UnfinishedSearch): boolean {
-  return result.longest?.steps.some((step) => step.readsClock) ?? false;
+function isSpotCheck(search: UnfinishedSearch): boolean {
+  const { result, spec } = search;
+  const losesForever = spec.faults.drops === Infinity;
+  return result.outcome === "exhausted" && !losesForever && findRetryLimits(search).length === 0;
+}
+
+function readsClock({ result, history }: UnfinishedSearch): boolean {
+  return [result.longest, history].some((one) => one?.steps.some((step) => step.readsClock));
 }
 
 /** The lengths of the long stalls. */

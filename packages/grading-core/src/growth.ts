@@ -14,6 +14,10 @@ const maxValueLength = 40;
 /** The ways to describe a change, from the most readable to the least. */
 const measures = ["number", "size", "text"] as const;
 
+/** Values that grow together can't be told apart by their history, so the names that programmers give them break the tie. */
+const bookkeepingName = /metric|stats|statistic|telemetry|total|sent|journal|histor|trace|audit|\blogs?\b/i;
+const retryName = /attempt|retr|round|tries|resend|backoff|delay|pause|wait/i;
+
 /** A part of a node's state after one input. */
 interface Reading {
   /** Such as `field state.round` or `variable attempt`; empty for the log. */
@@ -40,11 +44,17 @@ export function describeGrowth({ node, steps }: LongHistory, code: Pick<TargetCo
   );
   const rank = (changes: Changes) => measures.indexOf(changes.at(-1)!.measure);
   const [plainest] = suspects.sort(
-    (one, other) => rank(one) - rank(other) || countDistinct(other) - countDistinct(one),
+    (one, other) =>
+      rank(one) - rank(other) || rankName(one) - rankName(other) || countDistinct(other) - countDistinct(one),
   );
   if (!plainest) return readsClock ? `${node} reads ctx.now(), which makes the time part of its state.` : undefined;
   const describe = plainest[0]!.name === "" ? describeLog : describeChanges;
   return describe(plainest, { node, steps }, code);
+}
+
+function rankName(changes: Changes): number {
+  const { name } = changes.at(-1)!;
+  return bookkeepingName.test(name) ? 2 : Number(!retryName.test(name));
 }
 
 function countDistinct(changes: Changes): number {

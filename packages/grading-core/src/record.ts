@@ -82,7 +82,9 @@ export function recordOf(
     searches: searches.map(timeOf),
     hint: options.hint ?? "",
     // An exploration is complete only if exhausted. A finished simulation or script has the outcome "held".
-    complete: searches.every(({ result }) => result.outcome === "exhausted" || result.outcome === "held"),
+    complete: searches.every(
+      ({ result }) => !result.tested && (result.outcome === "exhausted" || result.outcome === "held"),
+    ),
     partial: isPartial(graded.depth, log),
     sampled: graded.depth === "sampled" && !searches.every(isExploration),
     steps: shownRun?.steps ?? 0,

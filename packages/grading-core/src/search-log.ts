@@ -1,6 +1,7 @@
 /** The searches of one requirement so far, with the failed one and the `todo`s that they reached. */
 import type { Cluster, Conditions, Property, SearchResult } from "@workbook/harness";
 import { sum } from "./numbers.ts";
+import { Widening } from "./widening.ts";
 
 /** A search with its cluster and conditions, which a token of its counterexample needs, and with its properties. */
 export interface Search {
@@ -15,6 +16,8 @@ export class SearchLog {
   readonly searches: Search[] = [];
   /** The settings of searches that the grade didn't select. */
   readonly skipped: string[] = [];
+  /** What the searches so far have learned about values that grow. */
+  readonly widening = new Widening();
   /** The number of states that the current search has found so far. */
   currentStates = 0;
   /** The search on which a matcher failed. */

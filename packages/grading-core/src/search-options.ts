@@ -3,7 +3,7 @@ import type { ExploreOptions, SurveyOptions } from "@workbook/explorer";
 import type { Always, Cluster } from "@workbook/harness";
 import type { Rng, SimulateOptions, SimulationConfig } from "@workbook/simulator";
 
-type GraderOptions = "executor" | "onProgress" | "pause" | "signal";
+type GraderOptions = "executor" | "onProgress" | "onFailedAudit" | "pause" | "signal";
 
 /** Options of an exploration. */
 export interface SearchOptions extends Omit<ExploreOptions, GraderOptions> {

@@ -19,28 +19,37 @@ import type { SearchOptions, SimulationOptions, SurveyTargetOptions } from "./se
 import type { Depth } from "./settings.ts";
 import type { TestCase } from "./test-case.ts";
 
-/** Model-checks a cluster. If a graded search hits its bound, random testing decides instead. */
+/** Model-checks a cluster. If a graded search is widened or hits its bound, random testing decides instead. */
 export async function exploreTarget(
   context: SearchContext,
   cluster: Cluster,
   options: SearchOptions,
 ): Promise<Exploration> {
-  const { testCase, signal } = context;
+  const { testCase } = context;
   const setting = resolveSetting(testCase, settingOf(cluster, options));
-  const showProgress = createProgressLine(testCase);
-  const search = async ([executor]: readonly TargetExecutor[]) => {
-    const controls = controlSearch(context, options, showProgress);
-    const exploration = await explore(cluster, { ...options, ...controls, executor: executor! });
-    // A learner's own test has no points, and should say when it proves nothing.
-    const isGraded = testCase.options.points > 0 && testCase.graded.depth !== "glance";
-    if (exploration.outcome !== "bounded" || !isGraded || exploration.todos.length > 0) return exploration;
-    showProgress("the search can't finish, so the checker is trying long random runs");
-    const code = await platform().load(testCase);
-    return testRandomly({ cluster, spec: options, result: exploration, executor: executor!, code, signal });
-  };
+  const search = ([executor]: readonly TargetExecutor[]) => exploreOrTest(context, cluster, options, executor!);
   const ifSkipped = emptyExploration(setting);
   const result = await runSearch(context, { clusters: [cluster], setting, conditions: options, ifSkipped, search });
   return hitSmokeLimit(testCase, result) ? ifSkipped : result;
+}
+
+async function exploreOrTest(
+  context: SearchContext,
+  cluster: Cluster,
+  spec: SearchOptions,
+  executor: TargetExecutor,
+): Promise<Exploration> {
+  const { testCase, log, signal } = context;
+  const showProgress = createProgressLine(testCase);
+  const options = { ...spec, ...controlSearch(context, spec, showProgress), executor };
+  // A learner's own test has no points, and should say when it proves nothing.
+  if (testCase.options.points === 0 || testCase.graded.depth === "glance") return explore(cluster, options);
+  const code = await platform().load(testCase);
+  const { exploration: result, isWidened } = await log.widening.explore(cluster, options, code.labels?.provided ?? []);
+  if ((result.outcome !== "bounded" && !isWidened) || result.todos.length > 0) return result;
+  showProgress("the search can't finish, so the checker is trying long random runs");
+  const history = log.widening.history ?? result.longest;
+  return testRandomly({ cluster, spec, result, history, executor, code, signal });
 }
 
 type BoundOptions = Pick<ExploreOptions, "bound">;
@@ -57,7 +66,7 @@ const executionsAfterRunaway = 5_000;
 /** Lowers the bound in a smoke run, and after a search that didn't finish. */
 export function chooseBound({ testCase: { graded }, log }: SearchContext, { bound }: BoundOptions): BoundOptions {
   const { executions, searches } = log;
-  const unfinishedSearches = searches.filter(({ result }) => result.tested);
+  const unfinishedSearches = searches.filter(({ result }) => result.tested && result.outcome !== "exhausted");
   if (unfinishedSearches.length > 0) {
     const hasRunAway = unfinishedSearches.some(({ result }) => result.coverage.executions >= runawayExecutions);
     const states = Math.min(statesAfterUnfinished, bound?.states ?? Infinity);

@@ -37,6 +37,11 @@ describe("the note on a search that does not finish names", () => {
       "The field #state.round of coordinator kept changing: 4, then 5, then 6",
     ],
     [
+      "the retry counter, and not the metrics that grow as fast or faster",
+      (count) => `sent: ${2 * count}, metrics: { retries: ${count} }, attempt: ${count}`,
+      "The field attempt of coordinator kept changing: 4, then 5, then 6",
+    ],
+    [
       "a counter in a Map",
       (count) => `metrics: Map {"yes" → 1, "timeout" → ${count}}`,
       'The field metrics["timeout"] of coordinator kept changing: 4, then 5, then 6',

@@ -45,7 +45,7 @@ export interface SearchResult {
   readonly todos: readonly string[];
   /** @deprecated The `notes` name the value that keeps a search from finishing. @hidden */
   readonly growth?: string | undefined;
-  /** True if the search stopped at its bound, and the grader then tested the code with long random runs, which it passed. */
+  /** True if the search stopped at its bound or ignored values that grow, and the grader then tested the code with long random runs, which it passed. */
   readonly tested?: boolean | undefined;
   /** Notes for the reader on how the search was run. */
   readonly notes: readonly string[];

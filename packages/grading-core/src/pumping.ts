@@ -1,0 +1,182 @@
+/**
+ * Finds the parts of a node's state that grow without changing what it does, by pumping: the node gets the same message again and again, or
+ * each of its retries times out. If its effects repeat and its state doesn't, what differs is a journal, a metric or a backoff's counter.
+ */
+import {
+  canonical,
+  type Effect,
+  type Executor,
+  type Input,
+  type Plain,
+  type StepRequest,
+  type StepResult,
+} from "@workbook/harness";
+import { blankValues, classOf, readValues } from "./state-text.ts";
+
+/** The steps of a pump. A retry may take two, and any limit above seven retries is a number that random testing exceeds. */
+const pumpLengths = { retries: 20, duplicates: 8 };
+/** Fewer values than this are no sign of growth. */
+const minValues = 4;
+
+/** One kind of step that a search has taken. */
+export interface Sample {
+  readonly request: StepRequest;
+  readonly result: StepResult;
+  /** True if the search has given the node this input twice. */
+  recurs: boolean;
+}
+
+/** What one pump showed. */
+export interface Pump {
+  readonly node: string;
+  readonly className: string;
+  /** The node's whole history, up to the last input that changed its state. */
+  readonly inputs: readonly Input[];
+  /** The fields and variables that kept changing while the effects repeated. */
+  readonly growing: readonly string[];
+  /** The numbers that changed until the node did something else, such as a count of attempts that has a limit. */
+  readonly decisive: readonly string[];
+  readonly variesDelays: boolean;
+  /** True if the state still changed at the end. */
+  readonly isEndless: boolean;
+  /** True for a pump of duplicates, and false for one of retries. */
+  readonly repeatsMessage: boolean;
+}
+
+/** An executor that keeps one sample of each kind of step. */
+export class StepSampler implements Executor {
+  readonly samples = new Map<string, Sample>();
+  private readonly executor: Executor;
+
+  constructor(executor: Executor) {
+    this.executor = executor;
+  }
+
+  async execute(requests: readonly StepRequest[]): Promise<readonly StepResult[]> {
+    const results = await this.executor.execute(requests);
+    for (const [index, request] of requests.entries()) if (!request.fresh) this.record(request, results[index]!);
+    return results;
+  }
+
+  private record(request: StepRequest, result: StepResult): void {
+    const { input, history } = request;
+    if (input.kind === "start" || !isComparable(result)) return;
+    const effectNames = new Set(result.effects.map(nameOf));
+    const key = `${classOf(result)} ${nameOf(input)} ${[...effectNames]}`;
+    const sample = this.samples.get(key) ?? { request, result, recurs: false };
+    sample.recurs ||= history.includes(input);
+    this.samples.set(key, sample);
+  }
+}
+
+function nameOf(event: Input | Effect): string {
+  const type = "message" in event ? (event.message as { readonly type?: Plain } | null)?.type : undefined;
+  return typeof type === "string" ? `${event.kind} ${type}` : event.kind;
+}
+
+/** False for a step that failed, or after which only the history identifies the node's state. */
+function isComparable({ mergeable, waiting, failure, todo }: StepResult): boolean {
+  return (mergeable || waiting !== undefined) && !failure && todo === undefined;
+}
+
+/** Repeats a step's message, or else lets the retries that follow the step fail, until the node's state repeats or it stops retrying. */
+export async function pump({ request, result }: Sample, executor: Executor, repeatsMessage: boolean): Promise<Pump> {
+  const { node, history, input } = request;
+  const inputs = [...history, input];
+  const results = [result];
+  const length = repeatsMessage ? pumpLengths.duplicates : pumpLengths.retries;
+  let isEndless = true;
+  while (isEndless && results.length < length) {
+    const next = repeatsMessage ? input : chooseNextInput(input, results.at(-1)!.effects);
+    const [step] = next ? await executor.execute([{ node, history: [...inputs], input: next }]) : [];
+    isEndless = step !== undefined && isComparable(step) && !results.slice(-2).some((last) => isSameState(last, step));
+    if (!isEndless) break;
+    inputs.push(next!);
+    results.push(step!);
+  }
+  return { node, className: classOf(result), inputs, isEndless, repeatsMessage, ...analyzeSteps(results) };
+}
+
+/** What a suspended function waits on: a call, whose id is new each time. */
+const awaitedNames = new Set(["on"]);
+
+function readState(result: StepResult): string {
+  return result.waiting === undefined ? (result.effective ?? result).fields : blankValues(result.waiting, awaitedNames);
+}
+
+function isSameState(one: StepResult, other: StepResult): boolean {
+  return (
+    readState(one) === readState(other) && one.draws === other.draws && describeEffects(one) === describeEffects(other)
+  );
+}
+
+/** The input that makes the node try again: the same reply to its new call, or the expiry of its newest timer. */
+function chooseNextInput(first: Input, effects: readonly Effect[]): Input | undefined {
+  const canceledTimers = new Set<string>();
+  for (const effect of effects.toReversed()) {
+    if (effect.kind === "cancelTimer") canceledTimers.add(effect.name);
+    if (effect.kind === "setTimer" && !canceledTimers.has(effect.name)) return { kind: "timer", name: effect.name };
+    if (effect.kind === "sleep") return { kind: "wake", sleep: effect.sleep };
+    if (effect.kind === "call" && first.kind === "reply") return { ...first, call: effect.call };
+    if (effect.kind === "call" && effect.timeoutMs !== undefined) return { kind: "expire", call: effect.call };
+  }
+  return undefined;
+}
+
+/** Splits the steps where the effects last changed. They may alternate, as a call and a pause do. */
+function analyzeSteps(results: readonly StepResult[]): Pick<Pump, "growing" | "decisive" | "variesDelays"> {
+  const effects = results.map(describeEffects);
+  const texts = results.map(readState);
+  const lastChange = effects.findLastIndex(
+    (text, at) => at > 1 && text !== effects[at - 2] && text !== effects[at - 1],
+  );
+  const steadyFrom = Math.max(0, lastChange);
+  const hasRepeated = new Set(effects.slice(0, steadyFrom)).size < steadyFrom;
+  const earlyValues = hasRepeated ? listHistories(texts.slice(0, steadyFrom)) : [];
+  const delays = results.slice(steadyFrom).map((result) => listDelays(result).join());
+  // The log stays part of the state, so nothing is gained where it grows too.
+  const growsLog = results.slice(-2).some((result) => result.effects.some((effect) => "record" in effect));
+  return {
+    growing: growsLog ? [] : findGrowing(texts.slice(steadyFrom)),
+    decisive: earlyValues.flatMap(({ name, values }) => (values.size > 1 && /^\d/.test([...values][0]!) ? name : [])),
+    variesDelays: !growsLog && new Set(delays).size >= minValues,
+  };
+}
+
+/** A step's effects without delays and without the ids of calls. */
+function describeEffects({ effects }: StepResult): string {
+  return canonical(effects.map((effect) => ({ ...effect, call: 0, ms: 0, timeoutMs: 0 })) as Plain);
+}
+
+function listDelays({ effects }: StepResult): number[] {
+  return effects.flatMap((effect) =>
+    "ms" in effect ? effect.ms : effect.kind === "call" ? (effect.timeoutMs ?? []) : [],
+  );
+}
+
+/** The innermost fields that keep changing: `round`, and not the `state` that holds it. */
+function findGrowing(texts: readonly string[]): string[] {
+  const names = new Set<string>();
+  for (;;) {
+    const [innermost] = listHistories(texts.map((text) => blankValues(text, names)))
+      .filter(({ name, values }) => values.size >= minValues && !wholeStateNames.has(name))
+      .sort((one, other) => one.length - other.length);
+    if (!innermost) return [...names];
+    names.add(innermost.name);
+  }
+}
+
+/** The two halves of the state of a node with suspended functions. */
+const wholeStateNames = new Set(["node", "waits"]);
+
+/** The distinct values of each field, and the length of its last one. It skips the fields of a growing list's items, which multiply. */
+function listHistories(texts: readonly string[]): { name: string; values: Set<string>; length: number }[] {
+  const readings = texts.map(readValues);
+  const names = new Set(readings.flatMap((reading) => [...reading.keys()]));
+  return [...names].flatMap((name) => {
+    const lists = readings.flatMap((reading) => (reading.has(name) ? [reading.get(name)!] : []));
+    if (new Set(lists.map(({ length }) => length)).size > 2) return [];
+    const values = lists.map((list) => list.join());
+    return { name, values: new Set(values), length: values.at(-1)!.length };
+  });
+}

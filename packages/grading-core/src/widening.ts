@@ -1,0 +1,185 @@
+/**
+ * Widening: once a requirement's searches get expensive, or one hits its bound, they stop telling apart the values that `pumping.ts` finds
+ * growing. A node with a journal and a backoff then has about as many states as one without.
+ *
+ * That's a guess, so a widened search proves nothing and convicts nobody. If it finds a violation, or an audit shows that a value does
+ * matter, the exact search runs instead. If it finds nothing, random testing looks for what it may have hidden.
+ */
+import { type Exploration, type ExploreOptions, explore, type LongHistory, type Progress } from "@workbook/explorer";
+import { replayHistory } from "@workbook/explorer/internal";
+import type { Cluster, Effect, Executor, StepResult } from "@workbook/harness";
+import { type Pump, pump, type Sample, StepSampler } from "./pumping.ts";
+import { blankValues, classOf } from "./state-text.ts";
+
+/** Effort is counted in states, and an execution of node code takes as long as this many. */
+const statesPerExecution = 50;
+/** The effort of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */
+const firstCheck = 50_000;
+/** The effort from which a value is also left out if it stops growing, as the counter of a capped backoff does. */
+const effortForCappedValues = 500_000;
+/** A search with less effort of its own has taken too few kinds of steps to pump. */
+const minSearchEffort = 10_000;
+
+/** What a widened search ignores in the nodes of one class. */
+interface Omissions {
+  readonly names: ReadonlySet<string>;
+  readonly delays: boolean;
+}
+
+/** The result of a search, and whether it was widened. */
+interface WidenedResult {
+  readonly exploration: Exploration;
+  readonly isWidened: boolean;
+}
+
+/** What the searches of one requirement have learned about growth. Other requirements start afresh, so their order doesn't matter. */
+export class Widening {
+  /** The pump that best shows why the searches are widened. */
+  history: LongHistory | undefined;
+  /** The pumps that found something. */
+  private readonly pumps: Pump[] = [];
+  private omissions = new Map<string, Omissions>();
+  /** The effort of the requirement's earlier searches. */
+  private spent = 0;
+  private nextCheck = firstCheck;
+  /** True once a widened search has turned out wrong. */
+  private isRefuted = false;
+
+  /** @param provided the classes and names of the nodes that run only the course's code */
+  async explore(cluster: Cluster, options: ExploreOptions, provided: readonly string[]): Promise<WidenedResult> {
+    while (!this.isRefuted) {
+      const isWidened = this.omissions.size > 0;
+      const exploration = await this.attempt(cluster, options, provided);
+      if (exploration && (!isWidened || options.signal?.aborted)) return { exploration, isWidened: false };
+      if (exploration && isClean(exploration)) return { exploration, isWidened };
+      this.isRefuted ||= exploration !== undefined;
+    }
+    return { exploration: await explore(cluster, options), isWidened: false };
+  }
+
+  /** Searches with the current omissions. Returns `undefined` if it has found more of them, or a wrong one. */
+  private async attempt(cluster: Cluster, options: ExploreOptions, provided: readonly string[]) {
+    const sampler = new StepSampler(options.executor);
+    const { omissions } = this;
+    const isObsolete = () => this.isRefuted || this.omissions !== omissions;
+    const learn = () => this.learn(sampler, options.executor, provided);
+    let effort = 0;
+    const exploration = await explore(cluster, {
+      ...options,
+      executor: omissions.size === 0 ? sampler : widen(sampler, omissions),
+      signal: watchFlag(() => isObsolete() || options.signal?.aborted === true),
+      onFailedAudit: () => void (this.isRefuted ||= omissions.size > 0),
+      onProgress: (progress) => {
+        this.spent += effortOf(progress) - effort;
+        effort = effortOf(progress);
+        options.onProgress?.(progress);
+      },
+      pause: async () => {
+        if (effort >= minSearchEffort && this.spent >= this.nextCheck && !isObsolete()) await learn();
+        await options.pause?.();
+      },
+    });
+    if (exploration.outcome === "bounded" && !isObsolete()) await learn();
+    return isObsolete() ? undefined : exploration;
+  }
+
+  /** Pumps retries, and the messages that the search has seen twice. Only if something grows there, it pumps the other messages too. */
+  private async learn({ samples }: StepSampler, executor: Executor, provided: readonly string[]): Promise<void> {
+    const ownSamples = [...samples.values()].filter(
+      ({ request, result }) => !provided.includes(request.node) && !provided.includes(classOf(result)),
+    );
+    const pumpDuplicates = async (recurs: boolean) => {
+      const messages = ownSamples.filter(
+        (sample) => sample.request.input.kind === "deliver" && sample.recurs === recurs,
+      );
+      return pumpAll(messages, executor, true);
+    };
+    this.nextCheck = Math.max(this.nextCheck, Math.min(3 * this.spent, this.spent + effortForCappedValues));
+    const plausible = [...(await pumpAll(ownSamples, executor, false)), ...(await pumpDuplicates(true))];
+    const mayBeCapped = this.omissions.size > 0 || this.spent >= effortForCappedValues;
+    if (!plausible.some((one) => showsGrowth(one) && (one.isEndless || mayBeCapped))) return;
+    const pumps = [...plausible, ...(await pumpDuplicates(false))];
+    this.pumps.push(...pumps.filter((one) => showsGrowth(one) || one.decisive.length > 0));
+    const omissions = collectOmissions(this.pumps);
+    if (describeOmissions(omissions) !== describeOmissions(this.omissions)) this.omissions = omissions;
+    const [best] = this.pumps.filter(showsGrowth).sort((one, other) => rankPump(other) - rankPump(one));
+    // An earlier pump may belong to another cluster, which this executor can't run.
+    if (best && pumps.includes(best)) this.history = await replayHistory(best.node, best.inputs, executor);
+  }
+}
+
+async function pumpAll(samples: readonly Sample[], executor: Executor, repeatsMessage: boolean): Promise<Pump[]> {
+  const pumps: Pump[] = [];
+  for (const sample of samples) pumps.push(await pump(sample, executor, repeatsMessage));
+  return pumps;
+}
+
+function watchFlag(read: () => boolean): { readonly aborted: boolean } {
+  return {
+    get aborted() {
+      return read();
+    },
+  };
+}
+
+function effortOf({ states, executions }: Progress): number {
+  return states + statesPerExecution * executions;
+}
+
+/** True if a search found nothing that the learner would have to be shown. */
+function isClean({ outcome, unreached, todos }: Exploration): boolean {
+  if (todos.length > 0) return false;
+  return outcome === "bounded" || (outcome === "exhausted" && unreached.length === 0);
+}
+
+function showsGrowth({ growing, variesDelays }: Pump): boolean {
+  return growing.length > 0 || variesDelays;
+}
+
+/** A backoff explains more than other retries, and those explain more than duplicates. */
+function rankPump({ variesDelays, repeatsMessage }: Pump): number {
+  return variesDelays ? 2 : Number(!repeatsMessage);
+}
+
+/** By class: what grew in some pump, and was decisive in none. */
+function collectOmissions(pumps: readonly Pump[]): Map<string, Omissions> {
+  const omissions = new Map<string, Omissions>();
+  for (const className of new Set(pumps.map((one) => one.className))) {
+    const own = pumps.filter((one) => one.className === className);
+    const decisiveNames = own.flatMap(({ decisive }) => decisive);
+    const names = new Set(own.flatMap(({ growing }) => growing).filter((name) => !decisiveNames.includes(name)));
+    const delays = own.some(({ variesDelays }) => variesDelays);
+    if (names.size > 0 || delays) omissions.set(className, { names, delays });
+  }
+  return omissions;
+}
+
+function describeOmissions(omissions: ReadonlyMap<string, Omissions>): string {
+  return JSON.stringify([...omissions].map(([className, { names, delays }]) => [className, [...names], delays]));
+}
+
+/** An executor whose results lack the omitted values. */
+function widen(executor: Executor, omissions: ReadonlyMap<string, Omissions>): Executor {
+  const widenResult = (result: StepResult): StepResult => {
+    const omitted = omissions.get(classOf(result));
+    if (!omitted) return result;
+    return {
+      ...result,
+      fields: blankValues(result.effective?.fields ?? result.fields, omitted.names),
+      waiting: result.waiting && blankValues(result.waiting, omitted.names),
+      effective: undefined,
+      proof: undefined,
+      // The time and random numbers usually end up in a journal or in a delay. If they do more, an audit fails.
+      readsClock: false,
+      draws: 0,
+      effects: omitted.delays ? result.effects.map(equalizeDelay) : result.effects,
+    };
+  };
+  return { execute: async (requests) => (await executor.execute(requests)).map(widenResult) };
+}
+
+/** Timers of equal length may expire in any order, which includes every order that the real lengths allow. */
+function equalizeDelay(effect: Effect): Effect {
+  if (effect.kind === "setTimer" || effect.kind === "sleep") return { ...effect, ms: 1 };
+  return effect.kind === "call" && effect.timeoutMs !== undefined ? { ...effect, timeoutMs: 1 } : effect;
+}
