@@ -1,10 +1,12 @@
 /** Repairs a learner's folder before a command, whatever has happened to it since the last one. */
+import { existsSync } from "node:fs";
 import { homeOf, isPackage } from "@workbook/grading/course";
 import { isFromFirstRelease } from "./compat/first-release.ts";
 import { explainPullConflict } from "./compat/pull-conflict.ts";
+import { listPastStarters } from "./update/git.ts";
 import { syncWithPackage } from "./update/installed-course.ts";
 import { readCurrentRecord } from "./update/record.ts";
-import { syncStarters } from "./update/starters.ts";
+import { starterRecordsFolder, syncStarters } from "./update/starters.ts";
 import { finishInterrupted, syncAfterUnpack } from "./update/update-course.ts";
 
 /**
@@ -18,9 +20,14 @@ export function readyCourse(root: string): void {
   finishInterrupted(home);
   unlessReadOnly(() => {
     const record = readCurrentRecord(home);
+    // A pull replaces the files in which earlier versions kept the starters' hashes.
+    const pastStarters = existsSync(starterRecordsFolder(root)) ? undefined : listPastStarters(home);
     const addedFiles = syncStarters(
       root,
-      (path, hash) => record?.files.get(path) === hash || isFromFirstRelease(path, hash),
+      (path, hash) =>
+        record?.files.get(path) === hash ||
+        isFromFirstRelease(path, hash) ||
+        pastStarters?.has(`${hash} ${path}`) === true,
     );
     const message = isPackage(root) ? syncWithPackage(root) : syncAfterUnpack(root);
     if (message !== undefined) process.stderr.write(message);

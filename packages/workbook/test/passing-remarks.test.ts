@@ -71,6 +71,12 @@ it("is there", () => expect(count).toBeDefined());`;
     expect(out).toMatch(/console\.log.*npm run replay -- 00 --sample/);
   });
 
+  it("has its points in the status until it changes", () => {
+    expect(workbook("status").out).toMatch(/100\/100\n(?! +changed since)/);
+    appendFileSync(join(src, "shop.ts"), "export const other = 2;\n");
+    expect(workbook("status").out).toMatch(/100\/100\n +changed since/);
+  });
+
   it("has none of its tests run as somebody's submission", () => {
     const { out } = workbook("grade", "00", "--submission", src);
     expect(out).toContain("100 of 100 points");

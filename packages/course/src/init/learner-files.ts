@@ -47,7 +47,6 @@ const pagePattern = /^docs\/(?!(ARCHITECTURE|DEPENDENCIES|HACKING|TEACHING|engin
 /** The remaining files, each with the function that adapts it. */
 const rewriters: readonly (readonly [path: RegExp, rewrite: (text: string, path: string) => string])[] = [
   [/^README\.md$/, folderReadme],
-  [/^\.ignore$/, (text) => text],
   [/^tsconfig\.base\.json$/, rewriteTsconfig],
   [/^\.vscode\/launch\.json$/, (text) => text.replaceAll("/packages/", `/node_modules/${packageName}/packages/`)],
   [/^\.vscode\/(extensions|settings)\.json$/, (text) => text],

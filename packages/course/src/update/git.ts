@@ -37,6 +37,14 @@ function listLocallyCommitted(root: string): string[] {
   return (tryGit(root, "log", ...localCommits, "--format=", "--name-only", "-z") ?? "").split("\0");
 }
 
+/** Each version of a starter's file in a clone's history, as its hash and its path in `src/`: `HASH exercises/ID/src/FILE`. */
+export function listPastStarters(root: string): ReadonlySet<string> {
+  const options = ["--raw", "--no-abbrev", "--no-renames", "--format="];
+  const log = (isClone(root) && tryGit(root, "log", ...options, "--", "exercises/*/starter/*")) || "";
+  const changes = [...log.matchAll(/(\w+) \w\t(exercises\/[^/]+)\/starter\/(.+)/g)];
+  return new Set(changes.map(([, hash, exercise, path]) => `${hash} ${exercise}/src/${path}`));
+}
+
 /** The output of a git command; `undefined` if it fails. */
 export function tryGit(root: string, ...args: string[]): string | undefined {
   try {

@@ -1,7 +1,7 @@
 /** The course ships no `src/` folders. Each is created from the exercise's starter, and tracks it until the learner starts the exercise. */
 import { existsSync, lstatSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { exerciseIds, workFolder } from "@workbook/grading/course";
+import { exerciseIds, homeOf, workFolder } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { type Files, hashFiles, listCourseFiles } from "./files.ts";
 
@@ -9,12 +9,10 @@ import { type Files, hashFiles, listCourseFiles } from "./files.ts";
 export type WasHandedOut = (path: string, hash: string) => boolean;
 
 /**
- * Marks an unmodified starter, and lists its hashes so that a later version recognizes it. It also makes git ignore the folder, so `git
- * status` shows only the exercises that the learner has started. Real work must never be ignored, because git silently overwrites ignored
- * files.
+ * Earlier versions hid an unmodified starter from git with a `.gitignore` that has this heading and the starter's hashes. Git ignores files
+ * by name and not by content, so that hid the learner's first edits too.
  */
-const markerFile = ".gitignore";
-const heading = "# The unchanged starter. The workbook removes this file when you have begun the task.\n";
+const markerHeading = "# The unchanged starter. The workbook removes this file when you have begun the task.\n";
 
 /** True if `syncStarters` has nothing to do. */
 export function hasStarters(root: string): boolean {
@@ -30,45 +28,56 @@ export function isStarted(root: string, id: string): boolean {
  * Creates missing `src/` folders, and updates unmodified ones to the current starter. In a started exercise, it only restores missing
  * starter files, which other files may import.
  *
- * @param wasHandedOut recognizes the starters of versions that left no marker
+ * @param wasHandedOut recognizes the starters of versions that left no record
  * @returns the paths of the files that were added to started exercises
  */
 export function syncStarters(root: string, wasHandedOut?: WasHandedOut): string[] {
   return exerciseIds(root).flatMap((id) => {
-    const { isStarted, files } = planSync(root, id, wasHandedOut);
-    for (const [path, text] of files) {
-      const file = join(workFolder(root, id), path);
+    const { addedPaths, files } = planSync(root, id, wasHandedOut);
+    for (const [file, text] of files) {
       if (text === undefined) rmSync(file, { force: true });
       else writeAtomic(file, text);
     }
-    const addedPaths = [...files.keys()].filter((path) => isStarted && path !== markerFile);
     return addedPaths.map((path) => `exercises/${id}/src/${path}`);
   });
 }
 
-/** Removes the marker from an exercise's `src/` once the learner has started it, so that git sees the work. Writes nothing else. */
-export function unignoreIfStarted(root: string, id: string): void {
-  const folder = workFolder(root, id);
-  if (readMarker(folder) !== undefined && isStarted(root, id)) rmSync(join(folder, markerFile), { force: true });
+/** For each unstarted exercise, this folder has a record of the hashes in its `src/`, by which a later version recognizes the starter. */
+export function starterRecordsFolder(root: string): string {
+  return join(homeOf(root), ".workbook", "starters");
 }
 
-/** The changes that a `src/` needs: new contents by relative path, or `undefined` to delete the file. */
+/** The files in a `src/` that are nobody's work: they keep the folder in git, and ignore nothing. */
+export function listPlaceholders(folder: string): string[] {
+  return [".gitkeep", ".gitignore"].filter((name) => {
+    const text = readIfThere(join(folder, name));
+    return text !== undefined && !/^\s*[^#\s]/m.test(text);
+  });
+}
+
+/** The changes that an exercise needs. */
 interface SyncPlan {
   readonly isStarted: boolean;
+  /** New contents by absolute path, or `undefined` to delete the file. They must be applied in order. */
   readonly files: ReadonlyMap<string, string | undefined>;
+  /** The starter's files that a started exercise lacks. */
+  readonly addedPaths: readonly string[];
 }
 
 function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => false): SyncPlan {
   const folder = workFolder(root, id);
   const starter = listFiles(join(root, "exercises", id, "starter"));
-  if (starter.size === 0) return { isStarted: false, files: new Map() };
-  const [currentTree, starterTree] = [new Map(hashFiles(listFiles(folder))), hashFiles(starter)];
+  if (starter.size === 0) return { isStarted: false, files: new Map(), addedPaths: [] };
+  const currentTree = new Map(hashFiles(listFiles(folder)));
+  const starterTree = hashFiles(starter);
+  const recordFile = join(starterRecordsFolder(root), `${id}.txt`);
+  const record = readIfThere(recordFile);
   const marker = readMarker(folder);
-  currentTree.delete(".gitkeep");
-  if (marker !== undefined) currentTree.delete(markerFile);
+  for (const name of listPlaceholders(folder)) currentTree.delete(name);
+  if (marker !== undefined) currentTree.delete(".gitignore");
   const isUnmodified = ([path, hash]: readonly [string, string]) =>
     starterTree.get(path) === hash ||
-    marker?.includes(markerLine(path, hash)) ||
+    [record, marker].some((text) => text?.includes(recordLine(path, hash))) ||
     wasHandedOut(`exercises/${id}/src/${path}`, hash);
   const isMissing = (path: string) => lstatSync(join(folder, path), { throwIfNoEntry: false }) === undefined;
   // A symlink in place of a file counts as the learner's work.
@@ -76,17 +85,16 @@ function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => f
     ![...currentTree].every(isUnmodified) ||
     ![...starterTree.keys()].every((path) => currentTree.has(path) || isMissing(path));
 
-  const files = new Map<string, string | undefined>();
-  for (const [path, read] of starter)
-    if (isStarted ? isMissing(path) : currentTree.get(path) !== starterTree.get(path))
-      files.set(path, read().toString("utf8"));
-  if (!isStarted) for (const path of currentTree.keys()) if (!starterTree.has(path)) files.set(path, undefined);
-  // Written last: until then, the old marker says which files are the course's.
-  const nextMarker = isStarted
-    ? undefined
-    : `${heading}${[...starterTree].map(([path, hash]) => markerLine(path, hash)).join("")}*\n`;
-  if (marker !== nextMarker) files.set(markerFile, nextMarker);
-  return { isStarted, files };
+  const isOutdated = (path: string) => currentTree.get(path) !== starterTree.get(path);
+  const pathsToSync = isStarted
+    ? [...starter.keys()].filter(isMissing)
+    : [...starter.keys(), ...currentTree.keys()].filter(isOutdated);
+  const files = new Map(pathsToSync.map((path) => [join(folder, path), starter.get(path)?.().toString("utf8")]));
+  // These come last: until then, the old hashes say which files are the course's.
+  const nextRecord = isStarted ? undefined : [...starterTree].map(([path, hash]) => recordLine(path, hash)).join("");
+  if (marker !== undefined) files.set(join(folder, ".gitignore"), undefined);
+  if (record !== nextRecord) files.set(recordFile, nextRecord);
+  return { isStarted, files, addedPaths: isStarted ? pathsToSync : [] };
 }
 
 /** Skips the temporary files of `writeAtomic`: a concurrent command may be creating the same folder. */
@@ -95,13 +103,16 @@ function listFiles(folder: string): Files {
   return new Map(files.filter(([path]) => !/\.\d+\.part$/.test(path)));
 }
 
-/** Reads the marker, if there is one. The learner may have an unrelated `.gitignore` there. */
+/** Reads an earlier version's marker, if there is one. The learner may have an unrelated `.gitignore` there. */
 function readMarker(folder: string): string | undefined {
-  const file = join(folder, markerFile);
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
-  return text.startsWith(heading) ? text : undefined;
+  const text = readIfThere(join(folder, ".gitignore"));
+  return text?.startsWith(markerHeading) ? text : undefined;
 }
 
-function markerLine(path: string, hash: string): string {
-  return `# ${hash} ${path}\n`;
+function readIfThere(file: string): string | undefined {
+  return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+}
+
+function recordLine(path: string, hash: string): string {
+  return `${hash} ${path}\n`;
 }

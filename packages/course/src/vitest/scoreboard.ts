@@ -12,7 +12,6 @@ import { isHandout, root } from "../installation.ts";
 import { describeNext } from "../next-exercise.ts";
 import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
-import { unignoreIfStarted } from "../update/starters.ts";
 
 /** The results of an exercise's requirements. */
 export interface Score {
@@ -69,7 +68,6 @@ export class Scoreboard implements Reporter {
       const versions = new Map([[score.exercise, version]]);
       if (combinedScore?.isComplete && isOneVersion) recordGrade(root, combinedScore.records, true, versions);
       else recordGrade(root, score.records, false, versions);
-      unignoreIfStarted(root, score.exercise);
     }
   }
 

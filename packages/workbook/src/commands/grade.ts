@@ -8,7 +8,6 @@ import { describeNext } from "@workbook/course/internal/next-exercise";
 import { PassingRemarks } from "@workbook/course/internal/passing-remarks";
 import { recordGrade } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
-import { syncStarters } from "@workbook/course/internal/update/starters";
 import { type GradeSettings, type RequirementRecord, reportSchema } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { GradeRun } from "@workbook/grading/run";
@@ -130,8 +129,6 @@ async function gradeOwnTests(settings: GradeSettings, options: Options): Promise
 function saveProgress(options: Options, run: GradeRun, versions: Versions): void {
   const scoredRecords = run.records.filter(({ outOf }) => outOf > 0);
   recordGrade(root, scoredRecords, isCompleteGrade(options, run), versions);
-  // In watch mode, the learner may have started the exercise since the command began. If so, git must stop ignoring it.
-  syncStarters(root);
 }
 
 function saveReport({ json }: Options, createReport: () => unknown): void {

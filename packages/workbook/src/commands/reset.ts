@@ -1,9 +1,9 @@
 /** `reset`: restores an exercise's starter, and keeps the learner's work in a backup. */
-import { cpSync, existsSync, renameSync, rmSync } from "node:fs";
+import { cpSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { printJson } from "@workbook/course/internal/json";
 import { nextNumberedPath } from "@workbook/course/internal/numbered-path";
-import { isStarted, syncStarters } from "@workbook/course/internal/update/starters";
+import { isStarted, listPlaceholders, syncStarters } from "@workbook/course/internal/update/starters";
 import { findExercises, workFolder } from "@workbook/grading/course";
 import { Command } from "commander";
 import { root } from "../installation.ts";
@@ -37,8 +37,7 @@ export function restoreStarter(work: string, starter: string): string {
   const [draft, backup] = [`${work}.${process.pid}`, nextNumberedPath(`${work}.backup`)];
   try {
     cpSync(starter, draft, { recursive: true });
-    const gitkeep = join(work, ".gitkeep");
-    if (existsSync(gitkeep)) cpSync(gitkeep, join(draft, ".gitkeep"));
+    for (const name of listPlaceholders(work)) cpSync(join(work, name), join(draft, name));
   } catch (error) {
     rmSync(draft, { recursive: true, force: true });
     throw error;

@@ -6,9 +6,11 @@
 import { copyFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { readyCourse } from "@workbook/course/internal/ready-course";
+import { hashFiles, listCourseFiles } from "@workbook/course/internal/update/files";
 import { isReady } from "@workbook/course/internal/update/is-ready";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { first, git, newFolder, type Texts, taskFiles, tasks, workOn, write } from "./small-course.ts";
+import { root } from "../../src/installation.ts";
+import { first, git, newFolder, type Texts, taskFiles, tasks, unpack, workOn, write } from "./small-course.ts";
 
 const [task, other] = tasks as [string, string];
 const src = (name: string, id = task) => `exercises/${id}/src/${name}`;
@@ -51,17 +53,32 @@ function change(origin: string, texts: Texts): void {
   commit(origin);
 }
 
+/** Saves the work, and checks that git lists it and commits it. */
+function expectGitToKeep(folder: string, texts: Texts): void {
+  write(folder, texts);
+  const status = git(folder, "status", "--porcelain", "--untracked-files=all");
+  for (const path of Object.keys(texts)) expect(status).toContain(path);
+  commit(folder);
+  for (const [path, text] of Object.entries(texts)) expect(git(folder, "show", `HEAD:${path}`)).toBe(text);
+}
+
 describe("src/", () => {
-  it("is the starter, and git lists it once the learner has begun", () => {
+  it("is the starter, and git sees the first edit with no command in between", () => {
     const { folder } = cloneOf(first);
     expect(workOn(folder, [task])).toEqual({ [src("node.ts")]: `// write ${task}\n`, [src("log.ts")]: "// a log\n" });
-    expect(git(folder, "status", "--porcelain")).toBe("");
     expect(isReady(folder)).toBe(true);
-    write(folder, work);
+    expectGitToKeep(folder, work);
     expect(isReady(folder)).toBe(false);
     readyCourse(folder);
-    expect(git(folder, "status", "--porcelain")).toBe(`?? exercises/${task}/src/\n`);
     expect(isReady(folder)).toBe(true);
+  });
+
+  it("is visible in a repository that the learner makes of an unpacked edition", () => {
+    const folder = unpack(newFolder(), first);
+    readyCourse(folder);
+    git(folder, "init", "--quiet");
+    commit(folder);
+    expectGitToKeep(folder, work);
   });
 
   it("follows a pull until the learner has begun", () => {
@@ -113,6 +130,46 @@ describe("src/", () => {
     });
     readyCourse(folder);
     expect(workOn(folder, [task])).toEqual({ [src("node.ts")]: "// better\n", [src("log.ts")]: "// a better log\n" });
+  });
+});
+
+describe("a src/ that an earlier version hid from git", () => {
+  /** Leaves the folder as those versions did. */
+  function hide(folder: string): void {
+    rmSync(join(folder, ".workbook", "starters"), { recursive: true, force: true });
+    for (const id of tasks) {
+      const hashes = [...hashFiles(listCourseFiles(join(folder, "exercises", id, "starter")))];
+      const heading = "# The unchanged starter. The workbook removes this file when you have begun the task.\n";
+      const lines = hashes.map(([path, hash]) => `# ${hash} ${path}\n`);
+      write(folder, { [src(".gitignore", id)]: `${heading}${lines.join("")}*\n` });
+    }
+  }
+
+  it("is visible after any command, and still follows its starter", () => {
+    const folder = write(newFolder(), first);
+    git(folder, "init", "--quiet");
+    readyCourse(folder);
+    hide(folder);
+    expect(isReady(folder)).toBe(false);
+    readyCourse(write(folder, better));
+    expect(workOn(folder, [task])).toMatchObject({ [src("node.ts")]: "// better\n" });
+    expectGitToKeep(folder, work);
+  });
+
+  it.each(["--ff-only", "--no-rebase", "--rebase"])("is visible right after git pull %s", (option) => {
+    const { origin, folder } = cloneOf(first);
+    hide(folder);
+    if (option !== "--ff-only") change(folder, { "notes.md": "mine\n" });
+    const otherWork = { [src("node.ts", other)]: "// mine\n" };
+    write(folder, otherWork);
+    const shipped = git(root, "show", "HEAD:exercises/00-warm-up/src/.gitignore");
+    change(origin, { ...better, ...Object.fromEntries(tasks.map((id) => [src(".gitignore", id), shipped])) });
+    git(folder, "pull", "--quiet", option);
+    expect(workOn(folder, [other])).toMatchObject(otherWork);
+    expectGitToKeep(folder, otherWork);
+    readyCourse(folder);
+    expect(workOn(folder, [task])).toMatchObject({ [src("node.ts")]: "// better\n" });
+    expect(git(folder, "status", "--porcelain")).not.toContain(".gitignore");
   });
 });
 
