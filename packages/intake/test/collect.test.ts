@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { classFolder, collectClass } from "../src/index.ts";
-import { storeProblems } from "../src/problems/problem.ts";
+import { describeProblem, storeProblems } from "../src/problems/problem.ts";
 import { newClass, writeFiles, writeZip } from "./fixtures.ts";
 
 const first = "00-warm-up";
@@ -203,7 +203,7 @@ test("a file in the place of the folder of submissions is refused", async () => 
   const { dir, from } = newClass(["ann"], [first]);
   writeFiles(from, { "works.zip": "" });
   await expect(collectClass(dir, join(from, "works.zip"))).rejects.toThrow(
-    /works\.zip is neither a folder nor an archive/,
+    `works.zip ${describeProblem({ code: "not-a-download" })}`,
   );
 });
 
