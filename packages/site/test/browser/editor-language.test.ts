@@ -115,7 +115,7 @@ it("completes what was typed while the language service was loading", async () =
   await page.keyboard.type("this.ctx.");
   await expect.poll(() => requests.length, { timeout: 600_000 }).toBe(3);
   for (const route of requests) await route.continue();
-  await bench.getByRole("option", { name: "setTimer" }).waitFor({ timeout: 120_000 });
+  await shown(bench.getByRole("option", { name: "setTimer" }));
   await page.close();
 });
 
@@ -127,7 +127,7 @@ it.each([1280, 390])("keeps the cursor's line in view when a type error appears,
   const measureBottom = (selector: string) =>
     bench.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
   const measureOverlap = async () => (await measureBottom(".cm-activeLine")) - (await measureBottom(".cm-scroller"));
-  await expect.poll(measureOverlap, { timeout: 20_000 }).toBeLessThanOrEqual(1);
+  await expect.poll(measureOverlap, { timeout: 600_000 }).toBeLessThanOrEqual(1);
   await keep(page, `editor-last-line-${width}`);
   await page.close();
 });

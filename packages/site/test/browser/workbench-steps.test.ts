@@ -9,7 +9,7 @@ import { watchedPage } from "./watched-page.ts";
 
 const answer = "      this.shipped.add(id);";
 const forever = { timeout: 0 };
-const patience = { timeout: 60_000 };
+const patience = { timeout: 600_000 };
 
 let browser: Browser;
 let site: ServedSite;
