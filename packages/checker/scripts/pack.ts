@@ -18,8 +18,15 @@ function restore(): void {
 /** Returns the names of the packages that the bundle imports. */
 async function bundleCode(): Promise<string[]> {
   const { metafile } = await build({
-    ...{ entryPoints: ["src/index.ts"], outfile: "dist/index.js", bundle: true, metafile: true },
-    ...{ format: "esm", platform: "node", target: "node20", charset: "utf8", keepNames: true },
+    entryPoints: ["src/index.ts"],
+    outfile: "dist/index.js",
+    bundle: true,
+    metafile: true,
+    format: "esm",
+    platform: "node",
+    target: "node20",
+    charset: "utf8",
+    keepNames: true,
     external: Object.keys(readJson("../../package.json").dependencies),
   });
   return metafile.outputs["dist/index.js"]!.imports.map(({ path }) => path).filter((path) => !isBuiltin(path));

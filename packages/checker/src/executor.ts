@@ -43,7 +43,8 @@ export function createExecutor(cluster: Cluster, loaded: LoadedCluster, isSearch
       return results;
     },
     begin() {
-      const [run, originalRun] = [copy.begin(), original.begin()];
+      const run = copy.begin();
+      const originalRun = original.begin();
       return {
         async step(node, input) {
           const step = await run.step(node, input);
@@ -95,7 +96,8 @@ function rejectSharedChange(node: string, path: string | undefined): void {
 
 function requireSameEffects(node: string, step: LiveStep, other: LiveStep): void {
   if (!other.failure && isSame(step.effects as Plain, other.effects as Plain)) return;
-  const [expected, actual] = [JSON.stringify(step.effects), other.failure?.sentence ?? JSON.stringify(other.effects)];
+  const expected = JSON.stringify(step.effects);
+  const actual = other.failure?.sentence ?? JSON.stringify(other.effects);
   throw new Error(
     `${node} behaves differently in this test than its source code says, probably because the test has changed a variable or mocked a module. Pass what varies as a parameter of the cluster.\n  from the source: ${expected}\n  in this test:    ${actual}`,
   );
@@ -114,7 +116,8 @@ function rejectUnsearchable(node: string, { draws, readsClock, effective }: Step
 
 /** A search orders a node's timers by their lengths, and tries only one length for a delay that depends on chance or the clock. */
 async function rejectGuessedOrder({ node, history, input }: StepRequest, executor: LiveExecutor): Promise<void> {
-  const [run, local] = [executor.begin(), new LocalState(0, [])];
+  const run = executor.begin();
+  const local = new LocalState(0, []);
   for (const next of [...history, input]) {
     local.receive(next);
     for (const effect of (await run.step(node, next)).effects) local.apply(effect);

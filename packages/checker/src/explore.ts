@@ -118,10 +118,15 @@ const pauseAdvice =
 
 function createSchema(nodes: readonly string[]) {
   const count = z.union([z.int().nonnegative(), z.literal(Infinity)], "expected a whole number");
-  const [byNode, byLink] = [amountFor(nodes, count), amountFor(listLinks(nodes), count)];
+  const byNode = amountFor(nodes, count);
+  const byLink = amountFor(listLinks(nodes), count);
   const faults = strictObject({
-    ...{ crashes: byNode.default(0), restarts: byNode.optional(), drops: byLink.default(0) },
-    ...{ duplicates: byLink.default(0), timeouts: byNode.default(0), pauses: byNode.default(0) },
+    crashes: byNode.default(0),
+    restarts: byNode.optional(),
+    drops: byLink.default(0),
+    duplicates: byLink.default(0),
+    timeouts: byNode.default(0),
+    pauses: byNode.default(0),
     partitions: count.default(0),
   });
   return strictObject({

@@ -5,14 +5,19 @@ import * as z from "zod";
 import { parse, strictObject } from "./validation.ts";
 import { ViolationError } from "./violation.ts";
 
-const [key, value, time] = [z.string(), z.union([z.string(), z.number()]), z.number().optional()];
+const key = z.string();
+const value = z.union([z.string(), z.number()]);
+const time = z.number().optional();
 const operationSchema = z.discriminatedUnion("kind", [
   strictObject({ kind: z.enum(["append", "write"]), key, value }),
   strictObject({ kind: z.literal("read"), key, value: value.nullable() }),
   strictObject({ kind: z.literal("list"), key, values: z.array(value) }),
 ]);
 const transactionSchema = strictObject({
-  ...{ id: z.string(), session: z.string().optional(), beganAt: time, endedAt: time },
+  id: z.string(),
+  session: z.string().optional(),
+  beganAt: time,
+  endedAt: time,
   outcome: z.enum(["committed", "aborted", "unknown"]),
   operations: z.array(operationSchema),
 });

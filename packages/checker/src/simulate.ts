@@ -88,7 +88,11 @@ export function simulate(cluster: Cluster, options: SimulateOptions): Promise<{ 
     const { crashes: crash, drops: drop, duplicates: duplicate, partitions: partition } = faults;
     const log = createProgressLog(cluster.name);
     const result = await engine.simulate(subject.cluster, {
-      ...{ ...observer.properties, executor, pause, healingMs, ...(signal && { signal }) },
+      ...observer.properties,
+      executor,
+      pause,
+      healingMs,
+      ...(signal && { signal }),
       faults: { crash, drop, duplicate, partition, pause: faults.pauses, slow: 0, outage: engine.uniform(...outageMs) },
       seeds: Array.from({ length: runs }, (_, index) => seed + index),
       latency: engine.uniform(...latencyMs),
@@ -108,7 +112,8 @@ export function simulate(cluster: Cluster, options: SimulateOptions): Promise<{ 
 
 function createSchema(nodes: readonly string[]) {
   const chance = z.number().min(0).lt(1, "expected a probability below 1, such as 0.05");
-  const [byNode, byLink] = [amountFor(nodes, chance).default(0), amountFor(listLinks(nodes), chance).default(0)];
+  const byNode = amountFor(nodes, chance).default(0);
+  const byLink = amountFor(listLinks(nodes), chance).default(0);
   const faults = { crashes: byNode, drops: byLink, duplicates: byLink, pauses: byNode, partitions: chance.default(0) };
   const ms = z.number().nonnegative();
   const range = z.tuple([ms, ms]).refine(([min, max]) => min <= max, "expected [min, max]");

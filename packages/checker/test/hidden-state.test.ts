@@ -6,7 +6,8 @@ import { describe, expect, test } from "vitest";
 // Each node counts its timeouts modulo `wrap`, and emits "bug" at 20. That is further than the engine's audits look, so a search that
 // can't see the counter would pass.
 type Params = { wrap: number };
-const [buggy, correct] = [{ wrap: 30 }, { wrap: 5 }];
+const buggy = { wrap: 30 };
+const correct = { wrap: 5 };
 const properties = [always("no bug", ({ emitted }) => !emitted.includes("bug"))];
 
 class Ticker {

@@ -37,8 +37,13 @@ const write: RegisterOperation = {
   outcome: "ok",
 };
 const staleRead = (invokedAt: number): RegisterOperation => ({
-  ...{ session: "b", kind: "read", key: "x", result: 0, outcome: "ok" },
-  ...{ invokedAt, returnedAt: 9 },
+  session: "b",
+  kind: "read",
+  key: "x",
+  result: 0,
+  outcome: "ok",
+  invokedAt,
+  returnedAt: 9,
 });
 
 test("a stale read is linearizable only while the write is in progress", () => {
@@ -51,8 +56,11 @@ test("a stale read is linearizable only while the write is in progress", () => {
 test("writes in an unknown order have no verdict, because a stale read could pass", () => {
   const operations = [1, 2, 1].map((value, at) => ({ kind: at < 2 ? "write" : "read", key: "x", value }) as const);
   const transactions = operations.map((operation, at) => ({
-    ...{ id: `t${at}`, outcome: "committed" as const, operations: [operation] },
-    ...{ beganAt: 10 * at, endedAt: 10 * at + 5 },
+    id: `t${at}`,
+    outcome: "committed" as const,
+    operations: [operation],
+    beganAt: 10 * at,
+    endedAt: 10 * at + 5,
   }));
   expect(() => assertIsolation({ transactions }, "strict serializability")).toThrow("order of the writes to x");
   expect(() => assertIsolation({ transactions, versions: { x: [1, 2] } }, "strict serializability")).toThrow(
@@ -64,7 +72,10 @@ test("writes in an unknown order have no verdict, because a stale read could pas
 /** Transactions that run one after another, each given as the values that it reads from x and writes to it. */
 function serial(...steps: { read?: number | null; write?: number }[]): History {
   const transactions = steps.map(({ read, write }, at) => ({
-    ...{ id: `t${at}`, outcome: "committed" as const, beganAt: 10 * at, endedAt: 10 * at + 5 },
+    id: `t${at}`,
+    outcome: "committed" as const,
+    beganAt: 10 * at,
+    endedAt: 10 * at + 5,
     operations: [
       ...(read === undefined ? [] : [{ kind: "read", key: "x", value: read } as const]),
       ...(write === undefined ? [] : [{ kind: "write", key: "x", value: write } as const]),

@@ -58,7 +58,8 @@ describe.for(Object.entries({ explore, simulate }))("%s", ([, check]) => {
   });
 
   test("fails a call that waits forever only if a goal says so", async () => {
-    const [cluster, faults] = [calling(["call", ...ping]), { drops: check === explore ? 1 : 0.5 }];
+    const cluster = calling(["call", ...ping]);
+    const faults = { drops: check === explore ? 1 : 0.5 };
     await check(cluster, { faults, properties });
     const goal = eventually("finishes", ({ emitted }) => emitted.includes("finished"));
     await expect(check(cluster, { faults, properties: [goal] })).rejects.toThrow('"finishes" never happens');

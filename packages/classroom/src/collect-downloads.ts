@@ -69,7 +69,9 @@ function findAssignment(
   history: PastUploads,
   settings: ClassSettings,
 ) {
-  const [ids, uploadNames, defaultTask] = [exerciseIds(root), new Set(uploads), task && taskNamed(root, task)];
+  const ids = exerciseIds(root);
+  const uploadNames = new Set(uploads);
+  const defaultTask = task && taskNamed(root, task);
   // Blackboard adds a text file to each attempt.
   const files = uploads.filter((name) => !name.endsWith(".txt"));
   const votes = [...grouped(files, (name) => findTaskById(name, ids))].filter(([task]) => task);
@@ -98,7 +100,9 @@ function findAssignment(
  */
 export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<Unused[]> {
   const settings = readClassSettings(folder.settings, () => {});
-  const [tasks, history, unused] = [Object.keys(settings.tasks), new Map<string, string[]>(), [] as Unused[]];
+  const tasks = Object.keys(settings.tasks);
+  const history = new Map<string, string[]>();
+  const unused = [] as Unused[];
   const downloads = downloadsOf(folder).filter(({ kind, task }) => {
     return kind === "works" && (task === undefined || tasks.includes(taskNamed(root, task)));
   });

@@ -227,7 +227,8 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
   const isSame = (a: Student, b: Student) =>
     isSameId(a.id, b.id) || (a.name === b.name && a.email === b.email && isDerived(a) && isDerived(b));
   const lacks = (students: readonly Student[], student: Student) => !students.some((one) => isSame(one, student));
-  const [joiners, leavers] = [after.filter((one) => lacks(before, one)), before.filter((one) => lacks(after, one))];
+  const joiners = after.filter((one) => lacks(before, one));
+  const leavers = before.filter((one) => lacks(after, one));
   if (after.length === 0 || joiners.length + leavers.length === 0) return [];
   const people = new People(knownStudents(folder.roster));
   const renumbered = joiners.find(({ name, email = "" }) => "student" in people.find({ name, marks: [email] }));

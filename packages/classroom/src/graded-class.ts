@@ -89,11 +89,13 @@ export type Standing = ReturnType<typeof getStanding>;
 
 /** Gathers a student's grade, submission and result for a task. */
 export function getStanding(data: ClassData, student: string, task: string) {
-  const [grade, submission] = [data.gradeOf(student, task), data.submissionOf(student, task)];
+  const grade = data.gradeOf(student, task);
+  const submission = data.submissionOf(student, task);
   const result = grade && data.resultOf(grade);
   /** The collector's reasons for a rejection. Empty if the student has resubmitted since. */
   const refusals = submission?.status === "refused" ? problemsOf(submission) : [];
-  const [isOld, gap] = [grade !== undefined && data.isOld(grade), findGap(data, student, task)];
+  const isOld = grade !== undefined && data.isOld(grade);
+  const gap = findGap(data, student, task);
   return { student, task, grade, submission, result, records: result?.records ?? [], refusals, isOld, gap };
 }
 

@@ -137,16 +137,19 @@ function* checkMissing({ student, task, grade, gap }: GradeStanding, data: Class
 
 function* checkTime({ student, task, grade, submission }: GradeStanding, data: ClassData): Reasons {
   if (grade.status !== "graded" || !submission) return;
-  const [row, { tasks, late }] = [data.rowFor(student, task), data.settings];
+  const row = data.rowFor(student, task);
+  const { tasks, late } = data.settings;
   if (row?.isDraft) yield { code: "draft", status: row.status };
   const attempt = countedAttempt(submission, grade);
   const { hash, source, handedIn = "", markedLate } = attempt;
   if (data.noteFor(student, task)?.handedIn?.hash === hash) return;
   if (row?.handedIn && row.handedIn !== submission.handedIn) return yield { code: "attempts-differ" };
   if (late.percentADay === 0 && late.closedAfterDays === undefined) return;
-  const [due, ownDue] = [tasks[task]?.due, settingsFor(data.settings, student).tasks[task]?.due];
+  const due = tasks[task]?.due;
+  const ownDue = settingsFor(data.settings, student).tasks[task]?.due;
   const isAfter = (ms: number, deadline?: string) => deadline !== undefined && ms > lastOnTime(deadline, 0);
-  const [isLate, isPastDue] = [grade.lateDays > 0, isAfter(Date.parse(handedIn), due)];
+  const isLate = grade.lateDays > 0;
+  const isPastDue = isAfter(Date.parse(handedIn), due);
   const platform = findUpload(source)?.platform;
   if (grade.isTimeUnknown) yield { code: "unknown-time" };
   else if (row?.handedIn) {

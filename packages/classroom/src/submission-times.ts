@@ -26,7 +26,8 @@ const storedDownloadPath = /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/;
 
 /** Reads the settings, the students and the collected work, with the times and extensions that Moodle and the instructor know. */
 export function readSubmissions(folder: ClassFolder) {
-  const [settings, students] = [readClassSettings(folder.settings), readRoster(folder.roster)];
+  const settings = readClassSettings(folder.settings);
+  const students = readRoster(folder.roster);
   const context = { settings, students, collection: readData(folder.collected, collectionSchema) };
   const worksheets = downloadsOf(folder).flatMap(({ kind, path, at }) => {
     const table = kind === "worksheet" && readDownloaded(path);
@@ -37,14 +38,16 @@ export function readSubmissions(folder: ClassFolder) {
   // Tests that are due with their exercise come in the same upload.
   const rowsFor = (id: string, task: string) =>
     rows.get(`${id} ${task}`) ?? rows.get(`${id} ${sharesDeadline(settings, task) ? exerciseOf(task) : task}`) ?? [];
-  const [noteFor, collectedAt] = [createLookup(readNotes(folder)), statSync(folder.collected).mtimeMs];
+  const noteFor = createLookup(readNotes(folder));
+  const collectedAt = statSync(folder.collected).mtimeMs;
   /** When a source was downloaded. If the download isn't stored, the time of the last collection. */
   const downloadTime = (source: string) =>
     statSync(storedDownloadPath.exec(source)?.[0] ?? "", { throwIfNoEntry: false })?.mtimeMs ?? collectedAt;
   const rowFor = (student: string, task: string) => rowsFor(student, task).at(-1);
   for (const submission of context.collection.submissions) {
     const { student, task, attempts = [], status } = submission;
-    const [manualTime, extension] = [noteFor(student, task)?.handedIn, rowFor(student, task)?.extension];
+    const manualTime = noteFor(student, task)?.handedIn;
+    const extension = rowFor(student, task)?.extension;
     for (const [index, work] of status === "collected" ? [...attempts, submission].entries() : []) {
       const moodleTime = findTime(rowsFor(student, task), work, downloadTime(work.source), index > 0);
       const handedIn = work.hash === manualTime?.hash ? manualTime.at : moodleTime;

@@ -44,14 +44,13 @@ function run({ repositories, last = "new", state = "failure" }: Given) {
     "grade.sh": readFileSync(template, "utf8").replaceAll("{{task}}", "00-warm-up"),
     "grader/package.json": "{}",
     "repositories.txt": repositories,
-    ...{ "bin/gh": gh, "bin/sudo": sudo },
-    ...{
-      last: `${last}\n`,
-      state: `${state}\n`,
-      description: "40 of 100 points\n",
-      row: "40\n",
-      "comment.md": "Hello\n",
-    },
+    "bin/gh": gh,
+    "bin/sudo": sudo,
+    last: `${last}\n`,
+    state: `${state}\n`,
+    description: "40 of 100 points\n",
+    row: "40\n",
+    "comment.md": "Hello\n",
   });
   for (const name of ["gh", "sudo"]) chmodSync(join(home, "bin", name), 0o755);
   const env = {

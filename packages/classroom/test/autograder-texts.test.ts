@@ -27,8 +27,15 @@ function failing(message: string, requirements = 1): GradedSubmission {
     submission: { student: "s", task, status: "collected", ...empty },
     grade: gradeOf("s", "s"),
     result: {
-      ...{ schema: "workbook.result/1", key: "", task, verdict: "graded", sentence: "", level: "C", attempts: 1 },
-      ...{ elapsedMs: 1, records },
+      schema: "workbook.result/1",
+      key: "",
+      task,
+      verdict: "graded",
+      sentence: "",
+      level: "C",
+      attempts: 1,
+      elapsedMs: 1,
+      records,
     },
   };
 }

@@ -59,7 +59,12 @@ describe("an archive", () => {
     const { metafile } = await build({
       absWorkingDir: join(import.meta.dirname, "../src"),
       entryPoints: ["autograder/run/main.ts", "grade/job-process.ts"],
-      ...{ bundle: true, packages: "external", format: "esm", write: false, metafile: true, outdir: "unused" },
+      bundle: true,
+      packages: "external",
+      format: "esm",
+      write: false,
+      metafile: true,
+      outdir: "unused",
     });
     const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
     const isInstalled = (path: string) => installed.some((name) => `${path}/`.startsWith(`${name}/`));
@@ -90,7 +95,8 @@ describe("an archive", () => {
 
   test("for GitHub tells a refused token from one that belongs to another owner", async () => {
     const home = mkdtempSync(join(tmpdir(), "github-"));
-    const [script, list] = ["grade.sh", "repositories.txt"];
+    const script = "grade.sh";
+    const list = "repositories.txt";
     const files = await filesFor("github");
     const answer = (toLimit: number) => {
       const gh = `#!/usr/bin/env bash\n[ "$2" = rate_limit ] && exit ${toLimit}\nexit 1\n`;
@@ -149,12 +155,27 @@ function graded(verdict: "graded" | "fault" = "graded"): GradedSubmission {
   return {
     submission: { student: "s", task, status: "collected", ...empty },
     grade: {
-      ...{ student: "s", name: "s", task, status: verdict, key: "", points: 40, lateDays: 0, penalty: 0 },
-      ...{ final: verdict === "graded" ? 8 : 0, worth: 20 },
+      student: "s",
+      name: "s",
+      task,
+      status: verdict,
+      key: "",
+      points: 40,
+      lateDays: 0,
+      penalty: 0,
+      final: verdict === "graded" ? 8 : 0,
+      worth: 20,
     },
     result: {
-      ...{ schema: "workbook.result/1", key: "", task, verdict, sentence: "heard: no answer", level: "C", attempts: 1 },
-      ...{ elapsedMs: 1, records },
+      schema: "workbook.result/1",
+      key: "",
+      task,
+      verdict,
+      sentence: "heard: no answer",
+      level: "C",
+      attempts: 1,
+      elapsedMs: 1,
+      records,
     },
   };
 }
@@ -228,7 +249,8 @@ test("a platform gets points out of 100 without errors of rounding, whatever the
 
 test("a class's extension counts on Gradescope, for the whole group", () => {
   const { dir } = newClass(["ann", "bob"], []);
-  const [due, later] = ["2026-12-01T23:59Z", "2026-12-08T23:59Z"];
+  const due = "2026-12-01T23:59Z";
+  const later = "2026-12-08T23:59Z";
   const tasks = { [task]: { due, extensions: { bob: later } } };
   writeFiles(dir, { "class.json": JSON.stringify({ schema: "workbook.class/1", name: "DS", tasks }) });
   const rules = readClassRules(root, task, dir);

@@ -6,7 +6,8 @@ import { describe, expect, test } from "vitest";
 import { type ReturnOptions, returnToCanvas } from "../src/index.ts";
 import { classToExport, future, past } from "./class-to-export.ts";
 
-const [first, second] = ["01-two-phase-commit", "02-coordinator-recovery"];
+const first = "01-two-phase-commit";
+const second = "02-coordinator-recovery";
 const students = [
   { id: "1001", name: "Zoë Müller", email: "zm@example.org" },
   { id: "1002", name: "Bo Lee", email: "bo@example.org" },

@@ -128,7 +128,8 @@ test("as JUnit's XML: well formed, whatever a message holds", () => {
 });
 
 test("grades.csv says how points came about, with days late as the class counts them", () => {
-  const [warmUp, commit] = ["00-warm-up", "01-two-phase-commit"];
+  const warmUp = "00-warm-up";
+  const commit = "01-two-phase-commit";
   const folder = classToExport({
     students: [{ id: "ann", name: "Zoë" }],
     tasks: { [warmUp]: past, [commit]: future },

@@ -13,16 +13,25 @@ export const keyFor = (student: string): string => resultKey(task, student, "g")
 /** One requirement's record. */
 export function record(more: Partial<RequirementRecord>): RequirementRecord {
   return {
-    ...{
-      id: "once",
-      title: "each order is shipped once",
-      points: 40,
-      outOf: 40,
-      visibility: "public",
-      status: "passed",
-    },
-    ...{ message: "", trace: "", coverage: "exhausted: 12 states", exercise: task, target: "submission", states: 12 },
-    ...{ transitions: 20, executions: 9, elapsedMs: 5, hint: "", complete: true, steps: 0, notes: [] },
+    id: "once",
+    title: "each order is shipped once",
+    points: 40,
+    outOf: 40,
+    visibility: "public",
+    status: "passed",
+    message: "",
+    trace: "",
+    coverage: "exhausted: 12 states",
+    exercise: task,
+    target: "submission",
+    states: 12,
+    transitions: 20,
+    executions: 9,
+    elapsedMs: 5,
+    hint: "",
+    complete: true,
+    steps: 0,
+    notes: [],
     ...more,
   } as RequirementRecord;
 }

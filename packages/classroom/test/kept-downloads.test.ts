@@ -49,7 +49,8 @@ it("a download stays that of its task when the class has a second one, though al
 
 it("a folder of repositories with the whole course counts for the next task, too", async () => {
   const { dir, from } = classOf("id,name\nann,Ann Lee\n");
-  const [folder, repository] = [classFolder(dir), join(from, "ann")];
+  const folder = classFolder(dir);
+  const repository = join(from, "ann");
   writeFiles(repository, { ...below(`exercises/${task}/src`), ...below(`exercises/${recovery}/src`) });
   const git = (...words: string[]) =>
     execFileSync("git", ["-c", "user.name=Ann", "-c", "user.email=ann@example.org", ...words], { cwd: repository });

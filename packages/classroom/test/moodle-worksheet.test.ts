@@ -8,7 +8,8 @@ import { forEachFile } from "../../intake/src/collect/archive.ts";
 import { returnFeedback, returnToMoodle } from "../src/index.ts";
 import { classToExport, past } from "./class-to-export.ts";
 
-const [first, second] = ["01-two-phase-commit", "02-coordinator-recovery"];
+const first = "01-two-phase-commit";
+const second = "02-coordinator-recovery";
 const students = [
   { id: "ann", name: "Ann Lee", email: "ann@example.org" },
   { id: "bob", name: "Bob Fox", email: "bob@example.org" },

@@ -91,7 +91,8 @@ function classesWithSecrets() {
     record({ id: "late", title: "a secret title", message: "a secret run", trace: "secret.json", ...failed }),
     record({ id: "lost", title: "a secret title", points: 20, outOf: 20, visibility: "hidden" }),
   ];
-  const [open, concealing] = [classWith(records), classWith(records)];
+  const open = classWith(records);
+  const concealing = classWith(records);
   const { settings } = classFolder(concealing);
   writeFileSync(settings, readFileSync(settings, "utf8").replace("{", '{ "showHiddenRequirements": false,'));
   return { open, concealing };

@@ -11,7 +11,8 @@ const instructorPages = ["index.html", "instructor/ann.html"];
 
 /** A course without a built site, and a class in which Ann fails the requirement `heard`. */
 function course() {
-  const [root, dir] = [mkdtempSync(join(tmpdir(), "course-")), gradedClass()];
+  const root = mkdtempSync(join(tmpdir(), "course-"));
+  const dir = gradedClass();
   const textOf = (path: string) => readFileSync(join(dir, "report", path), "utf8");
   const report = () => {
     writeReport(root, dir);

@@ -29,13 +29,16 @@ async function partsWith(found: string | RegExp = "", instead = "") {
 
 /** The places of the parts that differ from those of the unchanged text; `undefined` if something outside them does. */
 async function changedBy(found: string | RegExp, instead: string): Promise<number[] | undefined> {
-  const [before, after] = [await partsWith(), await partsWith(found, instead)];
+  const before = await partsWith();
+  const after = await partsWith(found, instead);
   if (before.rest !== after.rest) return undefined;
   return [...after.texts.keys()].filter((part) => before.texts[part] !== after.texts[part]);
 }
 
 /** The pinger comes first: a constructor and two handlers. Then come the ponger's four functions. */
-const [onPing, onRound, onEnd] = [4, 5, 6];
+const onPing = 4;
+const onRound = 5;
+const onEnd = 6;
 
 describe("a change", () => {
   test.each([

@@ -6,7 +6,8 @@ import { toy, toyCourse, toySubmission } from "./fixtures/toy-course.ts";
 
 /** Pings with equal messages, each an object of its own. */
 const from = (sender: string): Input => ({ kind: "deliver", from: sender, message: { type: "ping" } });
-const [one, other] = [from("one"), from("other")];
+const one = from("one");
+const other = from("other");
 
 const ponger = (body: string, top = "") =>
   `${top}\nexport class Ponger { constructor(readonly ctx: object) {} kept: unknown; ${body} }`;

@@ -135,7 +135,8 @@ describe("an import that leaves the submission", () => {
 
   test.each(["./secret", "./secret.js", "./secret.ts", "./linked/ponger"])("follows no link: %s", async (name) => {
     const root = courseWith(`import "${name}";`);
-    const [src, solution] = [join(root, "exercises", toy, "src"), join(root, "solutions", toy, "src")];
+    const src = join(root, "exercises", toy, "src");
+    const solution = join(root, "solutions", toy, "src");
     symlinkSync(join(solution, "ponger.ts"), join(src, "secret.ts"));
     symlinkSync(solution, join(src, "linked"));
     expect(await refusalOf(() => bundle(root))).toContain("which is not in your submission");
@@ -191,7 +192,8 @@ describe("a source file", () => {
     ["UTF-16 LE without a byte order mark", utf16(text)],
     ["UTF-16 BE without a byte order mark", utf16(text).swap16()],
   ])("is the same code in %s", async (_, bytes) => {
-    const [plain, encoded] = [await bundleOf(Buffer.from(text)), await bundleOf(bytes)];
+    const plain = await bundleOf(Buffer.from(text));
+    const encoded = await bundleOf(bytes);
     expect([encoded.hash, encoded.texts]).toEqual([plain.hash, plain.texts]);
   });
 

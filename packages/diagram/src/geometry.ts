@@ -175,7 +175,8 @@ const loopWidth = 28;
 
 /** An arrow's straight legs. A duplicate passes through the point at which it was made. */
 function legsOf(arrow: Arrow, slotAt: Geometry["slotAt"]): Segment[] {
-  const [from, end] = [slotAt(slotKeys.mark(arrow.from)), slotAt(slotKeys.tip(arrow))];
+  const from = slotAt(slotKeys.mark(arrow.from));
+  const end = slotAt(slotKeys.tip(arrow));
   const isDelivered = arrow.end.kind === "delivered";
   const isLoop = arrow.end.lane === arrow.from.lane;
   const points = [

@@ -98,7 +98,8 @@ export function cheapest<T>(options: readonly T[], costOf: (option: T) => number
 export function pathData(points: readonly Point[]): string {
   const format = ({ x, y }: Point) => `${+x.toFixed(1)} ${+y.toFixed(1)}`;
   const commands = points.map((point, index) => {
-    const [before, after] = [points[index - 1], points[index + 1]];
+    const before = points[index - 1];
+    const after = points[index + 1];
     if (!before || !after) return (before ? "L" : "M") + format(point);
     const toward = (other: Point) => format(interpolate(point, other, Math.min(0.5, 18 / distance(point, other))));
     return `L${toward(before)}C${format(point)} ${format(point)} ${toward(after)}`;
@@ -135,9 +136,12 @@ function boxesBetween(boxes: readonly Box[], top: number, bottom: number): Box[]
 
 /** Whether a segment passes through the inside of a box. It doesn't if an axis or its own normal separates them. */
 function crosses([from, to]: Segment, { x, y, width, height }: Box): boolean {
-  const [halfWidth, halfHeight] = [width / 2 - 0.1, height / 2 - 0.1];
-  const [dx, dy] = [(to.x - from.x) / 2, (to.y - from.y) / 2];
-  const [offsetX, offsetY] = [from.x + dx - x - width / 2, from.y + dy - y - height / 2];
+  const halfWidth = width / 2 - 0.1;
+  const halfHeight = height / 2 - 0.1;
+  const dx = (to.x - from.x) / 2;
+  const dy = (to.y - from.y) / 2;
+  const offsetX = from.x + dx - x - width / 2;
+  const offsetY = from.y + dy - y - height / 2;
   return (
     Math.abs(offsetY) < halfHeight + Math.abs(dy) &&
     Math.abs(offsetX) < halfWidth + Math.abs(dx) &&

@@ -53,7 +53,8 @@ export function buildSlots(layout: Layout, { notes, loop, verdict }: Annotations
   const tips = new Map(layout.arrows.map((arrow) => [slotKeys.tip(arrow), arrow]));
   const rows = layout.rows.map(({ marks }) =>
     marks.flatMap((mark, index): Slot[] => {
-      const [key, x] = [slotKeys.mark(mark), grid.laneX(mark.lane)];
+      const key = slotKeys.mark(mark);
+      const x = grid.laneX(mark.lane);
       const settings = settingsOfMark(mark, (mark.kind === "send" ? stubs : tips).get(key), grid);
       const slot = { key, x, settings, margin: index > 0 && marks[index - 1]!.lane !== mark.lane ? margin : 0 };
       const note = notes.get(mark.step);
@@ -109,7 +110,8 @@ function tipX(arrow: Arrow, { rows }: Layout, grid: LaneGrid): number {
 function copySlot(arrow: Arrow, row: number, layout: Layout, grid: LaneGrid): Slot {
   const { from, end } = arrow;
   const fraction = end.kind === "in flight" || end.row === row ? 0.6 : (row - from.row) / (end.row - from.row);
-  const [start, tip] = [grid.laneX(from.lane), tipX(arrow, layout, grid)];
+  const start = grid.laneX(from.lane);
+  const tip = tipX(arrow, layout, grid);
   const x = start + (tip - start) * fraction;
   return { key: slotKeys.copy(arrow), x, settings: settingsBeside("×2", x, grid), margin };
 }
@@ -140,7 +142,8 @@ function settingsOfStub(arrow: Arrow, x: number, grid: LaneGrid): Setting[] {
   const { label, to, from, end } = arrow;
   const status = end.kind === "lost" ? end.reason.replace(`${to} is `, "which is ") : "in flight";
   const text = `${label} → ${end.lane === from.lane ? "itself" : to}, ${status}`;
-  const [ahead, behind] = [stubDirection(arrow), -stubDirection(arrow) as Side];
+  const ahead = stubDirection(arrow);
+  const behind = -stubDirection(arrow) as Side;
   const beyond = wrapBeside(text, x + ahead * sizes.stub, ahead, grid);
   return [
     ...beyond.map((lines) => stack(lines, ahead, 0, sizes.stub + sizes.beside)),

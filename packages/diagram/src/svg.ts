@@ -170,7 +170,8 @@ function laneLine({ idle }: Lane, index: number, geometry: Geometry): string {
 /** A node's name above and below the rows, the latter with its final state. */
 function nameMarkup(lane: number, isAtFault: boolean, geometry: Geometry, row: number): string {
   const name = geometry.names[lane]!;
-  const [x, width] = [geometry.laneX(lane), nameWidth(name)];
+  const x = geometry.laneX(lane);
+  const width = nameWidth(name);
   // A long ending on the first or last lane would overflow the diagram.
   const clampX = (half: number) => Math.min(Math.max(x, half + 2), geometry.width - half - 2);
   const tone = isAtFault ? " faulty" : "";
@@ -193,7 +194,8 @@ function barsMarkup(layout: Layout, geometry: Geometry): string {
     .flatMap(({ marks }, row) =>
       [...new Set(marks.map(({ lane }) => lane))].map((lane) => {
         const ys = marks.filter((mark) => mark.lane === lane).map((mark) => geometry.markAt(mark).y);
-        const [top, bottom] = [Math.min(...ys) - 6, Math.max(...ys) + 6];
+        const top = Math.min(...ys) - 6;
+        const bottom = Math.max(...ys) + 6;
         const x = geometry.laneX(lane) - 4;
         return element("rect", { class: "bar", "data-row": row, x, y: top, width: 8, height: bottom - top, rx: 4 });
       }),

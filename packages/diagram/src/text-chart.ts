@@ -105,7 +105,8 @@ export class TextChart {
     const { from, to, caption, beside, style } = connection;
     const line = this.addLine();
     if (from === to) return this.drawLoop(connection, line);
-    const [left, right] = [Math.min(from, to), Math.max(from, to)];
+    const left = Math.min(from, to);
+    const right = Math.max(from, to);
     const direction = to > from ? 1 : -1;
     for (let at = this.columns.laneAt(left) + 1; at < this.columns.laneAt(right); at++)
       line.write(at, connection.dash, style);
@@ -199,7 +200,8 @@ const numberColumns = 7;
 const minLaneGap = 10;
 const maxLaneGap = 44;
 /** The width below which most marks would be wrapped, and a width that holds them: `├ decision commit → p1 (in flight)`. */
-const [tightWidth, comfortableWidth] = [28, 44];
+const tightWidth = 28;
+const comfortableWidth = 44;
 
 /**
  * Up to this many lanes, the last one has room for text on its right. With more, only its name fits there, and its text goes on the left.
@@ -225,7 +227,8 @@ export function textColumns(lanes: number, width: number, times: number, lastNam
     gap,
     laneAt,
     roomFor: (caption, lane, isAlone) => {
-      const [toTheEdge, toTheGutter] = [width - laneAt(lane) - 2, laneAt(lane) - gutter - 1];
+      const toTheEdge = width - laneAt(lane) - 2;
+      const toTheGutter = laneAt(lane) - gutter - 1;
       const laneRoom = lane === lanes - 1 ? Math.min(toTheEdge, maxLaneGap) : gap - 3;
       const right =
         isAlone && laneRoom < tightWidth ? Math.max(laneRoom, Math.min(comfortableWidth, toTheEdge)) : laneRoom;

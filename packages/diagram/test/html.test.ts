@@ -125,7 +125,8 @@ describe("beside the board, for each row, stand", () => {
     const run = narrateRun(await runs.loners());
     const logIn = (row: number) =>
       statesIn(run, row).flatMap(([state]) => state!.log.map(({ record, forced }) => [record, forced]));
-    const [dawn, born] = [{ type: "dawn" }, { type: "born" }];
+    const dawn = { type: "dawn" };
+    const born = { type: "born" };
     const eggs = [1, 2].map((n) => ({ type: "egg", n }));
     expect(logIn(4)).toEqual([[dawn, true], ...eggs.map((egg) => [egg, false]), [born, true]]);
     expect(logIn(5)).toEqual([

@@ -29,7 +29,8 @@ describe("an arrow", () => {
 
   it("doesn't merge with an earlier one that passes the same text", () => {
     const route = createRouter([text], 0, 400);
-    const [first, second] = [route(from, to), route(from, to)];
+    const first = route(from, to);
+    const second = route(from, to);
     expect(second[1]!.x).toBeGreaterThan(first[1]!.x);
   });
 });

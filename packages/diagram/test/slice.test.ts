@@ -55,8 +55,13 @@ class QueueRun {
     const { steps, messages } = this;
     const sentence = "job-7 never runs: after this run, the same steps can repeat forever";
     return {
-      ...{ schema: "workbook.trace/1", cluster: { name: "jobs", params: {} }, network: "multiset" },
-      ...{ crashCuts: "effects", nodes: ["worker", "queue"], messages, steps },
+      schema: "workbook.trace/1",
+      cluster: { name: "jobs", params: {} },
+      network: "multiset",
+      crashCuts: "effects",
+      nodes: ["worker", "queue"],
+      messages,
+      steps,
       violation: { property: "every job runs", sentence, step: steps.length - 1 },
     };
   }

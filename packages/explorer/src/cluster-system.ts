@@ -242,7 +242,8 @@ export class ClusterSystem implements System {
     this.effort.executions += batch.length;
     this.effort.audits += batch.length;
     for (const [index, { local, number }] of batch.entries()) {
-      const [result, auditResult] = [results[2 * index]!, results[2 * index + 1]!];
+      const result = results[2 * index]!;
+      const auditResult = results[2 * index + 1]!;
       const reaction = this.buildReaction(local, number, result);
       const entry: MemoEntry = { input: this.input(number), result, reaction };
       local.memo.set(number, entry);

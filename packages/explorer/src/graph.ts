@@ -57,7 +57,8 @@ export class Graph {
     this.forEach(moveClasses, (from, to) => begins[(isReversed ? to : from) + 2]!++);
     for (let state = 2; state < begins.length; state++) begins[state]! += begins[state - 1]!;
     const total = begins[states + 1]!;
-    const [ends, actions] = [new Int32Array(total), new Int32Array(total)];
+    const ends = new Int32Array(total);
+    const actions = new Int32Array(total);
     this.forEach(moveClasses, (from, to, action) => {
       const at = begins[(isReversed ? to : from) + 1]!++;
       ends[at] = isReversed ? from : to;

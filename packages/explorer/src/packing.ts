@@ -163,7 +163,8 @@ export class Packing {
   widthsFor({ changes, ends, count }: VectorDeltas): number[] {
     const widths = new Array<number>(this.shape.fixed).fill(0);
     for (let change = 0; change < ends[count - 1]!; change += 2) {
-      const [field, value] = [changes[change]!, changes[change + 1]!];
+      const field = changes[change]!;
+      const value = changes[change + 1]!;
       while (widths.length <= field) widths.push(0);
       widths[field] = Math.max(widths[field]!, bitLength(this.encode(field, value)));
     }

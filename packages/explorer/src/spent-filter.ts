@@ -85,7 +85,8 @@ export class MessageSets {
 
   /** Adds the messages of one local state to those of another. Returns whether any of them is new there. */
   private join(from: number, to: number): boolean {
-    const [source, target] = [this.of(from), this.of(to)];
+    const source = this.of(from);
+    const target = this.of(to);
     let addedBits = 0;
     for (let word = 0; word < source.length; word++) {
       addedBits |= source[word]! & ~target[word]!;

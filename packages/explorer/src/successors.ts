@@ -364,7 +364,9 @@ export class Successors {
   }
 
   move(index: number, outcomes: readonly ReactionOutcome[]): Move {
-    const [kind, process, operand] = [kinds[this.kind(index)]!, this.process(index), this.operand(index)];
+    const kind = kinds[this.kind(index)]!;
+    const process = this.process(index);
+    const operand = this.operand(index);
     return { kind, process, operand, early: this.early(index), outcome: outcomes[this.outcome(index)] };
   }
 

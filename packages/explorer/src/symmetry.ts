@@ -93,7 +93,8 @@ class Symmetry implements ReactionSource {
   /** Returns the reactions to a query and to all its images, or `undefined` if one of them isn't memoized yet. */
   private computeOrbit(query: Query): Map<string, AnsweredQuery> | undefined {
     const orbit = new Map<string, AnsweredQuery>();
-    const [worklist, visitedKeys] = [[query], new Set([keyOf(query)])];
+    const worklist = [query];
+    const visitedKeys = new Set([keyOf(query)]);
     let isComplete = true;
     for (let next = worklist.pop(); next; next = worklist.pop()) {
       const reaction = this.lookUpReaction(next);
@@ -199,7 +200,8 @@ function keyOf({ kind, local, operand }: Query): string {
 
 function isSameMultiset(one: readonly number[], other: readonly number[]): boolean {
   if (one.length !== other.length) return false;
-  const [sorted, expected] = [[...one].sort((a, b) => a - b), [...other].sort((a, b) => a - b)];
+  const sorted = [...one].sort((a, b) => a - b);
+  const expected = [...other].sort((a, b) => a - b);
   return sorted.every((number, index) => number === expected[index]);
 }
 

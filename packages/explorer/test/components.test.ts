@@ -4,9 +4,11 @@ import { findFairComponents } from "../src/scc.ts";
 
 /** Pairs of states that form rings. Each pair but the last can also be left for the next, by an action of its own. */
 function chain(pairs: number): Adjacency {
-  const [round, on] = [0, 1];
+  const round = 0;
+  const on = 1;
   const edges = Array.from({ length: pairs }, (_, pair) => {
-    const [first, second] = [2 * pair, 2 * pair + 1];
+    const first = 2 * pair;
+    const second = 2 * pair + 1;
     const leaves = pair + 1 < pairs ? [{ to: second + 1, action: on }] : [];
     return [[{ to: second, action: round }], [{ to: first, action: round }, ...leaves]];
   }).flat();

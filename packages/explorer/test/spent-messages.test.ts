@@ -137,7 +137,8 @@ describe.each(weathers)("random protocols $what", ({ faults }) => {
   });
 
   it("reach no state that a search without spent messages does not cover", async () => {
-    let [whole, left] = [0, 0];
+    let whole = 0;
+    let left = 0;
     for (let seed = 1; seed <= 5; seed += 2) {
       const { all, some, removeSpent } = await searchTwice(randomCluster(seed), faults);
       const covering = new Map<string, Int32Array[]>();

@@ -42,7 +42,8 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 describe("built packages", () => {
   it("share what they share", async () => {
-    const [one, two] = [await load("one"), await load("two")];
+    const one = await load("one");
+    const two = await load("two");
     expect(one["things"]).toEqual([]);
     expect(two["things"]).toBe(one["things"]);
   });

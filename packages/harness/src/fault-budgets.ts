@@ -51,7 +51,8 @@ export function leastFaults({ steps, messages }: Pick<Trace, "steps" | "messages
     const message = "message" in choice ? messages[choice.message] : undefined;
     const location = { node, link: message && `${message.from}->${message.to}` };
     for (const name of budgetsOf(choice)) {
-      const [counts, key] = [countsByBudget.get(name)!, locationKey(name, location)];
+      const counts = countsByBudget.get(name)!;
+      const key = locationKey(name, location);
       counts[key] = (counts[key] ?? 0) + 1;
     }
   }

@@ -24,7 +24,9 @@ function parseField(part: string): FieldLine {
 /** Splits at the commas outside brackets and strings. */
 function splitFields(text: string): string[] {
   const parts: string[] = [];
-  let [depth, start, isInString] = [0, 0, false];
+  let depth = 0;
+  let start = 0;
+  let isInString = false;
   for (let index = 0; index < text.length; index++) {
     const character = text[index]!;
     if (isInString && character === "\\") index++;

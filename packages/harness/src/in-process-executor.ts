@@ -112,7 +112,8 @@ class AuditSkipper {
     const starts = [...newStarts.values()];
     const results = await this.run(starts.flatMap((start) => [start, { ...start, fresh: true }]));
     for (const [at, request] of starts.entries()) {
-      const [ownResult, freshResult] = [results[2 * at]!, results[2 * at + 1]!];
+      const ownResult = results[2 * at]!;
+      const freshResult = results[2 * at + 1]!;
       if (!resultsEqual(ownResult, freshResult)) return this.stopSkipping();
       this.baselines.set(request.node, { request, result: freshResult });
     }

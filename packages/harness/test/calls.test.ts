@@ -201,7 +201,8 @@ describe("histories that a search merges", () => {
   it("give a node two equal replies as two objects, also if the search holds them once", async () => {
     const client = (ctx: Context) => ({
       async onStart() {
-        const [first, second] = [await ctx.call("bank", { type: "look" }), await ctx.call("bank", { type: "look" })];
+        const first = await ctx.call("bank", { type: "look" });
+        const second = await ctx.call("bank", { type: "look" });
         if (first.ok && second.ok) ctx.emit(first.reply === second.reply ? "one" : "two");
       },
     });

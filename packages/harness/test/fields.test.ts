@@ -83,7 +83,8 @@ describe("fields as text", () => {
 
   it("take a function to hold no state, and tell when it was replaced by another", () => {
     const known = new ObjectIds();
-    const [one, other] = [() => 1, () => 1];
+    const one = () => 1;
+    const other = () => 1;
     const opaque = (value: unknown) => serializeFields({ value }, nothing, known).opaque;
     expect(fields({ one })).toMatchObject({ text: "{ one: <function> }", complete: true });
     expect(opaque(one)).toBe(opaque(one));

@@ -178,7 +178,8 @@ describe("a stepping executor", () => {
       return node;
     });
     const inputs: Input[] = [start, ping, ping, { kind: "wake", sleep: 0 }];
-    const [stepping, again] = [steppingExecutor(source, surroundings), inProcessExecutor(source, surroundings)];
+    const stepping = steppingExecutor(source, surroundings);
+    const again = inProcessExecutor(source, surroundings);
     for (const [index, input] of inputs.entries()) {
       const request = { node: "a", history: inputs.slice(0, index), input };
       expect(await stepping.execute([request])).toEqual(await again.execute([request]));

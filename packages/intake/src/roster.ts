@@ -56,7 +56,8 @@ export function readRoster(file: string, tell: Log = logOnce): Student[] {
   const problems: string[] = [];
   const studentsById = new Map<string, { readonly line: number; readonly student: Student }>();
   for (const one of listed) {
-    const [line, student] = [one.lines.first, validateRow(one, list, used)];
+    const line = one.lines.first;
+    const student = validateRow(one, list, used);
     if (Array.isArray(student)) {
       problems.push(...student.map((problem) => `line ${line}: ${problem}`));
       continue;
@@ -106,7 +107,8 @@ function parseRoster(file: string, text: string, log?: Log) {
   if (text.trim() === "") throw new Error(`${file} is empty; save the class list again`);
   if (/^[[\s]*\{\s*"/.test(text)) throw new Error(`${file} is JSON, not a table; save the class list as CSV`);
   const list = withFileName(file, () => findHeader(parseCandidateTables(text)));
-  const [all, used] = [disambiguateByDomain(withFileName(file, () => parseStudents(list, log))), readIdsInUse(file)];
+  const all = disambiguateByDomain(withFileName(file, () => parseStudents(list, log)));
+  const used = readIdsInUse(file);
   const enrolledRows = all.filter(({ withdrawal }) => !withdrawal);
   return { list, all, used, listed: keepExistingIds(enrolledRows, used) };
 }
@@ -257,7 +259,8 @@ function listRowWarnings(students: readonly ListedStudent[]): string[] {
 
 function* listColumnWarnings(list: ClassList, students: readonly ListedStudent[]): Generator<string> {
   const line = `line ${list.header.lines.first}`;
-  const [counter, number] = [headerFor(list, "id"), headerFor(list, "number")];
+  const counter = headerFor(list, "id");
+  const number = headerFor(list, "number");
   // Forms and spreadsheets often add a row counter called `ID` next to the real student numbers.
   const start = students[0]?.id === "0" ? 0 : 1;
   const isRowCounter = students.length > 1 && students.every(({ id }, index) => id === String(start + index));
@@ -265,7 +268,8 @@ function* listColumnWarnings(list: ClassList, students: readonly ListedStudent[]
     yield `${line}: the ids are those of ${counter}. To use ${number} in its place, delete the column ${counter}.`;
   // First and last names may be in two columns with the same header, or one of them may be missing.
   const [name, secondName] = (list.columns.get("name") ?? []).map((index) => list.header.cells[index]);
-  const [first, last] = [headerFor(list, "first"), headerFor(list, "last")];
+  const first = headerFor(list, "first");
+  const last = headerFor(list, "last");
   if (name && name === secondName)
     yield `${line} names ${name} twice, so the first is used. For a name in two columns, call them first name and last name.`;
   if (!name && !first !== !last)

@@ -57,7 +57,8 @@ function moodle(who: string, text: string): Record<string, string> {
   return inFolder(`${who}_assignsubmission_file_`, text);
 }
 
-const [c, p] = ["coordinator", "participant"];
+const c = "coordinator";
+const p = "participant";
 const first = [`9001_81 ${c}.ts old`, `9001_82 ${p}.ts old`];
 
 const attempts: Readonly<Record<string, Case>> = {
@@ -153,7 +154,8 @@ const encodings: Readonly<Record<string, Case>> = {
   },
 };
 
-const [ann, jorg] = [moodle("Ann Lee_51", "ann"), moodle("Jörg Müller_52", "jorg")];
+const ann = moodle("Ann Lee_51", "ann");
+const jorg = moodle("Jörg Müller_52", "jorg");
 const downloads: Readonly<Record<string, Case>> = {
   "one for each task, by its title": {
     from: {

@@ -4,7 +4,8 @@ import { collectClass } from "../src/index.ts";
 import { writeFiles } from "./fixtures.ts";
 import { below, classOf } from "./hand-in.ts";
 
-const [ann, bo] = ["id,name,login,group\n9001,Ann Lee,alee,Team A\n", "1,Bo Ek,b_ek,Team A\n"];
+const ann = "id,name,login,group\n9001,Ann Lee,alee,Team A\n";
+const bo = "1,Bo Ek,b_ek,Team A\n";
 const nameDiffers = { code: "name-differs", id: "9001", name: "Ann Lee" };
 
 it.each([

@@ -172,7 +172,8 @@ test("a place for each task: what an earlier one held is kept and said to be, un
 
 test("archives in a student's folder are the student's", async () => {
   const { dir, from } = newClass(["17", "18"], [first, second]);
-  const [ann, bob] = [join(from, "Ann Lee_17_assignsubmission_file_"), join(from, `Bob Ray_18_${second}`)];
+  const ann = join(from, "Ann Lee_17_assignsubmission_file_");
+  const bob = join(from, `Bob Ray_18_${second}`);
   for (const folder of [ann, bob]) mkdirSync(folder);
   await writeZip(join(ann, `${first}.zip`), (zip) => zip.addBuffer(Buffer.from("ann"), `${first}/src/shop.ts`));
   await writeZip(join(bob, "work.zip"), (zip) => zip.addBuffer(Buffer.from("bob"), "coordinator.ts"));

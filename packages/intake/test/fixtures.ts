@@ -24,7 +24,8 @@ export async function writeZip(file: string, fill: (zip: ZipFile) => void): Prom
 /** A class with these students and tasks, and a folder beside it for what they hand in. */
 export function newClass(students: readonly string[], tasks: readonly string[]): { dir: string; from: string } {
   const top = mkdtempSync(join(tmpdir(), "class-"));
-  const [dir, from] = [join(top, "class"), join(top, "handed-in")];
+  const dir = join(top, "class");
+  const from = join(top, "handed-in");
   mkdirSync(from);
   const settings = { schema: "workbook.class/1", name: "DS", tasks: Object.fromEntries(tasks.map((id) => [id, {}])) };
   const rows = students.map((id) => `${id},Student ${id}\n`).join("");

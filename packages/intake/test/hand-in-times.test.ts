@@ -13,7 +13,8 @@ import { below, classOf, task, zipOf } from "./hand-in.ts";
 
 const first = "00-warm-up";
 const second = "01-two-phase-commit";
-const [early, late] = ["2026-11-01T12:00:00.000Z", "2026-12-01T12:00:00.000Z"];
+const early = "2026-11-01T12:00:00.000Z";
+const late = "2026-12-01T12:00:00.000Z";
 
 async function timesOf(dir: string, from: string): Promise<(string | undefined)[]> {
   return (await collectClass(dir, from)).submissions.map(({ handedIn }) => handedIn);
@@ -111,7 +112,8 @@ test("in a shallow clone, the time of the oldest commit that is there is nobody'
   expect(submissions[0]?.reasons).toEqual([{ code: "unknown-time", cause: { code: "shallow-clone" } }]);
 });
 
-const [past, roster] = ["2001-01-01T12:00:00Z", "id,name\n901,Ann Lee\n902,Bo Ek\n"];
+const past = "2001-01-01T12:00:00Z";
+const roster = "id,name\n901,Ann Lee\n902,Bo Ek\n";
 
 test("files that are as old as their copies are not late", async () => {
   const { dir, from } = classOf(roster, [task], past);
@@ -155,7 +157,8 @@ test.each([
 
 test("files in a folder of Moodle's are dated by the download, and those in an archive are not", async () => {
   const { dir, from } = classOf(roster, [task], past);
-  const [ann, bo] = ["Ann Lee_77_assignsubmission_file_", "Bo Ek_78_assignsubmission_file_"];
+  const ann = "Ann Lee_77_assignsubmission_file_";
+  const bo = "Bo Ek_78_assignsubmission_file_";
   writeFiles(from, { ...below(ann), [`${bo}/notes.txt`]: "" });
   for (const path of Object.keys(below(ann))) utimesSync(join(from, path), new Date(late), new Date(late));
   await zipOf(join(from, bo, "work.zip"), below("src"));

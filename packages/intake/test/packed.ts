@@ -2,14 +2,16 @@
 import iconv from "iconv-lite";
 
 /** Half past eleven on 30 November 2026, as MS-DOS writes it. */
-const [time, date] = [(11 << 11) | (30 << 5), ((2026 - 1980) << 9) | (11 << 5) | 30];
+const time = (11 << 11) | (30 << 5);
+const date = ((2026 - 1980) << 9) | (11 << 5) | 30;
 
 /** Packs files without compression. The sums are left out, because readers of the project do not need them. */
 export function packed(files: Readonly<Record<string, string | Buffer>>, encoding = "utf8", method = 0): Buffer {
   const [contents, directory]: [Buffer[], Buffer[]] = [[], []];
   let at = 0;
   for (const [path, text] of Object.entries(files)) {
-    const [name, content] = [iconv.encode(path, encoding), Buffer.from(text)];
+    const name = iconv.encode(path, encoding);
+    const content = Buffer.from(text);
     const head = headOf(name, content, method);
     const local = Buffer.concat([Buffer.from("PK\u0003\u0004"), head, name, content]);
     const place = Buffer.alloc(14);

@@ -56,7 +56,8 @@ it("a platform's clock shows the class's time, also if the deadline is written i
 });
 
 it("the date that several students' files have in common is that of a download", async () => {
-  const [one, two] = [below("Ann Lee"), below("Bo Ek")];
+  const one = below("Ann Lee");
+  const two = below("Bo Ek");
   expect(await timesOf({ ...one, ...two, ...below("Cy Day") })).toEqual(["unknown", "unknown", "unknown"]);
   // Two students can hand in together.
   expect(await timesOf({ ...one, ...two })).toEqual([packedAt.toISOString(), packedAt.toISOString(), "missing"]);

@@ -29,7 +29,8 @@ function finishUpdate(root) {
 
 /** Installs or removes one file. If the learner has changed it since the plan was made, backs it up and returns the backup's path. */
 function applyStep(root, staging, { path, untouched, next, aside }) {
-  const [file, stagedFile] = [join(root, path), join(staging, "files", path)];
+  const file = join(root, path);
+  const stagedFile = join(staging, "files", path);
   const isNew = next !== undefined;
   // Already applied by an earlier attempt.
   if (isNew && !fs.existsSync(stagedFile)) return undefined;

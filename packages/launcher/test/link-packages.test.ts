@@ -17,7 +17,8 @@ afterEach(() => rmSync(scratch, { recursive: true }));
 
 it("lead to the course in a copy of the folder, and not to the folder that was copied", () => {
   const place = join("node_modules", "distributed-transactions-workbook");
-  const [old, copy] = [join(scratch, "old"), join(scratch, "copy")];
+  const old = join(scratch, "old");
+  const copy = join(scratch, "copy");
   const launcher = join(old, place, "packages", "launcher");
   mkdirSync(launcher, { recursive: true });
   writeFileSync(join(launcher, "package.json"), '{ "name": "@workbook/launcher" }');

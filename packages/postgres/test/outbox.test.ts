@@ -71,7 +71,8 @@ describe.skipIf(!canRun)("an outbox in PostgreSQL", () => {
           at % 2 === 0 ? { type: "delete", ids: [at / 2, 99] } : { type: "deleteUpTo", id: Math.floor(at / 3) },
         ];
         for (const statement of statements) expect(await inServer(statement)).toEqual(inModel(statement));
-        const [real, given] = [(await inServer({ type: "peek" })) as Commits, model.onPeek()];
+        const real = (await inServer({ type: "peek" })) as Commits;
+        const given = model.onPeek();
         expect(rowsIn(real)).toEqual(rowsIn(given));
         if (given.commits.length < 3) continue;
         // Every other time, the position lies inside the commit record. The second advance is a late one, which would move the slot back.

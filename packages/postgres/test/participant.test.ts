@@ -52,7 +52,8 @@ describe("a participant whose memory is its database", () => {
   });
 
   it("answers an inquiry when it knows, with an abort when it has promised nothing, and not when it is in doubt", async () => {
-    const [asked, unasked] = [await participantWith(100, -30), await participantWith(100, -30)];
+    const asked = await participantWith(100, -30);
+    const unasked = await participantWith(100, -30);
     expect(await unasked.participant.receive({ type: "inquiry" })).toEqual(abort);
     expect(await unasked.participant.receive({ type: "prepare" })).toEqual(no);
     await asked.participant.receive({ type: "prepare" });

@@ -67,7 +67,8 @@ export interface SkeenViolation {
  * @param graph the reachable states, from a survey
  */
 export function besideBothOutcomes(graph: StateGraph): SkeenViolation[] {
-  const [commits, aborts] = [findNearestConcurrent(graph, "commit"), findNearestConcurrent(graph, "abort")];
+  const commits = findNearestConcurrent(graph, "commit");
+  const aborts = findNearestConcurrent(graph, "abort");
   return [...commits].flatMap(([state, commit]) => {
     const abort = aborts.get(state);
     return abort === undefined ? [] : [{ condition: "both outcomes" as const, state, commit, abort }];
@@ -107,7 +108,8 @@ export function noStateBesideBothOutcomes(graph: StateGraph): Flaw | undefined {
   const [shortest] = besideBothOutcomes(graph).sort((one, other) => steps(one) - steps(other));
   if (shortest?.abort === undefined) return undefined;
   const { node } = graph.locals[shortest.state]!;
-  const [committed, aborted] = [graph.globals[shortest.commit]!, graph.globals[shortest.abort]!];
+  const committed = graph.globals[shortest.commit]!;
+  const aborted = graph.globals[shortest.abort]!;
   const describeOutcome = (global: GlobalState, decision: Decision) =>
     `${findDecider(graph, global, shortest.state, decision)} has ${decision === "commit" ? "committed" : "aborted"} (${graph.clusters[global.cluster]})`;
   const sentence = `${node} can be in the same local state in two runs: in one, ${describeOutcome(committed, "commit")}; in the other, ${describeOutcome(aborted, "abort")}. If ${node} has to decide alone in this state, it can only guess`;

@@ -57,7 +57,8 @@ it("a node is as late as its latest message, and equal messages arrive in the or
   const relayed = [send("a", "b", "x"), deliver("b", "a", "x"), send("b", "c", "x")];
   const both = [...relayed, send("a", "c", "x"), deliver("c", "b", "x"), deliver("c", "a", "x"), decide("c", "commit")];
   expect(costOf(both)).toMatchObject({ delaysToDecide: 2, messages: 3 });
-  const [x, y] = [send("a", "b", "x"), send("b", "a", "y")];
+  const x = send("a", "b", "x");
+  const y = send("b", "a", "y");
   const again = [x, x, deliver("b", "a", "x"), y, deliver("a", "b", "y"), x, deliver("b", "a", "x")];
   expect(costOf(again).delaysInAll).toBe(2);
   expect(costOf([...again, deliver("b", "a", "x")]).delaysInAll).toBe(3);

@@ -28,7 +28,8 @@ it("an acceptor that repeats itself, and acceptances in several ballots, are no 
 it("nobody commits before every instance has chosen prepared", () => {
   const property = commitIsChosen(["rm1", "rm2"], 3);
   const commits = decide("l0", "commit");
-  const [first, second] = [accepts("a1", 0, prepared), accepts("a2", 0, { rm1: "prepared" })];
+  const first = accepts("a1", 0, prepared);
+  const second = accepts("a2", 0, { rm1: "prepared" });
   expect(says(property, [], [first, second, commits])).toBe(
     'l0 committed, but no majority of the acceptors had accepted "prepared" for rm2',
   );
@@ -41,7 +42,8 @@ it("nobody commits before every instance has chosen prepared", () => {
 it("who crashed between accepting and saying so tells it with its promise", () => {
   const accepted = { rm1: { ballot: 0, value: "prepared" } };
   const promises = send("a2", "l1", { type: "phase1b", ballot: 1, accepted });
-  const [first, commits] = [accepts("a1", 0, { rm1: "prepared" }), decide("l1", "commit")];
+  const first = accepts("a1", 0, { rm1: "prepared" });
+  const commits = decide("l1", "commit");
   expect(says(commitIsChosen(["rm1"], 3), [], [first, commits])).toMatch(/^l1 committed/);
   expect(says(commitIsChosen(["rm1"], 3), [], [first, promises, commits])).toBeUndefined();
   expect(
@@ -60,7 +62,8 @@ it("decisions that are announced agree, whoever announces them", () => {
 it("whoever says something new has forced its log since it last did", () => {
   const property = forcesBeforeItTells(["a1"]);
   const asked = deliver("a1", "rm1", "x");
-  const [first, second] = [accepts("a1", 0, prepared), accepts("a1", 1, prepared)];
+  const first = accepts("a1", 0, prepared);
+  const second = accepts("a1", 1, prepared);
   expect(says(property, [], [asked, first])).toMatch(
     /^a1 announced that it had accepted prepared for rm1 in ballot 0 before forcing that/,
   );
@@ -73,7 +76,8 @@ it("whoever says something new has forced its log since it last did", () => {
 it("one forced write covers all that is said in a step, and what is said in the step after it", () => {
   const property = forcesBeforeItTells(["a1"]);
   const asked = deliver("a1", "rm1", "x");
-  const [first, second] = [accepts("a1", 0, { rm1: "prepared" }), accepts("a1", 0, { rm2: "prepared" })];
+  const first = accepts("a1", 0, { rm1: "prepared" });
+  const second = accepts("a1", 0, { rm2: "prepared" });
   expect(says(property, [], [asked, force("a1"), first, second])).toBeUndefined();
   expect(says(property, [], [asked, force("a1"), asked, first])).toBeUndefined();
   expect(says(property, [], [asked, force("a2"), first])).toMatch(/^a1 announced that it had/);

@@ -21,7 +21,8 @@ describe("a persistent record", () => {
     const map = new Map<string, number>();
     let record: Numbers = noFields;
     for (let change = 0; change < 2000; change++) {
-      const [name, value] = [`order ${below(60)}`, below(3) === 0 ? undefined : below(3)];
+      const name = `order ${below(60)}`;
+      const value = below(3) === 0 ? undefined : below(3);
       if (value === undefined) map.delete(name);
       else map.set(name, value);
       record = withField(record, name, value);

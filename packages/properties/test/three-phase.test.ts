@@ -80,7 +80,8 @@ describe("messages", () => {
 
 describe("non-blocking", () => {
   it("excuses those who have crashed and are in doubt, when nobody else is up", () => {
-    const [failure, goal] = [totalFailure(eventually), everybodyUpDecidesButForTotalFailure(eventually)];
+    const failure = totalFailure(eventually);
+    const goal = everybodyUpDecidesButForTotalFailure(eventually);
     const up: Observed[] = nodes.map((node) => ({ kind: "start", node }));
     const crashed = (...ids: string[]) => ids.map((node): Observed => ({ kind: "crash", node }));
     const back: Observed = { kind: "restart", node: "p1" };

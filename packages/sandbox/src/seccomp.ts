@@ -1,11 +1,20 @@
 /** The seccomp-BPF filter of level A: a denylist of system calls that no protocol needs and that could help code escape. */
 
 // Classic BPF opcodes: BPF_LD|BPF_W|BPF_ABS, BPF_JEQ, BPF_JGE, BPF_JSET and BPF_RET.
-const [load, ifEqual, ifAtLeast, ifAnySet, ret] = [0x20, 0x15, 0x35, 0x45, 0x06];
+const load = 0x20;
+const ifEqual = 0x15;
+const ifAtLeast = 0x35;
+const ifAnySet = 0x45;
+const ret = 0x06;
 // Offsets in `struct seccomp_data`.
-const [callOffset, architectureOffset, firstArgumentOffset] = [0, 4, 16];
-const [allow, returnErrno, kill] = [0x7fff0000, 0x00050000, 0x80000000];
-const [EPERM, ENOSYS] = [1, 38];
+const callOffset = 0;
+const architectureOffset = 4;
+const firstArgumentOffset = 16;
+const allow = 0x7fff0000;
+const returnErrno = 0x00050000;
+const kill = 0x80000000;
+const EPERM = 1;
+const ENOSYS = 38;
 const CLONE_THREAD = 0x10000;
 const cloneNumbers = { x64: 56, arm64: 220 };
 const clone3 = 435;

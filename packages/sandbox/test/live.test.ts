@@ -17,7 +17,8 @@ async function resultOf(kind: "in-process" | "child") {
 
 describe("a simulation", () => {
   test("is the same here and there", async () => {
-    const [here, there] = [await resultOf("in-process"), await resultOf("child")];
+    const here = await resultOf("in-process");
+    const there = await resultOf("child");
     expect(JSON.stringify(there)).toBe(JSON.stringify(here));
     expect(here.outcome).toBe("held");
     expect(here.coverage.faults.crashes).toBeGreaterThan(0);

@@ -87,7 +87,11 @@ test("an answer that has arrived while this process was busy counts", async () =
 });
 
 test("starvation includes that of a process's own children", () => {
-  const [parent, child, sibling, grandchild, exited] = [10, 11, 12, 13, 14];
+  const parent = 10;
+  const child = 11;
+  const sibling = 12;
+  const grandchild = 13;
+  const exited = 14;
   const fakeFiles = new Map<string, string>();
   const addProcess = (pid: number, waitedMs: number, children: number[] = []) => {
     fakeFiles.set(`/proc/${pid}/schedstat`, `999000000 ${waitedMs * 1e6} 77\n`);

@@ -52,7 +52,8 @@ describe("random numbers", () => {
   });
 
   it("are not thrown for what is certain", () => {
-    const [one, other] = [new RandomNumbers(3), new RandomNumbers(3)];
+    const one = new RandomNumbers(3);
+    const other = new RandomNumbers(3);
     expect([one.happens(0), one.happens(1)]).toEqual([false, true]);
     expect(one.next()).toBe(other.next());
   });

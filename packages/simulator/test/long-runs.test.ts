@@ -210,7 +210,8 @@ describe("memory", () => {
   }
 
   it("a run of many events holds as much as one of few", async () => {
-    const [few, many] = [await heldAfter(2_000), await heldAfter(60_000)];
+    const few = await heldAfter(2_000);
+    const many = await heldAfter(60_000);
     expect(many).toBeLessThan(2 * few);
     expect(few).toBeGreaterThan(50);
   });

@@ -80,7 +80,8 @@ const all = (wanted: number) =>
 describe("a simulation", () => {
   it("gives the same result for the same seeds, to the byte", async () => {
     const options = { seeds: 20, latency: exponential(5), faults: storm, stormMs: 500, healingMs: 2000 };
-    const [one, other] = [await simulateHere(medley(), options), await simulateHere(medley(), options)];
+    const one = await simulateHere(medley(), options);
+    const other = await simulateHere(medley(), options);
     expect(JSON.stringify(other)).toBe(JSON.stringify(one));
     expect(new Set(one.runs.map(({ digest }) => digest)).size).toBe(20);
     const [ninth] = (await simulateHere(medley(), { ...options, seeds: [9] })).runs;

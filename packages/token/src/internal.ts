@@ -12,7 +12,8 @@ export function hashOfSteps(steps: readonly Pick<TraceStep, "effects">[]): strin
     .map(({ effects }) => {
       for (const letter of canonical(effects as readonly Plain[]))
         hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
-      const [high, low] = [hash >>> 24, (hash >>> 12) & 0xff];
+      const high = hash >>> 24;
+      const low = (hash >>> 12) & 0xff;
       return letters[high % letters.length]! + letters[low % letters.length]!;
     })
     .join("");

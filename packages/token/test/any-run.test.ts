@@ -3,7 +3,8 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeToken, encodeToken, type Token } from "../src/index.ts";
 
-const [node, message] = [fc.string({ minLength: 1, unit: "binary" }), fc.nat()];
+const node = fc.string({ minLength: 1, unit: "binary" });
+const message = fc.nat();
 const at = fc.double({ min: 0, noNaN: true, noDefaultInfinity: true });
 const crash = fc.record({ afterEffects: fc.nat(), survivors: fc.nat() });
 const timed = { requiredKeys: ["kind", "node", "early"] } as const;

@@ -28,7 +28,9 @@ const submissions = listKnownSubmissions(root, task);
 const [right, wrong] = ["reference", "mutant:"].map((name) => submissions.find((work) => work.name.startsWith(name))!);
 const students = ["Ann Lee", "Bo Lee", "José García López", "Emeka Obi"];
 /** The deadline, and times before it and after it. */
-const [early, due, late] = ["2026-11-30T12:00Z", "2026-12-01 23:59", "2026-12-03T12:00Z"];
+const early = "2026-11-30T12:00Z";
+const due = "2026-12-01 23:59";
+const late = "2026-12-03T12:00Z";
 const uploads: readonly Upload[] = [
   { student: 0, submission: right!, at: new Date(early) },
   { student: 1, submission: wrong!, at: new Date(early) },

@@ -53,7 +53,11 @@ async function runNode(Example: NodeClass, code: string): Promise<void> {
 
 export async function runRequirement({ title, options, body }: RequirementDefinition): Promise<void> {
   const testCase: TestCase = {
-    ...{ exercise: exerciseId, visibility: "public", title, options, graded: { target: { kind: "solution" } } },
+    exercise: exerciseId,
+    visibility: "public",
+    title,
+    options,
+    graded: { target: { kind: "solution" } },
     settings: { version: "1", root, executor: "in-process", targets: {} },
   };
   expect(await judge(testCase, body, new AbortController().signal)).toMatchObject({ status: "passed", message: "" });

@@ -11,7 +11,8 @@ import { code, course, first, gradebook, onCanvas, second, secondTask, type, zip
 import { inThisProcess } from "./command.ts";
 
 const has = (text: string) => expect.stringContaining(text);
-const [archive, right] = [`${first}.zip`, await zip(code(100))];
+const archive = `${first}.zip`;
+const right = await zip(code(100));
 
 /** A course in which Ann and Bo have handed in right code on time, and have their grades. */
 async function gradedCourse() {

@@ -107,7 +107,9 @@ export const secondTask = ["--task", "01", "--due", "2020-03-20 23:59", "--worth
 export function course() {
   const top = mkdtempSync(join(tmpdir(), "course-"));
   onTestFinished(() => rmSync(top, { recursive: true }));
-  const [dir, downloads, given] = [join(top, "class"), join(top, "Downloads"), new Set<string>()];
+  const dir = join(top, "class");
+  const downloads = join(top, "Downloads");
+  const given = new Set<string>();
   for (const folder of [dir, downloads]) mkdirSync(folder);
   const tasks = { [first]: { worth: 20, due: "2020-03-10 23:59" } };
   const settings = { schema: "workbook.class/1", name: "DS", timeZone: "UTC", tasks, late: { percentADay: 10 } };

@@ -43,7 +43,9 @@ interface Scenario {
 
 /** All scenarios for a student whose code earns `earned` points, and who is `days` late where that applies. */
 function scenarios(earned: number, days: number): Scenario[] {
-  const [files, on, reduced] = [code(earned), 10 + days, (earned * (10 - days)) / 10];
+  const files = code(earned);
+  const on = 10 + days;
+  const reduced = (earned * (10 - days)) / 10;
   const late = { files, packed: on, on, isLate: true, status: `Submitted for grading - ${days} days late` };
   const missing = { status: "No submission - Assignment is overdue by: 6 days", on: 0 };
   const extended = `Submitted for grading - Extension granted until: ${moodleDay(on)}`;

@@ -10,7 +10,9 @@ import { expect, test } from "vitest";
 import { code, course, first, moodleDay, onMoodle, second, secondTask, worksheet, zip } from "./class-course.ts";
 
 const has = (text: string) => expect.stringContaining(text);
-const [sheet, all, right] = ["Grades-DS-Warm-up--51.csv", "DS-Warm-up-51.zip", await zip(code(100))];
+const sheet = "Grades-DS-Warm-up--51.csv";
+const all = "DS-Warm-up-51.zip";
+const right = await zip(code(100));
 const handedIn = (...students: number[]) =>
   zip(Object.fromEntries(students.map((at) => [onMoodle(at, `${first}.zip`), right])));
 

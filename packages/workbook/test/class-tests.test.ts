@@ -16,7 +16,8 @@ import { inThisProcess } from "./command.ts";
 const task = "00-warm-up";
 const top = mkdtempSync(join(tmpdir(), "class-tests-"));
 afterAll(() => rmSync(top, { recursive: true, force: true }));
-const [dir, escaped] = [join(top, "class"), join(top, "escaped")];
+const dir = join(top, "class");
+const escaped = join(top, "escaped");
 const isWalled = (await probeLevels()).some(({ level, available }) => level === "A" && available);
 
 const testOf = (body: string) => `import { requirement } from "@workbook/grading";

@@ -8,7 +8,8 @@ import { inThisProcess } from "./command.ts";
 const task = "01-two-phase-commit";
 
 function newClass(files: Readonly<Record<string, string>>): string[] {
-  const [dir, from] = [mkdtempSync(join(tmpdir(), "class-")), mkdtempSync(join(tmpdir(), "from-"))];
+  const dir = mkdtempSync(join(tmpdir(), "class-"));
+  const from = mkdtempSync(join(tmpdir(), "from-"));
   const tasks = { [task]: {}, "02-coordinator-recovery": {} };
   writeFileSync(join(dir, "class.json"), JSON.stringify({ schema: "workbook.class/1", name: "DS", tasks }));
   writeFileSync(join(dir, "roster.csv"), "id,name\n701,Ann Lee\n702,Bo Ek\n");

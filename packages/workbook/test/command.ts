@@ -27,7 +27,8 @@ export function workbook(...words: string[]): Promise<Said> {
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, WORKBOOK_STATE_DIR: stateDir },
   });
-  let [out, err] = ["", ""];
+  let out = "";
+  let err = "";
   child.stdout.on("data", (text: Buffer) => {
     out += text.toString();
   });

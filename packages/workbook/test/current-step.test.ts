@@ -11,12 +11,31 @@ const exercise = "02-coordinator-recovery";
 function fail(id: string, property: string, more: Partial<RequirementRecord> = {}, network = "multiset") {
   const step = { choice: { kind: "start", node: "c" }, node: "c", effects: [], sent: [], lost: [], printed: [] };
   const run = {
-    ...{ schema: "workbook.trace/1", cluster: { name: "toy", params: {} }, network, crashCuts: "effects" },
-    ...{ nodes: ["c"], messages: [], steps: [step], violation: { property, sentence: "it broke", step: 0 } },
+    schema: "workbook.trace/1",
+    cluster: { name: "toy", params: {} },
+    network,
+    crashCuts: "effects",
+    nodes: ["c"],
+    messages: [],
+    steps: [step],
+    violation: { property, sentence: "it broke", step: 0 },
   };
   return {
-    ...{ id, title: id, exercise, points: 0, outOf: 5, visibility: "public", status: "failed", message: "it broke" },
-    ...{ trace: "", hint: "the-end", notes: [], states: 1, searches: [{ setting: "toy; multiset" }], run, ...more },
+    id,
+    title: id,
+    exercise,
+    points: 0,
+    outOf: 5,
+    visibility: "public",
+    status: "failed",
+    message: "it broke",
+    trace: "",
+    hint: "the-end",
+    notes: [],
+    states: 1,
+    searches: [{ setting: "toy; multiset" }],
+    run,
+    ...more,
   } as RequirementRecord;
 }
 

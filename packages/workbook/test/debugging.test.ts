@@ -44,7 +44,8 @@ async function debugged(
     stdio: ["ignore", "pipe", "pipe"],
   });
   alive.push(child);
-  let [out, err] = ["", ""];
+  let out = "";
+  let err = "";
   const pauses: string[] = [];
   child.stdout.on("data", (text: Buffer) => {
     out += text.toString();

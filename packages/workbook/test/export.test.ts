@@ -5,7 +5,8 @@ import { expect, it } from "vitest";
 import { classToExport, future, past } from "../../classroom/test/class-to-export.ts";
 import { inThisProcess } from "./command.ts";
 
-const [warmUp, commit] = ["00-warm-up", "01-two-phase-commit"];
+const warmUp = "00-warm-up";
+const commit = "01-two-phase-commit";
 const students = ["ann", "bob", "cyd"].map((id) => ({ id, name: `Student ${id}` }));
 
 function newClass(): string {

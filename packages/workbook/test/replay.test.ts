@@ -60,7 +60,8 @@ describe("a token of a goal", () => {
 describe("a token", async () => {
   const solution = join(root, "solutions", "00-warm-up", "src");
   const textOf = (name: string) => readFileSync(join(solution, name), "utf8");
-  const [right, customer] = [textOf("shop.ts"), textOf("customer.ts")];
+  const right = textOf("shop.ts");
+  const customer = textOf("customer.ts");
   const wrong = right.replace("this.shipped.add(id);", "");
   const { out: grade } = await inThisProcess(
     "grade",

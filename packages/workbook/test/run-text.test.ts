@@ -49,15 +49,29 @@ describe("the grade of an exercise in which everything fails", () => {
     "own-writes commit abort durable G2 deadlock restart lost-update read-skew in-doubt late read-only G0 G1a";
   const failed = (run: Trace): RequirementRecord[] =>
     ids.split(" ").map((id) => ({
-      ...{ id, title: id, points: 0, outOf: 5, visibility: "public", status: "failed", trace: "wb1.token", steps: 0 },
-      ...{
-        message: run.violation?.sentence ?? "",
-        coverage: "",
-        exercise: "05-transactional-kv",
-        target: "submission",
-      },
-      ...{ states: 9, transitions: 9, executions: 9, elapsedMs: 1, searches: [], hint: "where-writes-wait", notes: [] },
-      ...{ complete: true, partial: false, sampled: false, run },
+      id,
+      title: id,
+      points: 0,
+      outOf: 5,
+      visibility: "public",
+      status: "failed",
+      trace: "wb1.token",
+      steps: 0,
+      message: run.violation?.sentence ?? "",
+      coverage: "",
+      exercise: "05-transactional-kv",
+      target: "submission",
+      states: 9,
+      transitions: 9,
+      executions: 9,
+      elapsedMs: 1,
+      searches: [],
+      hint: "where-writes-wait",
+      notes: [],
+      complete: true,
+      partial: false,
+      sampled: false,
+      run,
     }));
   const mistakes = () => [
     "shard.ts:35: This comparison appears to be unintentional because the types have no overlap.",

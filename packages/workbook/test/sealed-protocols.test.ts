@@ -25,7 +25,8 @@ describe("the protocols of a class's edition", () => {
   afterAll(() => rmSync(edition, { recursive: true }));
 
   it("are those of the course, with numbers for names", () => {
-    const [all, sealed] = [readBlackBoxes(root, id), readBlackBoxes(edition, id)];
+    const all = readBlackBoxes(root, id);
+    const sealed = readBlackBoxes(edition, id);
     expect(sealed.map(({ isRight }) => isRight).sort()).toEqual(all.map(({ isRight }) => isRight).sort());
     expect(sealed[0]!.target).toEqual({ kind: "solution" });
     for (const { target } of sealed.slice(1)) expect(target.name).toMatch(/^\d+$/);

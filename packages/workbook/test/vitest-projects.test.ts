@@ -11,7 +11,8 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { root } from "../src/installation.ts";
 import { copyCourse, runNode } from "./course-copy.ts";
 
-const [warmUp, twoPhase] = ["00-warm-up", "01-two-phase-commit"];
+const warmUp = "00-warm-up";
+const twoPhase = "01-two-phase-commit";
 const vitestProgram = join(root, "node_modules", "vitest", "vitest.mjs");
 
 describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {

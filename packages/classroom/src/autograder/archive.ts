@@ -65,7 +65,8 @@ export async function autograderFiles(options: AutograderOptions): Promise<Reado
     for (const [path, data] of buildManifests(findWorkspaces(root, exerciseIds(root)), options))
       files.set(`image/manifests/${path}`, toJson(data));
   }
-  const [folder, workspaces] = [graderFolder[platform], findWorkspaces(root, [task])];
+  const folder = graderFolder[platform];
+  const workspaces = findWorkspaces(root, [task]);
   const packages = workspaces.filter(({ folder }) => !folder.startsWith("exercises/"));
   const parts = [
     "tsconfig.base.json",

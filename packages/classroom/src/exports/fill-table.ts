@@ -97,7 +97,8 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
   const students = matchStudents(table, data.students, (row) => parsePerson(row, table.header, form));
   const filledTable = { file: `${kind}-gradebook.csv`, ...fillColumns(data, table, columnByTask, students) };
   if (kind !== "canvas" || !options.ownColumnsOnly) return { ...filledTable, bytes: table.bytes(form.reads) };
-  const [gradeIndexes, idIndex] = [[...columnByTask.values()].map(({ index }) => index), table.header.indexOf("ID")];
+  const gradeIndexes = [...columnByTask.values()].map(({ index }) => index);
+  const idIndex = table.header.indexOf("ID");
   const isKept = (index: number) => gradeIndexes.includes(index) || canvasPerson.test(table.header[index] ?? "");
   const numbers = [...students].map(([row, student]) => [student, { number: row[idIndex]!, name: "" }] as const);
   return { ...filledTable, bytes: table.bytes(form.reads, isKept), participants: new Map(numbers) };

@@ -160,7 +160,8 @@ export async function returnFeedback(dir: string, tables: readonly ReturnedTable
 }
 
 async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], platform: string) {
-  const [root, clusters] = [findRoot(import.meta.dirname), findClusters(data)];
+  const root = findRoot(import.meta.dirname);
+  const clusters = findClusters(data);
   const archives: Feedback[] = [];
   for (const task of data.tasks) {
     const taskTables = tables.filter(({ columns }) => columns.some((column) => column.task === task));
@@ -170,7 +171,8 @@ async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], 
     const report = { root, clusters, data: { ...data, tasks: [task] } };
     const pages: (readonly [name: string, contents: string | Buffer])[] = [];
     for (const one of data.students) {
-      const [who, standing] = [participants.get(one.id), getStanding(data, one.id, task)];
+      const who = participants.get(one.id);
+      const standing = getStanding(data, one.id, task);
       if (!who || !(hasNews(standing) || data.noteFor(one.id, task)?.comment)) continue;
       const page = studentPage(one, report, "student");
       const name = platform === "moodle" ? feedbackName(who, task) : nameForCanvas(standing, who.number);

@@ -21,7 +21,8 @@ interface WorksheetContext {
 
 /** Finds the task of a worksheet by its name and its participants' numbers; `undefined` for another assignment of the course. */
 export function findWorksheetTask({ file, rows }: DownloadedTable, context: WorksheetContext): string | undefined {
-  const [tasks, numbers] = [Object.keys(context.settings.tasks), new Set(rows.map(parseParticipant))];
+  const tasks = Object.keys(context.settings.tasks);
+  const numbers = new Set(rows.map(parseParticipant));
   const participants = (task: string) => [...findParticipants(context, task).values()];
   const fits = (task: string) => participants(task).some(({ number }) => numbers.has(number));
   const namedTask = findNamedTask(file, context.settings);

@@ -55,7 +55,10 @@ async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Pr
     isRight ? [] : `The test ${record.id} rejects a correct implementation, so it catches nothing: ${record.message}`,
   );
   const record: RequirementRecord = {
-    ...{ id: "mistakes", title: "the tests catch the known bugs", exercise: task, target: "submission" },
+    id: "mistakes",
+    title: "the tests catch the known bugs",
+    exercise: task,
+    target: "submission",
     points: Math.round((caught / outOf) * 10_000) / 100,
     outOf: 100,
     visibility: "public",
@@ -64,8 +67,17 @@ async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Pr
     coverage: `${outOf} buggy implementations and ${grade.right.outOf} correct ones`,
     elapsedMs: performance.now() - startMs,
     // The searches are those of the student's tests, so the record has none of its own.
-    ...{ trace: "", hint: "", states: 0, transitions: 0, executions: 0, steps: 0, searches: [], notes: [] },
-    ...{ complete: true, partial: false, sampled: false },
+    trace: "",
+    hint: "",
+    states: 0,
+    transitions: 0,
+    executions: 0,
+    steps: 0,
+    searches: [],
+    notes: [],
+    complete: true,
+    partial: false,
+    sampled: false,
   };
   return { kind: "graded", records: [record] };
 }

@@ -153,7 +153,8 @@ export interface Difference {
 
 /** Lists grades whose points or status differ from those that were published last. */
 export function differences(published: Gradebook | undefined, current: Gradebook): Difference[] {
-  const [before, after] = [createLookup(published?.grades ?? []), createLookup(current.grades)];
+  const before = createLookup(published?.grades ?? []);
+  const after = createLookup(current.grades);
   const removedGrades = published?.grades.filter(({ student, task }) => !after(student, task)) ?? [];
   return [...current.grades, ...removedGrades]
     .map(({ student, task }) => ({ student, task, before: before(student, task), after: after(student, task) }))

@@ -123,7 +123,8 @@ export function instructorSite(root: string): string {
  */
 export function reviewLink({ root, data }: Report, task: string, id: string, label = id): Html | undefined {
   const page = `review/${task}.html`;
-  const [site, file] = [data.settings.instructorSite?.replace(/\/+$/, ""), join(instructorSite(root), page)];
+  const site = data.settings.instructorSite?.replace(/\/+$/, "");
+  const file = join(instructorSite(root), page);
   if (site === undefined && !existsSync(file)) return undefined;
   return html`<a href="${site === undefined ? pathToFileURL(file).href : `${site}/${page}`}#${encodeURIComponent(id)}">${label}</a>`;
 }

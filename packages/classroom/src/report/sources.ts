@@ -48,7 +48,8 @@ export function renderReference(root: string, task: string, work: Files | undefi
 /** Renders the page with a task's reference, its alternative solutions and its known bugs. It grades nothing, so it takes no time. */
 export function solutionsPage(root: string, task: string): string {
   const folder = join(root, "solutions", task);
-  const [solution, questions] = [readTexts(join(folder, "src")), readTexts(folder)["QUESTIONS.md"] ?? ""];
+  const solution = readTexts(join(folder, "src"));
+  const questions = readTexts(folder)["QUESTIONS.md"] ?? "";
   const renderDetails = (summary: string, body: Html | Html[]) =>
     html`<details><summary>${summary}</summary>${body}</details>`;
   const variants = readVariants(root, task).map(({ shape, texts }) => renderDetails(shape, renderListing(texts)));

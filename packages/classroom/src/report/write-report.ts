@@ -45,7 +45,8 @@ function* renderPages(report: Report): Iterable<[path: string, text: string]> {
 
 /** Links a student's page to those before and after it, and repeats why the student is listed. */
 function renderNavigation(index: number, { students }: ClassData, issues: readonly Look[]): Html {
-  const [previous, next] = [students[index - 1], students[index + 1]];
+  const previous = students[index - 1];
+  const next = students[index + 1];
   const studentIssues = issues.filter(({ student }) => student === students[index]!.id);
   return html`<nav>${previous && html`<a rel="prev" href="${previous.id}.html">← ${previous.name}</a> · `}<a href="../index.html">All students</a>${next && html` · <a rel="next" href="${next.id}.html">${next.name} →</a>`}</nav>
 ${studentIssues.map(({ task, why, next }) => html`<p class="comment part">${task}: ${why}<br>→ ${next}</p>`)}`;

@@ -280,7 +280,8 @@ function findSaturation(transfer: Transfer | undefined): number {
   if (!transfer) return Infinity;
   const last = transfer(searchBound);
   if (!Number.isFinite(last) || transfer(2 * searchBound) !== last) return Infinity;
-  let [from, to] = [0, searchBound];
+  let from = 0;
+  let to = searchBound;
   while (from < to) {
     const middle = Math.floor((from + to) / 2);
     if (Object.is(transfer(middle), last)) to = middle;

@@ -73,7 +73,8 @@ function publicFieldName(node: AnyNode): string | undefined {
 
 /** Classifies fields by name. A getter counts as mutable. */
 function classifyFields(program: Program): Fields {
-  const [constant, mutable] = [new Set<string>(), new Set<string>()];
+  const constant = new Set<string>();
+  const mutable = new Set<string>();
   let assignsToThis = false;
   fullAncestor(program, (acornNode, _, ancestors) => {
     const node = acornNode as AnyNode;

@@ -43,7 +43,8 @@ export class SyntaxIndex {
       return value && this.foldConstant(value);
     }
     if (node.type !== "BinaryExpression") return undefined;
-    const [left, right] = [this.foldConstant(node.left), this.foldConstant(node.right)];
+    const left = this.foldConstant(node.left);
+    const right = this.foldConstant(node.right);
     return left === undefined || right === undefined ? undefined : arithmetic[node.operator]?.(left, right);
   }
 

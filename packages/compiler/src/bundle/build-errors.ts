@@ -45,7 +45,8 @@ export function isOwnModule(module: string): boolean {
 }
 
 function explainMissingExport(importer: string, line: number, exporter: string, name: string): Error {
-  const [from, to] = [displayName(importer), displayName(exporter)];
+  const from = displayName(importer);
+  const to = displayName(exporter);
   const what = name === "default" ? "have a default export" : `export ${name}`;
   const imports = `${from}:${line} imports ${name} from`;
   if (exporter.startsWith("harness:")) {

@@ -100,7 +100,8 @@ function resolveRelative(sources: Sources, args: OnResolveArgs): OnResolveResult
   const candidates = importCandidates(folder, args.path);
   const candidatesUnder = (prefix: string) =>
     candidates.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length));
-  const [ownPaths, givenPaths] = [candidatesUnder(`${exercise}/src/`), candidatesUnder(`${exercise}/given/`)];
+  const ownPaths = candidatesUnder(`${exercise}/src/`);
+  const givenPaths = candidatesUnder(`${exercise}/given/`);
   if (ownPaths.length > 0) return resolveOwn(sources, args, ownPaths);
   return givenPaths.length > 0 ? resolveGiven(sources, args.path, givenPaths) : rejectOutside(args.path);
 }

@@ -140,7 +140,8 @@ function findLiveVariables(node: AwaitExpression, ancestors: readonly AnyNode[],
   const from = loop?.start ?? enclosingExpressions(ancestors).at(-1)?.start ?? node.end;
   const names = new Map<string, string>();
   const markLive = (variable: Variable) => {
-    const [{ name }, limit] = [variable, limits.get(variable)];
+    const { name } = variable;
+    const limit = limits.get(variable);
     if (limit !== 0) names.set(name, limit === undefined ? name : `(${name}<${limit}?${name}:${limit})`);
   };
   for (const ancestor of enclosingNodes) {

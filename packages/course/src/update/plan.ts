@@ -29,7 +29,9 @@ export function planUpdate(versions: Versions): UpdateStep[] {
 }
 
 function planFile(path: string, { before, now, next }: Versions): UpdateStep | undefined {
-  const [base, ours, theirs] = [before.get(path), now.get(path), next.get(path)];
+  const base = before.get(path);
+  const ours = now.get(path);
+  const theirs = next.get(path);
   // Nothing to do if the file is up to date, or if only the learner has changed it.
   if (ours === theirs || (ours !== undefined && theirs === base)) return undefined;
   return {

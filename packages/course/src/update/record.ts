@@ -39,7 +39,8 @@ export function writeRecord(root: string, record: CourseRecord, files = [recordF
 
 /** True unless a new version has been unpacked here. Runs before every command, so it compares bytes instead of parsing. */
 export function isSettled(root: string): boolean {
-  const [record, settledPath] = [join(root, recordFile), join(root, settledFile)];
+  const record = join(root, recordFile);
+  const settledPath = join(root, settledFile);
   return !existsSync(record) || (existsSync(settledPath) && readFileSync(record).equals(readFileSync(settledPath)));
 }
 

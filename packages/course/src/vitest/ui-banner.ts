@@ -22,7 +22,8 @@ const startingFiles = new Set<string>();
 /** Responds with the banner for what the page has open. A file that has not run yet is started. */
 export async function serveBanner(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const query = new URL(request.url!, "http://localhost").searchParams;
-  const [fileId, testId] = [query.get("file"), query.get("test")];
+  const fileId = query.get("file");
+  const testId = query.get("test");
   const modules = vitest.state.getTestModules();
   const listedModule = modules.find(({ id }) => id === fileId);
   const isWaiting = listedModule

@@ -219,7 +219,8 @@ export class RunBoard {
       createLaneLine(this.lineLayer, headHeight - 8),
     );
     for (const { from, until } of node.gaps) {
-      const [top, bottom] = [scene.markAt(from, lane).y, until === undefined ? scene.now : scene.markAt(until, lane).y];
+      const top = scene.markAt(from, lane).y;
+      const bottom = until === undefined ? scene.now : scene.markAt(until, lane).y;
       motion.put(`gap ${node.node} ${from}`, { x, from: top, to: bottom }, { to: top }, () =>
         createLaneGap(this.lineLayer),
       );
@@ -279,7 +280,8 @@ export class RunBoard {
 
   private drawArrow(arrow: PlacedArrow): void {
     const { route, end, sender, key } = arrow;
-    const [from, to] = [route[0]!, route.at(-1)!];
+    const from = route[0]!;
+    const to = route.at(-1)!;
     const isLost = end.kind === "lost";
     const origin = this.findOriginal(arrow) ?? { ex: from.x, ey: from.y };
     const target = { sx: from.x, sy: from.y, ex: to.x, ey: to.y, d: end.kind === "in flight" ? 0 : 1 };
@@ -315,7 +317,8 @@ export class RunBoard {
     const moveKinds = moves.map(({ choice }) => choice.kind).join();
     const lastPosition = this.chipPositions.get(key) ?? origin;
     this.chipPositions.set(key, { x: box.x, y: box.y });
-    const [style, text] = [scene.chipStyle, lines.join("\n")];
+    const style = scene.chipStyle;
+    const text = lines.join("\n");
     const target = { x: box.x, y: box.y };
     const sprite = this.motion.put(`${key} ${style} ${side} ${moveKinds} ${text}`, target, lastPosition, () => {
       const className = style === "dot" ? "thing dot" : `thing chip ${style} ${side === 1 ? "r" : "l"}`;

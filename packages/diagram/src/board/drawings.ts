@@ -75,7 +75,8 @@ export interface LineLayer {
 
 export function createLaneLine({ into, now }: LineLayer, top: number): Drawing {
   const group = svg("g", { stroke: "var(--lane)", "stroke-width": "2" }, into);
-  const [past, future] = [svg("path", {}, group), svg("path", { class: "dash" }, group)];
+  const past = svg("path", {}, group);
+  const future = svg("path", { class: "dash" }, group);
   return fadingDrawing(group, ({ x, bottom }) => {
     past.setAttribute("d", `M${x} ${top}V${now()}`);
     future.setAttribute("d", `M${x} ${now() + 6}V${bottom}`);
@@ -115,7 +116,8 @@ export interface MessageLine extends Drawing {
 export function createMessageLine({ into, now }: LineLayer, sender: number, isLost: boolean): MessageLine {
   const colour = colourOf(sender);
   const group = svg("g", { class: "message", fill: "none", stroke: colour, "stroke-width": "2" }, into);
-  const [past, future] = [svg("path", {}, group), svg("path", { class: "dash" }, group)];
+  const past = svg("path", {}, group);
+  const future = svg("path", { class: "dash" }, group);
   const cross = { d: "M-6 -6L6 6M6 -6L-6 6" };
   const tip = svg("path", isLost ? cross : { d: "M1 0L-11 -5.5V5.5Z", fill: colour, stroke: "none" }, group);
   const draw = ({ sx, sy, ex, ey, d }: Values) => {
@@ -134,11 +136,13 @@ export function createMessageLine({ into, now }: LineLayer, sender: number, isLo
 
 /** Fits a route between other ends. Its bends flatten as it gets shorter. */
 function stretch(route: readonly Point[], from: Point, to: Point): Point[] {
-  const [start, end] = [route[0]!, route.at(-1)!];
+  const start = route[0]!;
+  const end = route.at(-1)!;
   const scale = Math.min(1, distance(from, to) / distance(start, end));
   const bends = route.slice(1, -1).map((bend) => {
     const fraction = distance(start, bend) / (distance(start, bend) + distance(bend, end));
-    const [before, after] = [interpolate(start, end, fraction), interpolate(from, to, fraction)];
+    const before = interpolate(start, end, fraction);
+    const after = interpolate(from, to, fraction);
     return { x: after.x + (bend.x - before.x) * scale, y: after.y + (bend.y - before.y) * scale };
   });
   return [from, ...bends, to];
@@ -148,7 +152,8 @@ function stretch(route: readonly Point[], from: Point, to: Point): Point[] {
 function splitAt(points: readonly Point[], y: number): [readonly Point[], readonly Point[]] {
   const index = points.findIndex((point) => point.y > y);
   if (index <= 0) return index < 0 ? [points, []] : [[], points];
-  const [before, after] = [points[index - 1]!, points[index]!];
+  const before = points[index - 1]!;
+  const after = points[index]!;
   const middle = interpolate(before, after, (y - before.y) / (after.y - before.y));
   return [
     [...points.slice(0, index), middle],

@@ -107,7 +107,8 @@ export function bottomOf(items: readonly { readonly box: Box }[], top: number, g
 
 /** Where a message's arrow meets its chip: at its tail, unless the chip reaches past the sender. */
 export function entryOf({ box, side }: MessageChip, from: Point, isTopmost: boolean): Point {
-  const [left, right] = [box.x - clearance, box.x + box.width + clearance];
+  const left = box.x - clearance;
+  const right = box.x + box.width + clearance;
   const [tail, nose] = side === 1 ? [left, right + 7] : [right, left - 7];
   if (isTopmost && from.x > left && from.x < right)
     return { x: Math.min(right - 12, Math.max(left + 12, from.x + side * 20)), y: box.y - clearance };

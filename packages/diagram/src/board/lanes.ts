@@ -32,7 +32,8 @@ export function spreadLanes(headings: readonly Heading[], available: number, mea
       const widths = [...new Set(states)].map((state) => measure(shorten(state), stateSize));
       return Math.max(30, measure(title, nameSize), ...widths) / 2 + 4;
     });
-  const [large, small] = [halves(15, 13), halves(12, 11, shortenState)];
+  const large = halves(15, 13);
+  const small = halves(12, 11, shortenState);
   const captionWidth = Math.min(300, Math.max(220, available * 0.27));
   const captions = available >= 640 && captionWidth + 2 * sum(small) <= available;
   const first = captions ? captionWidth : Math.max(46, available * 0.13);
@@ -51,7 +52,8 @@ export function spreadLanes(headings: readonly Heading[], available: number, mea
   const isStaggered = slack < 0 && !fits(small);
   let width = available;
   if (isStaggered) {
-    const [left, right] = [start + small[0]!, small.at(-1)!];
+    const left = start + small[0]!;
+    const right = small.at(-1)!;
     const gap = Math.max(...small, (available - left - right) / Math.max(1, xs.length - 1));
     xs = xs.map((_, lane) => left + lane * gap);
     width = Math.max(available, Math.round(xs.at(-1)! + right));

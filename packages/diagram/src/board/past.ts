@@ -14,7 +14,8 @@ export const lowRow = 48;
 /** The right edge of the word "now" on its line. */
 export const nowWidth = 52;
 /** The distance from a point to its label: beside its mark, and behind its arrow's head. */
-const [besideMark, behindHead] = [16, 24];
+const besideMark = 16;
+const behindHead = 24;
 
 /** The label of a message, or of what a step does, in the color of a lane. Or a row's caption, in ink. */
 interface Text {

@@ -34,7 +34,8 @@ async function save(file: string, found: string | RegExp, instead: string): Prom
   const text = readFileSync(path, "utf8");
   expect(text).toMatch(found);
   writeFileSync(path, text.replace(found, instead));
-  const [watched, fresh] = [await grade(true), await grade(false)];
+  const watched = await grade(true);
+  const fresh = await grade(false);
   expect(timeless(watched)).toEqual(timeless(fresh));
   return all.filter((id) => !watched.remembered?.includes(id));
 }
@@ -52,7 +53,8 @@ describe("after a save, a watch searches again", () => {
   });
 
   it("what failed if its lines have moved, and nothing after an undo", async () => {
-    const [right, wrong] = ["if (!this.shipped.has(id)) {", "if (id > 0) {"];
+    const right = "if (!this.shipped.has(id)) {";
+    const wrong = "if (id > 0) {";
     expect(await save("shop.ts", right, wrong)).toEqual(all);
     const failed = (await grade(true)).records.flatMap(({ id, status }) => (status === "failed" ? [id] : []));
     expect(failed.length).toBeGreaterThan(0);

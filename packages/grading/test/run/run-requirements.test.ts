@@ -65,7 +65,8 @@ const timeless = (records: readonly RequirementRecord[]) =>
 
 describe("a grade", () => {
   it("is the same with one process as with three, and tells its records in the same order", async () => {
-    const [one, three] = [await graded(""), await graded("", { processes: 3 })];
+    const one = await graded("");
+    const three = await graded("", { processes: 3 });
     expect(one.told).toEqual(courses);
     expect(three.told).toEqual(courses);
     expect(timeless(three.records)).toEqual(timeless(one.records));

@@ -148,7 +148,10 @@ async function forEachInZip({ archive, zone }: ArchiveInput, visit: EntryVisitor
   }
 }
 
-const [fileTypeMask, regularFileType, encryptedFlag, utf8NamesFlag] = [0o170000, 0o100000, 1, 0x800];
+const fileTypeMask = 0o170000;
+const regularFileType = 0o100000;
+const encryptedFlag = 1;
+const utf8NamesFlag = 0x800;
 const unicodePathField = 0x7075;
 /** The Unix and NTFS timestamp fields, which need no time zone. */
 const utcTimestampFields = [0x5455, 0x000a];

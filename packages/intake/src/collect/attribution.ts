@@ -163,7 +163,8 @@ export function rejectNameCollisions(
   folder: ClassFolder,
   people: People,
 ): Attribution[] {
-  const [sources, unmatched] = [items.filter(isSource), items.filter(isUnmatched)];
+  const sources = items.filter(isSource);
+  const unmatched = items.filter(isUnmatched);
   const numbers = grouped(readPlatformNumbers(folder, people), ({ student, platform }) => `${student} ${platform}`);
   const knownNumbers = ({ student, person }: Source) =>
     numbers.get(`${student} ${person?.platform}`)?.map(({ number }) => number) ?? [];

@@ -184,7 +184,9 @@ async function findCopies(
   task: string,
   tasks: TaskCatalog,
 ) {
-  const [starter, taskOf, copies] = [tasks.starterOf(task), createTaskFinder(tasks.known, tasks.known), [] as string[]];
+  const starter = tasks.starterOf(task);
+  const taskOf = createTaskFinder(tasks.known, tasks.known);
+  const copies = [] as string[];
   for (const { path, read } of entries) {
     const file = isSourceName(path) && folderOf(path) !== folder && matchStarterFile(fileNameOf(path), starter);
     if (!file || isGiven(path) || /(^|\/)(packages|docs)\//.test(path) || (taskOf(path) ?? task) !== task) continue;
@@ -239,7 +241,8 @@ function bestFirst(a: Candidate, b: Candidate): number {
 function newestFirst(a: Candidate, b: Candidate): number {
   const time = ({ time: { handedIn } }: Candidate) => (handedIn === undefined ? 0 : Date.parse(handedIn));
   const compare = (key: "attempt" | "number") => {
-    const [one, other] = [a.location.source[key], b.location.source[key]];
+    const one = a.location.source[key];
+    const other = b.location.source[key];
     return one === undefined || other === undefined ? 0 : other - one;
   };
   return compare("attempt") || compare("number") || time(b) - time(a);

@@ -119,7 +119,8 @@ async function scanDownload(from: string, { folder, settings, tasks }: CollectCo
   const assignedPaths = new Set(rosterSources.map(({ path }) => path));
   const matches = await findSources(top.path, from, { ...context, unpacker, assignedPaths });
   const attributions: Attribution[] = [...rosterSources, ...rejectNameCollisions(matches, folder, context.people)];
-  const [sources, unmatched] = [attributions.filter(isSource), attributions.filter(isUnmatched)];
+  const sources = attributions.filter(isSource);
+  const unmatched = attributions.filter(isUnmatched);
   const previous = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
   // A rejection based on a source's name expires when the source is read again, possibly under a new name.
   const isReadAgain = (source: string, task: string) =>

@@ -107,7 +107,8 @@ async function unpack({ path, changed, bytes, other, open }: ArchiveEntry, into:
   if (bytes > maxFileBytes) return { code: "too-large", max: maxFileBytes };
   const name = basename(path);
   const isWork = isWorkName(name) || mayBeArchive(name) || name === gradescopeMetadataFile;
-  const [file, target] = [join(into, path), diskPath(join(into, path))];
+  const file = join(into, path);
+  const target = diskPath(join(into, path));
   try {
     mkdirSync(diskPath(dirname(file)), { recursive: true });
     if (isWork || parts.some((part) => part.endsWith(".git"))) await pipeline(await open(), createWriteStream(target));

@@ -39,7 +39,10 @@ export interface GitHistory {
 export const maxEntries = 5_000;
 
 /** Limits for an archived submission: bytes per file, bytes kept in memory, bytes unpacked, and names including `node_modules`. */
-const [maxFileBytes, maxKeptBytes, maxUnpackedBytes, maxNames] = [32 * 2 ** 20, 64 * 2 ** 20, 2 ** 30, 200_000];
+const maxFileBytes = 32 * 2 ** 20;
+const maxKeptBytes = 64 * 2 ** 20;
+const maxUnpackedBytes = 2 ** 30;
+const maxNames = 200_000;
 
 /**
  * Reads a submission's sources into memory, without writing to disk.
@@ -47,7 +50,9 @@ const [maxFileBytes, maxKeptBytes, maxUnpackedBytes, maxNames] = [32 * 2 ** 20, 
  */
 export async function openArchive(input: ArchiveInput): Promise<Listing> {
   const entries: Entry[] = [];
-  let [keptBytes, unpackedBytes, nameCount] = [0, 0, 0];
+  let keptBytes = 0;
+  let unpackedBytes = 0;
+  let nameCount = 0;
   await forEachFile(input, async ({ path: rawPath, changed, bytes, other, open }) => {
     const path = decodePath(rawPath).replaceAll("\\", "/");
     if (/^\/|^[a-z]:/i.test(path)) throw new ProblemError({ code: "absolute-entry", entry: path });

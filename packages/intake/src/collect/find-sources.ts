@@ -105,7 +105,8 @@ function attributeFolder(folder: string, ancestors: readonly string[], search: S
     hasStudents: names.some((name) => findOwners(name, search).by === "name"),
   };
   return names.flatMap((name) => {
-    const [path, entry] = [join(folder, name), metadata.get(name)];
+    const path = join(folder, name);
+    const entry = metadata.get(name);
     if (!entry && isContainer(path, search, siblings)) return attributeFolder(path, [name, ...ancestors], search);
     if (name === gradescopeMetadataFile || search.assignedPaths.has(path)) return [];
     return entry ? attributeByMetadata(path, entry, search.people) : attributeByName(path, ancestors, search);

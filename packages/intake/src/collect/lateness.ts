@@ -80,7 +80,8 @@ function findNewestFile(
 }
 
 /** A platform packs a whole class within minutes, whereas several students don't all submit that close together. */
-const [packingMs, minStudents] = [5 * 60_000, 3];
+const packingMs = 5 * 60_000;
+const minStudents = 3;
 
 /** Flags the sources in each folder where several students' files share one date. */
 export function flagSharedDates(sources: readonly Source[]): Source[] {
@@ -91,7 +92,8 @@ export function flagSharedDates(sources: readonly Source[]): Source[] {
 
 function haveOneDate(sources: readonly Source[]): boolean {
   const students = new Set<string>();
-  let [first, last] = [Number.POSITIVE_INFINITY, 0];
+  let first = Number.POSITIVE_INFINITY;
+  let last = 0;
   for (const source of sources)
     for (const { path, changed } of listDatedFiles(source)) {
       if (changed === undefined || !isWorkName(path)) continue;

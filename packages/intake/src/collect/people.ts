@@ -137,7 +137,8 @@ export class People {
    */
   isTurned(id: string, name: string, isFamilyFirst: boolean): boolean {
     const student = this.#byId.get(id)?.findLast(({ family }) => family);
-    const [fullName, last] = [normalizeKey(student?.name ?? ""), normalizeKey(student?.family ?? "")];
+    const fullName = normalizeKey(student?.name ?? "");
+    const last = normalizeKey(student?.family ?? "");
     const first = fullName.startsWith(last)
       ? fullName.slice(last.length)
       : fullName.slice(0, fullName.length - last.length);
@@ -207,7 +208,8 @@ export class People {
     const runs = words.flatMap((_, from) =>
       words.slice(from, from + 12).flatMap((_, more) => {
         const runWords = words.slice(from, from + more + 1);
-        const [named, marked] = [this.#byName.get(runWords.join("")) ?? [], this.#findByMark(runWords.join(" ")) ?? []];
+        const named = this.#byName.get(runWords.join("")) ?? [];
+        const marked = this.#findByMark(runWords.join(" ")) ?? [];
         return named.length + marked.length > 0 ? [{ from, to: from + more + 1, named, marked }] : [];
       }),
     );
@@ -267,13 +269,15 @@ function hasConflictingId({ marks }: IndexedStudent, others: readonly string[]):
 
 /** Whether the roster has an id instead of a name: `17,Student 17`. */
 function isUnnamed({ id, name }: IndexedStudent): boolean {
-  const [mark, words] = [normalizeWords(id), normalizeWords(name)];
+  const mark = normalizeWords(id);
+  const words = normalizeWords(name);
   return words.replace(/^student /, "") === mark || (/^\d+$/.test(mark) && words.split(" ").includes(mark));
 }
 
 /** Whether two names can be the same person's: one is empty, in another script, or a subset of the other. */
 function isCompatibleName(one: string, other: string): boolean {
-  const [a, b] = [tokenize(one), tokenize(other)];
+  const a = tokenize(one);
+  const b = tokenize(other);
   const isLatin = (words: readonly string[]) => words.some((word) => /\p{Script=Latin}/u.test(word));
   if (a.length === 0 || isLatin(a) !== isLatin(b)) return true;
   return a.every((word) => b.includes(word)) || b.every((word) => a.includes(word));

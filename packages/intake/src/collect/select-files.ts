@@ -8,7 +8,9 @@ import { checkPath, escapePath, isGiven, isModuleName, isRenamedName, isSourceNa
 import { matchStarterFile, renameFiles, type Starter } from "./starter.ts";
 
 /** Limits per submission. */
-const [maxFileBytes, maxFiles, maxTotalBytes] = [256 * 1024, 64, 1024 * 1024];
+const maxFileBytes = 256 * 1024;
+const maxFiles = 64;
+const maxTotalBytes = 1024 * 1024;
 /** Limits the list of files that were left out. */
 export const maxReported = 50;
 

@@ -138,7 +138,9 @@ async function openAnyArchive(archive: string | Buffer, { student }: Source, zon
 }
 
 /** Limits for nested archives: depth, number per source, and bytes each. */
-const [maxDepth, maxArchives, maxArchiveBytes] = [3, 20, 32 * 2 ** 20];
+const maxDepth = 3;
+const maxArchives = 20;
+const maxArchiveBytes = 32 * 2 ** 20;
 
 /** Opens an entry as a location of its own if it is an archive, and returns whether it was one. */
 async function tryOpenNested({ path, what, read }: Entry, outer: LocationInfo, state: OpenState): Promise<boolean> {

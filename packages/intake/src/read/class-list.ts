@@ -111,7 +111,9 @@ function isIdLike(row: Fields, role: Role): boolean {
 function buildName(row: Fields, { columns }: ClassList): string {
   // A dash or a dot is a placeholder for a missing half.
   const joinParts = (...parts: string[]) => parts.filter((part) => /[\p{L}\p{N}]/u.test(part)).join(" ");
-  const [name, first, last] = [joinParts(row.name), joinParts(row.first), joinParts(row.infix, row.last, row.second)];
+  const name = joinParts(row.name);
+  const first = joinParts(row.first);
+  const last = joinParts(row.infix, row.last, row.second);
   // Workday appends the id to the name.
   const cleanName = (text: string) => text.replace(/[ \u3000]+/g, " ").replace(/ \(\d+\)$/, "");
   if (name !== "" && [first, last].every((half) => half === "" || isPartOf(half, name))) return cleanName(name);
@@ -123,13 +125,15 @@ function buildName(row: Fields, { columns }: ClassList): string {
 
 /** Whether the words of `half` are a proper subset of those of `name`. */
 function isPartOf(half: string, name: string): boolean {
-  const [halfWords, nameWords] = [tokenize(half), tokenize(name)];
+  const halfWords = tokenize(half);
+  const nameWords = tokenize(name);
   return halfWords.length < nameWords.length && halfWords.every((word) => nameWords.includes(word));
 }
 
 /** @param line the number of rows between the header and this one */
 function isStudent(row: Fields, line: number, list: ClassList, log: Log): boolean {
-  const [idCells, parts] = [idRoles.map((role) => row[role]), nameRoles.map((role) => row[role])];
+  const idCells = idRoles.map((role) => row[role]);
+  const parts = nameRoles.map((role) => row[role]);
   if (isBlank([...idCells, ...parts]) || isRepeatedHeader(row, list.header)) return false;
   const name = buildName(row, list);
   // In any locale, Canvas's points row is the one without an id.

@@ -70,7 +70,8 @@ export function writtenJson(file: string, rawText: string): { readonly text: str
 function findDuplicateKey({ type, children = [] }: Node, text: string): string | undefined {
   const lines = new Map<string, number>();
   for (const child of children) {
-    const [line, key] = [lineAt(text, child.offset), String(child.children?.[0]?.value)];
+    const line = lineAt(text, child.offset);
+    const key = String(child.children?.[0]?.value);
     if (type === "object" && lines.has(key))
       return `line ${line}: ${JSON.stringify(key)} is already on line ${lines.get(key)}`;
     lines.set(key, line);

@@ -101,7 +101,8 @@ function saveAdvice(file: string): string {
 function detectUtf16(bytes: Buffer): string | undefined {
   const start = bytes.subarray(0, 1000);
   const zerosAt = (parity: number) => start.filter((byte, index) => byte === 0 && index % 2 === parity).length;
-  const [evenZeros, oddZeros] = [zerosAt(0), zerosAt(1)];
+  const evenZeros = zerosAt(0);
+  const oddZeros = zerosAt(1);
   if (Math.abs(oddZeros - evenZeros) * 8 < start.length) return undefined;
   return oddZeros > evenZeros ? "utf-16le" : "utf-16be";
 }

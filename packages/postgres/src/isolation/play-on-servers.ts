@@ -121,7 +121,8 @@ export function auditOnServers(
 ): Promise<number> {
   return withSessions(async (open) => {
     const openSite = async (address: Address, key: string) => {
-      const [transfer, auditor] = [await open(address), await open(address)];
+      const transfer = await open(address);
+      const auditor = await open(address);
       await resetTable(transfer, { [key]: firstRows[key]! });
       for (const client of [transfer, auditor]) await begin(client, level);
       return { key, transfer, auditor };

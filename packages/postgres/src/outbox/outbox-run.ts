@@ -71,7 +71,10 @@ class OutboxRun {
       const log = new LogFile(join(folder, `${id}.log`));
       log.reset();
       return new CoordinatorHost({
-        ...{ run, id, log, crashAfter: crash?.node === id ? crash.after : undefined },
+        run,
+        id,
+        log,
+        crashAfter: crash?.node === id ? crash.after : undefined,
         send: (to, message) => this.inFlight.push({ from: id, to, kind: "message", body: { ...message } }),
         post: (envelope) => this.inFlight.push(envelope),
         see: (event) => this.events.push(event),

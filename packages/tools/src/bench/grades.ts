@@ -42,7 +42,8 @@ export async function timeGrades(numbers: readonly string[], withVariants: boole
 
 /** Grades one target. Each process of the grade logs its peak memory on exit, and the largest counts. */
 async function measureGrade(folder: string, id: string, target: readonly string[]) {
-  const [report, memory] = [join(folder, "report.json"), join(folder, "memory")];
+  const report = join(folder, "report.json");
+  const memory = join(folder, "memory");
   const exitHook = `import{appendFileSync}from"node:fs";process.on("exit",()=>appendFileSync(${JSON.stringify(memory)},process.resourceUsage().maxRSS+"\\n"))`;
   const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(exitHook)}`;
   const args = [...gradeCommand, id.slice(0, 2), ...target, "--strict", "--json", report];

@@ -6,7 +6,8 @@ const name = process.argv[2] ?? "";
 const workload = workloads.get(name);
 if (!workload) throw new Error(`unknown workload "${name}"`);
 const run = await workload();
-const [cpuAtStart, startMs] = [process.cpuUsage(), performance.now()];
+const cpuAtStart = process.cpuUsage();
+const startMs = performance.now();
 const counts = await run();
 const { user, system } = process.cpuUsage(cpuAtStart);
 const row: BenchRow = {

@@ -144,7 +144,8 @@ ${Array.from({ length: managers }, (_, manager) => actionsOf(manager)).join("\n"
 }
 
 function actionsOf(manager: number): string {
-  const [state, bit] = [`manager[${manager}]`, 2 ** manager];
+  const state = `manager[${manager}]`;
+  const bit = 2 ** manager;
   return `  :: d_step { ${state} == working -> ${state} = prepared; sentPrepared = sentPrepared | ${bit} }
   :: d_step { ${state} == working -> ${state} = aborted }
   :: d_step { !decided && (sentPrepared & ${bit}) -> heardPrepared = heardPrepared | ${bit} }

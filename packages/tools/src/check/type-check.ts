@@ -54,7 +54,8 @@ const patchedFolder = join(".workbook", "mutants");
 
 /** Applies each patch of a solution to its own copy of the reference. Returns the errors in the patches. */
 function writePatchedReferences(root: string, workspace: string): string[] {
-  const [solution, folder] = [join(root, workspace), join(root, workspace, patchedFolder)];
+  const solution = join(root, workspace);
+  const folder = join(root, workspace, patchedFolder);
   rmSync(folder, { recursive: true, force: true });
   if (!existsSync(join(solution, "mutants.diff")) && !existsSync(join(solution, "variants.diff"))) return [];
   try {

@@ -28,7 +28,8 @@ export async function checkTables(root: string, exercises?: readonly string[]): 
 export async function writeTables(root: string, exercises?: readonly string[]): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
   for (const game of findGames(root, exercises)) {
-    const [path, text] = [join(root, tablePath(game)), await serializeTable(root, game)];
+    const path = join(root, tablePath(game));
+    const text = await serializeTable(root, game);
     if (existsSync(path) && readFileSync(path, "utf8") === text) continue;
     writeAtomic(path, text);
     results.push({ name: `${tablePath(game)} written`, ok: true });

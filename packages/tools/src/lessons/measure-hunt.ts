@@ -33,7 +33,8 @@ export async function findStaleMeasurement(code: PlayedCode, hunt: KeptHunt): Pr
   if (hunt.measured.choices > huntLimits.maxChoices) return undefined;
   const games = new Games(code, hunt);
   await games.followShortestRun();
-  const [actual, stored] = [games.maxChoices, hunt.measured.choices];
+  const actual = games.maxChoices;
+  const stored = hunt.measured.choices;
   return actual > stored ? `a move has ${actual} choices, but hunts.json says at most ${stored}` : undefined;
 }
 

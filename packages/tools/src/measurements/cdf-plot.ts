@@ -60,7 +60,8 @@ export function renderCdfPlot({ title, heading, axis, decades, lines }: CdfPlot)
 type Scale = (ms: number) => number;
 
 function logScale(decades: readonly number[]): Scale {
-  const [first, last] = [Math.log10(decades[0]!), Math.log10(decades.at(-1)!)];
+  const first = Math.log10(decades[0]!);
+  const last = Math.log10(decades.at(-1)!);
   return (ms) => {
     const share = (Math.log10(Math.max(ms, decades[0]!)) - first) / (last - first);
     return round(size.left + Math.min(share, 1) * (size.width - size.left - size.right));

@@ -64,7 +64,8 @@ const margin = 14;
 const colours = ["#6e7681", "#ff7b72", "#56d364", "#e3b341", "#79c0ff", "#d2a8ff", "#56d4dd", "#c9d1d9"];
 
 function renderScreen(screen: Screen, columns: number, title: string): string {
-  const [width, height] = [columns * cell.width + 2 * margin, screen.length * cell.height + 2 * margin];
+  const width = columns * cell.width + 2 * margin;
+  const height = screen.length * cell.height + 2 * margin;
   const style = "text{font:14px 'DejaVu Sans Mono',Menlo,Consolas,monospace;fill:#e6edf3;white-space:pre}";
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${escaped(title)}">`,

@@ -72,7 +72,8 @@ function planFullRuns(exercises: readonly string[] | undefined, part: Options["p
   if (exercises) return [graders];
   const browser = browserProjects(root);
   if (browser.length > 0 && !hasChromium()) {
-    const [name, results] = ["in a browser", [toResult("the browser tests run", [noChromium])]];
+    const name = "in a browser";
+    const results = [toResult("the browser tests run", [noChromium])];
     tally.addGroup(
       process.env["CI"] ? { name, results } : { name, results: [], skipped: [`all of them: ${noChromium}`] },
     );

@@ -49,7 +49,8 @@ describe("Biome, with the project's configuration,", () => {
   const statements = (count: number) => "console.log();\n".repeat(count);
   const functionWith = (lines: number) => `export function long() {\n${statements(lines - 2)}}\n`;
   const imports = (...names: string[]) => names.map((name) => `import "${name}";\n`).join("");
-  const [explorer, restricted] = ["packages/explorer/src/x.ts", "noRestrictedImports"];
+  const explorer = "packages/explorer/src/x.ts";
+  const restricted = "noRestrictedImports";
 
   it.each([
     ["a.ts", functionWith(40), []],

@@ -66,7 +66,8 @@ function listSources(...folders: string[]): string[] {
 
 /** A unified diff from the other file to the learner's; empty if they are equal. */
 function diffFile(file: string, baseDir: string, workDir: string): string {
-  const [before, after] = [read(join(baseDir, file)), read(join(workDir, file))];
+  const before = read(join(baseDir, file));
+  const after = read(join(workDir, file));
   if (before === after) return "";
   const patch = createTwoFilesPatch(file, file, before, after, undefined, undefined, { context: 3 });
   return `${patch.trimEnd().split("\n").slice(1).join("\n")}\n`;

@@ -31,7 +31,8 @@ async function pack(number: string, { out }: { readonly out?: string }): Promise
 /** Writes a new archive of an exercise, and returns the message for the learner. Earlier archives stay as they are. */
 export async function packWork(root: string, id: string, out?: string): Promise<string> {
   const [number] = id.split("-");
-  const [work, starter] = [readSources(workFolder(root, id)), readSources(join(root, "exercises", id, "starter"))];
+  const work = readSources(workFolder(root, id));
+  const starter = readSources(join(root, "exercises", id, "starter"));
   const tests = readOwnTests(root, id);
   const isStarter = [...work].every(([path, bytes]) => isSameSource(bytes, starter.get(path)));
   if (isStarter && tests.size === 0)

@@ -34,7 +34,8 @@ function reset(number: string, { json }: { readonly json?: boolean }): void {
  * Replaces the work with the starter, and returns the backup folder. The starter is copied first, so a full disk leaves the work in place.
  */
 export function restoreStarter(work: string, starter: string): string {
-  const [draft, backup] = [`${work}.${process.pid}`, nextNumberedPath(`${work}.backup`)];
+  const draft = `${work}.${process.pid}`;
+  const backup = nextNumberedPath(`${work}.backup`);
   try {
     cpSync(starter, draft, { recursive: true });
     for (const name of listPlaceholders(work)) cpSync(join(work, name), join(draft, name));

@@ -60,7 +60,8 @@ async function runAction({ action, exercise }: DashboardChoice, servers: Servers
   const context = { signal, clearPromptOnDone: true };
   if (action === "hint")
     return void (await hintsScreen({ exercise: exercise.id, initialLevels: exercise.hints }, context));
-  const [site, folder] = [servers.urlOf("Course site"), `exercises/${exercise.id}/`];
+  const site = servers.urlOf("Course site");
+  const folder = `exercises/${exercise.id}/`;
   if (action === "lesson") await openOrSuggest(site && `${site}${folder}`, `${folder}README.md`);
   else if (action === "ui")
     await openOrSuggest(await servers.runInUi?.(exercise.id), `npm run grade -- ${exercise.number} --ui`);

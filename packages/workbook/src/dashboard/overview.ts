@@ -57,7 +57,8 @@ function headingLine({ name, hours, exercises }: ExerciseGroup): string {
 
 function tallyText(exercises: readonly ExerciseStatus[]): string {
   const count = (targetState: ExerciseStatus["state"]) => exercises.filter(({ state }) => state === targetState).length;
-  const [solvedCount, visiblePassedCount] = [count("solved"), count("seen")];
+  const solvedCount = count("solved");
+  const visiblePassedCount = count("seen");
   if (visiblePassedCount > 0)
     return `${visiblePassedCount + solvedCount} of ${exercises.length} passed the visible requirements`;
   return `${solvedCount} of ${exercises.length} solved`;

@@ -196,11 +196,9 @@ describe("a clone", () => {
       solve(folder, solved);
       write(folder, { "exercises/01-two-phase-commit/README.md": "my notes\n" });
       if (manner === "with") commit(folder);
-      const [work, head, staged] = [
-        workOn(folder, solved),
-        git(folder, "rev-parse", "HEAD"),
-        git(folder, "ls-files", "--stage"),
-      ];
+      const work = workOn(folder, solved);
+      const head = git(folder, "rev-parse", "HEAD");
+      const staged = git(folder, "ls-files", "--stage");
       write(origin, tracked(requirement));
       git(origin, "rm", "--quiet", "packages/workbook/old-name.ts");
       commit(origin);
@@ -218,7 +216,8 @@ describe("a clone", () => {
     const origin = write(newFolder(), tracked(first));
     git(origin, "init", "--quiet", "--initial-branch", "main");
     commit(origin);
-    const [fork, folder] = [join(newFolder(), "fork"), join(newFolder(), "clone")];
+    const fork = join(newFolder(), "fork");
+    const folder = join(newFolder(), "clone");
     git(origin, "clone", "--quiet", "--bare", origin, fork);
     git(origin, "clone", "--quiet", fork, folder);
     solve(folder, solved);

@@ -29,7 +29,8 @@ afterEach(() => void vi.restoreAllMocks());
 
 /** A clone of a repository with these files, in which a command has run. */
 function cloneOf(texts: Texts): { readonly origin: string; readonly folder: string } {
-  const [origin, folder] = [write(newFolder(), { ".gitignore": ".workbook/\n", ...texts }), join(newFolder(), "clone")];
+  const origin = write(newFolder(), { ".gitignore": ".workbook/\n", ...texts });
+  const folder = join(newFolder(), "clone");
   git(origin, "init", "--quiet", "--initial-branch", "main");
   commit(origin);
   git(origin, "clone", "--quiet", origin, folder);

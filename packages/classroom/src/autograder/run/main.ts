@@ -18,7 +18,8 @@ const [platform, ...argv] = process.argv.slice(2);
 const root = findRoot(import.meta.dirname);
 const rules = readData(join(root, rulesFile), classRulesSchema);
 const adapter = adapters[platform as Platform](rules, ...argv);
-const [{ task }, { settings, from, receivedAt }] = [rules, adapter];
+const { task } = rules;
+const { settings, from, receivedAt } = adapter;
 // Students' code cannot reach this folder.
 const scratch = mkdtempSync(join(tmpdir(), "autograder-"));
 const dir = join(scratch, "submission");

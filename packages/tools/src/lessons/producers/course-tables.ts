@@ -85,7 +85,8 @@ const concepts: TableMaker = {
 
 /** Unlike `localeCompare`, the same on every machine. */
 function compareIgnoringCase(a: string, b: string): number {
-  const [left, right] = [a.toLowerCase(), b.toLowerCase()];
+  const left = a.toLowerCase();
+  const right = b.toLowerCase();
   return left < right ? -1 : left > right ? 1 : 0;
 }
 

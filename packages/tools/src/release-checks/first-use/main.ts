@@ -100,7 +100,8 @@ async function tryVersions(selectedVersions: readonly string[]): Promise<void> {
  * takes minutes to build and is covered by the browser tests. A clone of the source repository goes next to them.
  */
 function writeDistribution(folder: string): void {
-  const [source, repository] = [join(folder, "source"), join(folder, "repository")];
+  const source = join(folder, "source");
+  const repository = join(folder, "repository");
   execFileSync("git", ["clone", "--quiet", root, source]);
   // Some npm versions always run `prepare`, so remove the site's build script. It stays in the commit.
   rmSync(join(source, "packages", "site", "src", "build.ts"));

@@ -108,7 +108,8 @@ export async function saveStudentNotes(folder: ClassFolder, options: NoteOptions
 export async function acceptGrades(folder: ClassFolder, options: NoteOptions): Promise<void> {
   const { lookAt, readClass, taskNamed, updateNotes } = await import("@workbook/classroom/internal");
   if (!existsSync(folder.gradebook)) throw new Error("--accept: there are no grades yet; run the command without it");
-  const [data, taskFilter] = [readClass(folder.dir), options.task && taskNamed(root, options.task)];
+  const data = readClass(folder.dir);
+  const taskFilter = options.task && taskNamed(root, options.task);
   const id = options.student && (await findStudent(taskFilter ?? data.tasks[0]!, options.student, folder));
   const attentionItems = lookAt(data).filter(
     (one) => one.student === (id ?? one.student) && one.task === (taskFilter ?? one.task),

@@ -45,7 +45,8 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
     const { status, problems } = (await collectClass(folder.dir, folder.dir, undefined, task)).submissions[0]!;
     if (status !== "collected") throw new Error(formatLines(`${path} has no work for ${task}`, ...problems).trimEnd());
     print(formatLines(...problems));
-    const [classToGrade, graders] = [new ClassToGrade(root, folder.dir), await configureGraders(options, true)];
+    const classToGrade = new ClassToGrade(root, folder.dir);
+    const graders = await configureGraders(options, true);
     if (!(await gradeJobs(classToGrade, classToGrade.jobs(), graders, 0))) return undefined;
     const gradebook = classToGrade.gradebook(graders.manner.level);
     const { points, key } = gradebook.grades[0]!;
