@@ -214,7 +214,8 @@ function describeLongFailure(run: LongRun, growth: string | undefined, { capacit
   const kind = run.plan.untilMs ? "time" : "retry";
   const suspect =
     limit === undefined ? "" : ` Your code compares a value with ${formatCount(limit)}: is that a ${kind} limit?`;
-  const [shownSteps, length] = [countShownSteps(run), countFailureSteps(run)];
+  const shownSteps = countShownSteps(run);
+  const length = countFailureSteps(run);
   return [
     `this failure took a long run, with ${formatCount(run.rounds)} timeouts in a row.${suspect}${growth ? ` ${growth}` : ""}`,
     ...(shownSteps < length ? [`these are the first ${shownSteps} of its ${formatCount(length)} events`] : []),

@@ -178,7 +178,8 @@ async function stressTest(context: SearchContext, options: FuzzOptions): Promise
  */
 async function runStressTrials(context: SearchContext, trials: Iterable<Trial>, note: string): Promise<boolean> {
   const { log, signal } = context;
-  let [events, allHeld] = [0, true];
+  let events = 0;
+  let allHeld = true;
   for (const [cluster, simulation, scenario] of trials) {
     if (events >= stress.events || signal.aborted) break;
     if (Object.keys(cluster.nodes).length > stress.nodes) return false;

@@ -112,7 +112,8 @@ export class LongRun {
   private async stall(): Promise<void> {
     const { walk, rng, plan } = this;
     const ids = walk.model.nodes.map(({ id }) => id);
-    const [victim, delayedNode] = [rng.oneOf(ids), rng.happens(0.5) ? rng.oneOf(ids) : undefined];
+    const victim = rng.oneOf(ids);
+    const delayedNode = rng.happens(0.5) ? rng.oneOf(ids) : undefined;
     const endpoint = rng.oneOf(["from", "to"] as const);
     const drops = budgetOf(this.faults, "drops");
     const isLost = (choice: Choice) =>
@@ -159,7 +160,8 @@ export class LongRun {
   private async recover(isAllowed: (choice: Choice) => boolean, checks: readonly GoalCheck[]): Promise<void> {
     const { walk, rng } = this;
     const startStep = walk.choices.length;
-    let [unmetChecks, grace] = [checks, graceSteps];
+    let unmetChecks = checks;
+    let grace = graceSteps;
     for (let stepsLeft = 2_000 + 2 * startStep; stepsLeft > 0; stepsLeft--) {
       const allowedChoices = walk.enabledChoices.filter(isAllowed);
       if (allowedChoices.length === 0 || grace > 0) unmetChecks = checks;

@@ -19,7 +19,8 @@ const { start: _, crash: __, ...otherEvents } = nodeEvents;
 const plainEvents = Object.keys(otherEvents) as (keyof typeof otherEvents)[];
 
 const node = z.string();
-const [from, to] = [node, node];
+const from = node;
+const to = node;
 /** Picks one of several messages by its type; the oldest one when left out. */
 const type = z.string().optional();
 

@@ -18,7 +18,8 @@ function asking() {
 }
 
 test("what was answered for a cluster is not asked again, whoever searches it", async () => {
-  const [one, other] = [asking(), asking()];
+  const one = asking();
+  const other = asking();
   const requests: StepRequest[] = [
     { node: "a", history: [], input: start },
     { node: "a", history: [], input: start, fresh: true },
@@ -37,7 +38,8 @@ test("what was answered for a cluster is not asked again, whoever searches it", 
 });
 
 test("another cluster is asked everything", async () => {
-  const [one, other] = [asking(), asking()];
+  const one = asking();
+  const other = asking();
   const requests: StepRequest[] = [{ node: "a", history: [], input: start }];
   await withStepCache(one, "cluster 2").execute(requests);
   await withStepCache(other, "cluster 3").execute(requests);
@@ -45,7 +47,8 @@ test("another cluster is asked everything", async () => {
 });
 
 test("after all is forgotten, everything is asked again", async () => {
-  const [one, other] = [asking(), asking()];
+  const one = asking();
+  const other = asking();
   const requests: StepRequest[] = [{ node: "a", history: [], input: start }];
   await withStepCache(one, "cluster 4").execute(requests);
   clearStepCache();

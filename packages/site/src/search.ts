@@ -109,7 +109,8 @@ function findTermLessons(root: string, exercises: readonly Exercise[], terms: re
   });
   return terms.map(toKeyword).flatMap((keyword): Topic[] => {
     const counts = lessons.map(({ words }) => words.split(`+${keyword}`).length - 1);
-    const [most, total] = [Math.max(...counts), counts.reduce((sum, count) => sum + count, 0)];
+    const most = Math.max(...counts);
+    const total = counts.reduce((sum, count) => sum + count, 0);
     return most > 0 && 3 * most >= total ? [[keyword, [lessons[counts.indexOf(most)]!.id]]] : [];
   });
 }

@@ -152,7 +152,9 @@ class Play {
 
   /** Fetches the view of the run, and ignores a response that is stale by the time it arrives. */
   async refresh(): Promise<void> {
-    const [game, choices, cursor] = [this.game.value, this.choices.value, this.cursor.value];
+    const game = this.game.value;
+    const choices = this.choices.value;
+    const cursor = this.cursor.value;
     this.hasDraft.value = readDraft(game.exercise) !== undefined;
     const response = await this.send({ kind: "look", game: game.id, tables: this.tables, choices, above: cursor });
     if (game !== this.game.value || choices !== this.choices.value || cursor !== this.cursor.value) return;

@@ -90,7 +90,9 @@ const twoVotes: readonly Vote[] = ["yes", "no"];
 const threeVotes: readonly Vote[] = ["yes", "yes", "no"];
 
 async function search({ id, line }: Extract<DemoRequest, { kind: "search" }>): Promise<void> {
-  let [count, violationCount, lastPostAt] = [0, 0, performance.now()];
+  let count = 0;
+  let violationCount = 0;
+  let lastPostAt = performance.now();
   let sample: CheckedSchedule[] = [];
   const allYes: readonly Vote[] = ["yes", "yes"];
   for await (const position of enumerateSchedules(getBoard(line, allYes))) {

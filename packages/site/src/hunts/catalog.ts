@@ -25,7 +25,9 @@ export function readCatalog(
   exercises: readonly CourseExercise[],
   isSolved: (id: string) => boolean,
 ): readonly CatalogExercise[] {
-  const [finished, attempts, unlockedIds] = [readFinishedHunts(), readAttempts(), readUnlockedExercises()];
+  const finished = readFinishedHunts();
+  const attempts = readAttempts();
+  const unlockedIds = readUnlockedExercises();
   return exercises.map((exercise) => ({
     ...exercise,
     showsCode: isSolved(exercise.id) || unlockedIds.includes(exercise.id),

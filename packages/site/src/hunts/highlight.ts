@@ -27,9 +27,11 @@ export function highlightLines(code: string): Token[][] {
 
 /** The hunks of a diff. Whole files are highlighted, because a hunk doesn't parse on its own. */
 export function highlightDiff(before: string, after: string): DiffLine[][] {
-  const [oldLines, newLines] = [highlightLines(before), highlightLines(after)];
+  const oldLines = highlightLines(before);
+  const newLines = highlightLines(after);
   return structuredPatch("", "", before, after, "", "", { context: 3 }).hunks.map(({ oldStart, newStart, lines }) => {
-    let [oldNumber, newNumber] = [oldStart - 1, newStart - 1];
+    let oldNumber = oldStart - 1;
+    let newNumber = newStart - 1;
     return lines.flatMap(([sign]): DiffLine[] => {
       if (sign === "+") return [{ sign, number: undefined, tokens: newLines[newNumber++] ?? [] }];
       if (sign === " ") newNumber++;

@@ -90,7 +90,9 @@ export class HuntSession {
   }
 
   private save(): void {
-    const [run, hints, wrongGuesses] = [this.run.saved.value, this.hintCount.value, this.wrongGuesses.value];
+    const run = this.run.saved.value;
+    const hints = this.hintCount.value;
+    const wrongGuesses = this.wrongGuesses.value;
     const hasBegun = !this.revealsCounterexample && this.moves.value + run.pending.length > 0;
     const isUnderWay = !this.result.value && (hasBegun || hints + wrongGuesses.length > 0);
     saveAttempt(this.name, isUnderWay ? { ...run, token: this.hunt.run, hints, wrongGuesses } : undefined);

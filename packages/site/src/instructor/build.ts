@@ -9,7 +9,8 @@ const siteRoot = fileURLToPath(new URL("../../../../docs/instructor-site/", impo
 
 /** Builds into a staging folder, so that the old site in `outDir` stays until the new one is complete. */
 export async function buildInstructorSite(outDir: string, { pages, files }: Review): Promise<void> {
-  const [pagesDir, staging] = [join(siteRoot, "pages"), `${outDir}.new`];
+  const pagesDir = join(siteRoot, "pages");
+  const staging = `${outDir}.new`;
   for (const dir of [pagesDir, staging]) rmSync(dir, { recursive: true, force: true });
   mkdirSync(pagesDir);
   for (const [name, text] of pages) writeFileSync(join(pagesDir, `${name}.md`), text);

@@ -13,7 +13,8 @@ function showPage(path: string): void {
   const sidebar = document.querySelector(".VPSidebar");
   const link = sidebar?.querySelector(`a[href="${CSS.escape(path)}"]`);
   if (!sidebar || !link) return;
-  const [list, entry] = [sidebar.getBoundingClientRect(), link.getBoundingClientRect()];
+  const list = sidebar.getBoundingClientRect();
+  const entry = link.getBoundingClientRect();
   // The site's title covers the top of the sidebar.
   if (entry.top >= list.top + 80 && entry.bottom <= list.bottom) return;
   sidebar.scrollTop += entry.top - list.top - list.height / 2;

@@ -18,7 +18,8 @@ export function buildClassSite(edition: string): string {
 
 /** Gives the edition the packages that are installed here, which saves an installation. The course's own packages are those of the edition. */
 export function linkPackages(edition: string): void {
-  const [from, to] = [join(root, "node_modules"), join(edition, "node_modules")];
+  const from = join(root, "node_modules");
+  const to = join(edition, "node_modules");
   mkdirSync(to);
   for (const name of readdirSync(from))
     if (!name.startsWith(".") && name !== "@workbook") symlinkSync(join(from, name), join(to, name));

@@ -60,7 +60,8 @@ describe("a reader's progress", () => {
 
   it("shows in other tabs without a reload: on the map, in the sidebar and on the first page", async () => {
     const context = await browser.newContext();
-    const [course, home] = [await watchedPage(context), await watchedPage(context)];
+    const course = await watchedPage(context);
+    const home = await watchedPage(context);
     await course.page.goto(site.at("/course.html"), { waitUntil: "networkidle" });
     await home.page.goto(site.at("/"), { waitUntil: "networkidle" });
     await storeGrade(home.page, "00-warm-up", "passed");

@@ -98,7 +98,8 @@ function measureTexts(drawing: Element): Text[] {
   const texts: Text[] = [];
   const walker = document.createTreeWalker(drawing, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-    const [element, text] = [node.parentElement!, node.textContent!.trim()];
+    const element = node.parentElement!;
+    const text = node.textContent!.trim();
     if (text === "" || element.matches("title, desc, metadata, style")) continue;
     range.selectNodeContents(node);
     const boxes = [...range.getClientRects()].filter(({ width }) => width > 0);
@@ -121,10 +122,8 @@ function traceOutline(shape: SVGGraphicsElement): (readonly [Point, Point])[] {
   const data = shape.getAttribute("d") ?? `M${x1} ${y1}L${x2} ${y2}`;
   const { a, b, c, d, e, f } = shape.getScreenCTM()!;
   const segments: (readonly [Point, Point])[] = [];
-  let [start, pen] = [
-    { x: 0, y: 0 },
-    { x: 0, y: 0 },
-  ];
+  let start = { x: 0, y: 0 };
+  let pen = { x: 0, y: 0 };
   const toScreen = ({ x, y }: Point) => ({ x: a * x + c * y + e, y: b * x + d * y + f });
   for (const [, command, args] of data.matchAll(/([A-Za-df-z])([^A-Za-df-z]*)/g)) {
     const numbers = args!.split(/[ ,]+/).map(Number);
@@ -157,12 +156,14 @@ function pointOnCurve(points: readonly Point[], t: number): Point {
 /** Whether a line of the arrows' thickness touches a box (Liang–Barsky clipping). */
 function crosses(from: Point, to: Point, { left, right, top, bottom }: Edges): boolean {
   if (Math.max(from.y, to.y) < top - 1 || Math.min(from.y, to.y) > bottom + 1) return false;
-  let [enter, leave] = [0, 1];
+  let enter = 0;
+  let leave = 1;
   for (const [start, delta, low, high] of [
     [from.y, to.y - from.y, top - 1, bottom + 1],
     [from.x, to.x - from.x, left - 1, right + 1],
   ] as const) {
-    const [first, second] = [(low - start) / delta, (high - start) / delta];
+    const first = (low - start) / delta;
+    const second = (high - start) / delta;
     [enter, leave] = [Math.max(enter, Math.min(first, second)), Math.min(leave, Math.max(first, second))];
   }
   return enter < leave;

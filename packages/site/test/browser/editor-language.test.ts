@@ -32,7 +32,8 @@ async function openLesson01(look: Look) {
 it("reports a type error, describes a name, completes, and imports", async () => {
   const { page, bench, loaded, complaints, departures } = await openLesson01({ width: 1440 });
   const { keyboard } = page;
-  const [problems, line] = [bench.locator(".cm-problems"), bench.locator(".cm-activeLine")];
+  const problems = bench.locator(".cm-problems");
+  const line = bench.locator(".cm-activeLine");
   const selected = (name: string) => bench.getByRole("option", { name, selected: true });
   const details = bench.locator(".cm-completionInfo");
   await replaceLine(bench, 'todo("1b', misspelledVote);

@@ -83,7 +83,8 @@ describe("the first page, before the reader acts", () => {
     await page.goto(site.at("/"), { waitUntil: "commit" });
     await page.waitForFunction(() => document.readyState !== "loading" && document.styleSheets.length > 1);
     const measureText = () => measure(page, "h1, .code, .acts, .stage, #about");
-    const [text, lanes] = [await measureText(), await measure(page, ".opening-board .node b")];
+    const text = await measureText();
+    const lanes = await measure(page, ".opening-board .node b");
     release();
     await page.locator(".opening-board").waitFor({ state: "detached", timeout: 0 });
     expect(await measureText()).toEqual(text);

@@ -26,7 +26,8 @@ export function secretsOf(): string[] {
 }
 
 function secretsOfTask(id: string): string[] {
-  const [solution, grading] = [join(root, "solutions", id), join(root, "exercises", id, "grading")];
+  const solution = join(root, "solutions", id);
+  const grading = join(root, "exercises", id, "grading");
   const starter = join(root, "exercises", id, "starter");
   const given = readdirSync(starter).map((file) => firstComment(textOf(starter, file)));
   const sources = readdirSync(join(solution, "src"))

@@ -88,7 +88,8 @@ describe("the page of a run", () => {
 
   it("goes where the line is dragged", async () => {
     const { page } = await open();
-    const [line, row] = [page.getByRole("slider", { name: "Time" }), page.locator("div.row").nth(1)];
+    const line = page.getByRole("slider", { name: "Time" });
+    const row = page.locator("div.row").nth(1);
     const { x, y, height } = (await row.boundingBox())!;
     await line.hover();
     await page.mouse.down();

@@ -51,7 +51,8 @@ async function readParts() {
   const parts = [];
   const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(`.split ${selector}`)];
   for (;;) {
-    const [step, run] = [all(".step")[0]!, all("> .run")[0]];
+    const step = all(".step")[0]!;
+    const run = all("> .run")[0];
     parts.push({
       title: all("h1")[0]!.textContent,
       text: `${step.textContent}\n${run?.textContent}`,

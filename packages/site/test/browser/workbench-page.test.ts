@@ -137,7 +137,8 @@ describe("the workbench on a lesson's page", () => {
 
   it("has the same files in two tabs", async () => {
     const context = await browser.newContext();
-    const [one, other] = [await openLesson(context, site), await openLesson(context, site)];
+    const one = await openLesson(context, site);
+    const other = await openLesson(context, site);
     await replaceLine(one.bench, "todo(", answer);
     await other.bench.locator(".cm-line", { hasText: answer }).waitFor({ timeout: 0 });
     await replaceLine(other.bench, answer, `${answer} // twice`);

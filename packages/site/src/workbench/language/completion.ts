@@ -15,9 +15,17 @@ import { type Locate, renderDescription } from "./tooltips.ts";
 
 /** CodeMirror's icon for each of TypeScript's kinds, where the names differ. */
 const icons: Readonly<Record<string, string>> = {
-  ...{ const: "constant", let: "variable", var: "variable", parameter: "variable", alias: "variable" },
-  ...{ "local var": "variable", "local function": "function", getter: "property", setter: "property" },
-  ...{ module: "namespace", string: "text" },
+  const: "constant",
+  let: "variable",
+  var: "variable",
+  parameter: "variable",
+  alias: "variable",
+  "local var": "variable",
+  "local function": "function",
+  getter: "property",
+  setter: "property",
+  module: "namespace",
+  string: "text",
 };
 
 export function completion(locate: Locate): Extension {
