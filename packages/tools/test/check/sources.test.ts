@@ -51,6 +51,8 @@ describe("Biome, with the project's configuration,", () => {
   const imports = (...names: string[]) => names.map((name) => `import "${name}";\n`).join("");
   const explorer = "packages/explorer/src/x.ts";
   const restricted = "noRestrictedImports";
+  const workspaces = ["harness", "explorer", "grading", "classroom"].map((name) => `@workbook/${name}`);
+  const dependencies = Object.fromEntries(["zod", "fast-check", ...workspaces].map((name) => [name, "*"]));
 
   it.each([
     ["a.ts", functionWith(40), []],
@@ -78,8 +80,14 @@ describe("Biome, with the project's configuration,", () => {
     ["packages/grading-core/src/x.ts", imports("@workbook/explorer", "@workbook/grading"), [restricted]],
     ["packages/harness/src/x.ts", 'export type { X } from "@workbook/harness";', [restricted]],
     ["packages/intake/src/x.ts", imports("node:fs", "@workbook/grading", "@workbook/classroom"), [restricted]],
+    ["packages/grading/src/x.ts", imports("left-pad"), ["noUndeclaredDependencies"]],
   ])("lints %s, case %#", (path, text, rules) => {
-    const cwd = folderWith({ "biome.json": read(root, "biome.json"), ".gitignore": "node_modules", [path]: text });
+    const cwd = folderWith({
+      "biome.json": read(root, "biome.json"),
+      "package.json": JSON.stringify({ dependencies }),
+      ".gitignore": "node_modules",
+      [path]: text,
+    });
     const biome = join(root, "node_modules", "@biomejs", "biome", "bin", "biome");
     const { stdout, status } = spawnSync(process.execPath, [biome, "lint", "--reporter=github", path], { cwd });
     expect(String(stdout).match(/(?<=^::error title=lint\/\w+\/)\w+/gm) ?? []).toEqual(rules);
