@@ -42,8 +42,9 @@ const ownPackage = "packages/classroom";
 /** The only libraries that `run/` and a grading job import. Skipping the package's others makes the container start sooner. */
 const runtimeLibraries = ["zod"];
 const packageFiles = ["src", "setup", "tsconfig.json"];
-/** Docs, the review pages, the platforms' templates and the compiler for `@workbook/checker` play no part in grading. */
-const excludedPaths = /\.md$|^packages\/(classroom\/src\/(review|autograder\/files)|compiler\/src\/standalone)\//;
+/** Docs, a class's pages and old formats, the platforms' templates and the compiler for `@workbook/checker` play no part in grading. */
+const excludedPaths =
+  /\.md$|^packages\/(classroom\/src\/(report|review|compat|autograder\/files)|compiler\/src\/standalone)\//;
 const taskFiles = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
 /** Other exercises' starters and titles are needed to tell their work from this task's. */
 const sharedFiles = ["starter", "exercise.json"];
