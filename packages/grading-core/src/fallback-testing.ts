@@ -1,6 +1,7 @@
 /**
- * Random testing, the fallback for a search that was widened or hit its bound. An uncapped counter or backoff makes the state space infinite, whether the
- * code is correct or gives up at some limit. Only concrete runs that go past every limit in the code can tell the two apart.
+ * Random testing, the fallback for a search that was widened or hit its bound. An uncapped counter or backoff makes the state space
+ * infinite, whether the code is correct or gives up at some limit. Only concrete runs that go past every limit in the code can tell the two
+ * apart.
  *
  * Many short runs (see `long-run.ts`) find the distinct ways to stall the cluster. Each stall is then extended past the numbers in the
  * code.
@@ -114,10 +115,8 @@ class RandomTester {
   /** Extends each stall past each number in the code, smallest first. Returns the first run that fails. */
   async runLong(): Promise<LongRun | undefined> {
     for (const plan of planLongStalls(this.search)) {
-      for (const seed of [...this.stalls.values()].slice(
-        0,
-        isSpotCheck(this.search) ? spotCheck.stalls : plan.stalls,
-      )) {
+      const stalls = isSpotCheck(this.search) ? spotCheck.stalls : plan.stalls;
+      for (const seed of [...this.stalls.values()].slice(0, stalls)) {
         if (this.search.signal.aborted) return undefined;
         const run = await this.run({ ...plan, seed });
         if (run.walk.checker.violation) return run;
