@@ -80,9 +80,8 @@ export class GradePrinter {
     // These options list every requirement, and a run would interrupt the list.
     if (all || verbose) return;
     this.enterExercise(failure);
-    const target = targetIn(this.settings, failure.exercise, failure.target);
     this.clearSummary();
-    print(failureText(failure, records, target));
+    print(failureText(failure, records));
     this.shownFailure = failure;
     this.redrawSummary();
   }

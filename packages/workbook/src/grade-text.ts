@@ -79,21 +79,32 @@ function adviceLines(record: RequirementRecord): string[] {
 
 /**
  * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run, where a terminal leaves
- * them in view.
+ * them in view. While the current step only has a `todo` left, a later step's failure is brief.
  *
  * @param records the exercise's records, at least up to the failure's step
  */
-export function failureText(failure: RequirementRecord, records: readonly RequirementRecord[], target: Target): string {
-  const { message, run } = failure;
-  const lines = [
-    ...openingLines(failure, records, target),
+export function failureText(failure: RequirementRecord, records: readonly RequirementRecord[]): string {
+  const lines = findEarlierTodo(failure, records) ? laterFailureLines(failure) : failureLines(failure, records);
+  return `\n${indented(lines.join("\n"), 2)}\n`;
+}
+
+function failureLines(failure: RequirementRecord, records: readonly RequirementRecord[]): string[] {
+  const { exercise, id, message, run } = failure;
+  const namesStep = readCurrentStep(root, exercise, records)?.requirements.includes(id);
+  return [
+    headingText(failure, namesStep),
     "",
     ...(run ? [drawRun(run, 2, maxReportLines), ""] : []),
     bold(red(`✗ ${message}`)),
     ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
     ...adviceLines(failure),
   ];
-  return `\n${indented(lines.join("\n"), 2)}\n`;
+}
+
+function laterFailureLines(failure: RequirementRecord): string[] {
+  const ownStep = failure.visibility === "hidden" ? undefined : findLessonStep(root, failure.exercise, failure.id);
+  const owner = ownStep ? `step ${ownStep.number}` : "a hidden requirement";
+  return [headingText(failure, false), `✗ ${failure.message}`, dim(`This run belongs to ${owner}, so it can wait.`)];
 }
 
 /**
@@ -137,7 +148,7 @@ export function gradeText(
   findTypeErrors?: (exercise: string) => readonly string[],
 ): string {
   const [failure] = sortFailures(records);
-  const opening = failure ? failureText(failure, records, target) : "";
+  const opening = failure ? failureText(failure, records) : "";
   return opening + closingText(failure, records, target, findTypeErrors);
 }
 
@@ -146,18 +157,6 @@ function describeUnproved(records: readonly RequirementRecord[]): string | undef
   const unprovedRecords = records.filter(({ complete }) => !complete);
   const reason = unprovedRecords[0]?.unproved;
   return reason && dim(`note: ${joinIds(unprovedRecords)}: tested, not proved: ${reason}`);
-}
-
-/** The heading of the failure that is shown. If the current step only has a `todo` left, that step comes first. */
-function openingLines(failure: RequirementRecord, records: readonly RequirementRecord[], target: Target): string[] {
-  const currentStep = readCurrentStep(root, failure.exercise, records);
-  if (!currentStep || currentStep.requirements.includes(failure.id)) return [headingText(failure)];
-  const todo = findEarlierTodo(failure, records);
-  if (!todo) return [headingText(failure, false)];
-  const ownStep = failure.visibility === "hidden" ? undefined : findLessonStep(root, failure.exercise, failure.id);
-  const owner = ownStep ? `step ${ownStep.number}` : "a hidden requirement";
-  const remark = dim(`This run belongs to ${owner}, so it can wait.`);
-  return [todoText(todo, records, target), "", headingText(failure, false), remark];
 }
 
 /** The current step's `todo`, if the failure belongs to another step. */

@@ -60,7 +60,8 @@ it("both show a failure of the earliest step, even if a later step has a plainer
 it("both name a step that isn't started, and the grade still shows a later failure", () => {
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   const { grade, standing } = show(todo, fail("one-crash", "constant vote"));
-  expect(grade).toContain(`${standing.step} What now? Rule 2 is broken (one-crash)`);
+  expect(grade).toContain(`${standing.step} What now?`);
+  expect(grade).toContain("Rule 2 is broken (one-crash)");
 });
 
 it("neither names a step for a hidden requirement", () => {
@@ -97,6 +98,14 @@ it("a run that belongs to a later step says so", () => {
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   expect(show(todo, fail("forgets", "AC1 agreement")).grade).toContain("This run belongs to step 6, so it can wait.");
   expect(show(fail("forgets", "AC1 agreement")).grade).not.toContain("belongs to");
+});
+
+it("a run that can wait is left to the replay command", () => {
+  const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
+  const failure = fail("one-crash", "constant vote", { trace: "wb1.token" });
+  const { grade } = show(todo, failure);
+  expect(grade).toMatch(/\(one-crash\) ✗ it broke This run belongs to [^.]+\. replay: /);
+  expect(grade.match(/What now\?/g)).toHaveLength(1);
 });
 
 it("after a later step's run, the report ends with the current step's todo", () => {
