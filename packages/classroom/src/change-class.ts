@@ -6,6 +6,7 @@ import {
   type ClassFolder,
   classFolder,
   collectionSchema,
+  findClassTask,
   namesAt,
   readClassSettings,
   readData,
@@ -14,7 +15,6 @@ import {
   rosterWithout,
   saveFile,
   studentNamed,
-  taskCalled,
   taskNamed,
   unwritten,
   writeData,
@@ -81,7 +81,8 @@ export interface SettingsChange {
  * Edits or adds a task in `class.json`, preserving the instructor's formatting and comments. Creates the file if needed.
  * @throws Error when a value is invalid; the file is then unchanged
  */
-export function changeSettings({ dir, settings, roster }: ClassFolder, change: SettingsChange): void {
+export function changeSettings(folder: ClassFolder, change: SettingsChange): void {
+  const { dir, settings, roster } = folder;
   const { task, due, worth, student, column, late, lateCap } = change;
   const isNew = !existsSync(settings);
   const defaults = { schema: "workbook.class/1", name: basename(dir), timeZone: zoneHere(), tasks: {} };
@@ -93,7 +94,7 @@ export function changeSettings({ dir, settings, roster }: ClassFolder, change: S
   };
   const tasks: Record<string, { extensions?: object } | null> = getNodeValue(root).tasks ?? {};
   const id = taskNamed(findRoot(import.meta.dirname), task);
-  const key = Object.keys(tasks).find((name) => taskCalled(name) === id) ?? id;
+  const key = Object.keys(tasks).find((name) => findClassTask(folder, name) === id) ?? id;
   if (!tasks[key]) set(["tasks", key], {});
   set(["tasks", key, "worth"], worth);
   set(["tasks", key, "column"], column);

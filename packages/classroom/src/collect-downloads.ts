@@ -17,7 +17,7 @@ import {
   namesAt,
   readClassSettings,
   readData,
-  taskNamed,
+  taskCalled,
   writeData,
 } from "@workbook/intake/internal";
 import { type Download, downloadsOf, type Unused } from "./downloads.ts";
@@ -66,14 +66,13 @@ type PastUploads = ReadonlyMap<string, readonly string[]>;
  * so neither the upload names nor that option can decide alone.
  */
 function findAssignment(
-  { path, at, task }: Download,
+  { path, at, task: defaultTask }: Download,
   uploads: string[],
   history: PastUploads,
   settings: ClassSettings,
 ) {
   const ids = exerciseIds(root);
   const uploadNames = new Set(uploads);
-  const defaultTask = task && taskNamed(root, task, Object.keys(settings.tasks));
   // Blackboard adds a text file to each attempt.
   const files = uploads.filter((name) => !name.endsWith(".txt"));
   const votes = [...grouped(files, (name) => findTaskById(name, ids))].filter(([task]) => task);
@@ -105,8 +104,11 @@ export async function collectDownloads(folder: ClassFolder, onStudent: (id: stri
   const tasks = Object.keys(settings.tasks);
   const history = new Map<string, string[]>();
   const unused = [] as Unused[];
-  const downloads = downloadsOf(folder).filter(({ kind, task }) => {
-    return kind === "works" && (task === undefined || tasks.includes(taskNamed(root, task, tasks)));
+  const downloads = downloadsOf(folder).flatMap((download) => {
+    const { kind, task: name } = download;
+    // A number that two tasks share dates from when the class had only the first.
+    const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
+    return kind === "works" && (name === undefined || task) ? { ...download, task } : [];
   });
   const snapshots: Snapshot[] = [];
   const collections: { tasks: string[]; strangers: { source: string; why: string }[] }[] = [];

@@ -1,9 +1,11 @@
 /** The schema and parser of `class.json`: tasks, their point values, deadlines and late penalties. */
 
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { findRoot, readBlackBoxes } from "@workbook/grading";
 import * as z from "zod";
+import { type ClassFolder, classFolder } from "./class-folder.ts";
 import { studentNamed } from "./collect/people.ts";
+import { filesBelow } from "./files.ts";
 import { memoize } from "./lists.ts";
 import { createInputError } from "./problems/input-error.ts";
 import { hasOffset, parseDateTime, withOffset } from "./read/date-time.ts";
@@ -11,7 +13,7 @@ import { readWritten } from "./read/json.ts";
 import { normalizeKey } from "./read/normalize.ts";
 import { numberWithUnit, settingsObject, tasksByName } from "./read/settings.ts";
 import { isSameId, normalizeId } from "./read/student-id.ts";
-import { exerciseOf, isTests, taskNamed } from "./read/task-name.ts";
+import { exerciseOf, isTests, taskCalled, taskNamed } from "./read/task-name.ts";
 import { type Log, logOnce } from "./read/text.ts";
 import { foreignOffset, lastMoment, parseZone, suggestDstZone, zoneHere } from "./read/time-zones.ts";
 import { checkWeights } from "./read/weights.ts";
@@ -70,43 +72,57 @@ export const taskSettingsSchema = settingsObject(
   'write the settings of the task, as in { "worth": 20, "due": "2026-12-01" }',
 );
 
-const rawSettingsObject = settingsObject({
-  schema: z.literal("workbook.class/1", 'the file needs "schema": "workbook.class/1"'),
-  name: z.string(nameHint).min(1, nameHint),
-  /** The class's time zone, used to count days late and for times without a zone. */
-  timeZone: parsedString(parseZone, 'write a time zone, such as "Europe/Berlin"').optional(),
-  /** Tasks by exercise: its id, such as `01-two-phase-commit`, its number or its title. */
-  tasks: z.preprocess(tasksByName, z.record(z.string(), taskSettingsSchema, tasksHint).superRefine(requireTasks)),
-  late: settingsObject(
-    {
-      /** The grace period after the deadline, in minutes. */
-      graceMinutes: numberWithUnit("minutes", (n) => n.nonnegative("write 0 or more minutes")).default(0),
-      /** The percentage deducted per day late. Partial days round up. */
-      percentADay: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).default(0),
-      /** The most that late days can cost, as a percentage. */
-      maxPercent: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).optional(),
-      /** Work that is more than this many days late gets no points. */
-      closedAfterDays: numberWithUnit("days", (n) => n.nonnegative("write 0 or more days")).optional(),
-    },
-    'write the late policy, as in { "percentADay": 10 }',
-  ).default({ graceMinutes: 0, percentADay: 0 }),
-  /** Which attempt counts when a student submits several. */
-  attempt: z.preprocess(normalizePolicy, z.enum(attemptNames, 'write "latest", "best" or "last on time"')).optional(),
-  /** Shows students the titles and runs of hidden requirements, on their pages and on platforms; `true` if left out. */
-  showHiddenRequirements: z.boolean("write true or false, without quotation marks").optional(),
-  /** The URL of the instructor edition of the course site, which the report links to. */
-  instructorSite: z
-    .string(siteUrlHint)
-    .regex(/^(https?|file):\/\/./, siteUrlHint)
-    .optional(),
-  /** The part of a result that a platform's autograder shows before the deadline; `visible` if left out. */
-  showBeforeDeadline: z.enum(["all", "visible", "points"], 'write "all", "visible" or "points"').optional(),
-});
-type RawSettings = z.infer<typeof rawSettingsObject>;
-const rawSettingsSchema = rawSettingsObject.superRefine(requireLaterExtensions);
+/** Finds the id of the task that a key of `tasks` names, or throws. */
+type TaskResolver = (name: string) => string;
+
+const createRawSettingsObject = (resolveTask: TaskResolver) =>
+  settingsObject({
+    schema: z.literal("workbook.class/1", 'the file needs "schema": "workbook.class/1"'),
+    name: z.string(nameHint).min(1, nameHint),
+    /** The class's time zone, used to count days late and for times without a zone. */
+    timeZone: parsedString(parseZone, 'write a time zone, such as "Europe/Berlin"').optional(),
+    /** Tasks by exercise: its id, such as `01-two-phase-commit`, its number or its title. */
+    tasks: z.preprocess(
+      tasksByName,
+      z
+        .record(z.string(), taskSettingsSchema, tasksHint)
+        .superRefine((tasks, context) => requireTasks(tasks, resolveTask, context)),
+    ),
+    late: settingsObject(
+      {
+        /** The grace period after the deadline, in minutes. */
+        graceMinutes: numberWithUnit("minutes", (n) => n.nonnegative("write 0 or more minutes")).default(0),
+        /** The percentage deducted per day late. Partial days round up. */
+        percentADay: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).default(0),
+        /** The most that late days can cost, as a percentage. */
+        maxPercent: numberWithUnit("percent", (n) => n.min(0, percentageHint).max(100, percentageHint)).optional(),
+        /** Work that is more than this many days late gets no points. */
+        closedAfterDays: numberWithUnit("days", (n) => n.nonnegative("write 0 or more days")).optional(),
+      },
+      'write the late policy, as in { "percentADay": 10 }',
+    ).default({ graceMinutes: 0, percentADay: 0 }),
+    /** Which attempt counts when a student submits several. */
+    attempt: z.preprocess(normalizePolicy, z.enum(attemptNames, 'write "latest", "best" or "last on time"')).optional(),
+    /** Shows students the titles and runs of hidden requirements, on their pages and on platforms; `true` if left out. */
+    showHiddenRequirements: z.boolean("write true or false, without quotation marks").optional(),
+    /** The URL of the instructor edition of the course site, which the report links to. */
+    instructorSite: z
+      .string(siteUrlHint)
+      .regex(/^(https?|file):\/\/./, siteUrlHint)
+      .optional(),
+    /** The part of a result that a platform's autograder shows before the deadline; `visible` if left out. */
+    showBeforeDeadline: z.enum(["all", "visible", "points"], 'write "all", "visible" or "points"').optional(),
+  });
+type RawSettings = z.infer<ReturnType<typeof createRawSettingsObject>>;
+const createRawSettingsSchema = (resolveTask: TaskResolver) =>
+  createRawSettingsObject(resolveTask).superRefine(requireLaterExtensions);
+
+const resolveInCourse: TaskResolver = (name) => taskNamed(root, name);
 
 /** The schema of `class.json`. Its output has canonical task ids, and deadlines with UTC offsets. */
-export const classSettingsSchema = rawSettingsSchema.transform((raw) => resolveSettings(raw, normalizeId));
+export const classSettingsSchema = createRawSettingsSchema(resolveInCourse).transform((raw) =>
+  resolveSettings(raw, resolveInCourse, normalizeId),
+);
 
 /** Settings of a class. */
 export type ClassSettings = z.infer<typeof classSettingsSchema>;
@@ -118,10 +134,18 @@ export type ClassSettings = z.infer<typeof classSettingsSchema>;
  * @throws Error when the file is missing or invalid; the message gives the line
  */
 export function readClassSettings(file: string, log: Log = logOnce): ClassSettings {
-  const raw = readWritten(file, rawSettingsSchema, log);
+  const folder = classFolder(dirname(file));
+  const resolveTask: TaskResolver = (name) => findClassTask(folder, name) ?? resolveInCourse(name);
+  const raw = readWritten(file, createRawSettingsSchema(resolveTask), log);
   const warn = (warning: string) => log(`${file}: ${warning}`);
   for (const warning of listWarnings(raw)) warn(warning);
-  return withFileName(file, () => resolveSettings(raw, createStudentResolver(join(dirname(file), "roster.csv"), warn)));
+  return withFileName(file, () => resolveSettings(raw, resolveTask, createStudentResolver(folder.roster, warn)));
+}
+
+/** Finds the task that a key of `class.json` names. If a later exercise has taken the same number or title, the class's submissions decide. */
+export function findClassTask({ submissions }: ClassFolder, name: string): string | undefined {
+  const listSubmittedTasks = () => filesBelow(submissions).map((path) => path.split("/")[1] ?? "");
+  return taskCalled(name) ?? taskCalled(name, listSubmittedTasks());
 }
 
 /** Resolves students by id, email or name. An unknown student is only a warning, because they may have left the class. */
@@ -173,11 +197,12 @@ type ResolvedTask = z.output<typeof taskSettingsSchema>;
 
 function resolveSettings(
   { tasks, ...settings }: RawSettings,
+  resolveTask: TaskResolver,
   resolveStudent: (student: string, task: string) => string,
 ) {
   const addOffset = (dateTime: string) => withOffset(dateTime, settings.timeZone ?? zoneHere());
   const entries = Object.entries(tasks).map(([name, { due, extensions, ...others }]): [string, ResolvedTask] => {
-    const task = taskNamed(root, name);
+    const task = resolveTask(name);
     const dueById = new Map<string, string>();
     for (const [student, dateTime] of Object.entries(extensions ?? {})) {
       const id = resolveStudent(student, task);
@@ -213,13 +238,17 @@ function requireLaterExtensions({ tasks, timeZone = zoneHere() }: RawSettings, {
   }
 }
 
-function requireTasks(tasks: Readonly<Record<string, ResolvedTask>>, { addIssue }: z.RefinementCtx): void {
+function requireTasks(
+  tasks: Readonly<Record<string, ResolvedTask>>,
+  resolveTask: TaskResolver,
+  { addIssue }: z.RefinementCtx,
+): void {
   const names = new Map<string, string>();
   if (Object.keys(tasks).length === 0) addIssue({ code: "custom", message: tasksHint });
   for (const [name, task] of Object.entries(tasks)) {
     const report = (message: string) => addIssue({ code: "custom", path: [name], message });
     try {
-      const id = taskNamed(root, name);
+      const id = resolveTask(name);
       if (names.has(id)) report(`this is the same exercise as "${names.get(id)}"`);
       if (isTests(id) && readBlackBoxes(root, exerciseOf(id)).length === 0)
         report(`${exerciseOf(id)} has no implementations to run tests against; choose the tests of another exercise`);

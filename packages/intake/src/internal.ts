@@ -1,6 +1,6 @@
 /** Internal: the public names, and those that only `classroom` needs. */
 
-export { parseClassTime } from "./class-settings.ts";
+export { findClassTask, parseClassTime } from "./class-settings.ts";
 export { listUploads } from "./collect/find-sources.ts";
 export { findUpload } from "./collect/platforms.ts";
 export { problemsOf, reasonOf, toStoredSentence, updatePhrases } from "./compat/stored-sentences.ts";

@@ -207,7 +207,7 @@ export function chooseColumns<Assignment extends Column & { readonly title: stri
     const titleMatches = columns.filter(
       (one) => !usedColumns.includes(one) && taskWithin(one.title, tasks)?.task === task,
     );
-    const exactMatches = titleMatches.filter(({ title }) => taskWithin(title)?.isWhole);
+    const exactMatches = titleMatches.filter(({ title }) => taskWithin(title, tasks)?.isWhole);
     const [column, other] =
       choice !== undefined ? findColumns(choice) : exactMatches.length > 0 ? exactMatches : titleMatches;
     if (column && column.name === other?.name)

@@ -120,7 +120,7 @@ export function parseTaskArgs(tasks: readonly string[], texts: readonly string[]
   return texts.map((text) => {
     const [, name = "", rest = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
     // The name of a file or a column can contain `=`, too.
-    const task = taskCalled(name);
+    const task = taskCalled(name, tasks);
     if (task !== undefined && tasks.includes(task)) return [task, rest.trim()];
     if (tasks.length === 1) return [tasks[0]!, text];
     throw new Error(`"${text}" names no task of the class; write ${tasks[0]}=${text}, or another task`);

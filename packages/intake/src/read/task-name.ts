@@ -1,21 +1,25 @@
 /** Recognizes tasks in free text and paths, by id, number or title. */
 
-import { type Exercise, exerciseIds, findRoot, readExercise } from "@workbook/grading";
+import { exerciseIds, findRoot, readExercise } from "@workbook/grading";
 import { abbreviateId, describeAmbiguity } from "@workbook/grading/course";
 import { formerTitles } from "../compat/former-names.ts";
 import { memoize } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { containsPhrase, normalizeWords, tokenize } from "./normalize.ts";
 
+const loadTitles = memoize<void, ReadonlyMap<string, string>>(() => {
+  const root = findRoot(import.meta.dirname);
+  return new Map(exerciseIds(root).map((task) => [task, readExercise(root, task).title]));
+});
+
 /** The names of each task: its id with and without the number, and its current and former titles, in full and on either side of a colon. */
 const loadTaskNames = memoize<void, ReadonlyMap<string, readonly string[]>>(() => {
-  const root = findRoot(import.meta.dirname);
-  const namesOf = (task: string, { title }: Exercise) => [
+  const namesOf = (task: string, title: string) => [
     task,
     task.slice(3),
     ...[title, ...(formerTitles[task] ?? [])].flatMap((one) => [one, ...one.split(":")]),
   ];
-  return new Map(exerciseIds(root).map((task) => [task, namesOf(task, readExercise(root, task)).map(normalizeWords)]));
+  return new Map([...loadTitles()].map(([task, title]) => [task, namesOf(task, title).map(normalizeWords)]));
 });
 
 /** The exercise of a task. The tests that students write for an exercise can be a task of their own: `01-two-phase-commit-tests`. */
@@ -33,9 +37,19 @@ export function shortNameOf(task: string): string {
   return abbreviateId(exerciseOf(task), [...loadTaskNames().keys()]);
 }
 
-/** Finds the id of a task by its name, such as `1`, `01`, `Two-phase commit` or `01-tests`. A number that several share names none. */
-export function taskCalled(name: string): string | undefined {
-  const [taskId, ...others] = listTasksCalled(name);
+/** Whether two exercises have the same number or the same title, as an instructor's own and a later one of the course can. */
+function areNamesakes(one: string, other: string): boolean {
+  return one.slice(0, 2) === other.slice(0, 2) || loadTitles().get(one) === loadTitles().get(other);
+}
+
+/**
+ * Finds the id of a task by its name, such as `1`, `01`, `Two-phase commit` or `01-tests`.
+ *
+ * @param ofClass the class's tasks. A number or title that several exercises share names one only if it's unique among these.
+ */
+export function taskCalled(name: string, ofClass: readonly string[] = []): string | undefined {
+  const matches = listTasksCalled(name);
+  const [taskId, ...others] = matches.length > 1 ? matches.filter((task) => ofClass.includes(task)) : matches;
   return others.length === 0 ? taskId : undefined;
 }
 
@@ -47,20 +61,21 @@ function listTasksCalled(name: string): string[] {
       ? Number(query) === Number(task.slice(0, 2))
       : names.some((alias) => alias === query || `${task.slice(0, 2)} ${alias}` === query),
   );
-  return (isNumber ? matches : matches.slice(0, 1)).map(([task]) => (tests ? `${task}-tests` : task));
+  const ids = matches.map(([task]) => task);
+  return ids.filter((task) => areNamesakes(task, ids[0]!)).map((task) => (tests ? `${task}-tests` : task));
 }
 
 /**
  * Finds the id of a task by its name, as `taskCalled` does.
  *
  * @param _root the course's folder
- * @param ofClass the class's tasks, among which a number that several exercises share may be unique
+ * @param ofClass the class's tasks, among which a number or title that several exercises share may be unique
  * @throws Error when no task has this name, or several; the message lists them
  */
 export function taskNamed(_root: string, name: string, ofClass: readonly string[] = []): string {
+  const task = taskCalled(name, ofClass);
+  if (task !== undefined) return task;
   const matches = listTasksCalled(name);
-  const candidates = matches.length > 1 ? matches.filter((task) => ofClass.includes(task)) : matches;
-  if (candidates.length === 1) return candidates[0]!;
   if (matches.length > 1) throw createInputError("ambiguous-exercise", describeAmbiguity(name, matches));
   throw createInputError(
     "unknown-exercise",
@@ -72,11 +87,14 @@ export function taskNamed(_root: string, name: string, ofClass: readonly string[
  * Finds the task whose title appears in a text. The longest match wins if it contains all the others: _Three-phase commit_ is part of
  * _Termination and recovery in three-phase commit_.
  *
- * @param ofClass the class's tasks. If they include the exercise's tests, the word _tests_ in the text selects those.
+ * @param ofClass the class's tasks, which hide their namesakes. If they include the exercise's tests, the word _tests_ in the text selects those.
  */
 export function taskWithin(text: string, ofClass: readonly string[] = []) {
   const words = normalizeWords(text);
-  const candidates = [...loadTaskNames()].flatMap(([task, names]) => names.map((name) => ({ task, name })));
+  const taught = ofClass.map(exerciseOf);
+  const candidates = [...loadTaskNames()]
+    .filter(([task]) => taught.includes(task) || !taught.some((one) => areNamesakes(one, task)))
+    .flatMap(([task, names]) => names.map((name) => ({ task, name })));
   const [first, ...others] = candidates
     .filter(({ name }) => containsPhrase(name, words))
     .sort((a, b) => b.name.length - a.name.length);
@@ -96,7 +114,7 @@ export function findTaskById(name: string, tasks: readonly string[]): string | u
 
 /** Finds the task whose title or number appears in a name without the other: `DS-Two-phase commit-77.zip`, `Task 1`. */
 export function findTaskByTitle(name: string, tasks: readonly string[]): string | undefined {
-  const titleMatch = taskWithin(name)?.task;
+  const titleMatch = taskWithin(name, tasks.map(exerciseOf))?.task;
   return tasks.find((task) => task === titleMatch) ?? findTaskByNumber(name, tasks);
 }
 
