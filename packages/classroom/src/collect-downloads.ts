@@ -95,6 +95,16 @@ function findAssignment(
   return defaultTask && exerciseOf(defaultTask) === exerciseOf(assignment!) ? defaultTask : assignment;
 }
 
+/** Lists the downloads of submissions, each with the id of its default task. Those of a task that the class no longer has are left out. */
+function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]): Download[] {
+  return downloadsOf(folder).flatMap((download) => {
+    const { kind, task: name } = download;
+    // A number that two tasks share dates from when the class had only the first.
+    const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
+    return kind === "works" && (name === undefined || task) ? { ...download, task } : [];
+  });
+}
+
 /**
  * Collects all downloads again, oldest first, so that a new roster or deadline applies to each.
  * @returns the downloads that belong to no task of the class
@@ -104,12 +114,7 @@ export async function collectDownloads(folder: ClassFolder, onStudent: (id: stri
   const tasks = Object.keys(settings.tasks);
   const history = new Map<string, string[]>();
   const unused = [] as Unused[];
-  const downloads = downloadsOf(folder).flatMap((download) => {
-    const { kind, task: name } = download;
-    // A number that two tasks share dates from when the class had only the first.
-    const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
-    return kind === "works" && (name === undefined || task) ? { ...download, task } : [];
-  });
+  const downloads = listSubmissionDownloads(folder, tasks);
   const snapshots: Snapshot[] = [];
   const collections: { tasks: string[]; strangers: { source: string; why: string }[] }[] = [];
   for (const download of downloads) {

@@ -104,7 +104,7 @@ function failureLines(failure: RequirementRecord, records: readonly RequirementR
 function laterFailureLines(failure: RequirementRecord): string[] {
   const ownStep = failure.visibility === "hidden" ? undefined : findLessonStep(root, failure.exercise, failure.id);
   const owner = ownStep ? `step ${ownStep.number}` : "a hidden requirement";
-  return [headingText(failure, false), `✗ ${failure.message}`, dim(`This run belongs to ${owner}, so it can wait.`)];
+  return [`This run belongs to ${owner}, so it can wait.`, dim(`✗ ${failure.id}: ${failure.message}`)];
 }
 
 /**

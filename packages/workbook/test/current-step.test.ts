@@ -61,7 +61,7 @@ it("both name a step that isn't started, and the grade still shows a later failu
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   const { grade, standing } = show(todo, fail("one-crash", "constant vote"));
   expect(grade).toContain(`${standing.step} What now?`);
-  expect(grade).toContain("Rule 2 is broken (one-crash)");
+  expect(grade).toContain("✗ one-crash: it broke");
 });
 
 it("neither names a step for a hidden requirement", () => {
@@ -104,7 +104,7 @@ it("a run that can wait is left to the replay command", () => {
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   const failure = fail("one-crash", "constant vote", { trace: "wb1.token" });
   const { grade } = show(todo, failure);
-  expect(grade).toMatch(/\(one-crash\) ✗ it broke This run belongs to [^.]+\. replay: /);
+  expect(grade).toMatch(/^ This run belongs to [^.]+\. ✗ one-crash: it broke replay: /);
   expect(grade.match(/What now\?/g)).toHaveLength(1);
 });
 
