@@ -11,8 +11,8 @@ import { bold, dim, green, red, yellow } from "../colours.ts";
 
 const icons = { solved: green("✓"), seen: green("◕"), begun: yellow("◐"), untouched: dim("·") };
 
-/** The longest title that leaves room for the rest of its line in 80 columns. */
-const maxTitleWidth = 52;
+/** The longest number and title that leave room for the rest of their line in 80 columns. */
+const maxLabelWidth = 56;
 
 export function overviewText(course: CourseStatus, grouping: Grouping = "tracks"): string {
   const lines = courseLines(course, grouping).map(({ text }) => text);
@@ -30,12 +30,12 @@ export interface CourseLine {
  * @param selected the id of the marked exercise, if any
  */
 export function courseLines(course: CourseStatus, grouping: Grouping, selected?: string): CourseLine[] {
-  const titleWidth = Math.min(maxTitleWidth, Math.max(...course.exercises.map(({ title }) => title.length)));
+  const labelWidth = Math.min(maxLabelWidth, Math.max(...course.exercises.map((status) => labelOf(status).length)));
   return groupExercises(course, grouping).flatMap((group, index) => [
     ...(index === 0 ? [] : [{ text: "" }]),
     { text: headingLine(group) },
     ...group.exercises.flatMap((status) => [
-      { text: exerciseLine(status, titleWidth, status.id === selected), id: status.id },
+      { text: exerciseLine(status, labelWidth, status.id === selected), id: status.id },
       ...noteLines(status),
     ]),
   ]);
@@ -64,11 +64,17 @@ function tallyText(exercises: readonly ExerciseStatus[]): string {
   return `${solvedCount} of ${exercises.length} solved`;
 }
 
-function exerciseLine(status: ExerciseStatus, titleWidth: number, isSelected: boolean): string {
-  const { number, title, state, points, outOf, notShown, minutes } = status;
+/** An exercise that shares its number goes by its full name instead. */
+function labelOf({ number, title }: ExerciseStatus): string {
+  return `${number}  ${title}`;
+}
+
+function exerciseLine(status: ExerciseStatus, labelWidth: number, isSelected: boolean): string {
+  const { state, points, outOf, notShown, minutes } = status;
   const score = `${points}/${outOf}`.padStart(7) + (notShown > 0 ? ` (${notShown} hidden)` : "");
-  const fittedTitle = title.length > titleWidth ? `${title.slice(0, titleWidth - 1)}…` : title.padEnd(titleWidth);
-  const text = `${number}  ${fittedTitle} ${state === "untouched" ? dim(`about ${minutes} minutes`) : score}`;
+  const label = labelOf(status);
+  const fittedLabel = label.length > labelWidth ? `${label.slice(0, labelWidth - 1)}…` : label.padEnd(labelWidth);
+  const text = `${fittedLabel} ${state === "untouched" ? dim(`about ${minutes} minutes`) : score}`;
   return `${isSelected ? "›" : " "} ${icons[state]} ${isSelected ? bold(text) : text}`;
 }
 
