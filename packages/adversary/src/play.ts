@@ -18,7 +18,7 @@ import {
   type Trace,
   type TraceViolation,
 } from "@workbook/harness";
-import { budgetsOf, describeReason, isProgress } from "@workbook/harness/internal";
+import { addLateChoices, budgetsOf, describeReason, hasLateMessages, isProgress } from "@workbook/harness/internal";
 import { decodeToken, type Token } from "@workbook/token";
 import { simplifyViolation } from "./hunts.ts";
 import { type Board, fingerprint, Position } from "./position.ts";
@@ -183,8 +183,8 @@ async function listMovesAfter(
   faults: Faults,
   code: PlayedCode,
 ): Promise<readonly Offer[]> {
-  const position = await Position.after(boardWith(code, { ...recordedRun, choices: [...choices] }, faults), choices);
-  return listMoves(position);
+  const board = boardWith(code, recordedRun, faults);
+  return listMoves(await Position.after(board, choices));
 }
 
 /** The moves that a reader is offered in a position, each with its distinct mid-step crashes. */
@@ -244,5 +244,7 @@ export function boardWith(
     executor: inProcessExecutor(makeSource(), surroundings),
     network,
     isTimed: choices.some(({ at }) => at !== undefined),
+    // A run that needs no late message would only be harder to find among the extra moves.
+    addChoices: hasLateMessages(choices) ? addLateChoices : undefined,
   };
 }

@@ -16,6 +16,7 @@ import {
   type TraceViolation,
 } from "@workbook/harness";
 import {
+  type addLateChoices,
   checkInvariant,
   choicesOf,
   FaultBudgets,
@@ -36,6 +37,8 @@ export interface Board {
   readonly network?: Network;
   /** True for a run with timestamps, such as one from the simulator. */
   readonly isTimed?: boolean;
+  /** Adds moves to those of the model, such as restarts that a message outlasts. @internal */
+  readonly addChoices?: typeof addLateChoices | undefined;
 }
 
 /** A crash inside a step that has not been taken yet. */
@@ -97,15 +100,16 @@ export class Position {
     const { model } = this.run;
     if (this.board.isTimed) return timedChoicesOf(model, this.budgets);
     // On a `forgetless` network, old messages can always arrive again, so timers can't wait for it to be quiet.
-    return choicesOf(model, this.budgets, this.board.network === "forgetless" || model.isQuiet);
+    const choices = choicesOf(model, this.budgets, this.board.network === "forgetless" || model.isQuiet);
+    return this.board.addChoices?.(choices, model, this.budgets) ?? choices;
   }
 
   /** Whether a choice, ignoring any mid-step crash, is among the next moves. Equal messages are interchangeable. */
   private isOffered(choice: Choice): boolean {
     const { flight } = this.run;
     if ("message" in choice && !flight.numbers.includes(choice.message)) return false;
-    const identity = (move: Choice & { crash?: unknown; seed?: unknown; early?: unknown }) => {
-      const { crash: _, at: _at, seed: _seed, early: _early, ...bareMove } = move;
+    const identity = (move: Choice & { crash?: unknown; seed?: unknown; early?: unknown; late?: unknown }) => {
+      const { crash: _, at: _at, seed: _seed, early: _early, late: _late, ...bareMove } = move;
       const normalizedMove =
         "message" in bareMove ? { ...bareMove, message: envelopeKey(flight.find(bareMove.message)) } : bareMove;
       return canonical(normalizedMove as Plain);

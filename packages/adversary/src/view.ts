@@ -174,6 +174,10 @@ export function labelOfChoice(choice: Choice, { run }: Position): string {
       return choice.survivors === 0
         ? `crash ${choice.node}`
         : `crash ${choice.node}, ${choice.survivors} unforced records survive`;
+    case "restart":
+      return choice.late
+        ? `restart ${choice.node}, with ${choice.late.map(describeMessage).join(" and ")} still in flight`
+        : `restart ${choice.node}`;
     case "partition":
       return `cut off ${choice.side.join(", ")}`;
     case "heal":

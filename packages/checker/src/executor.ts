@@ -55,8 +55,7 @@ export function createExecutor(cluster: Cluster, loaded: LoadedCluster, isSearch
         async step(node, input) {
           const step = await run.step(node, input);
           await verify(node, step, () => originalRun.step(node, input));
-          // As in a search, waiting forever for a lost reply is a failure only if a goal says so.
-          return { ...step, suspended: [] };
+          return step;
         },
         close: () => void [run.close(), originalRun.close()],
       };

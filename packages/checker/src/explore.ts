@@ -42,6 +42,11 @@ export interface ExploreOptions {
    * deliver each message any number of times, or never. `multiset` and `forgetless` are older names for `unordered` and `duplicating`.
    */
   readonly network?: "unordered" | "fifo" | "duplicating" | "multiset" | "forgetless";
+  /**
+   * Whether a message that is in flight when its receiver crashes may arrive after the restart, as one from a broker or a proxy does.
+   * Default: true, which tries both fates. With false, it's always lost, and the search is smaller.
+   */
+  readonly deliverAfterRestart?: boolean;
   /** The number of states at which the search gives up and fails. Default: 2,000,000. */
   readonly maxStates?: number;
   /** The number of messages in flight above which a run fails. Default: 100. */
@@ -116,7 +121,7 @@ function toEngineOptions(
   settings: z.infer<ReturnType<typeof createSchema>>,
   name: string,
 ): Omit<engine.ExploreOptions, "executor"> {
-  const { network, faults, maxStates, maxTimeoutsPerPause } = settings;
+  const { network, faults, maxStates, maxTimeoutsPerPause, deliverAfterRestart } = settings;
   const isDuplicating = network === "duplicating" || network === "forgetless";
   if (isDuplicating && (isAllowed(faults.drops) || isAllowed(faults.duplicates)))
     throw new TypeError(`A ${network} network already loses and duplicates messages. Leave out drops and duplicates`);
@@ -128,6 +133,7 @@ function toEngineOptions(
   return {
     network: isDuplicating ? "forgetless" : "multiset",
     fifo: network === "fifo",
+    deliverAfterRestart,
     pause,
     maxTimeoutsPerPause,
     // A bound on executions also turns off the reduction of spent messages, so the number of states is exact.
@@ -159,6 +165,7 @@ function createSchema(nodes: readonly string[]) {
     properties: propertiesSchema,
     faults: faults.prefault({}),
     network: z.enum(["unordered", "fifo", "duplicating", "multiset", "forgetless"]).default("unordered"),
+    deliverAfterRestart: z.boolean().default(true),
     maxStates: z.int().positive().default(defaultStates),
     maxInFlight: z.int().positive().default(100),
     maxTimeoutsPerPause: z.int().nonnegative().optional(),

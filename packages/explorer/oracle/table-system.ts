@@ -149,10 +149,6 @@ export class TableSystem implements System {
     return [];
   }
 
-  suspended(): readonly string[] {
-    return [];
-  }
-
   applyEvent(): Reaction {
     return { outcomes: [], crashOutcomes: [] };
   }

@@ -3,7 +3,7 @@
  * everything that can follow without further faults.
  */
 import { type Choice, type Cluster, canonical, type Executor, type Goal, type Plain, Run } from "@workbook/harness";
-import { endsWithout, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
+import { endsWithout, nameWaitingHandler, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
 import { EffectiveState, retryAfterAudit } from "./audit.ts";
 import { ClusterSystem } from "./cluster-system.ts";
 import { toChoice } from "./counterexample.ts";
@@ -61,7 +61,9 @@ class RunChecker {
     for (const [step, choice] of run.choices.entries()) {
       const key = choiceKey(choice, replay);
       const moves = await search.movesFrom(vector);
-      const next = moves.find(({ move }) => choiceKey(toChoice(move, system, replay), replay) === key);
+      const matches = moves.filter(({ move }) => choiceKey(toChoice(move, system, replay), replay) === key);
+      // While messages are held, a timer can fire either early or on time.
+      const next = matches.find(({ move }) => "early" in choice && move.early === choice.early) ?? matches[0];
       if (!next) return undefined;
       if (next.failure) return { ...next.failure, step };
       if (!isFaultFree(next.move)) departures.clear();
@@ -96,12 +98,12 @@ class RunChecker {
     if (violation || stopReason || todos.size > 0) return undefined;
     const { site } = checkLiveness(continuation, monitors, system.nodes, options, 0);
     if (site) {
-      const failure = site.describe?.(replay) ?? site.failure;
+      const failure = nameWaitingHandler(site.describe?.(replay) ?? site.failure, replay.model);
       const { waits, kind } = site;
       return { ...failure, step, ...(waits && { waits: [...waits] }), ...(kind && { kind }) };
     }
     const [goal] = findings.end?.state === 0 ? missedGoals : [];
-    return goal ? { ...endsWithout(goal.name), step, kind: "unreached" } : "holds";
+    return goal ? { ...nameWaitingHandler(endsWithout(goal.name), replay.model), step, kind: "unreached" } : "holds";
   }
 
   private isReached(goal: Goal, { words }: StateVector, { layout }: Search): boolean {

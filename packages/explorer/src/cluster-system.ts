@@ -86,6 +86,7 @@ export class ClusterSystem implements System {
   endless = false;
   readonly locals = new Interner<Local>();
   private readonly inputs = new Interner<Input>();
+  private readonly lateLists = new Interner<readonly number[]>();
   private readonly auditor = new Auditor();
   readonly monitors: Monitors;
   private readonly executor: Executor;
@@ -156,11 +157,13 @@ export class ClusterSystem implements System {
     return this.locals.get(local).retries;
   }
 
-  suspended(local: number): readonly string[] {
-    const { harness, reported } = this.locals.get(local);
-    const pending = harness.calls.length + harness.timers.length;
-    // Another event may settle the handler through a function or a promise in a field.
-    return pending === 0 && !/<\w+>/.test(reported.fields) ? reported.suspended : [];
+  internLate(messages: readonly number[]): number {
+    return messages.length === 0 ? 0 : 1 + this.lateLists.intern(messages.join(), () => messages);
+  }
+
+  /** The late messages of a restart with this operand. */
+  lateMessages(operand: number): readonly number[] {
+    return operand === 0 ? [] : this.lateLists.get(operand - 1);
   }
 
   start(local: number): Reaction | undefined {

@@ -12,7 +12,7 @@ import {
   type TraceViolation,
   type Violation,
 } from "@workbook/harness";
-import { detailsOf, expiryChoice, type PropertyFailure } from "@workbook/harness/internal";
+import { detailsOf, expiryChoice, nameWaitingHandler, type PropertyFailure } from "@workbook/harness/internal";
 import { UnsoundMerge } from "./audit.ts";
 import type { ClusterSystem } from "./cluster-system.ts";
 import type { Continuation, ViolationSite } from "./findings.ts";
@@ -58,6 +58,8 @@ export async function buildCounterexample(
   }
   const isAsFound = shown.property === failure.property;
   if (describe && isAsFound) shown = describe(run);
+  const missesGoal = kind !== undefined || waits !== undefined;
+  if (missesGoal && isAsFound) shown = nameWaitingHandler(shown, run.model);
   const { property, sentence } = shown;
   const step = Math.max(0, choices.length - 1);
   const details = isAsFound && { ...(kind && { kind }), ...locateContinuation(moves.length, continuation) };
@@ -80,6 +82,20 @@ function locateContinuation(
   return { stuckAt: Math.max(0, stemLength - 1), ...(loopFrom !== undefined && { loopFrom: stemLength + loopFrom }) };
 }
 
+/** The numbers that these held messages have in a run. Of equal ones, the newest are late. */
+function findLateMessages(messages: readonly number[], system: ClusterSystem, { flight }: Run): number[] {
+  const candidates = [...flight.held].filter(({ number, to }) => number < to.sentBeforeCrash);
+  const numbers: number[] = [];
+  for (const message of messages) {
+    const key = envelopeKey(system.messages.envelope(message));
+    const match = candidates.findLast(
+      ({ number, envelope }) => !numbers.includes(number) && envelopeKey(envelope) === key,
+    );
+    if (match) numbers.push(match.number);
+  }
+  return numbers.sort((left, right) => left - right);
+}
+
 /** A move as a choice of this run. */
 export function toChoice({ kind, process, operand, early, outcome }: Move, system: ClusterSystem, run: Run): Choice {
   const node = system.name(process);
@@ -92,6 +108,10 @@ export function toChoice({ kind, process, operand, early, outcome }: Move, syste
       return { ...expiryChoice(node, system.input(operand) as Expiry, early), ...crash };
     case "crash":
       return { kind, node, survivors: outcome?.crash?.survivors ?? 0 };
+    case "restart": {
+      const late = findLateMessages(system.lateMessages(operand), system, run);
+      return { kind, node, ...crash, ...(late.length > 0 && { late }) };
+    }
     case "retransmit":
       return { kind, node, call: system.messages.callId(operand), early };
     case "drop":

@@ -8,7 +8,7 @@ import {
   type NodeStatus,
   type Violation,
 } from "@workbook/harness";
-import { describeUnreached, mayPause } from "@workbook/harness/internal";
+import { describeCrashLoss, describeUnreached, mayPause } from "@workbook/harness/internal";
 import { EffectiveState, hiddenStateNote, retryAfterAudit } from "./audit.ts";
 import { ClusterSystem, type ExecutionCounts } from "./cluster-system.ts";
 import { statuses } from "./compiled-reactions.ts";
@@ -255,7 +255,7 @@ class Attempt {
         ...(isSymmetric ? (["symmetry"] as const) : []),
         ...(search.omitsSpent ? (["spent messages"] as const) : []),
       ],
-      summary: `${outcome}: ${describeConditions(this.options)}; ${stateCount}${reductionText}`,
+      summary: `${outcome}: ${describeConditions(this.options)}${describeCrashLoss(this.options)}; ${stateCount}${reductionText}`,
     };
   }
 }

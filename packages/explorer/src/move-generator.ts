@@ -1,5 +1,6 @@
 /** The next-state relation: enumerates every move that the network, timers and fault budgets allow in a state. */
 
+import { listLateSets } from "@workbook/harness/internal";
 import { reactionWords, statuses, unknownReaction } from "./compiled-reactions.ts";
 import { type Budgets, type Layout, noBudget, unbounded } from "./layout.ts";
 import { eventsByStatus, Kind, type PossibleEvent } from "./move.ts";
@@ -10,6 +11,7 @@ import { noMessage, type Successors, SuccessorWriter, type WriterOptions } from 
 import type { Guard, System } from "./system.ts";
 
 const { waiting, up, paused } = statuses;
+const noMessages: readonly number[] = [];
 
 /**
  * Enumerates moves, in an order that depends on the state alone. Its loops are indexed, because V8 allocates iterators until it has
@@ -31,6 +33,8 @@ export class MoveGenerator {
   /** Distinct messages in flight, in order. On a forgetless network, perhaps only those whose delivery can change something. */
   private messages = new Int32Array(64);
   private messageCount = 0;
+  /** The messages to processes that are down, including duplicates. They aren't among `messages`. */
+  private heldMessages = noMessages;
 
   /** @param spentFilter removes spent messages from all vectors */
   constructor(options: Omit<WriterOptions, "inFlight">, spentFilter?: SpentFilter) {
@@ -64,6 +68,8 @@ export class MoveGenerator {
     this.emitTimers(isQuiet);
     if (!this.isForgetless) {
       this.emitRetransmissions(isQuiet);
+      // A retransmission can also overtake the held messages, and is then early.
+      if (isQuiet && this.heldMessages.length > 0) this.emitRetransmissions(false);
       this.emitMessageFaults();
     }
     this.emitNodeEvents();
@@ -74,15 +80,29 @@ export class MoveGenerator {
     const { words, length } = this.from;
     if (length * 32 > this.messages.length) this.messages = new Int32Array(length * 64);
     const { messages } = this;
-    const count =
+    const totalCount =
       this.isForgetless && !this.writer.recordsSelfLoops
         ? this.listEffective(messages)
         : this.inFlight.list(words, length, messages);
+    const count = this.writer.holdsMessages ? this.setHeldAside(totalCount) : totalCount;
     let distinctCount = 0;
     for (let i = 0; i < count; i++) {
       if (i === 0 || messages[i] !== messages[distinctCount - 1]) messages[distinctCount++] = messages[i]!;
     }
     this.messageCount = distinctCount;
+  }
+
+  /** Moves the held messages from `messages` to `heldMessages`, and returns the number that remain. */
+  private setHeldAside(totalCount: number): number {
+    const { messages, writer, from } = this;
+    let count = 0;
+    this.heldMessages = noMessages;
+    for (let i = 0; i < totalCount; i++) {
+      const message = messages[i]!;
+      if (writer.isHeld(from, message)) this.heldMessages = [...this.heldMessages, message];
+      else messages[count++] = message;
+    }
+    return count;
   }
 
   /** Lists the messages whose delivery may change something, and only counts the other deliveries. */
@@ -145,6 +165,11 @@ export class MoveGenerator {
         const timer = timers[at]!;
         if (!this.satisfiesGuard(this.writer.reactions.guard(timer))) continue;
         const reaction = this.writer.reactions.expire(local, timer);
+        const outwaitsHeld = this.heldMessages.length > 0 && isQuiet && !early && !immediates.includes(timer);
+        if (outwaitsHeld) {
+          this.expireAroundHeld(process, timer, reaction, slot);
+          continue;
+        }
         const isFree = early && immediates.includes(timer);
         this.writer.react(
           Kind.expire,
@@ -157,6 +182,17 @@ export class MoveGenerator {
         );
       }
     }
+  }
+
+  /** A timer on time finds that the held messages have arrived, and are lost. Only an early one overtakes them. */
+  private expireAroundHeld(process: number, timer: number, reaction: number, slot: number): void {
+    const { writer } = this;
+    writer.lostMessages = this.heldMessages;
+    writer.react(Kind.expire, process, timer, false, reaction, noMessage, slot);
+    writer.lostMessages = noMessages;
+
+    const earlySlot = writer.availableSlot(this.budgets.timeouts(process));
+    if (earlySlot !== noBudget) writer.react(Kind.expire, process, timer, true, reaction, noMessage, earlySlot);
   }
 
   /** The budget slot to charge for a timer that expires now. During and after a pause, some timers can expire without being early. */
@@ -193,6 +229,7 @@ export class MoveGenerator {
         const { call, request } = retries[at]!;
         if (this.isInFlight(call)) continue;
         this.writer.spend(slot);
+        if (isQuiet) for (const message of this.heldMessages) this.inFlight.remove(this.writer.vector, message);
         this.writer.send(this.writer.vector, request);
         this.writer.emit(Kind.retransmit, process, call, !isQuiet, slot);
       }
@@ -238,9 +275,24 @@ export class MoveGenerator {
         }
         const reaction =
           kind === Kind.restart ? writer.reactions.start(local) : writer.reactions.applyEvent(local, kind);
-        writer.react(kind, process, 0, false, reaction, noMessage, slot);
+        if (kind === Kind.restart && this.heldMessages.length > 0) this.restartWithHeld(process, reaction, slot);
+        else writer.react(kind, process, 0, false, reaction, noMessage, slot);
       }
     }
+  }
+
+  /** Restarts a process once for each way in which its held messages can be lost or late. */
+  private restartWithHeld(process: number, reaction: number, slot: number): void {
+    const { system, writer, queues } = this;
+    const held = this.heldMessages.filter((message) => system.receiver(message) === process);
+    const queueOf = (index: number) => queues?.linkOf(held[index]!) ?? held[index];
+
+    for (const lateIndexes of listLateSets([...held.keys()], queueOf)) {
+      const operand = system.internLate!(lateIndexes.map((index) => held[index]!));
+      writer.lostMessages = held.filter((_, index) => !lateIndexes.includes(index));
+      writer.react(Kind.restart, process, operand, false, reaction, noMessage, slot);
+    }
+    writer.lostMessages = noMessages;
   }
 
   /** A pause makes the next timers of its process overdue. Between pauses, the slot of their timeouts is full, so that equal states merge. */

@@ -33,7 +33,7 @@ export interface Move {
   readonly kind: (typeof kinds)[number];
   /** The process that takes the step; 0 if only the network moves. */
   readonly process: number;
-  /** The message, timer, call or side of a partition; 0 if the move has none. */
+  /** The message, timer, call, side of a partition or list of late messages; 0 if the move has none. */
   readonly operand: number;
   /** True if a timer expires, or a request is retransmitted, while something can still be delivered. */
   readonly early: boolean;

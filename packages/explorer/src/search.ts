@@ -148,12 +148,7 @@ export class Search {
       moves.push(step.move);
       vector = step.vector;
     }
-    if (!move)
-      return {
-        moves,
-        vector,
-        failure: failure.property === neverSettles ? findStuckHandler(this.system, vector.words)! : failure,
-      };
+    if (!move) return { moves, vector, failure };
     // Under symmetry, this run may end in a permutation of the state in which the violation was seen, so node names can differ.
     const last = this.findViolatingMove(vector);
     return { moves: [...moves, last.move], failure: last.failure, vector };
@@ -338,7 +333,7 @@ export class Search {
       findings.consider({ failure, state, move, faults: layer.faults + cost, depth: layer.depth + 1 });
     this.enqueueSuccessors(successors, layer);
     if (!successors.canProgress && successors.todos.length === 0 && layer.faults === 0)
-      this.checkTerminal(state, layer);
+      findings.considerEnd({ state, depth: layer.depth });
   }
 
   private enqueueSuccessors(successors: Successors, { faults, depth }: Distance): void {
@@ -357,33 +352,12 @@ export class Search {
   private enqueue(state: number, parent: number, faults: number, depth: number): void {
     if (this.table.recordPath(state, parent, faults, depth)) this.frontier.add(state, faults, depth);
   }
-
-  /** Checks a terminal state: no handler may still be suspended in it. */
-  private checkTerminal(state: number, { faults, depth }: Distance): void {
-    const failure = findStuckHandler(this.system, this.table.read(state).words);
-    if (failure) this.findings.consider({ failure, state, faults, depth });
-    else this.findings.considerEnd({ state, depth });
-  }
 }
 
 function areEqual(one: StateVector, other: StateVector): boolean {
   if (one.length !== other.length) return false;
   for (let at = 0; at < one.length; at++) if (one.words[at] !== other.words[at]) return false;
   return true;
-}
-
-/** The rule that a handler breaks by waiting forever. */
-const neverSettles = "never-settles";
-
-/** Finds a handler that is still suspended in a terminal state. The local states come first in the vector. */
-function findStuckHandler(system: System, vector: Int32Array): PropertyFailure | undefined {
-  for (let process = 0; process < system.processes; process++) {
-    const [handler] = system.suspended(vector[process]!);
-    if (handler === undefined) continue;
-    const sentence = `${handler} of ${system.name(process)} waits forever: nothing can resolve the promise it awaits; await a promise from ctx, or store the promise's resolver in a field`;
-    return { property: neverSettles, sentence, code: neverSettles };
-  }
-  return undefined;
 }
 
 /** Makes the callback that reports the progress of a search, yields to the caller's event loop, and checks for an abort. */

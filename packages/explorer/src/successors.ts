@@ -18,7 +18,7 @@ import {
 import { noId } from "./interning.ts";
 import { type Budgets, type Layout, noBudget, unbounded } from "./layout.ts";
 import type { Monitors } from "./monitors.ts";
-import { kinds, type Move } from "./move.ts";
+import { Kind, kinds, type Move } from "./move.ts";
 import type { MessageStore } from "./network.ts";
 import { growArray, ScratchVector, type StateVector, VectorDeltas } from "./state-vector.ts";
 import type { ReactionOutcome, System } from "./system.ts";
@@ -46,6 +46,10 @@ export class SuccessorWriter {
   isComplete = true;
   /** Whether to record self-loops, which the liveness checks need. */
   recordsSelfLoops = false;
+  /** The held messages that the moves being written lose, because they arrived while their receiver was down. */
+  lostMessages: readonly number[] = [];
+  /** True if the messages in flight to a crashed process stay in the vector for as long as it may restart. */
+  readonly holdsMessages: boolean;
   from!: StateVector;
   into!: Successors;
   /** The scratch vector. Between moves, it equals the state that is being expanded. */
@@ -69,6 +73,7 @@ export class SuccessorWriter {
     this.allowsMidStepCrash = conditions.crashCuts !== "handlers";
     this.reactions = new CompiledReactions(system, reactionSource);
     this.isForgetless = conditions.network === "forgetless";
+    this.holdsMessages = conditions.deliverAfterRestart === true && !this.isForgetless && budgets.has("restarts");
     this.cap = inFlightCap;
   }
 
@@ -136,7 +141,10 @@ export class SuccessorWriter {
     this.spend(slot);
     if (consumedMessage !== noMessage) this.inFlight.remove(vector, consumedMessage);
     this.spend(crashSlot);
+    if (this.holdsMessages) this.loseHeld();
     const failure = this.applyOutcome(vector, process, outcome);
+    // This restart may have been the last one of a shared budget.
+    if (this.holdsMessages && kind === Kind.restart) this.loseUnreachable(vector);
     return this.emit(kind, process, operand, early, slot, failure, crashSlot, number);
   }
 
@@ -217,7 +225,20 @@ export class SuccessorWriter {
   loseUnreachable(vector: ScratchVector): void {
     if (this.isForgetless) return;
     const count = this.takeAll(vector);
-    for (let i = 0; i < count; i++) this.send(vector, this.messageBuffer[i]!);
+    for (let i = 0; i < count; i++) {
+      const message = this.messageBuffer[i]!;
+      if (this.canArrive(vector, message) || this.canArriveLate(vector, message)) this.inFlight.insert(vector, message);
+    }
+  }
+
+  /** Takes `lostMessages` out of the scratch vector. */
+  private loseHeld(): void {
+    for (let i = 0; i < this.lostMessages.length; i++) this.inFlight.remove(this.vector, this.lostMessages[i]!);
+  }
+
+  /** Returns whether a message's receiver is down. */
+  isHeld({ words }: StateVector, message: number): boolean {
+    return this.reactions.status(words[this.system.receiver(message)]!) === down;
   }
 
   /** Returns whether a partition, given by one of its sides, separates sender and receiver. */
@@ -232,10 +253,14 @@ export class SuccessorWriter {
   }
 
   private canArrive(vector: ScratchVector, message: number): boolean {
-    const receiver = vector.get(this.system.receiver(message));
-    return (
-      this.reactions.status(receiver) !== down && !this.crossesPartition(vector.get(this.layout.partition), message)
-    );
+    return !this.isHeld(vector, message) && !this.crossesPartition(vector.get(this.layout.partition), message);
+  }
+
+  private canArriveLate(vector: ScratchVector, message: number): boolean {
+    if (!this.holdsMessages || this.crossesPartition(vector.get(this.layout.partition), message)) return false;
+
+    const slot = this.budgets.of("restarts")(this.system.receiver(message));
+    return slot === unbounded || (slot !== noBudget && vector.get(this.layout.budgets + slot) > 0);
   }
 
   /** @param at the index in the program of the count that precedes the ended calls */

@@ -180,8 +180,7 @@ class Symmetry implements ReactionSource {
     const renamedRetries = system.retries(one).map((retry) => `${call(retry.call)} ${message(retry.request)}`);
     const otherRetries = system.retries(other).map((retry) => `${retry.call} ${retry.request}`);
     const retriesMatch = renamedRetries.sort().join() === otherRetries.sort().join();
-    if (!retriesMatch || system.suspended(one).length !== system.suspended(other).length)
-      this.reject(process, "waits for different calls");
+    if (!retriesMatch) this.reject(process, "waits for different calls");
   }
 
   private reject(process: number, reason: string): never {

@@ -61,8 +61,8 @@ export interface System {
   guard?(timer: number): Guard | undefined;
   /** The pending calls that the harness retransmits, each with its request. */
   retries(local: number): readonly Retry[];
-  /** The suspended handlers that no pending call, sleep or timer of this process can resume. */
-  suspended(local: number): readonly string[];
+  /** The id of a list of late messages, which is the operand of a restart. The empty list has 0. */
+  internLate?(messages: readonly number[]): number;
   /** The reaction to an input. It is `undefined` while it is not known; {@link resolve} then finds it. */
   start(local: number): Reaction | undefined;
   deliver(local: number, message: number): Reaction | undefined;

@@ -64,6 +64,30 @@ class Client {
   }
 }
 
+describe("where messages can outlast a crash, the explorer agrees with the naive search", () => {
+  const restart = { ...none, crashes: 1, restarts: 1 };
+  const server = (ctx: Context) => ({ onHello: (from: string) => ctx.send(from, { type: "welcome" }) });
+  const retrying = clusterOf({ server, client: (ctx: Context) => new Client(ctx) });
+  const calling = clusterOf({
+    server: () => ({ onHello: () => ({ type: "welcome" }) }),
+    client: (ctx: Context) => ({ onStart: () => ctx.call("server", { type: "hello" }, { retry: "until-reply" }) }),
+  });
+
+  it.each([
+    { what: "two-phase commit", cluster: twoPhase(["yes"]), faults: restart },
+    { what: "a duplicate", cluster: retrying, faults: { ...restart, duplicates: 1 } },
+    { what: "an early timeout", cluster: retrying, faults: { ...restart, timeouts: 1 } },
+    { what: "a partition", cluster: retrying, faults: { ...restart, partitions: 1 } },
+    { what: "a pause", cluster: retrying, faults: { ...restart, pauses: 1 } },
+    { what: "two crashes that share a restart", cluster: retrying, faults: { ...restart, crashes: 2, duplicates: 1 } },
+    { what: "a retransmitted call", cluster: calling, faults: { ...none, crashes: 2, restarts: 2, timeouts: 1 } },
+  ])("for $what", async ({ cluster, faults }) => {
+    const options = { faults, maxTimeoutsPerPause, sometimes: seen, deliverAfterRestart: true };
+    const { states, transitions } = (await exploreHere(cluster, options)).coverage;
+    expect({ states, transitions }).toEqual(await naiveSearch(cluster, faults, undefined, true));
+  });
+});
+
 describe("with two clients that stand for each other, the explorer counts as many states", () => {
   it.each([
     { what: "nothing fails", faults: none },

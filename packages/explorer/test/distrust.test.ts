@@ -3,6 +3,7 @@ import {
   always,
   type Context,
   decisions,
+  eventually,
   fraction,
   type Monitor,
   type NodeFactory,
@@ -133,15 +134,19 @@ describe("a node that answers the same history in two ways", () => {
 });
 
 describe("a handler that never settles", () => {
-  it("is found at the end of a run without faults", async () => {
-    class Counter {
-      async onVote() {
-        await new Promise(() => {});
-      }
-    }
-    const { violation } = await exploreHere(votes(() => new Counter()));
-    expect(violation?.property).toBe("never-settles");
-    expect(violation?.sentence).toMatch(/^onVote of counter waits forever/);
+  const waiting = votes(() => ({ onVote: () => new Promise(() => {}) }));
+
+  it("is no violation by itself", async () => {
+    expect((await exploreHere(waiting)).outcome).toBe("exhausted");
+  });
+
+  it.each([eventually, sometimes])("explains a missed goal", async (createGoal) => {
+    const goal = createGoal("a decision", (view) => decisions(view).length > 0);
+    const { violation, missed } = await exploreHere(waiting, { [goal.kind]: [goal] });
+    expect((violation ?? missed)?.trace.violation).toMatchObject({
+      property: "a decision",
+      data: { waitingHandler: "onVote", waitingNode: "counter" },
+    });
   });
 
   it("is not confused with one that another event settles", async () => {

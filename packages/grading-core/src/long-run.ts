@@ -75,6 +75,7 @@ export class LongRun {
     this.rng = new Rng(plan.seed, 1);
     this.maxInFlight = 4 * cluster.inFlightCap;
     this.walk = new RandomWalk(cluster, this.faults, checker, liveRun);
+    this.walk.deliversAfterRestart = spec.deliverAfterRestart === true;
   }
 
   /** Runs all phases. A violation is left in the walk's checker. */

@@ -34,6 +34,8 @@ export interface Platform {
    * @throws Refusal when its files cannot be loaded
    */
   load(target: TargetRef): Promise<TargetCode>;
+  /** The default of the option `deliverAfterRestart` in this target's exercise. */
+  deliversAfterRestart?(target: TargetRef): boolean | undefined;
   /** The host environment in which the course's own nodes run. */
   surroundings(): HostEnvironment;
   /** Yields to the event loop, so that an abort signal can arrive. */

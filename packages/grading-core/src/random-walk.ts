@@ -4,6 +4,7 @@
  */
 import { type Choice, type Cluster, type Faults, isCrashPoint, type LiveRun, prefixOf } from "@workbook/harness";
 import {
+  addLateChoices,
   ClusterModel,
   choicesOf,
   FaultBudgets,
@@ -14,6 +15,9 @@ import {
 } from "@workbook/harness/internal";
 import type { PropertyChecker } from "@workbook/simulator/internal";
 
+/** Each held message doubles the number of possible restarts. Beyond this many, a restart loses them all. */
+const maxHeldMessages = 8;
+
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */
 export class RandomWalk {
   readonly model: ClusterModel;
@@ -22,6 +26,8 @@ export class RandomWalk {
   todo: string | undefined;
   readonly budgets: FaultBudgets;
   private readonly liveRun: LiveRun;
+  /** True if a message may outlast its receiver's crash. */
+  deliversAfterRestart = false;
 
   constructor(cluster: Cluster, faults: Faults, checker: PropertyChecker, liveRun: LiveRun) {
     this.liveRun = liveRun;
@@ -32,7 +38,12 @@ export class RandomWalk {
 
   /** The choices that are possible next; none once the walk has failed. */
   get enabledChoices(): Choice[] {
-    return this.checker.violation || this.todo !== undefined ? [] : choicesOf(this.model, this.budgets);
+    const { model, budgets } = this;
+    if (this.checker.violation || this.todo !== undefined) return [];
+
+    const choices = choicesOf(model, budgets);
+    const mayBeLate = this.deliversAfterRestart && model.flight.held.size <= maxHeldMessages;
+    return mayBeLate ? addLateChoices(choices, model, budgets) : choices;
   }
 
   /**

@@ -162,7 +162,9 @@ function isExploration({ result }: Search): boolean {
 function summarize(searches: readonly Search[], metric: "states" | "transitions"): string[] {
   if (searches.length === 0) return [];
   const outcomes = [...new Set(searches.map(({ result }) => describeOutcome(result)))];
-  const conditions = [...new Set(searches.map(({ result }) => result.setting.split("; ")[1] ?? ""))];
+  const conditions = [
+    ...new Set(searches.map(({ result, caveat = "" }) => (result.setting.split("; ")[1] ?? "") + caveat)),
+  ];
   const total = sum(searches, ({ result }) => result.coverage[metric]);
   const unit = metric === "states" ? "states" : "events";
   const sizes = [

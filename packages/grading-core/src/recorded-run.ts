@@ -23,7 +23,7 @@ import { generateTrials } from "./fuzz.ts";
 import { acceptOneLineProperties, type EngineTools } from "./one-line-properties.ts";
 import type { TargetExecutor } from "./platform.ts";
 import { openTarget } from "./run-search.ts";
-import { emptyExploration, emptySimulation } from "./search-target.ts";
+import { emptyExploration, emptySimulation, withExerciseDefaults } from "./search-target.ts";
 import type { RequirementBody, TestCase } from "./test-case.ts";
 
 /** The token fields that are needed to check a run. */
@@ -101,8 +101,7 @@ class RunChecker {
     const { run } = this;
     const isTimed = isSimulated(run);
     const simulate: EngineTools["simulate"] = async (cluster, options) => {
-      const endProperties = ["never-settles"];
-      if (isTimed) await this.checkRun({ testCase, cluster, options, endProperties, judge: judgeSimulatedRun });
+      if (isTimed) await this.checkRun({ testCase, cluster, options, endProperties: [], judge: judgeSimulatedRun });
       return emptySimulation("");
     };
     const fuzz: EngineTools["fuzz"] = async (options) => {
@@ -111,11 +110,12 @@ class RunChecker {
       return emptySimulation("");
     };
     return {
-      explore: async (cluster, options) => {
+      explore: async (cluster, statedOptions) => {
+        const options = withExerciseDefaults(testCase, statedOptions);
         const { network, crashCuts = "effects", nonBlocking } = options;
         const isMatch =
           !isTimed && run.choices.length <= maxExploredSteps && network === run.network && crashCuts === run.crashCuts;
-        const endProperties = nonBlocking ? ["non-blocking", "never-settles"] : ["never-settles"];
+        const endProperties = nonBlocking ? ["non-blocking"] : [];
         if (isMatch) await this.checkRun({ testCase, cluster, options, endProperties, judge: checkExploredRun });
         return emptyExploration("");
       },
@@ -150,7 +150,8 @@ class RunChecker {
     const { always = [], sometimes = [], possible = [], eventually = [] } = options;
     const isRecorded = ({ name }: Pick<Property, "name">) => name === violation?.property;
     const goals = [...sometimes, ...possible, ...eventually, ...endProperties.map((name) => ({ name }))];
-    const isGoal = goals.some(isRecorded);
+    // Older tokens record a waiting handler as a violation of its own, in place of the goal that it kept from being reached.
+    const isGoal = goals.some(isRecorded) || violation?.property === "never-settles";
     const checksFinalState = isGoal || this.isRenamed;
     const executor = await openTarget(testCase, cluster, aliases);
     try {

@@ -26,6 +26,7 @@ interface SearchPlan<R extends SearchResult> {
   readonly clusters: readonly Cluster[];
   readonly setting: string;
   readonly conditions: Search["conditions"];
+  readonly caveat?: Search["caveat"];
   /** What to return if the search is skipped, because the grade selects another setting or a smoke run has used up its budget. */
   readonly ifSkipped: R;
   /** Finds the cluster in which the violation occurred, if there are several. */
@@ -57,7 +58,7 @@ export async function runSearch<R extends SearchResult>(
     log.currentStates = 0;
     const cluster = brokenIn?.(result) ?? clusters[0]!;
     const elapsedMs = Math.round(performance.now() - startMs);
-    log.searches.push({ result, cluster, conditions, elapsedMs });
+    log.searches.push({ result, cluster, conditions, caveat: plan.caveat, elapsedMs });
     return result;
   } finally {
     await Promise.all(executors.map((executor) => executor.close()));

@@ -9,6 +9,8 @@ export interface Search {
   readonly cluster: Cluster;
   readonly conditions: Pick<Conditions, "network" | "crashCuts"> &
     Partial<Readonly<Record<Property["kind"], readonly Property[]>>>;
+  /** The end of its conditions in a report, which isn't part of the setting that identifies it. */
+  readonly caveat?: string | undefined;
   readonly elapsedMs: number;
 }
 

@@ -9,6 +9,7 @@ import {
   surveyOf,
 } from "@workbook/explorer";
 import type { Cluster } from "@workbook/harness";
+import { describeCrashLoss, isAllowed } from "@workbook/harness/internal";
 import { type SimulateOptions, type Simulation, seedsOf, simulate, simulationSetting } from "@workbook/simulator";
 import { resolveSetting } from "./compat.ts";
 import { testRandomly } from "./fallback-testing.ts";
@@ -23,14 +24,29 @@ import type { TestCase } from "./test-case.ts";
 export async function exploreTarget(
   context: SearchContext,
   cluster: Cluster,
-  options: SearchOptions,
+  statedOptions: SearchOptions,
 ): Promise<Exploration> {
   const { testCase } = context;
+  const options = withExerciseDefaults(testCase, statedOptions);
   const setting = resolveSetting(testCase, settingOf(cluster, options));
   const search = ([executor]: readonly TargetExecutor[]) => exploreOrTest(context, cluster, options, executor!);
   const ifSkipped = emptyExploration(setting);
-  const result = await runSearch(context, { clusters: [cluster], setting, conditions: options, ifSkipped, search });
+  const caveat = describeCrashLoss(options);
+  const result = await runSearch(context, {
+    clusters: [cluster],
+    setting,
+    conditions: options,
+    caveat,
+    ifSkipped,
+    search,
+  });
   return hitSmokeLimit(testCase, result) ? ifSkipped : result;
+}
+
+/** Fills in the conditions that a search leaves to its exercise. */
+export function withExerciseDefaults(testCase: TestCase, options: SearchOptions): SearchOptions {
+  if (options.deliverAfterRestart !== undefined || !isAllowed(options.faults.restarts)) return options;
+  return { ...options, deliverAfterRestart: platform().deliversAfterRestart?.(testCase) };
 }
 
 async function exploreOrTest(

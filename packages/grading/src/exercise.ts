@@ -56,6 +56,8 @@ export const exerciseSchema = z.strictObject({
   expectedLines: z.number().int().positive().optional(),
   /** True if `npm run check` requires every optional part and applies every house rule, as it does for the course's own exercises. */
   strict: z.boolean().optional(),
+  /** The default of its searches' option `deliverAfterRestart`: whether a message can outlast its receiver's crash. */
+  deliverAfterRestart: z.boolean().optional(),
   /** What the hidden requirements are worth. `handout` adds it to a learner's edition, which doesn't have them. */
   hiddenPoints: z.number().nonnegative().optional(),
   /** The steps in which a learner solves the exercise. */

@@ -11,6 +11,7 @@ import {
 import { Refusal } from "@workbook/harness";
 import { nodeHostEnvironment, openExecutor } from "@workbook/sandbox";
 import { isDebugged } from "./debugger.ts";
+import { readExercise } from "./exercise.ts";
 import type { TargetBundle } from "./run/target-bundles.ts";
 
 /** One bundle per target, shared by all its requirements. */
@@ -51,6 +52,7 @@ async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCo
 
 providePlatform({
   load,
+  deliversAfterRestart: ({ settings, exercise }) => readExercise(settings.root, exercise).deliverAfterRestart,
   surroundings: nodeHostEnvironment,
   turn: () => new Promise<void>((resolve) => setImmediate(resolve)),
   progress: createProgressLine,

@@ -21,6 +21,7 @@ export { ClusterModel, type ModelFollower, type ModelOptions } from "./model/clu
 export { resultsEqual } from "./model/executor.ts";
 export { FaultBudgets, type FaultLocation, leastFaults } from "./model/fault-budgets.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./model/in-flight.ts";
+export { addLateChoices, hasLateMessages, listLateCandidates, listLateSets } from "./model/late-messages.ts";
 export {
   type Change,
   changeBy,
@@ -42,6 +43,7 @@ export {
   recoveryFrom,
 } from "./model/node-events.ts";
 export type { StepFollower } from "./model/outcome.ts";
+export { nameWaitingHandler } from "./model/waiting-handlers.ts";
 export { classifyMiss } from "./spec/compat-messages.ts";
 export {
   type BudgetName,
@@ -49,6 +51,7 @@ export {
   budgetOf,
   budgetOfChoice,
   budgetsOf,
+  describeCrashLoss,
   faultKinds,
   isAllowed,
   mayPause,

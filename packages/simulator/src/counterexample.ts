@@ -128,7 +128,11 @@ export async function judgeSimulatedRun(
   const run = new Run(runOptions(cluster, options));
   const moves: ScriptedMove[] = [];
   for (const choice of choices) {
-    moves.push({ choice, ...("message" in choice && { envelope: run.flight.find(choice.message) }) });
+    const lateNumbers = (choice.kind === "restart" && choice.late) || [];
+    const late = [...run.flight.held]
+      .filter(({ number }) => lateNumbers.includes(number))
+      .map(({ envelope }) => envelope);
+    moves.push({ choice, late, ...("message" in choice && { envelope: run.flight.find(choice.message) }) });
     await run.perform(choice);
   }
   const seed = choices.find((choice) => choice.kind === "start")?.seed ?? 0;

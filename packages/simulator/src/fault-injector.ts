@@ -145,8 +145,8 @@ export class FaultInjector {
   }
 
   /** Samples a message's latency in milliseconds. */
-  sampleLatency(from: number, to: number): number {
-    const ms = this.sampleDelay(this.random);
+  sampleLatency(from: number, to: number, random = this.random): number {
+    const ms = this.sampleDelay(random);
     return this.isActive && this.slowLinks[from * this.size + to] ? ms * slowLinkFactor : ms;
   }
 

@@ -8,6 +8,12 @@ interface Entry {
 
 export class FifoLinks {
   private readonly queues = new Map<string, Entry[]>();
+  private readonly held: ReadonlySet<MessageInFlight>;
+
+  /** @param held the messages to nodes that are down, which keep their places */
+  constructor(held: ReadonlySet<MessageInFlight>) {
+    this.held = held;
+  }
 
   /** Queues a message, and returns its time of arrival, which is no earlier than that of the message ahead of it. */
   enqueue(message: MessageInFlight, earliestMs: number): number {
@@ -33,7 +39,7 @@ export class FifoLinks {
     const link = `${from.index} ${to.index}`;
     const queue = this.queues.get(link) ?? [];
     this.queues.set(link, queue);
-    while (queue[0]?.message.gone) queue.shift();
+    while (queue[0]?.message.gone && !this.held.has(queue[0].message)) queue.shift();
     return queue;
   }
 }

@@ -15,6 +15,8 @@ import type { SimulatedCluster } from "./simulated-cluster.ts";
 export interface ScriptedMove {
   readonly choice: Choice;
   readonly envelope?: Envelope | undefined;
+  /** The late messages of a restart. */
+  readonly late?: readonly Envelope[] | undefined;
 }
 
 /** A start without a crash. Shrinking never removes one. */
@@ -33,7 +35,7 @@ export interface LatencyBounds {
 /** Applies a move, unless it isn't enabled or would deliver a message outside its latency bounds. */
 export function perform(
   cluster: SimulatedCluster,
-  { choice, envelope }: ScriptedMove,
+  { choice, envelope, late = [] }: ScriptedMove,
   bounds: LatencyBounds,
 ): void | Promise<void> {
   cluster.now = Math.max(cluster.now, choice.at ?? 0);
@@ -42,6 +44,8 @@ export function perform(
     case "drop":
     case "duplicate":
       return performOnMessage(cluster, choice.kind, findMessage(cluster, envelope!, choice, bounds));
+    case "restart":
+      return restart(cluster, cluster.model.node(choice.node), late, bounds);
     case "partition":
       return cluster.model.split
         ? undefined
@@ -51,6 +55,22 @@ export function perform(
     default:
       return performOnNode(cluster, choice, cluster.model.node(choice.node));
   }
+}
+
+/** Restarts a node. A held message stays in flight if it matches a late one and isn't overdue. */
+function restart(cluster: SimulatedCluster, node: ModelNode, late: readonly Envelope[], bounds: LatencyBounds) {
+  if (node.status !== "down") return;
+
+  const identify = ({ from, body }: Envelope) => canonical([from, body]);
+  const wanted = late.map(identify);
+  const lateMessages: MessageInFlight[] = [];
+  for (const message of cluster.model.flight.heldFor(node).reverse()) {
+    const index = wanted.length === 0 ? -1 : wanted.indexOf(identify(message.envelope));
+    if (index < 0 || cluster.ageOf(message) > bounds.toMs + toleranceMs) continue;
+    wanted.splice(index, 1);
+    lateMessages.unshift(message);
+  }
+  return cluster.start(node, lateMessages);
 }
 
 function performOnMessage(

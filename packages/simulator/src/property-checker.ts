@@ -166,12 +166,6 @@ export type RunEnding = "quiet" | "time" | "events" | "broken" | "todo" | "stopp
 /** With more events than this at one timestamp, virtual time is considered stuck. */
 export const maxEventsAtOnce = 100_000;
 
-/** The violation of a handler that awaits a promise which nothing can resolve any more. */
-export function neverSettles(handler: string, node: string): PropertyFailure {
-  const sentence = `${handler} of ${node} waits forever: nothing can resolve the promise it awaits; await a promise from ctx, or store the promise's resolver in a field`;
-  return { property: "never-settles", sentence, code: "never-settles" };
-}
-
 /** The violation of a run in which virtual time stops advancing. */
 export function timeStandsStill(atMs: number): PropertyFailure {
   const sentence = `virtual time isn't advancing: there are more than ${maxEventsAtOnce.toLocaleString("en-US")} events at ${atMs} ms; give timers and sleeps more than 0 ms`;

@@ -101,7 +101,7 @@ export class SeedRunner {
       healingStart = undefined;
       const run = createRun({
         ...setup,
-        record: (choice, message) => moves.push({ choice, envelope: message?.envelope }),
+        record: (choice, message, late) => moves.push({ choice, envelope: message?.envelope, late }),
       });
       run.onHealing = () => {
         healingStart = moves.length;
@@ -190,7 +190,7 @@ class ScriptedRun extends SimulatedRun {
     this.isLossy = isAllowed(faults.drop);
     this.heals = heals;
     this.injector.isActive = false;
-    this.heldMessages = undefined;
+    this.startupMessages = undefined;
   }
 
   override async run(): Promise<RunEnding> {

@@ -7,6 +7,7 @@ import {
   type Choice,
   type Cluster,
   type Effect,
+  type Envelope,
   type Input,
   type LiveRun,
   type LiveStep,
@@ -32,14 +33,16 @@ export interface Driver {
   /** The number of unforced records that survive a crash. */
   chooseSurvivors(unforced: number): number;
   onSend(message: MessageInFlight): void;
+  /** Called instead of `onSend` if the receiver is down. */
+  onHold(message: MessageInFlight): void;
   /** Called when a timer, a sleep or a call's timeout starts. */
   onTimer(node: ModelNode, timer: PendingTimer): void;
   /** Called for a call whose request is to be retransmitted until the reply arrives. */
   onRetryingCall(node: ModelNode, call: CallId): void;
 }
 
-/** Records the choices of a run, each with its message, if it has one. */
-export type Recorder = (choice: Choice, message?: MessageInFlight) => void;
+/** Records the choices of a run, each with its message if it has one, and a restart with its late messages. */
+export type Recorder = (choice: Choice, message?: MessageInFlight, late?: readonly Envelope[]) => void;
 
 interface SimulatedClusterOptions {
   readonly cluster: Cluster;
@@ -65,20 +68,18 @@ export class SimulatedCluster {
   executions = 0;
   /** The text of a `todo` that was reached. The run stops there. */
   todo: string | undefined;
-  /** Each node's handlers that have started but not finished. */
-  readonly suspendedHandlers: (readonly string[])[];
   /** The end of each node's last pause. */
   private readonly awakeSince: number[];
   private readonly options: SimulatedClusterOptions;
   /** The node whose effects are being applied. */
   private actingNode: ModelNode | undefined;
+  /** The late messages of the last start. */
+  private lateMessages: readonly MessageInFlight[] = [];
 
   constructor(options: SimulatedClusterOptions) {
     const { cluster, checker } = options;
     const nodes = Object.keys(cluster.nodes);
     this.options = options;
-    this.links = options.fifo ? new FifoLinks() : undefined;
-    this.suspendedHandlers = nodes.map(() => []);
     this.awakeSince = nodes.map(() => 0);
     this.model = new ClusterModel({
       nodes,
@@ -90,6 +91,7 @@ export class SimulatedCluster {
         applied: (effect) => this.notifyDriver(this.actingNode!, effect),
       },
     });
+    this.links = options.fifo ? new FifoLinks(this.model.flight.held) : undefined;
   }
 
   /** Milliseconds of virtual time, which the driver advances. */
@@ -106,9 +108,15 @@ export class SimulatedCluster {
     return this.model.nodes;
   }
 
-  /** Starts a node, for the first time or after a crash. */
-  start(node: ModelNode): StepCompletion {
-    return this.react(node, this.model.start(node, { seed: this.options.seed, at: this.now }));
+  /**
+   * Starts a node, for the first time or after a crash.
+   *
+   * @param late the held messages that are still in flight; by default, all that the driver hasn't let arrive
+   */
+  start(node: ModelNode, late = this.model.flight.heldFor(node)): StepCompletion {
+    const numbers = late.map(({ number }) => number);
+    this.lateMessages = late;
+    return this.react(node, this.model.start(node, { seed: this.options.seed, at: this.now }, numbers));
   }
 
   deliver(message: MessageInFlight): StepCompletion {
@@ -125,7 +133,6 @@ export class SimulatedCluster {
     const survivors = this.options.driver.chooseSurvivors(node.local.unforced);
     this.record({ kind: "crash", node: node.id, survivors, at: this.now });
     this.model.crash(node, survivors);
-    this.suspendedHandlers[node.index] = [];
   }
 
   /** Starts, crashes, pauses or resumes a node. */
@@ -154,8 +161,7 @@ export class SimulatedCluster {
 
   retransmit(node: ModelNode, call: CallId): void {
     this.record({ kind: "retransmit", node: node.id, call, early: !this.model.isQuiet, at: this.now });
-    const request = this.model.retransmit(node, call);
-    if (!request.gone) this.options.driver.onSend(request);
+    this.handOver(this.model.retransmit(node, call));
   }
 
   /** Cuts these nodes off from the others. */
@@ -171,7 +177,18 @@ export class SimulatedCluster {
   }
 
   private record(choice: Choice, message?: MessageInFlight): void {
-    this.options.record?.(choice, message);
+    const { lateMessages, options } = this;
+    if (choice.kind !== "restart" || lateMessages.length === 0) return options.record?.(choice, message);
+
+    const late = lateMessages.map(({ number }) => number);
+    const envelopes = lateMessages.map(({ envelope }) => envelope);
+    options.record?.({ ...choice, late }, message, envelopes);
+  }
+
+  /** Tells the driver about a new message, unless a partition has lost it. */
+  handOver(message: MessageInFlight): void {
+    if (!message.gone) this.options.driver.onSend(message);
+    else if (this.model.flight.held.has(message)) this.options.driver.onHold(message);
   }
 
   private react(node: ModelNode, input: Input, message?: MessageInFlight): StepCompletion {
@@ -185,7 +202,7 @@ export class SimulatedCluster {
     const { effects, failure, todo } = step;
     const { driver, checker, record } = this.options;
     this.todo ??= todo;
-    this.suspendedHandlers[node.index] = step.suspended;
+    node.suspended = step.suspended;
     const crashPoint = failure || todo !== undefined ? undefined : driver.chooseCrashPoint(node, effects);
     if (failure) checker.violation ??= toRuleViolation(failure);
     const choice = record && toChoice(node, input, this.isEarly(node, input), message);
@@ -197,7 +214,6 @@ export class SimulatedCluster {
       return crash.survivors;
     };
     const sent = this.model.react(node, input, prefixOf(effects, crashPoint), survivors);
-    this.suspendedHandlers[node.index] = [];
     this.finishStep(sent, choice && ({ ...choice, crash } as Choice), message);
   }
 
@@ -205,10 +221,10 @@ export class SimulatedCluster {
   private finishStep(sent: readonly MessageInFlight[], choice: Choice | undefined, message?: MessageInFlight): void {
     if (choice) this.record(choice, message);
     if (sent.length === 0) return;
-    const { cluster, checker, driver } = this.options;
+    const { cluster, checker } = this.options;
     const { size } = this.model.flight;
     if (size > cluster.inFlightCap) checker.violation ??= neverStopsSending(size, cluster.inFlightCap);
-    if (!checker.violation) for (const sentMessage of sent) if (!sentMessage.gone) driver.onSend(sentMessage);
+    if (!checker.violation) for (const sentMessage of sent) this.handOver(sentMessage);
   }
 
   /** Tells the driver about a timer or call that an effect started. */

@@ -3,17 +3,17 @@
  * phase, followed by a healing phase without faults in which every liveness goal must be reached. A run is a function of its seed.
  */
 import { type Cluster, type Effect, isCrashPoint, type LiveRun, type PendingTimer } from "@workbook/harness";
-import { type MessageInFlight, type ModelNode, type NodeFault, recoveryFrom } from "@workbook/harness/internal";
+import {
+  type MessageInFlight,
+  type ModelNode,
+  type NodeFault,
+  nameWaitingHandler,
+  recoveryFrom,
+} from "@workbook/harness/internal";
 import { Digest } from "./digest.ts";
 import { EventQueue, isStillValid, type ScheduledEvent, type SubjectOf, targetNode } from "./event-queue.ts";
 import { FaultInjector } from "./fault-injector.ts";
-import {
-  maxEventsAtOnce,
-  neverSettles,
-  type PropertyChecker,
-  type RunEnding,
-  timeStandsStill,
-} from "./property-checker.ts";
+import { maxEventsAtOnce, type PropertyChecker, type RunEnding, timeStandsStill } from "./property-checker.ts";
 import { RandomNumbers, spanOf } from "./random-numbers.ts";
 import { type Driver, type Recorder, SimulatedCluster } from "./simulated-cluster.ts";
 import type { CompleteConfig } from "./simulation.ts";
@@ -45,7 +45,7 @@ export class SimulatedRun implements Driver {
   readonly injector: FaultInjector;
   readonly digest = new Digest();
   readonly effectDigest = new Digest();
-  /** True if the final checks failed: a goal wasn't reached, or a handler waits forever. */
+  /** True if the run ended without reaching a goal. */
   failedAtEnd = false;
   /** Called when faults end. */
   onHealing: (() => void) | undefined;
@@ -57,6 +57,8 @@ export class SimulatedRun implements Driver {
   private readonly queue = new EventQueue<ScheduledEvent>();
   private readonly config: CompleteConfig;
   protected readonly random: RandomNumbers;
+  /** For the latencies of messages to nodes that are down. Most are lost, and so shouldn't shift the rest of the run. */
+  private readonly outageRandom: RandomNumbers;
   private readonly checker: PropertyChecker;
   private readonly hashesEffects: boolean;
   private readonly yieldControl: RunSetup["yieldControl"];
@@ -73,7 +75,7 @@ export class SimulatedRun implements Driver {
   /** Events for nodes that are paused. */
   private deferredEvents: ScheduledEvent[] = [];
   /** Messages that were sent before all nodes had started. */
-  protected heldMessages: MessageInFlight[] | undefined = [];
+  protected startupMessages: MessageInFlight[] | undefined = [];
 
   constructor({ cluster, config, seed, live, checker, record, hashesEffects = false, yieldControl }: RunSetup) {
     this.hashesEffects = hashesEffects;
@@ -81,6 +83,7 @@ export class SimulatedRun implements Driver {
     this.config = config;
     this.checker = checker;
     this.random = new RandomNumbers(seed);
+    this.outageRandom = new RandomNumbers(-1 - seed);
     this.injector = new FaultInjector(Object.keys(cluster.nodes), config.latency, config.faults, this.random);
     this.cluster = new SimulatedCluster({ cluster, live, checker, seed, driver: this, record, fifo: config.fifo });
   }
@@ -95,9 +98,9 @@ export class SimulatedRun implements Driver {
     }
     // Until all nodes have started, no node crashes between two steps, and the network does nothing.
     this.finishStep();
-    const heldMessages = this.heldMessages ?? [];
-    this.heldMessages = undefined;
-    for (const message of heldMessages) if (!message.gone && !this.stopReason) this.onSend(message);
+    const startupMessages = this.startupMessages ?? [];
+    this.startupMessages = undefined;
+    for (const message of startupMessages) if (!this.stopReason) this.cluster.handOver(message);
     return this.runEventLoop();
   }
 
@@ -116,7 +119,7 @@ export class SimulatedRun implements Driver {
     if (this.hashesEffects) this.effectDigest.addData(effects);
     const fault = this.injector.sampleOtherFault(node.index);
     if (fault) this.pendingFaults.push({ node, fault });
-    if (this.heldMessages && this.config.faults.sparesStarts) return undefined;
+    if (this.startupMessages && this.config.faults.sparesStarts) return undefined;
     if (!this.injector.shouldCrash(node.index, node === this.restartingNode)) return undefined;
     const points = effects.filter(isCrashPoint).length;
     const crashPoint = points === 0 || this.config.crashCuts === "handlers" ? points : 1 + this.random.below(points);
@@ -133,7 +136,7 @@ export class SimulatedRun implements Driver {
   }
 
   onSend(message: MessageInFlight): void {
-    if (this.heldMessages) return void this.heldMessages.push(message);
+    if (this.startupMessages) return void this.startupMessages.push(message);
     const { from, to } = message;
     if (this.injector.shouldDrop(from.index, to.index)) return this.cluster.drop(message);
     this.transmit(message, this.injector.sampleLatency(from.index, to.index));
@@ -142,6 +145,11 @@ export class SimulatedRun implements Driver {
     const { faultsMs, healingMs } = this.config;
     const delay = this.injector.shouldDelayDuplicate() ? faultsMs + healingMs / 2 - this.awakeMs : 0;
     this.transmit(copy, delay + this.injector.sampleLatency(from.index, to.index));
+  }
+
+  onHold(message: MessageInFlight): void {
+    if (this.startupMessages) return void this.startupMessages.push(message);
+    this.transmit(message, this.injector.sampleLatency(message.from.index, message.to.index, this.outageRandom));
   }
 
   private transmit(message: MessageInFlight, latencyMs: number): void {
@@ -184,13 +192,19 @@ export class SimulatedRun implements Driver {
       if (this.injector.isActive && (!next || next.at >= this.config.faultsMs)) {
         this.beginHealing(next ? this.config.faultsMs : this.awakeMs);
       } else if (!next) return this.checkEnd("quiet");
-      else if (!isStillValid(next, this.cluster)) this.queue.pop();
+      else if (!isStillValid(next, this.cluster)) this.discardNext();
       else if (next.at > this.healingEndMs && !this.waitsLonger()) return this.checkEnd("time");
       else {
         this.moveTo(next);
         return this.stopReason;
       }
     }
+  }
+
+  /** Removes an obsolete event. If it's the arrival of a held message, the receiver is still down, so the message is lost for good. */
+  private discardNext(): void {
+    const entry = this.queue.pop()!;
+    if (entry.kind === "message") this.cluster.model.flight.held.delete(entry.subject);
   }
 
   /** True while the run may go on past the healing phase, because slow code could still reach a missing goal. */
@@ -289,10 +303,8 @@ export class SimulatedRun implements Driver {
 
   private checkEnd(ending: RunEnding): RunEnding {
     const [goal] = this.checker.missingGoals();
-    const { nodes, suspendedHandlers } = this.cluster;
-    const stuckNode = ending === "quiet" && nodes.find(({ index }) => suspendedHandlers[index]!.length > 0);
-    if (goal) this.checker.violation ??= this.checker.describeMissedGoal(goal, ending, this.config.healingMs);
-    else if (stuckNode) this.checker.violation ??= neverSettles(suspendedHandlers[stuckNode.index]![0]!, stuckNode.id);
+    const failure = goal && this.checker.describeMissedGoal(goal, ending, this.config.healingMs);
+    if (failure) this.checker.violation ??= nameWaitingHandler(failure, this.cluster.model);
     this.failedAtEnd = this.checker.violation !== undefined;
     return this.failedAtEnd ? "broken" : ending;
   }

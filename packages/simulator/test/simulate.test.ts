@@ -235,20 +235,27 @@ describe("a property that looks at forced writes alone", () => {
   });
 });
 
+describe("a handler that still waits at the end of a run", () => {
+  const waiting = clusterOf({ a: () => ({ onStart: () => new Promise(() => {}) }) });
+
+  it("is no violation by itself", async () => {
+    expect((await simulateHere(waiting)).outcome).toBe("held");
+  });
+
+  it("explains a missed goal", async () => {
+    const { violation } = await simulateHere(waiting, { eventually: [eventually("the end", () => false)] });
+    expect(violation?.sentence).toMatchInlineSnapshot(
+      `"a is still undecided, and "the end" never happens: no message is in flight and no timer is running; onStart of a still awaits a promise that nothing has resolved"`,
+    );
+  });
+});
+
 describe("what a node may not do", () => {
   const sentenceOf = async (node: object | ((ctx: Context) => object), cap?: number) => {
     const make = typeof node === "function" ? (node as (ctx: Context) => object) : () => node;
     const { violation } = await simulateHere(clusterOf({ a: make }, cap), { latency: uniform(1, 2) });
     return [violation?.property, violation?.sentence];
   };
-
-  it("is to wait for what cannot come", async () => {
-    expect(await sentenceOf({ onStart: () => new Promise(() => {}) })).toEqual([
-      "never-settles",
-      "onStart of a waits forever: nothing can resolve the promise it awaits; " +
-        "await a promise from ctx, or store the promise's resolver in a field",
-    ]);
-  });
 
   it("is to send without end", async () => {
     const flood = (ctx: Context) => ({

@@ -164,7 +164,7 @@ class RunningNode {
     }
     const changed = this.node.findSharedChange();
     if (changed !== undefined) throw describeSharedChange(this.id, changed);
-    // Waiting forever is a failure only if a goal says so.
+    // A service's main function may wait for as long as the service runs, which explains no missed goal.
     return { ...step, effects: search?.addLongestDelays(step.effects) ?? step.effects, suspended: [] };
   }
 

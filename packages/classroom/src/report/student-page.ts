@@ -236,6 +236,7 @@ const glossary: Readonly<Record<string, string>> = {
   forgetless: "the network can lose, duplicate and reorder any number of messages",
   drop: "a lost message",
   duplicate: "a duplicated message",
+  "no delivery after a restart": "a message that is in flight when its receiver crashes is always lost",
   "early timeout": "a timer that fires while a message is still in flight",
 };
 

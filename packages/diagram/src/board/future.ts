@@ -154,7 +154,8 @@ function createAnchor(move: Move, nodes: readonly string[], frame: Frame) {
   const lane = "node" in choice ? nodes.indexOf(choice.node) : -1;
   const isTimer = ["timer", "wake", "expire", "retransmit"].includes(choice.kind);
   const kind: MoveAnchor["kind"] = isTimer ? "clock" : lane < 0 ? "network" : "node";
-  const text = isTimer ? timerLabel(choice) : kind === "node" && !captions ? choice.kind : label;
+  const isBrief = kind === "node" && !captions && !("late" in choice);
+  const text = isTimer ? timerLabel(choice) : isBrief ? choice.kind : label;
   const x = laneX(Math.max(0, lane));
   const size = measure(text, 13, 400) + (isTimer ? 39 : 20) + (cuts.length > 0 ? 24 : 0);
   const isFlipped = isTimer && x + size - 16 > width;

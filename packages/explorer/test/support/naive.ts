@@ -18,7 +18,14 @@ import {
   Run,
   sourceOf,
 } from "@workbook/harness";
-import { choicesOf, FaultBudgets, givesTurn, locateChoice } from "@workbook/harness/internal";
+import {
+  addLateChoices,
+  choicesOf,
+  FaultBudgets,
+  givesTurn,
+  listLateCandidates,
+  locateChoice,
+} from "@workbook/harness/internal";
 
 /** A run that a search has reached. */
 interface Position {
@@ -26,6 +33,7 @@ interface Position {
   readonly run: Run;
   readonly budgets: FaultBudgets;
   readonly twins: Twins | undefined;
+  readonly deliverAfterRestart: boolean;
   /** The timers that have expired during the current pause, while messages waited. */
   readonly pauseTimeouts: number;
 }
@@ -44,9 +52,11 @@ export async function naiveSearch(
   cluster: Cluster,
   faults: Faults,
   twins?: Twins,
+  deliverAfterRestart = false,
 ): Promise<{ states: number; transitions: number }> {
   const executor = inProcessExecutor(sourceOf(cluster), macrotaskEnvironment(setImmediate));
-  const after = (choices: readonly Choice[]) => play({ cluster, executor, faults, twins }, choices);
+  const after = (choices: readonly Choice[]) =>
+    play({ cluster, executor, faults, twins, deliverAfterRestart }, choices);
   const first = await after([]);
   const seen = new Set([keyOf(first)]);
   const open = [first];
@@ -70,9 +80,10 @@ interface Setting {
   readonly executor: Executor;
   readonly faults: Faults;
   readonly twins: Twins | undefined;
+  readonly deliverAfterRestart: boolean;
 }
 
-async function play({ cluster, executor, faults, twins }: Setting, choices: readonly Choice[]): Promise<Position> {
+async function play({ cluster, executor, faults, ...options }: Setting, choices: readonly Choice[]): Promise<Position> {
   const run = new Run({ cluster, executor, network: "multiset" });
   const budgets = new FaultBudgets(faults);
   let pauseTimeouts = 0;
@@ -82,7 +93,7 @@ async function play({ cluster, executor, faults, twins }: Setting, choices: read
     await run.perform(choice);
     if (choice.kind === "pause" || (choice.kind === "resume" && !hasPausedNode(run))) pauseTimeouts = 0;
   }
-  return { choices, run, budgets, twins, pauseTimeouts };
+  return { choices, run, budgets, pauseTimeouts, ...options };
 }
 
 function hasPausedNode({ model }: Run): boolean {
@@ -94,7 +105,8 @@ function isPauseTimeout(run: Run, choice: Choice): boolean {
 }
 
 /** A text that is equal for equal global states, and for those that differ only by an exchange of the twins. */
-function keyOf({ run, budgets, twins, pauseTimeouts }: Position): string {
+function keyOf({ run, budgets, twins, pauseTimeouts, deliverAfterRestart }: Position): string {
+  const held = deliverAfterRestart ? listLateCandidates(run.model, budgets) : [];
   const seen = run.observed.reduce(
     (state, event) => (clusterMonitor.watches.includes(event.kind) ? clusterMonitor.observe(state, event) : state),
     clusterMonitor.initial(run.model.nodes.map(({ id }) => id)),
@@ -105,7 +117,7 @@ function keyOf({ run, budgets, twins, pauseTimeouts }: Position): string {
       const view = canonical(seen.nodes[index] as unknown as Plain);
       return [exchange(id), [identity, status === "down" ? "" : fields, view].map(exchange)];
     });
-    const flight = [...run.flight.all()].map(({ envelope }) => exchange(envelopeKey(envelope))).sort();
+    const flight = [...run.flight.all(), ...held].map(({ envelope }) => exchange(envelopeKey(envelope))).sort();
     return canonical([Object.fromEntries(nodes), flight, budgets.identity, pauseTimeouts]);
   };
   const text = textWith((same) => same);
@@ -121,7 +133,9 @@ type After = (choices: readonly Choice[]) => Promise<Position>;
 
 async function successors(position: Position, after: After): Promise<Position[]> {
   const found: Position[] = [];
-  for (const choice of choicesOf(position.run.model, position.budgets)) {
+  const { run, budgets, deliverAfterRestart } = position;
+  const choices = choicesOf(run.model, budgets);
+  for (const choice of deliverAfterRestart ? addLateChoices(choices, run.model, budgets) : choices) {
     if (position.pauseTimeouts === maxTimeoutsPerPause && isPauseTimeout(position.run, choice)) continue;
     const next = await after([...position.choices, choice]);
     found.push(next, ...(await cutsOf(next, after)));

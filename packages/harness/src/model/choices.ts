@@ -151,6 +151,8 @@ export interface Turn {
  * @throws Error when the choice cannot be made here
  */
 export function makeChoice(model: ClusterModel, choice: Choice): Turn | undefined {
+  if (model.flight.held.size > 0 && isTimeoutAtRest(model, choice)) model.flight.held.clear();
+
   switch (choice.kind) {
     case "start":
     case "restart": {
@@ -159,7 +161,8 @@ export function makeChoice(model: ClusterModel, choice: Choice): Turn | undefine
       if (!canHappen(choice.kind, node.status))
         throw createChoiceError("wrong-status", `${node.id} cannot ${choice.kind} now`);
       const { seed } = choice;
-      return { node, input: withTime(model.start(node, seed === undefined ? {} : { seed }), choice) };
+      const late = choice.kind === "restart" ? choice.late : undefined;
+      return { node, input: withTime(model.start(node, seed === undefined ? {} : { seed }, late), choice) };
     }
     case "deliver": {
       const message = model.flight.get(choice.message);
@@ -183,6 +186,16 @@ export function makeChoice(model: ClusterModel, choice: Choice): Turn | undefine
       applySilentChoice(model, choice);
       return undefined;
   }
+}
+
+/**
+ * Returns whether a choice is a timeout that has waited for every message to arrive, including those to nodes that are down. In a timed
+ * run, each message has its own latency instead.
+ */
+export function isTimeoutAtRest(model: ClusterModel, choice: Choice): boolean {
+  if (!("early" in choice) || choice.early || choice.at !== undefined || !model.isQuiet) return false;
+  if (choice.kind === "retransmit") return true;
+  return !model.node(choice.node).local.timerOf(timerKey(expiryOf(choice)))?.isImmediate;
 }
 
 /** Adds the choice's timestamp to an input, in timed runs. */

@@ -57,8 +57,13 @@ export class ClusterModel {
     return node;
   }
 
-  /** Starts a node, or restarts it after a crash. Only its log survives from the previous incarnation. */
-  start(node: ModelNode, options: StartOptions = {}): Input {
+  /**
+   * Starts a node, or restarts it after a crash. Only its log survives from the previous incarnation.
+   *
+   * @param late the numbers of the held messages to it that are still in flight
+   */
+  start(node: ModelNode, options: StartOptions = {}, late: readonly number[] = []): Input {
+    this.flight.release(node, late);
     const incarnation = node.status === "down" ? node.local.incarnation + 1 : 0;
     node.status = "up";
     return { kind: "start", incarnation, log: node.local.log, ...options };
@@ -91,13 +96,13 @@ export class ClusterModel {
 
   /**
    * Crashes a node. It loses its memory, timers and calls, and its unforced records except for the first `survivors`. A `multiset` network
-   * drops the messages in flight to the node. Messages that the node has already sent still arrive.
+   * holds back the messages in flight to the node. Messages that the node has already sent still arrive.
    *
    * @param effects the node's effects in this step: their messages were sent before the crash
    */
   crash(node: ModelNode, survivors: number, effects: readonly Effect[] = []): readonly MessageInFlight[] {
     this.applyEvent(node, { kind: "crash", node: node.id, survivors });
-    this.flight.loseUnreachable();
+    this.flight.holdFor(node);
     const sentMessages = this.send(node, effects);
     for (const call of [...node.exchanges.keys()]) this.flight.endCall(node, call);
     return sentMessages;

@@ -19,6 +19,10 @@ export class ModelNode {
   side = false;
   /** The number of its timers that a pause has made overdue, so that they aren't early. */
   leeway = 0;
+  /** The number of messages that the run had sent when this node last crashed. */
+  sentBeforeCrash = 0;
+  /** Its handlers that have started but not finished, as of its last step. */
+  suspended: readonly string[] = [];
   /** The requests and replies in flight, for each of its pending calls. */
   readonly exchanges = new Map<CallId, MessageInFlight[]>();
 
@@ -49,7 +53,7 @@ export interface MessageInFlight {
   readonly sentAt: number;
   /** True if it has arrived. A forgetless network may still deliver it again. */
   arrived: boolean;
-  /** True if it can no longer arrive. */
+  /** True if it is no longer in flight. Only a held message can come back. */
   gone: boolean;
 }
 
@@ -67,6 +71,8 @@ export class InFlight {
   now = 0;
   /** All messages of the run so far, if they are kept. */
   readonly messages: TracedMessage[] = [];
+  /** Messages to nodes that are down. They count as lost, unless their receiver's restart puts them back in flight. */
+  readonly held = new Set<MessageInFlight>();
   private readonly byNumber = new Map<number, MessageInFlight>();
   private count = 0;
   private readonly network: Network;
@@ -134,7 +140,7 @@ export class InFlight {
   send(envelope: Envelope, original?: MessageInFlight | number, copyOf?: number): MessageInFlight | number {
     if (typeof original === "number") return this.add(envelope, original, original, copyOf).number;
     const message = this.add(envelope, original?.sentAt ?? this.now, this.now, original?.number);
-    if (this.isUnreachable(message)) this.lose(message);
+    this.loseIfUnreachable(message);
     return message;
   }
 
@@ -170,7 +176,38 @@ export class InFlight {
 
   /** Loses the messages that cannot arrive because their receiver is down or cut off. A forgetless network keeps them. */
   loseUnreachable(): void {
-    for (const message of this.all()) if (this.isUnreachable(message)) this.lose(message);
+    for (const message of this.held) if (isCutOff(message)) this.held.delete(message);
+    for (const message of this.all()) this.loseIfUnreachable(message);
+  }
+
+  /** Holds back the messages to a node that has just crashed. */
+  holdFor(node: ModelNode): void {
+    node.sentBeforeCrash = this.count;
+    this.loseUnreachable();
+  }
+
+  /** The held messages to a node. */
+  heldFor(node: ModelNode): MessageInFlight[] {
+    return [...this.held].filter(({ to }) => to === node);
+  }
+
+  /** Puts the `late` messages to a restarting node back in flight. Its other held messages stay lost. */
+  release(node: ModelNode, late: readonly number[]): void {
+    const heldMessages = this.heldFor(node);
+    const lateMessages = heldMessages.filter(({ number }) => late.includes(number));
+    if (lateMessages.length < late.length)
+      throw createChoiceError("not-in-flight", `a message that should outlast ${node.id}'s crash is not in flight`);
+
+    for (const message of heldMessages) this.held.delete(message);
+    if (lateMessages.length === 0) return;
+
+    for (const message of lateMessages) {
+      message.gone = false;
+      this.joinExchange(message);
+    }
+    const oldestFirst = [...this.all(), ...lateMessages].sort((left, right) => left.number - right.number);
+    this.byNumber.clear();
+    for (const message of oldestFirst) this.byNumber.set(message.number, message);
   }
 
   /** Ends a call: its replies are dropped, and its requests no longer get a reply. */
@@ -182,6 +219,8 @@ export class InFlight {
       if (remainder) message.envelope = remainder;
       else this.lose(message);
     }
+
+    for (const message of this.held) message.envelope = retire(message.envelope, caller.id, call) ?? message.envelope;
   }
 
   /** @param tracedAt the send time for the trace, in which a duplicate has its own timestamp */
@@ -202,8 +241,13 @@ export class InFlight {
     return matchingMessages.filter(({ arrived }) => !arrived).map(({ number }) => number);
   }
 
-  private isUnreachable({ from, to }: MessageInFlight): boolean {
-    return this.network === "multiset" && (to.status === "down" || from.side !== to.side);
+  private loseIfUnreachable(message: MessageInFlight): void {
+    const isUnreachable = message.to.status === "down" || isCutOff(message);
+    if (this.network !== "multiset" || !isUnreachable) return;
+
+    this.lose(message);
+    // A crash ends the node's calls, so no reply outlasts it.
+    if (!isCutOff(message) && message.envelope.kind !== "reply") this.held.add(message);
   }
 
   private remove(message: MessageInFlight): void {
@@ -234,6 +278,10 @@ class NodesOnDemand extends Map<NodeId, ModelNode> {
     if (!this.has(id)) this.set(id, new ModelNode(id, this.size));
     return super.get(id)!;
   }
+}
+
+function isCutOff({ from, to }: MessageInFlight): boolean {
+  return from.side !== to.side;
 }
 
 function callerOf({ from, to, envelope }: MessageInFlight): ModelNode {

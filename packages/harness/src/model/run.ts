@@ -61,6 +61,7 @@ export class Run {
     this.lost = [];
     flight.now = this.steps.length;
     const turn = makeChoice(this.model, choice);
+    if (choice.kind === "restart" && choice.late) this.retractLosses(choice.late);
     const nodeDetails = turn ? await this.act(turn, choice) : this.changeOf(choice);
     const sent = flight.messages.slice(sentBefore).map(({ number }) => number);
     const step: TraceStep = { choice, effects: [], sent, lost: this.lost, printed: [], ...nodeDetails };
@@ -90,12 +91,21 @@ export class Run {
     };
   }
 
+  /** Earlier steps list held messages as lost, because only the restart tells otherwise. */
+  private retractLosses(late: readonly number[]): void {
+    for (const [index, step] of this.steps.entries()) {
+      const lost = step.lost.filter((number) => !late.includes(number));
+      if (lost.length < step.lost.length) this.steps[index] = { ...step, lost };
+    }
+  }
+
   /** Asks a node for its effects on an input, and applies them. */
   private async act({ node, input }: Turn, choice: Choice): Promise<Partial<TraceStep>> {
     const history = input.kind === "start" ? [] : (this.histories.get(node.id) ?? []);
     const [result] = await this.options.executor.execute([{ node: node.id, history, input }]);
     if (!result) throw new Error("the executor did not answer");
     this.histories.set(node.id, [...history, input]);
+    node.suspended = result.suspended;
     const crash = "crash" in choice ? choice.crash : undefined;
     const effects = crash ? prefixOf(result.effects, crash.afterEffects) : result.effects;
     this.model.react(node, input, effects, crash && (() => crash.survivors));

@@ -40,6 +40,11 @@ export interface Conditions {
   readonly faults: Faults;
   /** Where a node may crash. Default: between any two effects. */
   readonly crashCuts?: CrashCuts;
+  /**
+   * Tries both fates of a message that is in flight when its receiver crashes: it's lost, or it arrives after the restart. Otherwise, a
+   * `multiset` network always loses it. In a requirement, the default comes from `exercise.json`.
+   */
+  readonly deliverAfterRestart?: boolean | undefined;
   /** How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a difference. */
   readonly maxTimeoutsPerPause?: number | undefined;
 }
@@ -115,6 +120,12 @@ export function budgetsOf(choice: Choice): BudgetName[] {
 export function describeConditions({ network, faults, crashCuts }: Conditions): string {
   const budgets = budgetNames.flatMap((name) => describeBudget(faultKinds[name].noun, budgetOf(faults, name)));
   return [network, ...(crashCuts === "handlers" ? ["atomic handlers"] : []), ...budgets].join(", ");
+}
+
+/** The condition to add to that line for a search that has restarts, but loses every message in flight to a crashed node. */
+export function describeCrashLoss({ network, faults, deliverAfterRestart }: Conditions): string {
+  const hasRestarts = isAllowed(faults.crashes) && isAllowed(faults.restarts);
+  return hasRestarts && network === "multiset" && !deliverAfterRestart ? ", no delivery after a restart" : "";
 }
 
 function describeBudget(noun: string, budget: Budget): string[] {

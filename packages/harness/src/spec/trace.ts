@@ -36,6 +36,8 @@ const at = z.number().nonnegative().optional();
 const seed = z.number().int().optional();
 const crash = crashInside.optional();
 const early = z.boolean();
+/** The messages to a restarting node that are still in flight. All others arrived while it was down, and are lost. */
+const late = z.array(messageNumber).optional();
 
 /** One choice of the adversary. */
 export const choiceSchema = z.discriminatedUnion("kind", [
@@ -48,7 +50,7 @@ export const choiceSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("expire"), node: nodeId, call: z.string(), early, at, crash }),
   z.object({ kind: z.literal("retransmit"), node: nodeId, call: z.string(), early, at }),
   z.object({ kind: z.literal("crash"), node: nodeId, survivors: z.number().int().nonnegative(), at }),
-  z.object({ kind: z.literal("restart"), node: nodeId, seed, at, crash }),
+  z.object({ kind: z.literal("restart"), node: nodeId, seed, at, crash, late }),
   z.object({ kind: z.literal("partition"), side: z.array(nodeId), at }),
   z.object({ kind: z.literal("heal"), at }),
   z.object({ kind: z.enum(plainEventNames), node: nodeId, at }),

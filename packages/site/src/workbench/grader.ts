@@ -159,7 +159,7 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
 
   /** @param receive gets progress and error messages */
   constructor(script: string, exercise: LoadedTests, receive: (message: FromGrader) => void) {
-    const { version, tests, library, steps, citations, guarantees } = exercise;
+    const { version, tests, library, steps, citations, guarantees, deliverAfterRestart } = exercise;
     this.worker = startInSandbox(script);
     this.loaded = new Promise((resolve) => {
       this.worker.port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
@@ -168,7 +168,10 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
         else receive(data);
       };
     });
-    this.post({ kind: "load", exercise: { version, tests, library, steps, citations, guarantees } });
+    this.post({
+      kind: "load",
+      exercise: { version, tests, library, steps, citations, guarantees, deliverAfterRestart },
+    });
   }
 
   async load(): Promise<readonly string[]> {

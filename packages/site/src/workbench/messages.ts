@@ -17,6 +17,7 @@ export interface WorkbenchExercise {
   /** Which rule and hint a failing run cites. */
   readonly citations?: Exercise["citations"];
   readonly guarantees?: Exercise["guarantees"];
+  readonly deliverAfterRestart?: Exercise["deliverAfterRestart"];
   /** What the requirements that this edition lacks are worth. */
   readonly hiddenPoints?: Exercise["hiddenPoints"];
   readonly hints: readonly Hint[];
@@ -85,7 +86,7 @@ export interface KitProtocol extends TestedProtocol {
 export type CompiledTests = { readonly code: string } | { readonly error: string };
 
 /** What a grader worker loads. A learner's own tests also need their kit's library. */
-export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests"> &
+export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "deliverAfterRestart"> &
   Outline & { readonly library?: string | undefined };
 
 /** A message to the bundler worker. The first carries esbuild's WebAssembly; each later one carries a port for the response. */

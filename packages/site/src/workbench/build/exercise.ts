@@ -16,12 +16,13 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
   const tests = ["test", "grading"].flatMap((part) =>
     listTestFiles(join(folder, part)).map((name) => `exercises/${id}/${part}/${name}`),
   );
-  const { steps = [], citations, guarantees, hiddenPoints } = readExercise(root, id);
+  const { steps = [], citations, guarantees, hiddenPoints, deliverAfterRestart } = readExercise(root, id);
   return {
     id,
     steps,
     citations,
     guarantees,
+    deliverAfterRestart,
     hiddenPoints,
     hints: readHints(root, id),
     checkpointCount: countCheckpoints(root, id),

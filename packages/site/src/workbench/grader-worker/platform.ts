@@ -12,10 +12,19 @@ const stepTimeoutMs = 60_000;
 /** The minimum interval between progress messages. */
 const progressIntervalMs = 100;
 
+/** The defaults of the exercise that this worker has loaded. */
+export const searchDefaults = { deliverAfterRestart: false };
+
 /** Makes this submission the one that gets graded. */
 export function installPlatform(submission: BundleResult, onProgress: (progress: string) => void): void {
   const load: Platform["load"] = async () => toTargetCode(submission);
-  providePlatform({ load, surroundings: () => workerHost, turn, progress: () => throttle(onProgress) });
+  providePlatform({
+    load,
+    deliversAfterRestart: () => searchDefaults.deliverAfterRestart,
+    surroundings: () => workerHost,
+    turn,
+    progress: () => throttle(onProgress),
+  });
 }
 
 function toTargetCode(submission: BundleResult): TargetCode {

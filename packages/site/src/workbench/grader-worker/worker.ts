@@ -13,7 +13,7 @@ import {
 import type { FromGrader, LoadedTests, RequirementInfo, ToGrader } from "../messages.ts";
 import { compileFunction } from "../node/vm.ts";
 import { packages } from "./packages.ts";
-import { installPlatform } from "./platform.ts";
+import { installPlatform, searchDefaults } from "./platform.ts";
 import { play, replay } from "./play.ts";
 
 const testCases: { readonly claim: TestCase; readonly body: RequirementBody }[] = [];
@@ -32,7 +32,8 @@ async function handle(message: ToGrader): Promise<void> {
   installPlatform(message.submission, (text) => post({ kind: "progress", text }));
 }
 
-function load({ version, tests, library, steps, citations, guarantees }: LoadedTests): void {
+function load({ version, tests, library, steps, citations, guarantees, deliverAfterRestart }: LoadedTests): void {
+  searchDefaults.deliverAfterRestart = deliverAfterRestart === true;
   outline = { steps, citations, guarantees };
   const settings = { root: "", executor: "in-process", version, targets: {} } as const;
   const require =

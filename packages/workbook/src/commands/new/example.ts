@@ -41,6 +41,7 @@ const description = (id: string, title: string) => `{
   "id": "${id}",
   "title": "${title}",
   "minutes": 10,
+  "deliverAfterRestart": true,
   "steps": [{ "title": "Ignore stale updates", "requirements": { "in-order": 1 } }]
 }
 `;
