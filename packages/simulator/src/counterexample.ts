@@ -1,17 +1,13 @@
-/**
- * Turns a failing seed into a short counterexample that can be replayed anywhere. Shrinking is delta debugging (Zeller and Hildebrandt's
- * ddmin): remove moves for as long as the rest still fails in the same way.
- */
+/** Turns a failing seed into a short counterexample that can be replayed anywhere. */
 import { type Cluster, playback, Run, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
 import type { RunToCheck, RunVerdict } from "@workbook/harness/internal";
-import { isPlainStart, type ScriptedMove } from "./move.ts";
+import type { ScriptedMove } from "./move.ts";
 import type { PropertyFailure } from "./property-checker.ts";
 import { type Recording, type SeedResult, SeedRunner } from "./seed-runner.ts";
+import { shrinkRecording } from "./shrink-recording.ts";
 import { completeConfig, type SampledViolation, type SimulateOptions } from "./simulation.ts";
 import { placeAtEnd, showStuckRun } from "./stuck-run.ts";
 
-/** The default event budget for shrinking one failure. */
-const defaultShrinkingEvents = 3_000_000;
 /** The number of moves to show from a long healing phase, or from a run that is too long to play back. */
 const maxShownMoves = 60;
 const maxMoves = 2000;
@@ -28,41 +24,11 @@ export async function buildCounterexample(
   const { digest, violation, wasFoundLate } = original.result;
   if (wasFoundLate || digest !== failedRun.digest || violation?.property !== failedRun.violation?.property)
     return reportNondeterminism(cluster, options, failedRun.seed);
-  const invariants = new Set((options.always ?? []).map(({ name }) => name));
-  const shrunk = options.shrinks === false ? original : await shrinkRecording(runner, original, invariants, options);
+  const shrunk = options.shrinks === false ? original : await shrinkRecording(runner, original, options);
   return (
     (await replayViolation(cluster, options, shrunk, original)) ??
     reportNondeterminism(cluster, options, failedRun.seed)
   );
-}
-
-/** @param invariants properties that count as the same failure, since a shorter run may violate another one first */
-async function shrinkRecording(
-  runner: SeedRunner,
-  original: Recording,
-  invariants: ReadonlySet<string>,
-  options: Pick<SimulateOptions, "signal" | "shrinkingEvents">,
-): Promise<Recording> {
-  const { seed, violation, failedAtEnd } = original.result;
-  let best: Recording | undefined;
-  let eventsUsed = 0;
-  const script = original.moves.slice(0, failedAtEnd ? original.healingStart : original.moves.length);
-  const retry = async (moves: Recording["moves"]) => {
-    if (eventsUsed > (options.shrinkingEvents ?? defaultShrinkingEvents) || options.signal?.aborted) return undefined;
-    const rerun = await runner.replayInTime(seed, moves, failedAtEnd);
-    eventsUsed += rerun.result.events;
-    const { property = "" } = rerun.result.violation ?? {};
-    const isSameFailure =
-      property === violation?.property || (invariants.has(property) && invariants.has(violation?.property ?? ""));
-    if (!isSameFailure || rerun.result.failedAtEnd !== failedAtEnd) return undefined;
-    best = rerun;
-    return failedAtEnd ? rerun.moves.slice(0, rerun.healingStart) : rerun.moves;
-  };
-  if (violation?.lengthy) return original;
-  // A failure at the end may depend on latencies in the healing phase. If the script doesn't reproduce it, the run is shown unshrunk.
-  const first = await retry(script);
-  if (first) await shrink(first, retry);
-  return best ?? original;
 }
 
 /** Plays the choices back into a trace. Returns undefined if the nodes behave differently this time. */
@@ -139,99 +105,4 @@ export async function judgeSimulatedRun(
   const { result } = await new SeedRunner(cluster, options).replay(seed, moves, judgesEnd);
   if (result.violation) return placeAtEnd(result.violation, run.trace());
   return choices.length === maxShownMoves ? undefined : "holds";
-}
-
-/** Replays moves. Returns those that were enabled, up to the failure, or undefined if the run no longer fails. */
-type Retry = (moves: readonly ScriptedMove[]) => Promise<readonly ScriptedMove[] | undefined>;
-
-/** The maximum run length for which the shrinker tries to remove every pair of moves. */
-const maxMovesForPairs = 60;
-
-/**
- * Removes ever smaller chunks, then all moves of a node and all faults of a kind, and finally single moves and pairs until none can go.
- *
- * @param retry can enforce a budget: once it always returns undefined, shrinking soon ends
- */
-export async function shrink(moves: readonly ScriptedMove[], retry: Retry): Promise<readonly ScriptedMove[]> {
-  const shrinker = new Shrinker(moves, retry);
-  for (let length = moves.length >> 1; length > 1; length >>= 1) await shrinker.removeChunks(length);
-  await shrinker.removeGroups();
-  for (let before = Infinity; shrinker.size < before; ) {
-    before = shrinker.size;
-    await shrinker.removeMidStepCrashes();
-    await shrinker.removeSingles();
-    await shrinker.removePairs();
-  }
-  return shrinker.moves;
-}
-
-class Shrinker {
-  moves: readonly ScriptedMove[];
-  private readonly retry: Retry;
-
-  constructor(moves: readonly ScriptedMove[], retry: Retry) {
-    this.moves = moves;
-    this.retry = retry;
-  }
-
-  /** The number of moves, in which a crash inside a step counts as one more. */
-  get size(): number {
-    return this.moves.length + this.moves.filter(({ choice }) => "crash" in choice && choice.crash).length;
-  }
-
-  /** Removes all moves of a node, and all faults of a kind. */
-  async removeGroups(): Promise<void> {
-    const nodes = new Set(this.moves.flatMap(nodesOf));
-    for (const node of nodes) await this.keepOnly((move) => !nodesOf(move).includes(node));
-    for (const kind of ["partition", "crash", "duplicate", "drop"])
-      await this.keepOnly(({ choice }) => choice.kind !== kind);
-  }
-
-  async removeSingles(): Promise<void> {
-    for (let before = Infinity; this.moves.length < before; ) {
-      before = this.moves.length;
-      await this.removeChunks(1);
-    }
-  }
-
-  async removePairs(): Promise<void> {
-    if (this.moves.length > maxMovesForPairs) return;
-    for (let laterIndex = this.moves.length - 1; laterIndex > 0; laterIndex--) {
-      for (let earlierIndex = laterIndex - 1; earlierIndex >= 0 && laterIndex < this.moves.length; earlierIndex--)
-        await this.keepOnly((_, index) => index !== laterIndex && index !== earlierIndex);
-    }
-  }
-
-  /** Turns each step that is cut short by a crash into a complete one. */
-  async removeMidStepCrashes(): Promise<void> {
-    for (let index = this.moves.length - 1; index >= 0; index--) {
-      const move = this.moves[index];
-      if (!move || !("crash" in move.choice) || !move.choice.crash) continue;
-      const { crash: _, ...choice } = move.choice;
-      await this.attempt(this.moves.map((other) => (other === move ? { ...move, choice } : other)));
-    }
-  }
-
-  async removeChunks(length: number): Promise<void> {
-    for (let end = this.moves.length; end > 0; ) {
-      const begin = Math.max(0, end - length);
-      await this.keepOnly((_, index) => index < begin || index >= end);
-      end = Math.min(begin, this.moves.length);
-    }
-  }
-
-  private async keepOnly(keep: (move: ScriptedMove, index: number) => boolean): Promise<void> {
-    const remainingMoves = this.moves.filter((move, index) => isPlainStart(move) || keep(move, index));
-    if (remainingMoves.length < this.moves.length) await this.attempt(remainingMoves);
-  }
-
-  private async attempt(moves: readonly ScriptedMove[]): Promise<void> {
-    this.moves = (await this.retry(moves)) ?? this.moves;
-  }
-}
-
-/** The node that this move gives a step, if any. */
-function nodesOf({ choice, envelope }: ScriptedMove): string[] {
-  if (envelope) return [envelope.to];
-  return "node" in choice ? [choice.node] : [];
 }

@@ -17,6 +17,8 @@ export interface ScriptedMove {
   readonly envelope?: Envelope | undefined;
   /** The late messages of a restart. */
   readonly late?: readonly Envelope[] | undefined;
+  /** The total of the clock's jumps so far, which the time of the choice includes. */
+  readonly sleptMs?: number;
 }
 
 /** A start without a crash. Shrinking never removes one. */
@@ -39,11 +41,14 @@ export function perform(
   bounds: LatencyBounds,
 ): void | Promise<void> {
   cluster.now = Math.max(cluster.now, choice.at ?? 0);
+  const isTimely = (message: MessageInFlight) =>
+    cluster.now - message.sentAt >= bounds.fromMs - toleranceMs && cluster.ageOf(message) <= bounds.toMs + toleranceMs;
+
   switch (choice.kind) {
     case "deliver":
     case "drop":
     case "duplicate":
-      return performOnMessage(cluster, choice.kind, findMessage(cluster, envelope!, choice, bounds));
+      return performOnMessage(cluster, choice.kind, findMessage(cluster, envelope!, choice, isTimely));
     case "restart":
       return restart(cluster, cluster.model.node(choice.node), late, bounds);
     case "partition":
@@ -61,16 +66,22 @@ export function perform(
 function restart(cluster: SimulatedCluster, node: ModelNode, late: readonly Envelope[], bounds: LatencyBounds) {
   if (node.status !== "down") return;
 
+  const timely = cluster.model.flight.heldFor(node).filter((message) => cluster.ageOf(message) <= bounds.toMs + toleranceMs);
+  return cluster.start(node, findLateMessages(timely, late));
+}
+
+/** The held messages that match the late ones of a restart. Of several equal ones, the newest match. */
+export function findLateMessages(held: readonly MessageInFlight[], late: readonly Envelope[]): MessageInFlight[] {
   const identify = ({ from, body }: Envelope) => canonical([from, body]);
   const wanted = late.map(identify);
   const lateMessages: MessageInFlight[] = [];
-  for (const message of cluster.model.flight.heldFor(node).reverse()) {
+  for (const message of held.toReversed()) {
     const index = wanted.length === 0 ? -1 : wanted.indexOf(identify(message.envelope));
-    if (index < 0 || cluster.ageOf(message) > bounds.toMs + toleranceMs) continue;
+    if (index < 0) continue;
     wanted.splice(index, 1);
     lateMessages.unshift(message);
   }
-  return cluster.start(node, lateMessages);
+  return lateMessages;
 }
 
 function performOnMessage(
@@ -85,7 +96,7 @@ function performOnMessage(
   cluster.links?.addCopy(message, copy);
 }
 
-type MessageChoice = Extract<Choice, { message: number }>;
+export type MessageChoice = Extract<Choice, { message: number }>;
 type NodeChoice = Extract<Choice, { node: NodeId }>;
 
 function performOnNode(cluster: SimulatedCluster, choice: NodeChoice, node: ModelNode): void | Promise<void> {
@@ -110,24 +121,22 @@ export function findFiredTimer({ model }: SimulatedCluster, choice: Choice): Pen
 }
 
 /** A pending call with no request or reply in flight, preferably the given one. */
-function findIdleCall(node: ModelNode, call: CallId): CallId | undefined {
+export function findIdleCall(node: ModelNode, call: CallId): CallId | undefined {
   const idleCalls = node.local.calls.filter((pending) => pending.retry && !node.isUnderWay(pending.call));
   return (idleCalls.find((pending) => pending.call === call) ?? idleCalls[0])?.call;
 }
 
 /** Finds the best match in flight: the same message, or else one with the same content, or else one of the same type on the same link. */
-function findMessage(
+export function findMessage(
   cluster: SimulatedCluster,
   target: Envelope,
   { kind: action, message: number }: MessageChoice,
-  { fromMs, toMs }: LatencyBounds,
+  isTimely: (message: MessageInFlight) => boolean,
 ): MessageInFlight | undefined {
   const candidates = [...cluster.model.flight.all()].filter((message) => {
     const { from, to, kind } = message.envelope;
-    const isWithinBounds =
-      cluster.now - message.sentAt >= fromMs - toleranceMs && cluster.ageOf(message) <= toMs + toleranceMs;
-    const isTimely = action !== "deliver" || (isWithinBounds && cluster.links?.isNext(message) !== false);
-    return isTimely && from === target.from && to === target.to && kind === target.kind;
+    if (from !== target.from || to !== target.to || kind !== target.kind) return false;
+    return action !== "deliver" || (isTimely(message) && cluster.links?.isNext(message) !== false);
   });
   if (candidates.length === 0) return undefined;
   const body = canonical(target.body);
@@ -138,4 +147,15 @@ function findMessage(
 
 function messageType({ body }: Envelope): unknown {
   return body !== null && typeof body === "object" && "type" in body ? body.type : undefined;
+}
+
+/** The number of effects after which the node crashes in this step, if it does. */
+export function crashPointOf(choice: Choice | undefined): number | undefined {
+  return choice && "crash" in choice ? choice.crash?.afterEffects : undefined;
+}
+
+/** The number of unforced records that survive the crash of this choice. */
+export function survivorsOf(choice: Choice | undefined): number {
+  if (choice?.kind === "crash") return choice.survivors ?? 0;
+  return choice && "crash" in choice ? (choice.crash?.survivors ?? 0) : 0;
 }

@@ -2,7 +2,7 @@
 import type { Cluster, Effect, NodeId, Observed } from "@workbook/harness";
 import { isAllowed, type MessageInFlight, type ModelNode } from "@workbook/harness/internal";
 import { type FaultCounts, resolveAliases, slowLinkFactor } from "./fault-injector.ts";
-import { findFiredTimer, type LatencyBounds, perform, type ScriptedMove, toleranceMs } from "./move.ts";
+import { crashPointOf, type LatencyBounds, perform, type ScriptedMove, survivorsOf, toleranceMs } from "./move.ts";
 import {
   type CheckedProperties,
   type Observer,
@@ -11,6 +11,7 @@ import {
   type RunEnding,
 } from "./property-checker.ts";
 import { spanOf } from "./random-numbers.ts";
+import { RetimedRun, type RetimingPlan } from "./retimed-run.ts";
 import { type RunSetup, SimulatedRun } from "./simulated-run.ts";
 import { type CompleteConfig, completeConfig, type SimulateOptions } from "./simulation.ts";
 
@@ -75,14 +76,16 @@ export class SeedRunner {
     return this.runRecorded(seed, (setup) => new ScriptedRun(setup, script, heals));
   }
 
-  /** Runs a shrunk script. The run stops as soon as it violates the simulation's timing assumptions. */
-  replayInTime(seed: number, script: readonly ScriptedMove[], heals: boolean): Promise<Recording> {
-    return this.runRecorded(seed, (setup) => new TimelyRun(setup, script, heals));
+  /** Runs a script that the shrinker has edited, and gives its moves new times. */
+  retime(seed: number, plan: RetimingPlan): Promise<Recording> {
+    return this.runRecorded(seed, (setup) => this.allowOvertime(new RetimedRun(setup, plan)));
   }
 
-  /** Only seeded runs wait for goals. Scripted runs don't, because shrinking makes thousands of them. */
   private createSeededRun(setup: RunSetup): SimulatedRun {
-    const run = new SimulatedRun(setup);
+    return this.allowOvertime(new SimulatedRun(setup));
+  }
+
+  private allowOvertime(run: SimulatedRun): SimulatedRun {
     run.waitsForGoals = this.options.waitsForGoals ?? false;
     return run;
   }
@@ -99,9 +102,9 @@ export class SeedRunner {
     const result = await this.runChecked(seed, {}, (setup) => {
       moves = [];
       healingStart = undefined;
-      const run = createRun({
+      const run: SimulatedRun = createRun({
         ...setup,
-        record: (choice, message, late) => moves.push({ choice, envelope: message?.envelope, late }),
+        record: (choice, message, late) => moves.push({ choice, envelope: message?.envelope, late, sleptMs: run.sleptMs }),
       });
       run.onHealing = () => {
         healingStart = moves.length;
@@ -170,12 +173,12 @@ function summarizeRun(seed: number, ending: RunEnding, run: SimulatedRun, checke
   };
 }
 
-/** Follows a script of moves, and then heals or stops. The shrinker uses it to see whether a failure survives. */
+/** Follows a stored run at its recorded times, and then heals or stops. */
 class ScriptedRun extends SimulatedRun {
   private readonly script: readonly ScriptedMove[];
   private readonly heals: boolean;
   private readonly latencyBounds: LatencyBounds;
-  protected readonly isLossy: boolean;
+  private readonly isLossy: boolean;
   private currentMove: ScriptedMove | undefined;
 
   /** @param heals continues after the script with the healing phase */
@@ -196,7 +199,6 @@ class ScriptedRun extends SimulatedRun {
   override async run(): Promise<RunEnding> {
     for (const move of this.script) {
       if (this.stopReason) return this.stopReason;
-      if (!this.prepare(move)) return "stopped";
       this.events++;
       this.currentMove = move;
       const pendingStep = perform(this.cluster, move, this.latencyBounds);
@@ -209,13 +211,8 @@ class ScriptedRun extends SimulatedRun {
     return this.runEventLoop();
   }
 
-  /** Returns false if no valid run can continue with this move. */
-  protected prepare(_move: ScriptedMove): boolean {
-    return true;
-  }
-
   /** The messages that have been in flight for longer than the maximum latency. */
-  protected get overdueMessages(): MessageInFlight[] {
+  private get overdueMessages(): MessageInFlight[] {
     const { cluster } = this;
     return [...cluster.model.flight.all()].filter(
       (message) => cluster.ageOf(message) > this.latencyBounds.toMs + toleranceMs,
@@ -231,26 +228,10 @@ class ScriptedRun extends SimulatedRun {
   }
 
   override chooseCrashPoint(_node: ModelNode, _effects: readonly Effect[]): number | undefined {
-    const choice = this.currentMove?.choice;
-    return choice && "crash" in choice ? choice.crash?.afterEffects : undefined;
+    return crashPointOf(this.currentMove?.choice);
   }
 
   override chooseSurvivors(unforced: number): number {
-    const choice = this.currentMove?.choice;
-    const scriptedCount =
-      choice?.kind === "crash" ? choice.survivors : choice && "crash" in choice && choice.crash?.survivors;
-    return Math.min(unforced, scriptedCount || 0);
-  }
-}
-
-/** A scripted run in which no timer fires early or overtakes a message that can be neither lost nor late. */
-class TimelyRun extends ScriptedRun {
-  protected override prepare({ choice }: ScriptedMove): boolean {
-    const { cluster } = this;
-    const timer = findFiredTimer(cluster, choice);
-    if (!timer) return true;
-    const at = Math.max(cluster.now, choice.at ?? 0);
-    cluster.now = timer.deadline > at + toleranceMs ? timer.deadline : at;
-    return this.isLossy || this.overdueMessages.length === 0;
+    return Math.min(unforced, survivorsOf(this.currentMove?.choice));
   }
 }

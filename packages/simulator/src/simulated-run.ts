@@ -55,17 +55,17 @@ export class SimulatedRun implements Driver {
   /** Events so far: starts, deliveries, timers, retransmissions, recoveries and heals. */
   events = 0;
   private readonly queue = new EventQueue<ScheduledEvent>();
-  private readonly config: CompleteConfig;
+  protected readonly config: CompleteConfig;
   protected readonly random: RandomNumbers;
   /** For the latencies of messages to nodes that are down. Most are lost, and so shouldn't shift the rest of the run. */
   private readonly outageRandom: RandomNumbers;
-  private readonly checker: PropertyChecker;
+  protected readonly checker: PropertyChecker;
   private readonly hashesEffects: boolean;
   private readonly yieldControl: RunSetup["yieldControl"];
   private nextOrder = 0;
-  private healingEndMs = Infinity;
+  protected healingEndMs = Infinity;
   /** The total of all clock jumps, which the timestamps in the queue exclude. */
-  private sleptMs = 0;
+  sleptMs = 0;
   /** The number of events since virtual time last advanced. */
   private eventsAtThisTime = 0;
   /** Faults to apply once the current step has finished. */
@@ -186,7 +186,7 @@ export class SimulatedRun implements Driver {
   }
 
   /** Advances time to the next event, and begins the healing phase when it is due. */
-  private advance(): RunEnding | undefined {
+  protected advance(): RunEnding | undefined {
     for (;;) {
       const next = this.queue.peek();
       if (this.injector.isActive && (!next || next.at >= this.config.faultsMs)) {
@@ -215,7 +215,7 @@ export class SimulatedRun implements Driver {
   }
 
   /** The current time, not counting clock jumps. */
-  private get awakeMs(): number {
+  protected get awakeMs(): number {
     return this.sleptMs === 0 ? this.cluster.now : Math.round((this.cluster.now - this.sleptMs) * 1000) / 1000;
   }
 
@@ -301,7 +301,7 @@ export class SimulatedRun implements Driver {
     this.schedule("heal", undefined, this.injector.sampleOutageMs());
   }
 
-  private checkEnd(ending: RunEnding): RunEnding {
+  protected checkEnd(ending: RunEnding): RunEnding {
     const [goal] = this.checker.missingGoals();
     const failure = goal && this.checker.describeMissedGoal(goal, ending, this.config.healingMs);
     if (failure) this.checker.violation ??= nameWaitingHandler(failure, this.cluster.model);
@@ -309,10 +309,12 @@ export class SimulatedRun implements Driver {
     return this.failedAtEnd ? "broken" : ending;
   }
 
-  private schedule<K extends ScheduledEvent["kind"]>(kind: K, subject: SubjectOf<K>, ms: number): void {
-    if (ms === Infinity) return;
+  protected schedule<K extends ScheduledEvent["kind"]>(kind: K, subject: SubjectOf<K>, ms: number): void {
+    // In overtime, an uncapped backoff can take the clock so far that adding a short delay would no longer change it.
+    const delayMs = ms > 0 ? Math.max(ms, 4 * Number.EPSILON * this.awakeMs) : ms;
     // Rounding to microseconds keeps times readable and independent of the order of floating-point additions.
-    const at = Math.round((this.awakeMs + ms) * 1000) / 1000;
+    const at = Math.round((this.awakeMs + delayMs) * 1000) / 1000;
+    if (at === Infinity) return;
     this.queue.push({ at, order: this.nextOrder++, kind, subject } as ScheduledEvent);
   }
 }

@@ -1,7 +1,7 @@
 /** A shortened run is one that the simulation could have made: otherwise it could blame the code for what the exercise excludes. */
-import { always, type Context } from "@workbook/harness";
+import { always, type Context, eventually } from "@workbook/harness";
 import { expect, it } from "vitest";
-import { calm, type Swarm, uniform } from "../src/index.ts";
+import { calm, constant, type Swarm, uniform } from "../src/index.ts";
 import { clusterOf, simulateHere } from "./support/toy.ts";
 
 const silent = always(
@@ -30,4 +30,73 @@ it("no timer overtakes a message that can be neither lost nor late", async () =>
 
 it("no timer ends before it is due", async () => {
   expect(await shortened({ ...calm, drop: 1e-9 })).toMatchObject([{ kind: "timer", at: 1_000 }]);
+});
+
+/** Emits after a second, and has a timer that fires every 300 ms until then. */
+const ticking = clusterOf({
+  node: (ctx: Context) => ({
+    onStart() {
+      ctx.setTimer("tick", 300);
+      ctx.setTimer("end", 1_000);
+    },
+    onTimer: (name: string) => (name === "tick" ? ctx.setTimer("tick", 300) : ctx.emit("over")),
+  }),
+});
+
+it.each([
+  ["no timer is late, even if the failure doesn't need it", calm],
+  ["the clock doesn't jump if the failure doesn't need it", { ...calm, sleepMs: 1e10 }],
+])("%s", async (_, faults) => {
+  const { violation } = await simulateHere(ticking, { faults, always: [silent] });
+  expect(violation!.choices.map(({ at }) => at)).toEqual([0, 300, 600, 900, 1_000]);
+});
+
+it("a shrunk run violates the same invariant, even if another one has a shorter run", async () => {
+  const cluster = clusterOf({
+    sender: (ctx: Context) => ({ onStart: () => ctx.send("waiter", { type: "ping" }) }),
+    waiter: (ctx: Context) => ({
+      onStart: () => ctx.setTimer("give up", 1_000),
+      onPing: () => ctx.setTimer("report", 100),
+      onTimer: (name: string) => (name === "report" ? undefined : ctx.emit("over")),
+    }),
+  });
+  const timers = { ...silent.monitor, name: "timers", watches: ["timer"] } as const;
+  const oneTimer = always("one timer", timers, (count) => count === 2 && "two timers fire");
+  const { violation } = await simulateHere(cluster, { faults: { ...calm, drop: 1e-9 }, always: [oneTimer, silent] });
+  expect(violation!.property).toBe("one timer");
+});
+
+it("a goal that is missed under an uncapped backoff is reported as that goal", async () => {
+  const cluster = clusterOf({
+    client: (ctx: Context) => ({
+      async onStart() {
+        for (let ms = 1_000; ms < 1e20; ms *= 2) {
+          await ctx.call("server", { type: "poll" }, { retry: "until-reply" });
+          await ctx.sleep(ms);
+        }
+      },
+    }),
+    server: () => ({ onPoll: () => "not yet" }),
+  });
+  const goal = eventually("an emit", silent.monitor, (count) => count !== 0);
+  const options = { latency: constant(400), eventually: [goal], waitsForGoals: true, shrinks: false };
+  expect((await simulateHere(cluster, options)).violation!.property).toBe("an emit");
+});
+
+it("a shrunk run keeps the one message that has to outlast a crash", async () => {
+  const cluster = clusterOf({
+    sender: (ctx: Context) => ({
+      onStart() {
+        for (const type of ["noise", "ping", "noise"]) ctx.send("receiver", { type });
+      },
+    }),
+    receiver: (ctx: Context) => ({ onNoise() {}, onPing: () => (ctx.restarted ? ctx.emit("late") : undefined) }),
+  });
+  const faults = { ...calm, crash: { receiver: 0.9 }, outage: constant(20) };
+  const { violation } = await simulateHere(cluster, { seeds: 20, latency: uniform(1, 500), faults, always: [silent] });
+  const [crash, ...rest] = violation!.choices.slice(2);
+  expect(rest).toMatchObject([
+    { kind: "restart", late: [1], at: expect.closeTo(crash!.at! + 20) },
+    { kind: "deliver", message: 1 },
+  ]);
 });

@@ -7,7 +7,7 @@ import { explore } from "@workbook/explorer";
 import { type Always, always, type Cluster, type Context, type Faults, type NodeId, none } from "@workbook/harness";
 import { agreement } from "@workbook/properties";
 import { describe, expect, it } from "vitest";
-import { shrink } from "../src/counterexample.ts";
+import { shrink } from "../src/delta-debugging.ts";
 import { calm, exponential, type Swarm, uniform } from "../src/index.ts";
 import type { ScriptedMove } from "../src/move.ts";
 import { clusterOf, executorOf, simulateHere } from "./support/toy.ts";
@@ -83,6 +83,7 @@ class Counter {
   onYes() {
     if (++this.yes < this.voters.length || this.over) return;
     this.over = true;
+    this.ctx.cancelTimer("late");
     this.ctx.decide("commit");
     for (const id of this.voters) this.ctx.send(id, { type: "done" });
   }

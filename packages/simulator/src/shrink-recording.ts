@@ -1,0 +1,118 @@
+/**
+ * Shrinks a failing run to one that keeps the simulation's timing and violates the same property.
+ *
+ * Delta debugging makes slow progress if every timer that it removes comes back. So it first works on drafts, in which timers may be late.
+ * The shortest draft that still fails with correct timing is then shrunk again, with correct timing throughout.
+ */
+import { shrink, sizeOf } from "./delta-debugging.ts";
+import type { ScriptedMove } from "./move.ts";
+import type { Pace } from "./retimed-run.ts";
+import type { Recording, SeedRunner } from "./seed-runner.ts";
+import type { SimulateOptions } from "./simulation.ts";
+
+type Script = readonly ScriptedMove[];
+type ShrinkOptions = Pick<SimulateOptions, "signal" | "shrinkingEvents">;
+
+/** The default event budget for shrinking one failure, and the part of a budget that drafts may use. */
+const defaultShrinkingEvents = 3_000_000;
+const draftShare = 0.75;
+/** After the drafts, most of the remaining moves are ones that fall due, so a larger budget gains little. */
+const maxEventsAfterDrafts = 50_000;
+
+/** A draft counts as stuck if a goal is still missing after this many events without faults, plus as many as the original had with them. */
+const minHealingEvents = 200;
+
+const exactPaces: readonly Pace[] = ["hurried", "recorded", "earliest"];
+
+/** Returns the original if no script reproduces its failure. */
+export async function shrinkRecording(
+  runner: SeedRunner,
+  original: Recording,
+  options: ShrinkOptions,
+): Promise<Recording> {
+  if (original.result.violation?.lengthy || options.shrinkingEvents === 0) return original;
+  return new RecordingShrinker(runner, original, options).run();
+}
+
+class RecordingShrinker {
+  private readonly runner: SeedRunner;
+  private readonly original: Recording;
+  private readonly options: ShrinkOptions;
+  /** The shortest run so far that has correct timing. */
+  private best: Recording;
+  /** The pace that has worked best. */
+  private pace: Pace = "hurried";
+  private eventsUsed = 0;
+
+  constructor(runner: SeedRunner, original: Recording, options: ShrinkOptions) {
+    this.runner = runner;
+    this.original = original;
+    this.options = options;
+    this.best = original;
+  }
+
+  async run(): Promise<Recording> {
+    const { shrinkingEvents = defaultShrinkingEvents } = this.options;
+    const drafts = await this.shrinkDrafts(this.startBudget(draftShare * shrinkingEvents));
+    for (let back = 1; back <= drafts.length; back *= 2) if (await this.improveWith(drafts.at(-back)!)) break;
+
+    const shortestDraft = drafts.at(-1);
+    if (shortestDraft && sizeOf(scriptOf(this.best)) <= sizeOf(shortestDraft)) return this.best;
+
+    const eventsLeft = Math.max(shrinkingEvents - this.eventsUsed, (1 - draftShare) * shrinkingEvents);
+    const isOverBudget = this.startBudget(Math.min(eventsLeft, maxEventsAfterDrafts));
+    await shrink(scriptOf(this.best), (script) => this.improveWith(script, [this.pace]), isOverBudget);
+    await shrink(scriptOf(this.best), (script) => this.improveWith(script), isOverBudget);
+    return this.best;
+  }
+
+  /** Returns ever shorter drafts that fail. */
+  private async shrinkDrafts(isOverBudget: () => boolean): Promise<Script[]> {
+    const drafts: Script[] = [];
+    const whole = scriptOf(this.original);
+    const retry = async (script: Script) => {
+      const draft = await this.reproduce(script, "draft", sizeOf(drafts.at(-1) ?? whole) - 1);
+      if (draft) drafts.push(scriptOf(draft));
+      return draft && scriptOf(draft);
+    };
+    await shrink(whole, retry, isOverBudget);
+    return drafts;
+  }
+
+  /** Tries a script with correct timing. Returns the moves of the run if it's the best so far. */
+  private async improveWith(script: Script, paces = exactPaces): Promise<Script | undefined> {
+    const before = this.best;
+    for (const pace of paces) {
+      const rerun = await this.reproduce(script, pace, sizeOf(scriptOf(this.best)) - 1);
+      if (!rerun) continue;
+      this.best = rerun;
+      this.pace = pace;
+      if (sizeOf(scriptOf(rerun)) <= sizeOf(script)) break;
+    }
+    return this.best === before ? undefined : scriptOf(this.best);
+  }
+
+  /** Returns the run of a script if it's small enough, and fails as the original does. */
+  private async reproduce(script: Script, pace: Pace, maxSize: number): Promise<Recording | undefined> {
+    if (this.options.signal?.aborted) return undefined;
+    const { seed, violation, failedAtEnd } = this.original.result;
+    const healingEvents = failedAtEnd ? minHealingEvents + this.original.healingStart : undefined;
+    const rerun = await this.runner.retime(seed, { script, pace, maxMoves: maxSize, healingEvents });
+    const { result } = rerun;
+    this.eventsUsed += result.events;
+
+    const isSameFailure = result.violation?.property === violation?.property && result.failedAtEnd === failedAtEnd;
+    return isSameFailure && sizeOf(scriptOf(rerun)) <= maxSize ? rerun : undefined;
+  }
+
+  /** Returns a function that tells whether this many further events have been used. */
+  private startBudget(events: number): () => boolean {
+    const limit = this.eventsUsed + events;
+    return () => this.eventsUsed > limit || this.options.signal?.aborted === true;
+  }
+}
+
+/** The moves to shrink. If a run misses a goal, the simulator makes those of its healing phase. */
+function scriptOf({ moves, healingStart, result }: Recording): Script {
+  return result.failedAtEnd ? moves.slice(0, healingStart) : moves;
+}
