@@ -12,7 +12,7 @@ const shop = defineCluster("shop", ({ orders, isDurable }: { orders: string; isD
       const seen = new Set<unknown>();
       return {
         onStart() {
-          for (const order of ctx.log.read()) seen.add(order);
+          for (const order of ctx.log.records) seen.add(order);
         },
         onOrder(_from, { order }) {
           if (seen.has(order)) return;
@@ -66,5 +66,25 @@ test("the report shows a late message arriving, and its token replays", async ()
   const options = { faults: { crashes, duplicates: 1 }, properties: [once] };
   const report = await explore(forgetful, options).then(String, String);
   const [replay] = /run1\.[\w-]+/.exec(report)!;
-  await expect(explore(forgetful, { ...options, replay })).rejects.toThrowErrorMatchingInlineSnapshot();
+  await expect(explore(forgetful, { ...options, replay })).rejects.toThrowErrorMatchingInlineSnapshot(`
+    [ViolationError: "ships once" is violated: server emitted "a", server emitted "a"
+
+           server                                      client
+    start  │                                           ├ order a → server
+        1  │┄┄┄┄┄┄┄┄┄┄┄ order a ×2 → server ┄┄┄┄┄┄┄┄┄┄┄┤
+        2  │◄────────── order a (duplicate) ───────────┤
+           ▲ emits a                                   │
+           │ · seen: +a                                │
+        3  ╳ crashes                                   │
+        4  ┬ restarts                                  │
+           │ · seen: −a                                │
+       ✗5  │◄──────────── order a (again) ─────────────┤
+           ▲ emits a                                   │
+           │ · seen: +a                                │
+           server                                      client
+
+    ✗ "ships once" is violated: server emitted "a", server emitted "a"
+
+    This is the run that the option replay names.]
+  `);
 });

@@ -48,10 +48,9 @@ class Deaf extends Coordinator {
   }
 }
 
-/** Awaits a promise that nobody resolves. */
-class Waiting extends Coordinator {
-  override async onVote() {
-    await new Promise(() => {});
+class Throwing extends Coordinator {
+  override onVote() {
+    throw new Error("no votes today");
   }
 }
 
@@ -62,7 +61,7 @@ const broken: Record<string, [new (...rest: never) => Coordinator, Conditions]> 
   "a goal, when nothing more happens": [Mute, { faults: { ...none, drops: 1 }, eventually: [everybodyDecides] }],
   "a goal, when the same repeats for ever": [Deaf, { faults: none, eventually: [everybodyDecides] }],
   "the ban on blocking": [Mute, { faults: { ...none, drops: 1 }, nonBlocking: "all" }],
-  "a rule of the harness": [Waiting, { faults: none }],
+  "a rule of the harness": [Throwing, { faults: none }],
   "a goal that no run reaches": [
     Coordinator,
     { faults: none, sometimes: [sometimes("a crash", ({ nodes }) => nodes.some(({ crashes }) => crashes > 0))] },
