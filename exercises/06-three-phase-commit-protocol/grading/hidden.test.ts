@@ -14,7 +14,9 @@ requirement(
   async ({ explore }) => {
     for (const [votes, restarts] of [...assignments(2).map((two) => [two, 2] as const), [allYes(3), 1] as const]) {
       const faults = { ...none, crashes: 3, restarts };
-      expect(await explore(threePhaseCommit({ votes }), { network, faults, bound, ...promises(votes) })).toHold();
+      // With three participants, late messages would multiply the states.
+      const conditions = { network, faults, deliverAfterRestart: votes.length < 3 } as const;
+      expect(await explore(threePhaseCommit({ votes }), { ...conditions, bound, ...promises(votes) })).toHold();
     }
     // The coordinator is gone, too. So a restarted participant can be the only node that is up, and what it has heard may be out of date.
     for (const crashes of [

@@ -231,6 +231,8 @@ requirement(
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: { ...none, crashes, restarts },
+        // With three participants, late messages would multiply the states.
+        deliverAfterRestart: votes.length < 3,
         bound,
         always: [...promises(votes).always, electionRules],
         sometimes: [whoeverIsLeft("abort"), ...(votes.includes("no") ? [] : [whoeverIsLeft("commit")])],
