@@ -151,13 +151,31 @@ function joinWithin(items: readonly string[], columns: number): string {
   return text;
 }
 
+/** A line to print under a step. */
+export interface ChangeLine {
+  readonly text: string;
+  /** Present if the change destroys stored data: how, and in which of the node's fields. */
+  readonly loss?: { readonly kind: "removal" | "overwrite"; readonly field: string };
+}
+
+function toLine(change: Change): ChangeLine {
+  const { path, before, after, items } = change;
+  const text = describeChange(change);
+  const onlyAdds = items ? items.removed.length === 0 : before === null;
+  if (onlyAdds) return { text };
+
+  const [field = ""] = path.split(/[.[]/);
+  return { text, loss: { kind: items || after === null ? "removal" : "overwrite", field } };
+}
+
 /** The lines to print under each step of a learner's node: its changed fields, or that it stored nothing, and its timers. */
-export function describeSteps(trace: Trace): string[][] {
+export function describeSteps(trace: Trace): ChangeLine[][] {
   const timers = describeTimers(trace);
   const ownNodes = new Set(trace.nodes.filter((node) => !isProvided(trace, node)));
   return listChanges(trace).map(({ changes, storesNothing }, index) => {
     if (!ownNodes.has(trace.steps[index]!.node ?? "")) return [];
-    return [...(storesNothing ? ["stores nothing"] : changes.map(describeChange)), ...timers[index]!];
+    const lines = storesNothing ? [{ text: "stores nothing" }] : changes.map(toLine);
+    return [...lines, ...timers[index]!.map((text) => ({ text }))];
   });
 }
 

@@ -8,7 +8,7 @@ import {
   type Trace,
   type TracedMessage,
 } from "@workbook/harness";
-import { isNodeEvent, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { formatDuration, isNodeEvent, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { printable } from "./printable.ts";
 import { crashesIn, indexMessages } from "./run-index.ts";
 import { labelRun, type TracedEffect } from "./run-labels.ts";
@@ -83,12 +83,7 @@ export function buildRows(trace: Trace): Row[] {
 
 function formatTime(trace: Trace, index: number): string | undefined {
   const ms = trace.steps[index]?.choice.at;
-  if (ms === undefined) return undefined;
-  // An uncapped backoff reaches times with hundreds of digits.
-  if (ms >= 1e10) return `${(ms / 1000).toExponential(1)} s`;
-  if (ms < 10_000) return `${Math.round(ms)} ms`;
-  // The margin has room for four significant digits.
-  return `${ms < 1e6 ? Number((ms / 1000).toPrecision(4)) : Math.round(ms / 1000)} s`;
+  return ms === undefined ? undefined : formatDuration(Math.round(ms));
 }
 
 function describeNetworkEvent(trace: Trace, index: number): string | undefined {

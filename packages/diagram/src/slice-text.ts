@@ -1,9 +1,10 @@
 /** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it keeps the run's backward causal slice. */
 import type { Trace } from "@workbook/harness";
+import type { ChangeLine } from "./changes.ts";
 import { type Layout, markLegend } from "./layout.ts";
 import { displayWidth, wrapWithin } from "./printable.ts";
 import { countEach, type Fault, type RankedRow, rankRows } from "./slice.ts";
-import { describeLoop, describeRow, listRowChanges } from "./step-text.ts";
+import { describeLoop, describeRow, listRowChanges, sortLossesFirst } from "./step-text.ts";
 import { TextLine, type TextStyle } from "./text-chart.ts";
 
 /** The shortest gaps that get an ellipsis line. Shorter ones are evident from the step numbers. */
@@ -11,24 +12,65 @@ const minFoldedSteps = { idle: 5, busy: 30 };
 /** The lines for a step's effects: before any step is left out, and afterwards. */
 const stepLines = { roomy: 6, tight: 4 };
 const maxChangeLines = 4;
+/** The share of a list's steps that may give way to the changes that remove or overwrite data. */
+const displacedShare = 1 / 4;
 
 /**
- * Lists the steps of a run in at most `maxLines` lines. What the steps changed is left out first, then steps that only repeat others, and
- * then the least important ones. The violating step is always there, and every fault is either shown or counted.
+ * Lists the steps of a run in at most `maxLines` lines. Changes that only add data are left out first, then steps that only repeat others,
+ * and then the least important ones. The violating step is always there, and every fault is either shown or counted.
  */
 export function listSlice(trace: Trace, layout: Layout, width: number, maxLines: number): TextLine[] {
   const list = new StepList(trace, layout, width);
   const fits = (selection: Selection) => selection.rows.length <= maxLines && list.draw(selection).length <= maxLines;
   const selection = selectRows(list.rankedRows, maxLines, (one) => fits({ ...one, changeLines: new Map() }));
   if (fits(selection)) return list.draw(selection);
+
+  const { rows, changeLines } = makeRoomForLosses(list, selection, fits);
   // Every step gets one more line for its changes before any step gets two.
-  const changeLines = new Map<RankedRow, number>();
   for (let count = 1; count <= maxChangeLines; count++)
-    for (const row of selection.rows) {
+    for (const row of rows) {
       const before = changeLines.get(row) ?? 0;
-      if (!fits({ ...selection, changeLines: changeLines.set(row, count) })) changeLines.set(row, before);
+      changeLines.set(row, Math.max(before, count));
+      if (!fits({ ...selection, rows, changeLines })) changeLines.set(row, before);
     }
-  return list.draw({ ...selection, changeLines });
+  return list.draw({ ...selection, rows, changeLines });
+}
+
+/** Gives lines to the changes that remove or overwrite data, at the cost of the least important steps that have none. */
+function makeRoomForLosses(list: StepList, selection: Selection, fits: (one: Selection) => boolean) {
+  const lossRows = rankLosses(list, selection.rows);
+  const spareRows = selection.rows
+    .filter((row) => !row.isKey && !lossRows.includes(row))
+    .reverse()
+    // The steps that change nothing in a learner's node go first.
+    .sort((left, right) => +list.hasChanges(left) - +list.hasChanges(right))
+    .slice(0, selection.rows.length * displacedShare);
+  const candidates = Array.from({ length: spareRows.length + 1 }, (_, count) =>
+    selection.rows.filter((row) => !spareRows.slice(0, count).includes(row)),
+  );
+
+  const changeLines = new Map<RankedRow, number>();
+  let { rows } = selection;
+  for (const row of lossRows) {
+    changeLines.set(row, list.countLossLines(row, selection.height));
+    const fittingRows = candidates
+      .slice(selection.rows.length - rows.length)
+      .find((candidate) => fits({ ...selection, rows: candidate, changeLines }));
+    if (fittingRows) rows = fittingRows;
+    else changeLines.delete(row);
+  }
+  return { rows, changeLines };
+}
+
+/** The rows that lose data. Each kind of loss comes once before any comes twice, so that a busy counter can't crowd out a rare removal. */
+function rankLosses(list: StepList, rows: readonly RankedRow[]): RankedRow[] {
+  const counts = new Map<string, number>();
+  const ranked = rows.flatMap((row) => {
+    const kinds = [...new Set(list.listLosses(row).map(({ loss }) => JSON.stringify(loss)))];
+    for (const kind of kinds) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+    return kinds.length === 0 ? [] : { row, turn: Math.min(...kinds.map((kind) => counts.get(kind) ?? 0)) };
+  });
+  return ranked.sort((left, right) => left.turn - right.turn).map(({ row }) => row);
 }
 
 /** What a list shows. */
@@ -67,7 +109,7 @@ class StepList {
   private readonly layout: Layout;
   private readonly width: number;
   private readonly timeColumns: number;
-  private readonly changes: readonly (readonly string[])[];
+  private readonly changes: readonly (readonly ChangeLine[])[];
 
   constructor(trace: Trace, layout: Layout, width: number) {
     this.trace = trace;
@@ -76,7 +118,24 @@ class StepList {
     this.rankedRows = rankRows(trace, layout.rows);
     this.rowsInOrder = this.rankedRows.toSorted((one, other) => one.row - other.row);
     this.timeColumns = Math.max(0, ...layout.rows.map(({ time }) => (time ? displayWidth(time) + 2 : 0)));
-    this.changes = listRowChanges(trace, layout);
+    this.changes = listRowChanges(trace, layout).map(sortLossesFirst);
+  }
+
+  hasChanges({ row }: RankedRow): boolean {
+    return this.changes[row]!.length > 0;
+  }
+
+  /** A row's changes that remove or overwrite data. */
+  listLosses({ row }: RankedRow): ChangeLine[] {
+    return this.changes[row]!.filter(({ loss }) => loss);
+  }
+
+  /** The lines that a row needs below its text to show what it removes or overwrites. */
+  countLossLines(row: RankedRow, height: number): number {
+    const losses = this.listLosses(row);
+    const hasOthers = losses.length < this.changes[row.row]!.length;
+    const lines = this.drawRow(row, height, maxChangeLines, hasOthers ? [...losses, { text: "…" }] : losses);
+    return lines.length - this.drawRow(row, height, 0).length;
   }
 
   /** Draws the selected rows in the order of the run, and collapses the others. */
@@ -135,7 +194,12 @@ class StepList {
     );
   }
 
-  private drawRow({ row, faults }: RankedRow, height: number, extraLines: number | undefined): TextLine[] {
+  private drawRow(
+    { row, faults }: RankedRow,
+    height: number,
+    extraLines: number | undefined,
+    changes = this.changes[row]!,
+  ): TextLine[] {
     const { layout, width } = this;
     const { number, time = "" } = layout.rows[row]!;
     const isViolating = layout.violation?.row === row;
@@ -150,7 +214,7 @@ class StepList {
       .write(column - 2 - displayWidth(time), time, "muted");
     const end = column + displayWidth(texts.at(-1)!) + 1;
     const room = { behind: extraLines === undefined ? 0 : width - end - 2, below: width - column - 4 };
-    const [behind, ...below] = packChanges(this.changes[row]!, room, extraLines);
+    const [behind, ...below] = packChanges(changes, room, extraLines);
     if (behind) lines.at(-1)!.write(end, `│ ${behind}`, "write");
     return [...lines, ...below.map((text) => new TextLine(width).write(column + 2, `│ ${text}`, "write"))];
   }
@@ -162,13 +226,13 @@ class StepList {
  * @returns the text behind the step, which may be empty, and then the lines below it
  */
 function packChanges(
-  changes: readonly string[],
+  changes: readonly ChangeLine[],
   columns: { readonly behind: number; readonly below: number },
   maxLinesBelow = Number.POSITIVE_INFINITY,
 ): string[] {
   const ellipsis = "; …";
   const lines = [""];
-  for (const [index, change] of changes.entries()) {
+  for (const [index, { text: change }] of changes.entries()) {
     const reserve = index < changes.length - 1 ? ellipsis.length : 0;
     const joined = lines.at(-1) === "" ? change : `${lines.at(-1)}; ${change}`;
     const wrapped = wrapWithin(change, columns.below - reserve, 2);

@@ -1,6 +1,6 @@
 /** The words for one step in a text report: what its node does, and what that changes. */
 import type { Trace } from "@workbook/harness";
-import { describeSteps } from "./changes.ts";
+import { type ChangeLine, describeSteps } from "./changes.ts";
 import { type Arrow, duplicateNote, type Layout } from "./layout.ts";
 import { shortenNames, wrap, wrapWithin } from "./printable.ts";
 import { earlyNote, type PlacedMark } from "./rows.ts";
@@ -9,13 +9,22 @@ import { splitWords } from "./slice.ts";
 const maxChangesPerRow = 6;
 
 /** For each row, what its step changed in a learner's node. The row of the starts has no changes. */
-export function listRowChanges(trace: Trace, { rows }: Layout): string[][] {
+export function listRowChanges(trace: Trace, { rows }: Layout): ChangeLine[][] {
   const changesByStep = describeSteps(trace);
   return rows.map(({ steps, number }) => {
-    const changes = number === undefined ? [] : changesByStep[steps[0]!]!.map(shortenNames);
+    if (number === undefined) return [];
+    const changes = changesByStep[steps[0]!]!.map((line) => ({ ...line, text: shortenNames(line.text) }));
     if (changes.length <= maxChangesPerRow) return changes;
-    return [...changes.slice(0, maxChangesPerRow - 1), `${changes.length - maxChangesPerRow + 1} more changes`];
+
+    const kept = sortLossesFirst(changes).slice(0, maxChangesPerRow - 1);
+    return [...kept, { text: `${changes.length - kept.length} more changes` }];
   });
+}
+
+/** Removals, then overwrites, then the rest: a bug is usually where data is lost. */
+export function sortLossesFirst(changes: readonly ChangeLine[]): ChangeLine[] {
+  const rank = ({ loss }: ChangeLine) => ["removal", "overwrite", undefined].indexOf(loss?.kind);
+  return changes.toSorted((left, right) => rank(left) - rank(right));
 }
 
 /** The row at which one turn of a livelock's loop begins, and the words that announce it. The turn lasts until the last row. */

@@ -121,7 +121,7 @@ function rowsMarkup(layout: Layout, { rowsAtFault }: Annotations, geometry: Geom
       const shade = isViolating ? " violated" : index % 2 === 0 ? " even" : "";
       const box = element("rect", { class: `row${shade}`, "data-row": index, x: 0, y, width: geometry.width, height });
       const x = sizes.margin + sizes.gutter - 4;
-      const time = row.time === undefined ? "" : element("text", { class: "number time", x, y: y + 32 }, row.time);
+      const time = row.time === undefined ? "" : drawTime(row.time, x, y + 32);
       const edge = { class: isViolating ? "edge" : "key", x: 0, y, width: 4, height };
       const label = row.number === undefined ? "start" : `${isKey ? "•" : ""}${row.number}`;
       const labelAttributes = { class: isViolating ? "number broken" : "number", x, y: y + sizes.rowTop + 4 };
@@ -275,4 +275,11 @@ function arrowMarkup(arrow: Arrow, route: readonly Point[], geometry: Geometry):
 function copyMarkup(arrow: Arrow, geometry: Geometry): string {
   const { x, y, lines } = geometry.slotAt(slotKeys.copy(arrow));
   return element("circle", { class: "badge", cx: x, cy: y, r: 5 }) + textMarkup("badge-text", lines);
+}
+
+/** A row's time, which ends at `x`. One that is too wide for the gutter, such as `9.83 years`, is condensed. */
+function drawTime(time: string, x: number, y: number): string {
+  const isTooWide = time.length * sizes.character > x;
+  const fit = isTooWide ? { textLength: x - 2, lengthAdjust: "spacingAndGlyphs" } : undefined;
+  return element("text", { class: "number time", x, y, ...fit }, time);
 }

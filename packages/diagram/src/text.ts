@@ -78,7 +78,7 @@ function drawChart(trace: Trace, layout: Layout, columns: TextColumns, repeatsNa
     if (index === loop?.fromRow) chart.addNote(`↻ ${loop.text}:`, "wait");
     drawRow(chart, layout, index);
     const lane = layout.rows[index]!.marks[0]?.lane ?? 0;
-    for (const change of changes) chart.addTextBelow(`· ${change}`, lane, "write");
+    for (const { text } of changes) chart.addTextBelow(`· ${text}`, lane, "write");
   }
   for (const { lane, text, for: others } of layout.waits) {
     const wait = { from: lane, beside: lane, dash: "┄", head: "arrow", style: "wait" } as const;

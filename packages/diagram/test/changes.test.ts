@@ -7,6 +7,7 @@ import { parseFields } from "../src/fields.ts";
 import { describeSetup } from "../src/setup.ts";
 import { toText } from "../src/text.ts";
 import { deliver, record } from "./support/record.ts";
+import { runOfStates } from "./support/state-runs.ts";
 
 describe("a node's serialized fields", () => {
   it("parse back into the plain data that they were made from", () => {
@@ -60,7 +61,9 @@ async function runOnce<State>(state: State, change: (state: State) => unknown, l
 }
 
 async function describeLastStep<State>(state: State, change: (state: State) => unknown): Promise<string[]> {
-  return describeSteps(await runOnce(state, change)).at(-1)!;
+  return describeSteps(await runOnce(state, change))
+    .at(-1)!
+    .map(({ text }) => text);
 }
 
 describe("a step's changes", () => {
@@ -103,7 +106,7 @@ describe("a step's changes", () => {
     expect(describeSteps(trace).flat()).toEqual([]);
   });
 
-  it("are dropped from a report before any step is", async () => {
+  it("that only add data are dropped from a report before any step is", async () => {
     const trace = await runOnce({}, (state) => Object.assign(state, { first: "a".repeat(30), second: "b".repeat(30) }));
     expect(toText(trace, { atMost: 4 })).toMatch(/first: none → a+\n.*second: none → b+$/);
     expect(toText(trace, { atMost: 2 })).toMatchInlineSnapshot(`
@@ -111,6 +114,23 @@ describe("a step's changes", () => {
           1  server: gets buy item=book  cents=0 from client │ …"
     `);
   });
+});
+
+it("a long run keeps the changes that remove or overwrite data", () => {
+  const name = "transaction";
+  const steps = Array.from({ length: 60 }, (_, index) => ({
+    choice: { kind: "timer", node: "a", name: `tick-${index}`, early: false } as const,
+    fields: inspect({
+      seen: Array.from({ length: index }, (_, number) => `${name}-${number}`),
+      finished: index < 50 ? [name] : [],
+      owner: index < 55 ? name : "another",
+    }),
+  }));
+
+  const text = toText(runOfStates(steps, {}), { atMost: 20, width: 46 });
+  expect(text).toContain(`finished: −${name}`);
+  expect(text).toContain(`owner: ${name} → another`);
+  expect(text.split("\n").length).toBeLessThanOrEqual(20);
 });
 
 it("a run's setup names its parameters, its inputs and its scripted nodes", async () => {

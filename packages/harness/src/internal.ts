@@ -45,6 +45,7 @@ export {
 export type { StepFollower } from "./model/outcome.ts";
 export { nameWaitingHandler } from "./model/waiting-handlers.ts";
 export { classifyMiss } from "./spec/compat-messages.ts";
+export { formatDuration } from "./spec/duration.ts";
 export {
   type BudgetName,
   budgetNames,

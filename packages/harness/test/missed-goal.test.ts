@@ -62,7 +62,7 @@ describe("a missed goal", () => {
       [
         ""an answer" never happens: no message is in flight and no timer is running",
         ""an answer" was true earlier in the run, but doesn't stay true: after this run, the same events can repeat forever",
-        "p1 and p2 are still undecided, and "an answer" never happens: the checker waited 5,000 ms after the last fault",
+        "p1 and p2 are still undecided, and "an answer" never happens: the checker waited 5000 ms after the last fault",
         "p1 waits for its timer "votes", and "an answer" never happens: the messages and timers that remain change nothing",
         "silence from p2: after this run, no schedule changes that, even without further faults",
         "p2 never answers: the checker waited for thousands of events after the last fault",

@@ -1,5 +1,6 @@
 /** A run's board, plus what the player shows beside it for each row: narration, code, effects and printed lines. It is plain data. */
 import type { Trace, TraceStep } from "@workbook/harness";
+import { formatDuration } from "@workbook/harness/internal";
 import { describeChange } from "../changes.ts";
 import { labelOf } from "../labels.ts";
 import { layOut } from "../layout.ts";
@@ -98,13 +99,13 @@ function activeLanes({ steps }: Row, { steps: traceSteps, nodes }: Trace): numbe
 function describeEffect(effect: TraceStep["effects"][number]): string {
   switch (effect.kind) {
     case "setTimer":
-      return `sets timer ${effect.name}, ${effect.ms} ms`;
+      return `sets timer ${effect.name}, ${formatDuration(effect.ms)}`;
     case "cancelTimer":
       return `cancels timer ${effect.name}`;
     case "sleep":
-      return `sleeps ${effect.ms} ms`;
+      return `sleeps ${formatDuration(effect.ms)}`;
     case "call": {
-      const limit = effect.timeoutMs === undefined ? "forever" : `${effect.timeoutMs} ms`;
+      const limit = effect.timeoutMs === undefined ? "forever" : formatDuration(effect.timeoutMs);
       const retryNote = effect.retry ? ", retransmitting until a reply arrives" : "";
       return `calls ${effect.to}: ${labelOf(effect.message)}; waits ${limit}${retryNote}`;
     }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from "../api/plain.ts";
 import { isClause } from "./compat-messages.ts";
+import { formatDuration } from "./duration.ts";
 import { type ClusterView, clusterMonitor, type Diagnosis, type Goal, type Observed } from "./property.ts";
 import { detailsOf, matchDiagnosis, type PropertyFailure } from "./property-failure.ts";
 import type { Trace, TraceStep } from "./trace.ts";
@@ -29,7 +30,7 @@ export function describeReason(why: StuckReason, when = "after this run"): strin
     case "tested":
       return "the checker waited for thousands of events after the last fault";
     case "late":
-      return `the checker waited ${why.waitedMs.toLocaleString("en-US")} ms after the last fault`;
+      return `the checker waited ${formatDuration(why.waitedMs)} after the last fault`;
   }
 }
 
