@@ -5,8 +5,9 @@
  * @packageDocumentation
  */
 export { type Bundle, compile } from "./bundle/compile.ts";
+export { decodeLineMap } from "./bundle/line-map.ts";
 export { importCandidates } from "./bundle/module-resolution.ts";
-export { findWriteSite } from "./bundle/source-map.ts";
+export { type BundleMap, findWriteSite, formatLocation, locate } from "./bundle/source-map.ts";
 export { decodeSource, type SourceFile, type Sources, type Toolchain } from "./bundle/sources.ts";
 export { bundleSource } from "./load/bundle-source.ts";
 export { replayRun } from "./load/replay.ts";

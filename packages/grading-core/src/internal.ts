@@ -1,2 +1,5 @@
 /** Internal: for the other packages of this project. */
+
+export { locateError, provideFrameLocator, type StackFrame } from "./call-sites.ts";
 export { longFailureOpening } from "./fallback-testing.ts";
+export { RequirementIds } from "./requirement-ids.ts";

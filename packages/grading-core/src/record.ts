@@ -10,7 +10,7 @@ import type { TestCase } from "./test-case.ts";
 
 /**
  * The cause of an error: the submission's process timed out or exited (`no-answer`), a search hit its bounds (`unfinished`), or
- * the workbook failed (`workbook`).
+ * the requirement or the checker has a bug (`workbook`).
  */
 export type Fault = "no-answer" | "unfinished" | "workbook";
 

@@ -42,7 +42,22 @@ export function receiveRequirements(receiver: (definition: RequirementDefinition
  * ```
  */
 export function requirement(title: string, options: RequirementOptions, body: RequirementBody): void {
-  register({ title, options, body, demonstrates: false });
+  const definition = { title, options, body, demonstrates: false };
+  validate(definition);
+  register(definition);
+}
+
+/** Grading doesn't check types. */
+function validate({ title, options, body }: RequirementDefinition): void {
+  const example = '{ id: "in-order", points: 10 }';
+  if (typeof title !== "string" || !options || typeof body !== "function")
+    throw new Error(`requirement() takes a title, options such as ${example}, and an async function`);
+
+  const { id, points } = options;
+  if (typeof id !== "string" || id.trim() === "")
+    throw new Error(`the requirement "${title}" needs a string as its id, as in ${example}`);
+  if (!Number.isFinite(points) || points < 0)
+    throw new Error(`the requirement "${id}" needs a number of points, 0 or more, as in { id: "${id}", points: 10 }`);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Runs one test case: executes the requirement's body against the target, and turns the outcome into a record. */
 
-import { NoAnswer, Refusal } from "@workbook/harness";
+import { NoAnswer, Refusal, type SearchResult } from "@workbook/harness";
+import { locateError } from "./call-sites.ts";
 import { examineTarget } from "./examine-target.ts";
 import { fuzzTarget } from "./fuzz.ts";
 import { UnfinishedError } from "./matchers.ts";
@@ -10,6 +11,7 @@ import { acceptOneLineProperties } from "./one-line-properties.ts";
 import { platform } from "./platform.ts";
 import { playTarget } from "./play-target.ts";
 import { type RequirementRecord, recordOf, type Verdict } from "./record.ts";
+import { type SearchCall, SearchCalls } from "./search-calls.ts";
 import { SearchLog, setCurrentLog } from "./search-log.ts";
 import { exploreTarget, simulateTarget, surveyTarget } from "./search-target.ts";
 import type { RequirementBody, TestCase } from "./test-case.ts";
@@ -48,7 +50,7 @@ export async function runTestCase(
     onStop({ ...record, coverage: `stopped; so far ${record.coverage}` });
   };
   signal.addEventListener("abort", reportStop, { once: true });
-  const verdict = await runBody(testCase, log, () => body(tools));
+  const verdict = await runBody(testCase, log, (calls) => body(calls.watch(tools)));
   signal.removeEventListener("abort", reportStop);
   return addLabels(recordOf(testCase, log, verdict, getElapsedMs()), testCase);
 }
@@ -68,48 +70,87 @@ function describeStop({ currentStates, searches }: SearchLog): string {
   return `you stopped grading after ${formatCount(states)} states: this requirement has neither passed nor failed`;
 }
 
-async function runBody(testCase: TestCase, log: SearchLog, body: () => Promise<void>): Promise<Verdict> {
+async function runBody(
+  testCase: TestCase,
+  log: SearchLog,
+  body: (calls: SearchCalls) => Promise<void>,
+): Promise<Verdict> {
+  const calls = new SearchCalls(log);
   setCurrentLog(log);
   try {
-    await body();
-    return verdictAfterReturn(testCase, log);
+    await body(calls);
+    return verdictAfterReturn(testCase, log, calls);
   } catch (error) {
-    return verdictAfterThrow(testCase, error, log);
+    return verdictAfterThrow(testCase, error, log, calls);
   } finally {
+    await calls.close();
     setCurrentLog(undefined);
   }
 }
 
-function verdictAfterReturn(testCase: TestCase, log: SearchLog): Verdict {
+function verdictAfterReturn(testCase: TestCase, log: SearchLog, calls: SearchCalls): Verdict {
+  if (calls.firstRunning) return reportMissingAwait(testCase, calls.firstRunning);
+
   const [question] = log.todos;
   if (question !== undefined) return { status: "not-started", message: question };
+
+  const [unread] = calls.unread;
+  if (unread) return reportUnreadResult(testCase, ...unread);
   if (log.searches.length > 0) return { status: "passed", message: "" };
+
   const { setting } = testCase.graded;
-  if (setting === undefined) return internalError(testCase, "this requirement runs no search, so it proves nothing");
+  if (setting === undefined) return blameRequirement(testCase, "this requirement runs no search, so it proves nothing");
   const message = `${testCase.options.id} has no search "${setting}"; available: "${log.skipped.join('", "')}"`;
   return { status: "error", message, fault: "workbook" };
 }
 
-function verdictAfterThrow(testCase: TestCase, error: unknown, { failed }: SearchLog): Verdict {
+function verdictAfterThrow(testCase: TestCase, error: unknown, { failed }: SearchLog, calls: SearchCalls): Verdict {
   if (error instanceof Refusal)
     return { status: "failed", message: toOneLine(error), code: error.rule, detail: error.thrown };
   if (error instanceof UnfinishedError || error instanceof CapacityError)
     return { status: "error", message: toOneLine(error), fault: "unfinished" };
   if (error instanceof NoAnswer)
     return { status: "error", message: toOneLine(error), fault: "no-answer", faultCode: error.code };
+  if (!failed && calls.justStarted) return reportMissingAwait(testCase, calls.justStarted);
   if (failed || (error instanceof Error && error.name === "AssertionError"))
     return { status: "failed", message: toOneLine(error) };
-  return internalError(testCase, toOneLine(error));
+
+  const location = locateError(error);
+  const call = calls.byError.get(error);
+  if (location !== undefined || !call) return blameRequirement(testCase, toOneLine(error), location);
+  // The search itself has thrown, perhaps because of its options.
+  return blameRequirement(testCase, toOneLine(error), locateError(call.site), "the requirement or the checker");
+}
+
+function reportMissingAwait(testCase: TestCase, { tool, site }: SearchCall): Verdict {
+  const what = `nothing waits for this ${tool}(); put await before it, and before any helper that calls it, and loop with for…of instead of forEach`;
+  return blameRequirement(testCase, what, locateError(site));
+}
+
+function reportUnreadResult(testCase: TestCase, { tool, site }: SearchCall, result: SearchResult): Verdict {
+  const what = `${tool}() ${describeFinding(result)}, but nothing checks that; add expect(result).toHold()`;
+  return blameRequirement(testCase, what, locateError(site));
+}
+
+function describeFinding({ violation, outcome, unreached }: SearchResult): string {
+  if (violation) return `found a violation of "${violation.property}"`;
+  return outcome === "bounded" ? "didn't finish" : `never reached "${unreached[0]}"`;
 }
 
 /**
- * An error that the graded code didn't cause. The workbook isn't blamed if the requirement's author is reading: a requirement without points is
- * a learner's own test, and an instructor tries a new one on the reference.
+ * An error that the graded code didn't cause. The message says so unless the requirement's author is reading: a requirement without points
+ * is a learner's own test, and an instructor tries a new one on the reference, mutants and variants.
  */
-function internalError({ options, graded }: TestCase, what: string): Verdict {
-  const isForAuthor = options.points === 0 || graded.target.kind === "solution";
-  const cause = isForAuthor ? "a bug in the requirement" : "a bug in the workbook, not in your code";
-  return { status: "error", message: `${cause}: ${what}`, fault: "workbook", code: "internal-error", detail: what };
+function blameRequirement(
+  { options, graded }: TestCase,
+  what: string,
+  location?: string,
+  culprit = "the requirement",
+): Verdict {
+  const isForAuthor = options.points === 0 || graded.target.kind !== "submission";
+  const detail = location === undefined ? what : `${location}: ${what}`;
+  const message = `a bug in ${culprit}${isForAuthor ? "" : ", not in your code"}: ${detail}`;
+  return { status: "error", message, fault: "workbook", code: "internal-error", detail };
 }
 
 function toOneLine(error: unknown): string {

@@ -24,9 +24,12 @@ export class SearchLog {
   currentStates = 0;
   /** The search on which a matcher failed. */
   failed: Search | undefined;
+  /** The body gets a failing result behind a proxy, which notices whether it's read. */
+  readonly resultsByProxy = new Map<SearchResult, SearchResult>();
 
   searchOf(result: SearchResult): Search | undefined {
-    return this.searches.find((search) => search.result === result);
+    const original = this.resultsByProxy.get(result) ?? result;
+    return this.searches.find((search) => search.result === original);
   }
 
   /** The number of executions of protocol code. */

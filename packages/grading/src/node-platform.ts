@@ -8,11 +8,13 @@ import {
   type TargetCode,
   type TargetRef,
 } from "@workbook/grading-core";
+import { provideFrameLocator } from "@workbook/grading-core/internal";
 import { Refusal } from "@workbook/harness";
 import { nodeHostEnvironment, openExecutor } from "@workbook/sandbox";
 import { isDebugged } from "./debugger.ts";
 import { readExercise } from "./exercise.ts";
 import type { TargetBundle } from "./run/target-bundles.ts";
+import { locateFrame } from "./source-lines.ts";
 
 /** One bundle per target, shared by all its requirements. */
 const bundles = new Map<string, Promise<Bundle>>();
@@ -50,6 +52,7 @@ async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCo
   return { hash: bundle.hash, capacities: bundle.limits?.capacities, labels: bundle.labels, changes, open };
 }
 
+provideFrameLocator(locateFrame);
 providePlatform({
   load,
   deliversAfterRestart: ({ settings, exercise }) => readExercise(settings.root, exercise).deliverAfterRestart,

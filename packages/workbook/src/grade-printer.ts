@@ -19,11 +19,13 @@ import {
 import { isHandout, root } from "./installation.ts";
 import { indented, print, setStatusLine } from "./print.ts";
 
-/** The folders in which learners write their own files. */
-const learnerFolders = /^exercises\/[^/]+\/(test|src)\//;
+/** The folders in which learners and the authors of exercises write their files. */
+const editedFolders = /^exercises[\\/][^\\/]+[\\/](test|src|grading|given)[\\/]/;
+/** The files without which some of an exercise's points are missing. The first group is the exercise. */
+const scoredFiles = /^exercises[\\/]([^\\/]+)[\\/](test[\\/]visible\.test\.ts|grading|given)/;
 
 function explainError(error: string): string {
-  if (learnerFolders.test(error)) return `${error}\nfix this file, or restore it if it came with the course`;
+  if (editedFolders.test(error)) return `${error}\nfix this file, or restore it if it came with the course`;
   return `this is a bug in the workbook, not in your code: ${error}`;
 }
 
@@ -104,7 +106,7 @@ export class GradePrinter {
 
   /** Prints the points of the last exercise, the learner's own tests, and the errors outside any requirement. */
   end({ errors, ownTests = [] }: Pick<GradeRun, "errors" | "ownTests">): void {
-    this.endExercise();
+    this.endExercise(errors);
     if (ownTests.length > 0) print(`\n${indented(ownTestsText(ownTests), 2)}\n`);
     for (const error of errors) print(`\n${yellow(explainError(error))}\n`);
   }
@@ -129,7 +131,7 @@ export class GradePrinter {
     print(`\n${indented(`${bold(exercise)}  ${readExercise(root, exercise).title}${targetSuffix}`, 0)}\n`);
   }
 
-  private endExercise(): void {
+  private endExercise(errors: readonly string[] = []): void {
     const { group, shownFailure } = this;
     this.group = [];
     this.shownFailure = undefined;
@@ -138,9 +140,13 @@ export class GradePrinter {
     const target = targetIn(this.settings, first.exercise, first.target);
     const { all } = this.options;
     const checkTypes = isOwnWork(target) ? findTypeErrors : undefined;
+    const lacksRequirements = errors.some((error) => scoredFiles.exec(error)?.[1] === first.exercise);
+    const score = lacksRequirements ? `  ${bold("No score:")} some requirements didn't load` : scoreText(group);
     const reportText = () =>
-      shownFailure ? closingText(shownFailure, group, target, checkTypes) : gradeText(group, target, checkTypes);
-    const text = all ? `${scoreText(group)}\n` : reportText();
+      shownFailure
+        ? closingText(shownFailure, group, target, checkTypes, score)
+        : gradeText(group, target, checkTypes, score);
+    const text = all ? `${score}\n` : reportText();
     this.clearSummary();
     print(text);
     const isPassed = group.every(({ status }) => status === "passed");

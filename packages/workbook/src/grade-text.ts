@@ -118,8 +118,9 @@ export function closingText(
   records: readonly RequirementRecord[],
   target: Target,
   findTypeErrors: (exercise: string) => readonly string[] = () => [],
+  score = scoreText(records),
 ): string {
-  const summary = `${summaryText(records)}\n${scoreText(records)}\n`;
+  const summary = `${summaryText(records)}\n${score}\n`;
   if (!failure) {
     const todo = records.find(({ status }) => status === "not-started");
     const remark = todo ? todoText(todo, records, target) : describeUnproved(records);
@@ -146,10 +147,11 @@ export function gradeText(
   records: readonly RequirementRecord[],
   target: Target,
   findTypeErrors?: (exercise: string) => readonly string[],
+  score?: string,
 ): string {
   const [failure] = sortFailures(records);
   const opening = failure ? failureText(failure, records) : "";
-  return opening + closingText(failure, records, target, findTypeErrors);
+  return opening + closingText(failure, records, target, findTypeErrors, score);
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */

@@ -149,7 +149,9 @@ function embedSources(bundle: Bundle, urls: string[], texts: string[]): Bundle {
   // `btoa` takes one byte per character.
   const toBytes = (text: string) => String.fromCharCode(...new TextEncoder().encode(text));
   const data = btoa(JSON.stringify(map).replace(/\P{ASCII}/gu, toBytes));
-  const code = `${bundle.code}\n//# sourceMappingURL=data:application/json;base64,${data}\n`;
+  // If the comment were spelled out, Vitest would take it for this file's own map, and fail to report any error that passes through here.
+  const directive = "sourceMappingURL";
+  const code = `${bundle.code}\n//# ${directive}=data:application/json;base64,${data}\n`;
   const ownTexts = bundle.map.sources.flatMap(({ own, name }, index) => (own ? [[name, texts[index]!] as const] : []));
   return { ...bundle, code, texts: Object.fromEntries(ownTexts) };
 }

@@ -26,7 +26,7 @@ interface SourceLocation {
 }
 
 /** Maps a one-based position in the bundle to its source line. Generated text has none. */
-function locate(map: BundleMap, line: number, column: number): SourceLocation | undefined {
+export function locate(map: BundleMap, line: number, column: number): SourceLocation | undefined {
   const segment = map.mappings[line - 1]?.findLast(([start]) => start < column);
   if (segment?.length !== 4) return undefined;
   const source = map.sources[segment[1]];

@@ -19,7 +19,7 @@ export type OnFailure = (failure: RequirementRecord, records: readonly Requireme
 /** The result of a grade. */
 export interface GradeRun {
   readonly records: readonly RequirementRecord[];
-  /** Errors outside any requirement, one line each. They are the workbook's fault. */
+  /** Errors outside any requirement, one line each. That of a test file starts with the file's path. */
   readonly errors: readonly string[];
   /** The results of the plain Vitest tests that a learner has written. They are worth no points. */
   readonly ownTests?: readonly { readonly name: string; readonly failure?: string | undefined }[] | undefined;

@@ -21,6 +21,7 @@ import {
   type SampleRun,
   type TestCase,
 } from "@workbook/grading-core";
+import { locateError, RequirementIds } from "@workbook/grading-core/internal";
 import { endIdleChildren } from "@workbook/sandbox";
 import { provideBundles } from "../node-platform.ts";
 import type { TargetBundle } from "./target-bundles.ts";
@@ -64,8 +65,13 @@ export type WorkerResponse =
 
 /** The requirements of a test file, and the error that interrupted its loading. */
 interface TestFile {
-  readonly definitions: readonly RequirementDefinition[];
-  readonly loadError?: string;
+  readonly definitions: readonly LocatedDefinition[];
+  readonly loadError?: Error;
+}
+
+interface LocatedDefinition extends RequirementDefinition {
+  /** Its stack trace has the line of the definition. */
+  readonly site: Error;
 }
 
 let testCases: readonly { readonly claim: TestCase; readonly body: RequirementBody }[] = [];
@@ -102,13 +108,20 @@ async function load(settings: GradeSettings, tests: readonly LoadedTest[]): Prom
   abortController = new AbortController();
   const loadErrors: string[] = [];
   const loadedCases: (typeof testCases)[number][] = [];
+  const ids = new RequirementIds();
   for (const { source, module } of tests) {
     const file = files.get(module) ?? (await importTestFile(module));
     files.set(module, file);
-    if (file.loadError !== undefined) loadErrors.push(`${source}: ${file.loadError}`);
-    for (const definition of file.definitions)
+    if (file.loadError) loadErrors.push(`${locateIn(source, file.loadError)}: ${file.loadError.message}`);
+    for (const definition of file.definitions) {
+      const clash = ids.add(definition, source);
+      if (clash !== undefined) {
+        loadErrors.push(`${locateIn(source, definition.site)}: ${clash}`);
+        continue;
+      }
       for (const testCase of createTestCases(definition, locateRequirement(source), settings))
         loadedCases.push({ claim: testCase, body: definition.body });
+    }
   }
   testCases = loadedCases;
   const requirements = testCases.map(({ claim: { exercise, options, visibility } }) => {
@@ -118,14 +131,22 @@ async function load(settings: GradeSettings, tests: readonly LoadedTest[]): Prom
   return { kind: "loaded", testCases: names, requirements, loadErrors };
 }
 
+/** The test file, followed by the error's line in it or in one of its helpers. */
+function locateIn(source: string, error: Error): string {
+  const location = locateError(error);
+  if (location === undefined) return source;
+  const file = location.slice(0, location.lastIndexOf(":"));
+  return source.replaceAll("\\", "/").endsWith(file) ? location : `${source}: ${location}`;
+}
+
 async function importTestFile(module: string): Promise<TestFile> {
-  const definitions: RequirementDefinition[] = [];
-  receiveRequirements((one) => definitions.push(one));
+  const definitions: LocatedDefinition[] = [];
+  receiveRequirements((definition) => definitions.push({ ...definition, site: new Error() }));
   try {
     await import(module);
     return { definitions };
   } catch (error) {
-    return { definitions, loadError: error instanceof Error ? error.message : String(error) };
+    return { definitions, loadError: error instanceof Error ? error : new Error(String(error)) };
   }
 }
 

@@ -43,8 +43,10 @@ export class Collector implements Reporter {
   }
 
   onTestModuleEnd(module: TestModule): void {
-    for (const { message } of [module, ...module.children.allSuites()].flatMap((suite) => suite.errors()))
-      this.errors.push(`${module.relativeModuleId}: ${message}`);
+    for (const { message, stacks } of [module, ...module.children.allSuites()].flatMap((suite) => suite.errors())) {
+      const line = stacks?.find(({ file }) => file === module.moduleId)?.line;
+      this.errors.push(`${module.relativeModuleId}${line === undefined ? "" : `:${line}`}: ${message}`);
+    }
   }
 
   onTestRunEnd(_modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {

@@ -20,6 +20,7 @@ import {
   runTestCase,
   type TestCase,
 } from "@workbook/grading-core";
+import { RequirementIds } from "@workbook/grading-core/internal";
 import {
   afterAll,
   describe,
@@ -60,6 +61,7 @@ interface Registration {
 
 /** The requirements of the exercise so far. An exercise's project gives each test file a process of its own. */
 const registrations: Registration[] = [];
+const ids = new RequirementIds();
 /** The file of hidden requirements that is being loaded. */
 let loadingFile: string | undefined;
 /** By graded target, the index of the first suite with a requirement that didn't pass: the step that the learner is at. */
@@ -74,6 +76,9 @@ process.on("disconnect", () => process.exit());
 
 function register(definition: RequirementDefinition): void {
   const file = loadingFile ?? expect.getState().testPath ?? "";
+  const clash = ids.add(definition, file);
+  if (clash !== undefined) throw new Error(clash);
+
   const isGrouped = loadingFile !== undefined || (inject("groupsByStep") && basename(file) === "visible.test.ts");
   if (!isGrouped) return defineTests({ definition, file });
   if (registrations.length === 0) defineSteps(locateRequirement(file).exercise);
@@ -141,7 +146,7 @@ async function runAsTest(
   const { meta } = context.task;
   const { settings, graded } = testCase;
   // A cancelled test ends before its search does, so store the partial record immediately.
-  const record = await runTestCase(testCase, body, context.signal, (partialRecord) => {
+  const record = await runTestCase(testCase, withSoftFailures(body, context), context.signal, (partialRecord) => {
     meta.requirement = partialRecord;
   });
   meta.requirement = record;
@@ -154,6 +159,15 @@ async function runAsTest(
     if (record.status === "passed" || ["counterexample", "steps", "searched"].includes(kind))
       await context.annotate(message, kind, ...(picture ? [toAttachment(picture)] : []));
   if (record.status !== "passed") throw toError(testCase, record, suite);
+}
+
+/** `expect.soft` records its failure in the test instead of throwing, which would leave the requirement its points. */
+function withSoftFailures(body: RequirementBody, { task }: TestContext): RequirementBody {
+  return async (tools) => {
+    await body(tools);
+    const failure = task.result?.errors?.at(-1);
+    if (failure) expect.fail(failure.message);
+  };
 }
 
 /** In a terminal, the failures of later steps are brief, so that the run of the current step stays in view. */

@@ -1,7 +1,7 @@
 /** The data and messages that pass between the page, the bundler worker and the grader workers. */
 
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
-import type { Bundle } from "@workbook/compiler/browser";
+import type { Bundle, BundleMap } from "@workbook/compiler/browser";
 import type { NarratedRun } from "@workbook/diagram/board";
 import type { Exercise, Hint } from "@workbook/grading";
 import type { Outline } from "@workbook/grading/citation";
@@ -61,6 +61,8 @@ export interface CompiledRequirements {
   readonly source: string;
   /** A CommonJS module. */
   readonly code: string;
+  /** Lets an error in a requirement name its line. */
+  readonly map: BundleMap;
 }
 
 /** What the course provides for a learner's own tests. */
@@ -83,7 +85,7 @@ export interface KitProtocol extends TestedProtocol {
 }
 
 /** A learner's compiled tests, or the first compile error. */
-export type CompiledTests = { readonly code: string } | { readonly error: string };
+export type CompiledTests = Omit<CompiledRequirements, "source"> | { readonly error: string };
 
 /** What a grader worker loads. A learner's own tests also need their kit's library. */
 export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "deliverAfterRestart"> &

@@ -47,7 +47,7 @@ export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
   const compiledTests = await bundler.buildTests(files);
   if ("error" in compiledTests) throw new Error(compiledTests.error);
   signal.throwIfAborted();
-  const tests = [{ source: `exercises/${exercise.id}/test/own.test.ts`, code: compiledTests.code }];
+  const tests = [{ source: `exercises/${exercise.id}/test/own.test.ts`, ...compiledTests }];
   const workers: GraderWorker[] = [];
   const terminateWorkers = () => {
     for (const worker of workers) worker.end();

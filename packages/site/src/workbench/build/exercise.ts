@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { placeholders } from "@workbook/compiler";
+import { type BundleMap, decodeLineMap } from "@workbook/compiler/browser";
 import { readExercise, readHints, sourcesIn } from "@workbook/grading";
 import { versionOf } from "@workbook/grading/course";
 import { countCheckpoints, type Files, readCheckpoints } from "@workbook/workbook/internal/checkpoints/patches";
@@ -33,7 +34,7 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
     tests: await Promise.all(
       tests.map(async (source) => ({
         source,
-        code: await bundleForGrader(root, { entryPoints: [join(root, source)] }),
+        ...(await bundleForGrader(root, { entryPoints: [join(root, source)] })),
       })),
     ),
   };
@@ -65,12 +66,14 @@ export function readSources(folder: string): Record<string, string> {
 export async function bundleForGrader(
   root: string,
   entry: Pick<BuildOptions, "entryPoints" | "stdin">,
-): Promise<string> {
+): Promise<{ code: string; map: BundleMap }> {
   const { outputFiles } = await build({
     ...entry,
     absWorkingDir: root,
     bundle: true,
     write: false,
+    outfile: "tests.js",
+    sourcemap: "external",
     minify: true,
     keepNames: true,
     format: "cjs",
@@ -81,5 +84,7 @@ export async function bundleForGrader(
     external: [...packageNames],
     plugins: [placeholders()],
   });
-  return outputFiles[0]!.text;
+  const readOutput = (suffix: string) => outputFiles.find(({ path }) => path.endsWith(suffix))?.text ?? "";
+  const nameSource = (path: string) => (path.startsWith("exercises/") ? path : undefined);
+  return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource) };
 }

@@ -20,7 +20,7 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
     ...courseFiles.flatMap(([path]) => (path.endsWith(".test.ts") ? [] : `./${path}`)),
   ].map((name) => JSON.stringify(name));
   const contents = `module.exports = { ${names.map((name) => `${name}: () => require(${name})`).join(", ")} };`;
-  const library = await bundleForGrader(root, { stdin: { contents, resolveDir: join(folder, "test") } });
+  const { code: library } = await bundleForGrader(root, { stdin: { contents, resolveDir: join(folder, "test") } });
   const reference = readReference(root, id) ?? {};
   return { first: firstTest(root, id), beside: Object.fromEntries(courseFiles), library, reference, protocols };
 }

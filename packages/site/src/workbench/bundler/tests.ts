@@ -1,5 +1,5 @@
 /** Bundles a learner's own tests. The grader's worker provides everything else that they import. */
-import { importCandidates } from "@workbook/compiler/browser";
+import { decodeLineMap, importCandidates } from "@workbook/compiler/browser";
 import { type BuildFailure, build, type Plugin } from "esbuild-wasm/esm/browser.js";
 import { dirname } from "pathe";
 import type { CompiledTests } from "../messages.ts";
@@ -13,12 +13,16 @@ export async function buildTests(files: ReadonlyMap<string, string>): Promise<Co
       stdin: { contents },
       bundle: true,
       write: false,
+      outfile: "tests.js",
+      sourcemap: "external",
       format: "cjs",
       target: "es2023",
       logLevel: "silent",
       plugins: [resolveOwnFiles(files)],
     });
-    return { code: outputFiles[0]!.text };
+    const readOutput = (suffix: string) => outputFiles.find(({ path }) => path.endsWith(suffix))?.text ?? "";
+    const nameSource = (path: string) => (path.startsWith("test:") ? path.replace(":", "/") : undefined);
+    return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource) };
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (!first?.location) return { error: String(error) };

@@ -1,4 +1,5 @@
 /** The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for. */
+import { formatLocation, locate } from "@workbook/compiler/browser";
 import { narrateRun } from "@workbook/diagram";
 import { cite, type Outline } from "@workbook/grading/citation";
 import { rankPlainness } from "@workbook/grading/plainest";
@@ -10,6 +11,7 @@ import {
   runTestCase,
   type TestCase,
 } from "@workbook/grading-core";
+import { locateError, provideFrameLocator, RequirementIds } from "@workbook/grading-core/internal";
 import type { FromGrader, LoadedTests, RequirementInfo, ToGrader } from "../messages.ts";
 import { compileFunction } from "../node/vm.ts";
 import { packages } from "./packages.ts";
@@ -19,7 +21,10 @@ import { play, replay } from "./play.ts";
 const testCases: { readonly claim: TestCase; readonly body: RequirementBody }[] = [];
 
 addEventListener("message", ({ data }: MessageEvent<ToGrader>) => {
-  handle(data).catch((error: Error) => post({ kind: "error", message: error.message }));
+  handle(data).catch((error: Error) => {
+    const location = locateError(error);
+    post({ kind: "error", message: location === undefined ? error.message : `${location}: ${error.message}` });
+  });
 });
 
 let outline: Outline = {};
@@ -40,12 +45,21 @@ function load({ version, tests, library, steps, citations, guarantees, deliverAf
     library === undefined
       ? requirePackage
       : createTestRequire(evaluateModule(library, "library", requirePackage) as Library);
+  provideFrameLocator(({ script, line, column }) => {
+    const map = tests.find(({ source }) => source === script)?.map;
+    return map && formatLocation(locate(map, line - 1, column));
+  });
+
+  const ids = new RequirementIds();
   for (const { source, code } of tests) {
     receiveRequirements((requirement) => {
+      const clash = ids.add(requirement, `/${source}`);
+      if (clash !== undefined) throw new Error(clash);
       const newCases = createTestCases(requirement, locateRequirement(`/${source}`), settings);
       testCases.push(...newCases.map((claim) => ({ claim, body: requirement.body })));
     });
-    evaluateModule(code, source, require);
+    // The code starts on line 2, because a header shifts the columns of line 1.
+    evaluateModule(`\n${code}`, source, require);
   }
   post({ kind: "loaded", requirements: testCases.map(({ claim }) => toRequirementInfo(claim)) });
 }

@@ -1,0 +1,90 @@
+/** Watches how a requirement's body uses its tools, to find a search that it doesn't await, or a failure that it doesn't look at. */
+import type { SearchResult } from "@workbook/harness";
+import type { SearchLog } from "./search-log.ts";
+import type { RequirementTools } from "./test-case.ts";
+
+/** One call of a tool. */
+export interface SearchCall {
+  readonly tool: string;
+  /** Its stack trace has the line of the call. */
+  readonly site: Error;
+}
+
+type Tool = (...args: unknown[]) => Promise<SearchResult>;
+
+/** Whoever reads one of these fields knows of a violation. `toReach` and `toBlock` pass without reading any. */
+const violationFields: ReadonlySet<PropertyKey> = new Set(["outcome", "violation", "brokenIn"]);
+/** A body that reads one of these decides for itself which goals matter, and whether the search has to finish. */
+const verdictFields: ReadonlySet<PropertyKey> = new Set([...violationFields, "unreached", "missed", "blocked", "runs"]);
+
+export class SearchCalls {
+  /** The results that `toHold` would reject, and whose verdict neither a matcher nor the body has read. */
+  readonly unread = new Map<SearchCall, SearchResult>();
+  /** The calls that have thrown, by their errors. */
+  readonly byError = new Map<unknown, SearchCall>();
+  /** The latest call, until any search ends. A body that throws during that time hasn't waited for it. */
+  justStarted: SearchCall | undefined;
+  private readonly running = new Map<SearchCall, Promise<void>>();
+  private isClosed = false;
+  private readonly log: SearchLog;
+
+  constructor(log: SearchLog) {
+    this.log = log;
+  }
+
+  /** The earliest call whose search is still running. */
+  get firstRunning(): SearchCall | undefined {
+    return [...this.running.keys()][0];
+  }
+
+  /** Returns tools that report to this object. */
+  watch(tools: RequirementTools): RequirementTools {
+    const entries = Object.entries(tools).map(([tool, search]: [string, Tool]) => {
+      const watchedTool: Tool = (...args) => this.track({ tool, site: new Error() }, search(...args));
+      return [tool, watchedTool];
+    });
+    return Object.fromEntries(entries);
+  }
+
+  /** Waits for the searches that the body has left running. Their callers never resume, or they would disturb the next requirement. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await Promise.all(this.running.values());
+  }
+
+  private track(call: SearchCall, search: Promise<SearchResult>): Promise<SearchResult> {
+    this.justStarted = call;
+    return new Promise((resolve, reject) => {
+      const ending = Promise.allSettled([search]).then(([outcome]) => {
+        this.running.delete(call);
+        this.justStarted = undefined;
+        if (this.isClosed) return;
+        if (outcome.status === "fulfilled") return resolve(this.watchReads(call, outcome.value));
+
+        this.byError.set(outcome.reason, call);
+        reject(outcome.reason);
+      });
+      this.running.set(call, ending);
+    });
+  }
+
+  private watchReads(call: SearchCall, result: SearchResult): SearchResult {
+    const isUnfinished = result.outcome === "bounded" && !result.tested;
+    if (!result.violation && result.unreached.length === 0 && !isUnfinished) return result;
+
+    const tellingFields = result.violation ? violationFields : verdictFields;
+    const proxy = new Proxy(result, {
+      get: (target, field) => {
+        if (tellingFields.has(field)) this.unread.delete(call);
+        return Reflect.get(target, field);
+      },
+      has: (target, field) => {
+        if (field === "violation") this.unread.delete(call);
+        return Reflect.has(target, field);
+      },
+    });
+    this.unread.set(call, result);
+    this.log.resultsByProxy.set(proxy, result);
+    return proxy;
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * A slip in an instructor's exercise is reported with its file and line, by the grader's workers and by Vitest.
+ *
+ * @module-tag thorough
+ */
+import { copyFileSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { runRequirements } from "@workbook/grading/run";
+import { writeAtomic } from "@workbook/launcher";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { scaffold } from "../src/commands/new.ts";
+import { root, version } from "../src/installation.ts";
+
+const id = "50-replication";
+const hiddenFile = `exercises/${id}/grading/hidden.test.ts`;
+const brokenFile = `exercises/${id}/grading/more.test.ts`;
+const course = realpathSync(mkdtempSync(join(tmpdir(), "slips (1) ")));
+
+beforeAll(() => {
+  for (const [file, text] of scaffold(id)) writeAtomic(join(course, file), text);
+  for (const file of ["package.json", "tsconfig.base.json"]) copyFileSync(join(root, file), join(course, file));
+  for (const folder of ["packages", "node_modules"]) symlinkSync(join(root, folder), join(course, folder), "junction");
+});
+afterAll(() => rmSync(course, { recursive: true }));
+
+/** Five lines. With `expect.soft`, a file runs in Vitest. */
+const createHeader = (assert: string) => `import { always } from "@workbook/checker";
+import { requirement } from "@workbook/grading";
+import { expect } from "vitest";
+import { replication } from "#given/cluster.ts";
+const check = (result) => ${assert}(result).toHold();`;
+
+const slips = `
+const broken = { properties: [always("silence", ({ emitted }) => emitted.length === 0)] };
+requirement("a", { id: "unread", points: 1 }, async ({ explore }) => expect(await explore(replication({}), broken)));
+requirement("b", { id: "no-await", points: 1 }, async ({ explore }) => void explore(replication({}), broken));
+requirement("c", { id: "typo", points: 1 }, async ({ explore }) => explore(replication({}), brokn));
+requirement("d", { id: "checked", points: 1 }, async ({ explore }) => check(await explore(replication({}), broken)));
+requirement("e", { id: "negated", points: 1 }, async ({ explore }) => expect(await explore(replication({}), broken)).not.toHold());`;
+
+it.each(["expect", "expect.soft"])("slips are located in files that use %s", async (assert) => {
+  const repeatedId = '\nrequirement("f", { id: "unread", points: 1 }, check);';
+  writeAtomic(join(course, hiddenFile), createHeader(assert) + slips);
+  writeAtomic(join(course, brokenFile), createHeader(assert) + repeatedId);
+
+  const targets = { [id]: [{ target: { kind: "solution" } as const }] };
+  const { records, errors } = await runRequirements({ root: course, version, executor: "in-process", targets });
+
+  expect(errors).toEqual([expect.stringContaining(`${brokenFile}:6: the id "unread"`)]);
+  expect(records).toMatchObject([
+    { id: "in-order", status: "passed" },
+    { status: "error", detail: expect.stringContaining(`${hiddenFile}:7: explore() found a violation`) },
+    { status: "error", detail: expect.stringContaining(`${hiddenFile}:8: nothing waits`) },
+    { status: "error", detail: expect.stringContaining(`${hiddenFile}:9: brokn`) },
+    { id: "checked", status: "failed" },
+    { id: "negated", status: "passed" },
+  ]);
+});
