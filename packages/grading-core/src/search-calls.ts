@@ -1,5 +1,6 @@
 /** Watches how a requirement's body uses its tools, to find a search that it doesn't await, or a failure that it doesn't look at. */
 import type { SearchResult } from "@workbook/harness";
+import { platform } from "./platform.ts";
 import type { SearchLog } from "./search-log.ts";
 import type { RequirementTools } from "./test-case.ts";
 
@@ -55,7 +56,8 @@ export class SearchCalls {
   private track(call: SearchCall, search: Promise<SearchResult>): Promise<SearchResult> {
     this.justStarted = call;
     return new Promise((resolve, reject) => {
-      const ending = Promise.allSettled([search]).then(([outcome]) => {
+      const ending = Promise.allSettled([search]).then(async ([outcome]) => {
+        await this.waitForLaterCalls(call);
         this.running.delete(call);
         this.justStarted = undefined;
         if (this.isClosed) return;
@@ -66,6 +68,21 @@ export class SearchCalls {
       });
       this.running.set(call, ending);
     });
+  }
+
+  /**
+   * Overlapping calls return in reverse order. So a helper that the body doesn't await is still waiting when the body ends, and can't throw
+   * where nothing would catch it.
+   */
+  private async waitForLaterCalls(call: SearchCall): Promise<void> {
+    for (;;) {
+      const [latestCall, ending] = [...this.running].at(-1)!;
+      if (latestCall === call) return;
+
+      await ending;
+      // Lets the body start its next search, or end.
+      await platform().turn();
+    }
   }
 
   private watchReads(call: SearchCall, result: SearchResult): SearchResult {

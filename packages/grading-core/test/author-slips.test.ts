@@ -1,4 +1,4 @@
-/** A slip in a requirement gives buggy code no points, and is reported with its line. */
+/** A slip in a requirement gives buggy code no points, and is reported as a bug in the requirement. */
 import { type Context, clusterMonitor, defineCluster, type SearchResult } from "@workbook/harness";
 import { calm, uniform } from "@workbook/simulator";
 import { describe, expect, it } from "vitest";
@@ -67,6 +67,15 @@ it.each<[string, RequirementBody]>([
       const first = await explore(cluster, {});
       await explore(cluster, broken);
       expectResult(first).toHold();
+    },
+  ],
+  [
+    "goes on without waiting for a helper",
+    async ({ explore }) => {
+      const check = async (options: object) => expectResult(await explore(cluster, options)).toHold();
+      void check(broken);
+      await check({});
+      await check({});
     },
   ],
   [

@@ -29,7 +29,7 @@ export function createGrader(build: (params: never) => Cluster) {
     const restore = providePlatform({
       surroundings: nodeHostEnvironment,
       load: async () => ({ hash: "", capacities, changes: () => "client.ts:7", open }),
-      turn: async () => {},
+      turn: () => new Promise((resolve) => setImmediate(resolve)),
       progress: () => () => {},
     } as unknown as Platform);
     const graded = { target, setting };
