@@ -1,10 +1,12 @@
 /** The scenarios that fuzzing tests. In all of them, services crash, and events are late or duplicated. */
+
 import { confusableId } from "@workbook/properties";
 import { calm, type Rng, uniform } from "@workbook/simulator";
 import { oddShop } from "#given/cluster.ts";
 import { type Fate, fates } from "#given/shop.ts";
 import { repeatsForAReason } from "../test/conversations.ts";
 import { safety } from "../test/demands.ts";
+import { orderIsUnchanged } from "../test/forwarding.ts";
 import { truthfulNews } from "../test/news.ts";
 import { allEnd } from "../test/saga-effects.ts";
 
@@ -33,7 +35,7 @@ function shop(rng: Rng, kinds: readonly Fate[], cancelled: number, delaysMs = [0
   return {
     cluster: oddShop({ fates: dealt, cancels, names, ...timing }),
     faults: { ...calm, crash, duplicate: 0.2, slow: 0.2, outage: uniform(50, 150), atMost },
-    always: [...safety(dealt, cancels, names), truthfulNews, repeatsForAReason],
+    always: [...safety(dealt, cancels, names), truthfulNews, orderIsUnchanged, repeatsForAReason],
     eventually: [allEnd(dealt, cancels, names)],
   };
 }

@@ -1,10 +1,12 @@
 /** The requirements that you can read while you work. The hidden ones add crashes, late events and cancellations. */
+
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import { expect } from "vitest";
 import { shop } from "#given/cluster.ts";
 import { fates } from "#given/shop.ts";
 import { askOf, isToldCancelled, oneCrash, twoCrashes, weather } from "./demands.ts";
+import { orderIsUnchanged, shippingHearsCancellation } from "./forwarding.ts";
 import { truthfulNews } from "./news.ts";
 import { allEnd, endOf, guarantee, isTold, truthful } from "./saga-effects.ts";
 
@@ -15,7 +17,7 @@ requirement(
     const result = await explore(shop({ fates: ["well"], cancels: false }), {
       network: "multiset",
       faults: none,
-      always: [guarantee, truthful],
+      always: [guarantee, truthful, orderIsUnchanged],
       sometimes: [endOf("well")],
       eventually: [allEnd(["well"], false), isTold(eventually, "completed")],
     });
@@ -80,5 +82,12 @@ requirement(
     for (const fate of ["out of stock", "no money", "undeliverable"] as const)
       for (const crashes of oneCrash)
         await askOf(tools, { fates: [fate], cancels: true }, weather(crashes, 1), [isToldCancelled], truthfulNews);
+
+    const result = await tools.explore(shop({ fates: ["well"], cancels: true }), {
+      network: "multiset",
+      faults: none,
+      eventually: [shippingHearsCancellation],
+    });
+    expect(result).toHold();
   },
 );
