@@ -177,5 +177,15 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    // A healthy saga ends before another can die. With two stuck ones, a restart can find one dead and the other still running.
+    const bothStuck = ["reserve poisoned", "charge poisoned"] as const;
+    const result = await explore(orders({ fates: bothStuck, inquiries: 0 }), {
+      network: "multiset",
+      faults: crashes(1),
+      always: safety(bothStuck, crashes(1)),
+      eventually: [everyPoisonedSagaIsLeft(bothStuck)],
+    });
+    expect(result).toHold();
   },
 );
