@@ -1,16 +1,19 @@
 /** The guarantees of the two stores, checked on the database's requests and responses. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Always, always, isSame, lasting, type Monitor, none, sometimes } from "@workbook/harness";
+import { type Always, always, type Diagnosis, isSame, lasting, type Monitor, none, sometimes } from "@workbook/harness";
 import { type Operation as Access, checkIsolation } from "@workbook/properties";
 import { expect } from "vitest";
 import { serializableStore, snapshotStore, transactionsIn, type Workload } from "#given/cluster.ts";
 import {
   type Answer,
+  covers,
   emptyHistory,
   type History,
   isCommitted,
   keysOf,
   type Level,
+  type Look,
+  type Query,
   readAndWritten,
   recorded,
   sourceOf,
@@ -23,7 +26,7 @@ import { operationIn, type Request } from "#given/nodes.ts";
 import { firstRows, type Rows } from "#given/store.ts";
 
 /** Checks one response against the history before it. Returns an error message if it is wrong. */
-type AnswerRule = (history: History, request: Request, answer: Answer) => string | undefined;
+type AnswerRule = (history: History, request: Request, answer: Answer) => Diagnosis | string | undefined;
 
 /** The state of the monitor. */
 interface HistoryState {
@@ -31,7 +34,7 @@ interface HistoryState {
   /** The request that the database is answering. */
   readonly request?: Request;
   /** The first wrong answer, and the name of the rule that it breaks. */
-  readonly breach?: { readonly rule: string; readonly sentence: string };
+  readonly breach?: { readonly rule: string; readonly failure: Diagnosis | string };
 }
 
 /** Records the history of the database, and checks each answer by these rules. */
@@ -50,8 +53,8 @@ export function historyMonitor(
       if (event.kind !== "send" || !seen.request) return seen;
       const answer = event.message as Answer;
       for (const [rule, judge] of Object.entries(rules)) {
-        const sentence = judge(seen.history, seen.request, answer);
-        if (sentence) return { history: seen.history, breach: { rule, sentence } };
+        const failure = judge(seen.history, seen.request, answer);
+        if (failure) return { history: seen.history, breach: { rule, failure } };
       }
       return { history: recorded(seen.history, seen.request.tx, operationIn(seen.request), answer) };
     },
@@ -64,8 +67,28 @@ const readsItsSnapshot: AnswerRule = (history, request, answer) => {
   const right = visibleRows(history, transactionOf(history, tx), request);
   if (isSame(answer.rows, right)) return undefined;
   const asked = request.type === "read" ? `read of ${request.key}` : `scan of "${request.prefix}"`;
-  return `${tx}'s ${asked} returned ${shown(answer.rows)}, but given its snapshot and its own writes it should return ${shown(right)}`;
+  const sentence = `${tx}'s ${asked} returned ${shown(answer.rows)}, but given its snapshot and its own writes it should return ${shown(right)}`;
+  return { code: classifyWrongRead(history, request, Object(answer.rows), right), sentence };
 };
+
+/** Tells by the first wrong row whether the store has mishandled uncommitted writes, versions, or something else. */
+function classifyWrongRead(history: History, request: Request & Query, found: Rows, right: Rows): string {
+  const key = Object.keys({ ...right, ...found }).find((candidate) => found[candidate] !== right[candidate]);
+  if (key === undefined || !covers(request, key)) return "wrong-rows";
+
+  const reader = transactionOf(history, request.tx);
+  if (Object.hasOwn(reader.writes, key)) return "own-write-missed";
+
+  const writers = [...history.ended, ...history.open].filter(({ writes }) => Object.hasOwn(writes, key));
+  const sources = writers.filter(({ writes }) => writes[key] === found[key]);
+  const isCommittedValue = history.rows[key] === found[key] || sources.some(isCommitted);
+  if (sources.length > 0 && !isCommittedValue)
+    return sources.some(({ end }) => end === "refused") ? "partial-commit" : "dirty-read";
+
+  // A scan can also lose a row by its prefix.
+  const isMissingFromScan = request.type === "scan" && !Object.hasOwn(found, key);
+  return writers.some(isCommitted) && !isMissingFromScan ? "wrong-version" : "wrong-rows";
+}
 
 function shown(rows: Rows): string {
   if (rows === null || typeof rows !== "object" || Array.isArray(rows))
@@ -105,12 +128,12 @@ const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
  * The most serious cycle among the committed transactions. A scan reads every key with its prefix, including those that it didn't find.
  * [Adya99]
  */
-function findCycle(history: History): string | undefined {
+function findCycle(history: History, counts: (look: Look) => boolean = () => true): string | undefined {
   const committed = history.ended.filter(isCommitted);
   const versionOf = (writer: Transaction, key: string) => `${writer.tx}'s ${writer.writes[key]}`;
   const versions: Record<string, string[]> = {};
   const transactions = committed.map((one) => {
-    const reads = one.looks.flatMap((look) =>
+    const reads = one.looks.filter(counts).flatMap((look) =>
       keysOf(history, look).map((key): Access => {
         const writer = history.ended[sourceOf(history, look, key)];
         return { kind: "read", key, value: writer ? versionOf(writer, key) : null };
@@ -125,6 +148,15 @@ function findCycle(history: History): string | undefined {
   return checkIsolation({ transactions, versions }).anomalies.find(({ cycle }) => cycle)?.sentence;
 }
 
+/** Tells a cycle that reads of single keys are enough for from one that needs a scan. */
+function diagnoseCycle(history: History): Diagnosis | undefined {
+  const sentence = findCycle(history);
+  if (!sentence) return undefined;
+
+  const needsScan = findCycle(history, ({ query }) => query.type === "read") === undefined;
+  return { code: needsScan ? "stale-scan" : "stale-read", sentence };
+}
+
 /** The store that a search checks. */
 export type Kind = "snapshot" | "serializable";
 
@@ -137,9 +169,9 @@ const rulesOf: Readonly<Record<Kind, Record<string, AnswerRule>>> = {
 export function promisesOf(kind: Kind, workload: Workload) {
   const monitor = historyMonitor("repeatable read", workload.rows ?? firstRows, rulesOf[kind]);
   const claims: Always[] = Object.keys(rulesOf[kind]).map((rule) =>
-    always(rule, monitor, ({ breach }) => breach?.rule === rule && breach.sentence),
+    always(rule, monitor, ({ breach }) => breach?.rule === rule && breach.failure),
   );
-  if (kind === "serializable") claims.push(always("serializability", monitor, ({ history }) => findCycle(history)));
+  if (kind === "serializable") claims.push(always("serializability", monitor, ({ history }) => diagnoseCycle(history)));
   const count = transactionsIn(workload.transactions).flat().length;
   return {
     cluster: (kind === "snapshot" ? snapshotStore : serializableStore)(workload),
