@@ -20,6 +20,7 @@ const scenarios = {
   "late-pair": ["T1 1 placed, T2 2 placed, T2 commit", "T1 commit, T3 1 paid, T3 commit"],
   "two-orders": ["T1 1 placed, T1 2 placed, T1 commit", "T2 1 paid, T2 2 paid, T2 2 shipped, T2 commit"],
   "similar-keys": ["T1 11 placed, T1 1 placed, T1 commit", "T2 11 paid, T2 commit"],
+  "twenty-orders": [`${Array.from({ length: 20 }, (_, at) => `T1 ${at + 1} placed, `).join("")}T1 commit`],
   backlog: [`${"T1 1 changed, ".repeat(1_100)}T1 commit`, "T2 2 placed, T2 commit"],
 };
 

@@ -179,6 +179,22 @@ export function pollsCalmly(seconds: number): Always {
   return always("a pause between polls", reads, (count) => count > 100 * seconds && sentence);
 }
 
+const readsSinceAck: Monitor<number> = {
+  name: "reads since the last ack",
+  watches: ["send", "deliver"],
+  initial: () => 0,
+  observe: (count, event) => {
+    const isAck = event.kind === "deliver" && typeOf(event.message) === "ack";
+    return isAck ? 0 : reads.observe(count, event);
+  },
+};
+
+/** The pauses are still long enough after this many rows, whose acks can arrive together. For a simulation of one second. */
+export function calmsDownAfter(rows: number): Always {
+  const sentence = `after ${rows} rows, the relay reads the database more than 100 times per second while idle`;
+  return always("a pause between polls", readsSinceAck, (count) => count > 100 + maxReads * rows && sentence);
+}
+
 function isRead(event: Observed): boolean {
   return event.kind === "send" && ["select", "peek"].includes(String(typeOf(event.message)));
 }

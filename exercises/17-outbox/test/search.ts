@@ -1,16 +1,35 @@
-/** The search that most requirements make. */
+/** The searches that most requirements make. */
 import type { RequirementTools } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
 import { expect } from "vitest";
-import { outbox } from "#given/cluster.ts";
-import type { Shop } from "#given/scripts.ts";
-import { promisesOf } from "./promises.ts";
+import { outbox, stuck } from "#given/cluster.ts";
+import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
+import { allTakeEffect, type Promises, promisesOf } from "./promises.ts";
 
 /** Checks all guarantees in every schedule of a shop, with these faults. An early timer of the database is a commit at any moment. */
 export async function check({ explore }: RequirementTools, shop: Shop, faults: Partial<Faults>): Promise<void> {
-  const restarts = faults.crashes ?? 0;
-  const conditions = { network: "multiset", faults: { ...none, restarts, ...faults } } as const;
-  expect(await explore(outbox(shop), { ...conditions, ...promisesOf(shop) })).toHold();
+  expect(await explore(outbox(shop), { ...conditionsOf(faults), ...promisesOf(shop) })).toHold();
+}
+
+/** A shop whose consumer never acknowledges the rows of one order. */
+type StuckShop = Shop & { readonly order: number };
+
+/** The guarantees for the rows of all other orders. */
+export function othersGoOn(shop: StuckShop): Promises {
+  return allTakeEffect(committedIn(scriptOf(shop)).filter(({ key }) => key !== `order-${shop.order}`));
+}
+
+/** Checks in every schedule with these faults that the stuck order holds up no other. */
+export async function checkStuck(
+  { explore }: RequirementTools,
+  shop: StuckShop,
+  faults: Partial<Faults>,
+): Promise<void> {
+  expect(await explore(stuck(shop), { ...conditionsOf(faults), ...othersGoOn(shop) })).toHold();
+}
+
+function conditionsOf(faults: Partial<Faults>) {
+  return { network: "multiset", faults: { ...none, restarts: faults.crashes ?? 0, ...faults } } as const;
 }
 
 /** The two links that can drop and duplicate messages. */

@@ -4,9 +4,8 @@ import { none } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { outbox, stuck } from "#given/cluster.ts";
-import { committedIn, type Scenario, scriptOf } from "#given/scripts.ts";
-import { allTakeEffect, pausesBetweenPolls, pollsCalmly, promisesOf } from "./promises.ts";
-import { check, links } from "./search.ts";
+import { calmsDownAfter, pausesBetweenPolls, pollsCalmly, promisesOf } from "./promises.ts";
+import { check, checkStuck, links, othersGoOn } from "./search.ts";
 
 /** A single fault-free run that lasts the given number of seconds. */
 const oneRun = (seconds: number) => ({
@@ -26,6 +25,9 @@ requirement(
     const promises = { always: [...always, pausesBetweenPolls], sometimes };
     expect(await explore(outbox(shop), { network: "multiset", faults: none, ...promises })).toHold();
     expect(await simulate(outbox(shop), { ...oneRun(1), always: [pollsCalmly(1)] })).toHold();
+
+    const busy = outbox({ scenario: "twenty-orders" });
+    expect(await simulate(busy, { ...oneRun(1), shrinkingEvents: 2_000, always: [calmsDownAfter(20)] })).toHold();
   },
 );
 
@@ -76,23 +78,20 @@ requirement(
 requirement(
   "an unacknowledged key doesn't hold up other keys",
   { id: "stuck-key", points: 10, concept: "message ordering", mutant: "one-row-at-a-time", hint: "other-keys" },
-  async ({ explore, simulate }) => {
-    const othersGoOn = (scenario: Scenario, order: number) =>
-      allTakeEffect(committedIn(scriptOf({ scenario })).filter(({ key }) => key !== `order-${order}`));
+  async (tools) => {
     for (const [scenario, order] of [
       ["two-orders", 1],
       ["late-pair", 2],
       ["similar-keys", 1],
       ["similar-keys", 11],
-    ] as const) {
-      const conditions = { network: "multiset", faults: none } as const;
-      expect(await explore(stuck({ scenario, order }), { ...conditions, ...othersGoOn(scenario, order) })).toHold();
-    }
+    ] as const)
+      await checkStuck(tools, { scenario, order }, {});
+    for (const link of links) await checkStuck(tools, { scenario: "two-orders", order: 1 }, { drops: { [link]: 1 } });
     expect(
-      await simulate(stuck({ scenario: "backlog", order: 1 }), {
+      await tools.simulate(stuck({ scenario: "backlog", order: 1 }), {
         ...oneRun(4),
         waitsForGoals: true,
-        ...othersGoOn("backlog", 1),
+        ...othersGoOn({ scenario: "backlog", order: 1 }),
       }),
     ).toHold();
   },
@@ -105,5 +104,6 @@ requirement(
     for (const scenario of ["one", "pair", "late"] as const) {
       for (const node of ["relay", "consumer"]) await check(tools, { scenario }, { crashes: { [node]: 1 } });
     }
+    await checkStuck(tools, { scenario: "late-pair", order: 2 }, { crashes: { relay: 1 } });
   },
 );
