@@ -18,6 +18,8 @@ requirement(
     await check(tools, { releases: ["first", "apologises", "first"], items: [], reaches: "stuck" });
     await check(tools, { releases: ["pay-later", "first", "pay-later"], items: [], reaches: "stuck" });
     await check(tools, { releases: ["[tax-1? charge:42]", "[tax? tax-10? tax-1? charge:42 gift? tax?]"], items: [] });
+    // A change that is named after the step that follows it.
+    await check(tools, { releases: ["[charge:42]", "[charge?insure:42 charge:42]"], items: [] });
     // Markers with no step between them: a replay passes all of them, and a release that lacks one is stuck.
     await check(tools, { releases: ["[tax? gift? charge:42 sale? survey?mail:survey]"], items: [], crashes: 1 });
     for (const rollback of ["[tax? charge:42]", "[gift? charge:42]"] as const)
