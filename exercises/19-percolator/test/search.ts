@@ -32,13 +32,14 @@ export function auditAfter(account: string): string {
 export async function check(
   { explore }: RequirementTools,
   plans: Readonly<Record<NodeId, string>>,
-  faults: Partial<Faults> = {},
+  { deliverAfterRestart, ...faults }: Partial<Faults> & { readonly deliverAfterRestart?: boolean } = {},
   mustCommit: readonly string[] = [],
 ): Promise<void> {
   const clients = Object.keys(plans);
   const result = await explore(store(plans), {
     network: "multiset",
     faults: { ...none, ...faults },
+    deliverAfterRestart,
     // A client that sends many requests at once has far more schedules than the reference, and is then tested with random runs.
     // Executions take most of the time here, and the reference needs less than half of these.
     bound: { states: 120_000, executions: 3_000 },

@@ -114,7 +114,7 @@ requirement(
   async (tools) => {
     await check(tools, { T1: "w x 1, w y 1; r y, r x" }, { drops: 2 });
     await check(tools, { T1: "w x 1" }, { duplicates: 1 }, ["T1"]);
-    await check(tools, { T1: "w x 1" }, { drops: { "A->T1": Infinity } });
+    await check(tools, { T1: "w x 1; r x" }, { drops: { "A->T1": Infinity } });
     await check(tools, { transfer, auditor: "pause, r bob, r ann" }, { drops: 1 });
   },
 );
@@ -139,5 +139,11 @@ requirement(
       const faults = { ...restarts(shard), timeouts: { auditor: 1 } };
       await check(tools, { transfer, auditor: auditAfter(secondary) }, faults);
     }
+
+    // A restored lock still has to expire, although the shard's timers are gone.
+    await check(tools, { T1: "w x 1", T2: "pause, r x" }, { crashes: { T1: 1, A: 1 }, restarts: { A: 1 } });
+    // A restored rollback still has to stop a delayed prewrite.
+    const latePrewrite = { ...restarts("A"), duplicates: { "T1->A": 1 }, timeouts: { T2: 1 } };
+    await check(tools, { T1: "w x 1", T2: "r x, r x" }, { ...latePrewrite, deliverAfterRestart: true });
   },
 );
