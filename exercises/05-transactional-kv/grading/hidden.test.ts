@@ -2,6 +2,7 @@
 import { requirement } from "@workbook/grading";
 import type { Rng } from "@workbook/simulator";
 import { expect } from "vitest";
+import { learnsTheDecision } from "../test/decisions.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
 import * as store from "../test/weather.ts";
 
@@ -59,7 +60,14 @@ requirement(
     mutant: "retries-a-commit-as-new",
     hint: "what-has-ended",
   },
-  async ({ fuzz }) => {
-    expect(await fuzz({ clusters: 22, ...store.weather, scenarios })).toHold();
+  async (tools) => {
+    // Faults last only seconds in a simulation, so it takes a search to outlast every limit on retries.
+    const faults = { drops: { "manager->A": Infinity } };
+    await serializable(tools, { transactions: "w x 1, w y 1", faults, goals: [learnsTheDecision("A")] });
+
+    const { cluster, ...conditions } = store.orphanedLocks();
+    expect(await tools.simulate(cluster, conditions)).toHold();
+
+    expect(await tools.fuzz({ clusters: 22, ...store.weather, scenarios })).toHold();
   },
 );

@@ -5,6 +5,7 @@ import { noDeadlock, noLockLeak, noStarvation } from "@workbook/properties";
 import { expect } from "vitest";
 import { store } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
+import { sparesTheReader } from "./decisions.ts";
 import { commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "./serializable.ts";
 import { wishes } from "./waits.ts";
@@ -209,9 +210,17 @@ requirement(
     const result = await explore(store({ transactions: "r x" }), {
       network: "multiset",
       faults: none,
-      always: [forcesNothing("A", "manager"), strictlySerializable],
+      always: [forcesNothing("A", "manager"), strictlySerializable, sparesTheReader("A")],
       eventually: [commits(eventually, "T1")],
     });
     expect(result).toHold();
+
+    const besideAWriter = await explore(store({ transactions: "r x, w y 1" }), {
+      network: "multiset",
+      faults: none,
+      always: [sparesTheReader("A")],
+      sometimes: [commits(sometimes, "T1")],
+    });
+    expect(besideAWriter).toHold();
   },
 );

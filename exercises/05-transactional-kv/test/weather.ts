@@ -151,3 +151,22 @@ export function restlessClients() {
     eventually: [allAreOver(eventually, 7)],
   };
 }
+
+/**
+ * A shard restarts, and forgets a transaction for which it didn't vote Yes. Then a duplicate of a read takes a lock. No decision follows, so
+ * only the shard's timer can release the lock for the last client (rules 4 and 6).
+ */
+export function orphanedLocks() {
+  const load = { clients: 1, each: 3, shards: 1, keysEach: 1, readsOnly: true };
+  return {
+    cluster: busyStore({ ...load, readsAtMs: 170_000, overwrites: true }),
+    seeds: 30,
+    latency: uniform(0, 10),
+    faults: { ...calm, crash: { A: 0.3 }, duplicate: { "c1->A": 1 }, delayedDuplicate: 1, outage: constant(20) },
+    faultsMs: 2_000,
+    healingMs: 300_000,
+    waitsForGoals: true,
+    always,
+    eventually: [allAreOver(eventually, 2)],
+  };
+}
