@@ -36,6 +36,7 @@ import {
   whoIsFreeAborts,
 } from "./demands.ts";
 import { electionRules } from "./election.ts";
+import { reportsItsPreCommit } from "./reports-its-pre-commit.ts";
 import { stableInTime } from "./stable-in-time.ts";
 
 const names = (votes: readonly unknown[]) => votes.map((_, index) => `p${index + 1}`);
@@ -95,7 +96,14 @@ requirement(
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: { ...none, crashes: { coordinator: 1 } },
-        always: [agreement, finality, stableInTime, asksNoMore, ...(unanimous ? [] : [nobodyCommits])],
+        always: [
+          agreement,
+          finality,
+          stableInTime,
+          asksNoMore,
+          reportsItsPreCommit,
+          ...(unanimous ? [] : [nobodyCommits]),
+        ],
         sometimes: [withoutIt("abort"), ...(unanimous ? [withoutIt("commit")] : [])],
         eventually: [everybodyUpDecides(eventually), ...names(votes).map(answersEveryQuestion)],
       });
