@@ -7,6 +7,7 @@ import {
   assignments,
   everybody,
   everybodyDecides,
+  everybodyUpDecides,
   finality,
   nobodyAborts,
   nobodyCommits,
@@ -184,7 +185,7 @@ requirement(
 );
 
 requirement(
-  "once all nodes are up and connected, all decide",
+  "once all participants are up and connected, every running node decides",
   { id: "AC5", points: 5, concept: "safety vs liveness", mutant: "gives-up", hint: "ask-again" },
   async ({ explore }) => {
     // The smallest cluster comes first: code that counts its retries and eventually gives up has the fewest states
@@ -204,5 +205,25 @@ requirement(
       });
       expect(result).toHold();
     }
+
+    await finishWithoutTheCoordinator(explore);
   },
 );
+
+/** A coordinator that restarts can finish the transaction for participants that don't help each other. This one stays down. */
+async function finishWithoutTheCoordinator(explore: RequirementTools["explore"]): Promise<void> {
+  for (const among of [
+    { commit: 1, abort: 2 },
+    { commit: 2, abort: 1 },
+  ]) {
+    const result = await explore(quorumCommit({ votes: allYes(2), ...among }), {
+      network: "multiset",
+      faults: { ...none, partitions: 1, crashes: { coordinator: 1 } },
+      always: [agreement, finality, quorumIsReady(among)],
+      sometimes: outcomes,
+      eventually: [everybodyUpDecides(eventually)],
+      bound,
+    });
+    expect(result).toHold();
+  }
+}
