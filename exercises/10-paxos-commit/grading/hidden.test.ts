@@ -36,6 +36,8 @@ const losses: readonly Loss[] = [
   { f: 0, ballots: ["l0", "l1"], faults: { crashes: { l0: 1 }, drops: Infinity } },
   // l1 fails after starting a ballot, and l0 has none left, so l2 has to lead.
   { f: 0, ballots: ["l0", "l1", "l2"], faults: { crashes: { l1: 1 }, timeouts: { l1: 1 } } },
+  // l1 overtakes a ballot of l0 and then fails, so l0 has to start another one.
+  { f: 0, ballots: ["l0", "l0", "l1", "l0"], faults: { crashes: { l1: 1 }, timeouts: { l0: 1, l1: 1 } } },
   { ballots: ["l0"], faults: { crashes: { a1: 1, rm1: 1 }, restarts: { rm1: 1 } } },
   // a3 has promised nothing, and still has to accept.
   { ballots: ["l0", "l0"], faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } } },

@@ -4,7 +4,7 @@ import { everybodyDecides, nobodyAborts, nobodyCommits } from "@workbook/propert
 import { calm, type Rng, uniform } from "@workbook/simulator";
 import { gone, paxosCommit } from "#given/cluster.ts";
 import { consistent, outcomes } from "../test/demands.ts";
-import { abortIsChosen, ballotsRise } from "../test/leaders.ts";
+import { abortIsChosen, ballotsRise, waitsForPromises } from "../test/leaders.ts";
 
 export const faults = { ...calm, crash: 0.1, drop: 0.6, duplicate: 0.2, partition: 0.02, slow: 0.3 };
 
@@ -56,7 +56,14 @@ function deploy(rng: Rng, shape: Shape) {
   const ballots = [...leaders, ...rng.list(rng.oneOf([0, 6]), () => gone), ...later];
   const wiring = { votes, f, ballots, active: f + 1 + rng.below(f + 1), ...(confusable ? { numbers } : {}) };
   const validity = votes.includes("aborted") ? [nobodyCommits] : [];
-  const always = [...consistent(votes, 2 * f + 1, managers), ballotsRise, ...validity, abortIsChosen(2 * f + 1)];
+  // Too few promises are reported first, so that a value that isn't allowed can only mean a wrong choice (rule 5).
+  const always = [
+    waitsForPromises(2 * f + 1),
+    ...consistent(votes, 2 * f + 1, managers),
+    ballotsRise,
+    ...validity,
+    abortIsChosen(2 * f + 1),
+  ];
   return { wiring, managers, acceptors, leaders, always };
 }
 

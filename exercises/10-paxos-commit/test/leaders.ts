@@ -1,6 +1,6 @@
-/** Two rules for leaders, checked on their messages. A violation rarely leads to two outcomes, so fuzzing has to check the rules directly. */
+/** Rules for leaders, checked on their messages. A violation rarely leads to two outcomes, so fuzzing has to check the rules directly. */
 import { type Always, always, type Monitor, type NodeId } from "@workbook/harness";
-import type { Ballot, Decided, Phase1a, Phase1b, Phase2b } from "#given/messages.ts";
+import type { Ballot, Decided, Phase1a, Phase1b, Phase2a, Phase2b } from "#given/messages.ts";
 
 /** The highest ballot that each leader has begun: so far, and before its last restart. */
 interface Begun {
@@ -72,4 +72,33 @@ function abortedIn(message: Decided | Phase1b | Phase2b): (readonly [NodeId, Bal
   return Object.entries(message.values).flatMap(([id, value]) =>
     value === "aborted" ? [[id, message.ballot] as const] : [],
   );
+}
+
+/** The acceptors whose promises have reached the leader, by ballot. */
+interface Promises {
+  readonly received: Readonly<Record<Ballot, readonly NodeId[]>>;
+  readonly broken?: string;
+}
+
+/** Rule 4: a leader proposes only after it has received promises from a majority. */
+export function waitsForPromises(acceptors: number): Always {
+  const monitor: Monitor<Promises> = {
+    name: "received promises",
+    watches: ["deliver", "send"],
+    initial: () => ({ received: {} }),
+    observe: (state, event) => {
+      if (!("message" in event)) return state;
+      const { type, ballot } = event.message as unknown as Phase1b | Phase2a;
+      const promised = state.received[ballot] ?? [];
+
+      const isNewPromise = event.kind === "deliver" && type === "phase1b" && !promised.includes(event.from);
+      if (isNewPromise) return { ...state, received: { ...state.received, [ballot]: [...promised, event.from] } };
+
+      const leaderProposes = event.kind === "send" && type === "phase2a" && ballot > 0;
+      if (!leaderProposes || promised.length > acceptors / 2) return state;
+      const broken = `${event.node} proposed in ballot ${ballot} with promises from only ${promised.length} of ${acceptors} acceptors`;
+      return { ...state, broken };
+    },
+  };
+  return always("a majority of promises", monitor, ({ broken }) => broken);
 }

@@ -193,6 +193,7 @@ requirement(
     for (const [votes, early] of [
       [["prepared"], 1],
       [["prepared", "prepared"], 0],
+      [["aborted"], 0],
     ] as const) {
       const names = namesOf(votes);
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0", "l1"], active: 2 }), {
@@ -200,7 +201,7 @@ requirement(
         faults: { ...none, timeouts: { l1: early } },
         always: [forcesBeforeItTells([...names, "a1", "a2", "a3"])],
         sometimes: [
-          everybody(sometimes, "commit", names),
+          everybody(sometimes, votes[0] === "aborted" ? "abort" : "commit", names),
           ...(early > 0 ? [everybody(sometimes, "abort", names)] : []),
         ],
       });
