@@ -6,6 +6,8 @@ import { decodeToken } from "@workbook/token";
 
 /** A hunt as it is stored next to an exercise's mutants. */
 export interface KeptHunt {
+  /** Its position in the exercise. Links and stored progress name it, so it stays when easier hunts are added. */
+  readonly number?: number | undefined;
   /** The token of a shortest counterexample. */
   readonly run: string;
   /** The faults that the reader may use: those of the search that found the run. */

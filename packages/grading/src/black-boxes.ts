@@ -27,6 +27,8 @@ export interface BlackBox {
   readonly target: Target;
   /** True if the protocol is correct, and false for a mutant. */
   readonly isRight: boolean;
+  /** The position of a mutant's hunt in its exercise. */
+  readonly number?: number | undefined;
   /** The token of a mutant's shortest known counterexample. */
   readonly run?: string | undefined;
   /** The faults that were possible in that run. */

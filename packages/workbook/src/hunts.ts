@@ -28,7 +28,7 @@ export type HuntInCourse = KeptHunt & {
   readonly isShown?: boolean;
 };
 
-/** An exercise's hunts, easiest first. */
+/** An exercise's hunts: by their stored numbers, and otherwise easiest first. */
 export function huntsOf(root: string, exercise: string): HuntInCourse[] {
   const runs = failingRuns(root, exercise);
   const mutants = runs.size > 0 ? loadMutants(root, exercise) : [];
@@ -43,7 +43,8 @@ export function huntsOf(root: string, exercise: string): HuntInCourse[] {
   const hunts = candidates.flatMap(({ run, faults = {}, ...one }): HuntInCourse[] =>
     run === undefined ? [] : [{ ...one, run, faults }],
   );
-  return easiestFirst(hunts);
+  const position = ({ number }: KeptHunt) => number ?? Number.MAX_SAFE_INTEGER;
+  return easiestFirst(hunts).sort((left, right) => position(left) - position(right));
 }
 
 function loadMutants(root: string, exercise: string) {

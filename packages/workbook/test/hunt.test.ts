@@ -44,6 +44,15 @@ describe("the hunts of an exercise", () => {
     }
   });
 
+  it.each([
+    ["05-transactional-kv", 30, "aborts-for-a-late-copy"],
+    ["13-saga-orchestration", 20, "believes-a-late-answer"],
+    ["20-fencing-tokens", 15, "does-not-force-the-fence"],
+    ["21-replicated-commit", 20, "votes-yes-when-deposed"],
+  ])("keep their released numbers, which stored progress names: %s, hunt %i", (id, number, mutant) => {
+    expect(huntsOf(root, id)[number - 1]!.target.name).toBe(mutant);
+  });
+
   it("are named by the exercise and a number", async () => {
     expect((await inThisProcess("hunt", `01-${1_000}`)).err).toMatch(
       /has hunts 1 to \d+\. For example: npm run hunt -- 01-6/,

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { faultsOf, type KeptHunt, Position, parOf } from "@workbook/adversary";
+import { easiestFirst, faultsOf, type KeptHunt, Position, parOf } from "@workbook/adversary";
 import { boardWith, makeRun, type PlayedCode, verdictInHunt } from "@workbook/adversary/play";
 import { replayRun } from "@workbook/compiler";
 import {
@@ -27,7 +27,7 @@ import type { Choice, Faults } from "@workbook/harness";
 import { budgetsOf } from "@workbook/harness/internal";
 import { decodeToken, encodeToken } from "@workbook/token";
 import { cutToStem, hashOfSteps } from "@workbook/token/internal";
-import { version } from "@workbook/workbook";
+import { huntsOf, version } from "@workbook/workbook";
 import { isStrict } from "../check/strict.ts";
 import { toResult } from "../cli/tally.ts";
 import { Grades } from "./grades.ts";
@@ -84,12 +84,20 @@ export async function writeHunts(root: string, exercises?: readonly string[]): P
       const hunt = runs.has(name) ? await player.toHunt(runs.get(name)!) : storedHunts[name];
       return hunt ? [[name, await player.measure(await player.truncateAtLoss(hunt))] as const] : [];
     });
-    const text = `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`;
+    const text = `${JSON.stringify(numberHunts(root, exercise, entries), undefined, 2)}\n`;
     if (text === `${JSON.stringify(storedHunts, undefined, 2)}\n`) continue;
     writeFileSync(join(root, huntsFile(exercise)), text);
     results.push({ name: `${huntsFile(exercise)} written`, ok: true });
   }
   return results;
+}
+
+/** Keeps the stored hunts in their order, and numbers the new ones after them, easiest first. */
+function numberHunts(root: string, exercise: string, entries: readonly (readonly [string, KeptHunt])[]): Hunts {
+  const storedNames = huntsOf(root, exercise).map(({ target }) => target.name);
+  const allNames = easiestFirst(entries.map(([name, hunt]) => ({ ...hunt, name }))).map(({ name }) => name);
+  const order = [...new Set([...storedNames, ...allNames])];
+  return Object.fromEntries(entries.map(([name, hunt]) => [name, { number: order.indexOf(name) + 1, ...hunt }]));
 }
 
 /** Returns replay tokens by mutant name. */

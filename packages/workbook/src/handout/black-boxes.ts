@@ -81,7 +81,7 @@ export async function sealProtocols(
 
 async function sealExercise(root: string, id: string): Promise<string> {
   const huntableMutants = listVisibleMutants(root, id);
-  const pendingBoxes = readBlackBoxes(root, id).map(async ({ run, faults, guarantee, measured, ...box }) => {
+  const pendingBoxes = readBlackBoxes(root, id).map(async ({ number: _, run, faults, guarantee, measured, ...box }) => {
     const hunt = huntableMutants.has(box.target.name ?? "") ? { run, faults, guarantee, measured } : {};
     return { ...box, ...hunt, bundle: await sealed(await openBlackBox(root, id, box)) };
   });

@@ -5,7 +5,7 @@ import { openBlackBox } from "@workbook/grading";
 import { huntsOf } from "@workbook/workbook";
 import type { ExerciseHunts, PackedHunt, PackedHunts } from "../../hunts/hunts.ts";
 
-/** An exercise's hunts, easiest first; `undefined` if it has none. */
+/** An exercise's hunts, in order; `undefined` if it has none. */
 export async function packHunts(root: string, id: string): Promise<PackedHunts | undefined> {
   const hunts = huntsOf(root, id);
   if (hunts.length === 0) return undefined;
