@@ -9,7 +9,8 @@ import { platform } from "./platform.ts";
 import type { SearchContext } from "./run-search.ts";
 import { SearchLog } from "./search-log.ts";
 import type { FuzzOptions, SimulationOptions } from "./search-options.ts";
-import { emptySimulation, simulateTarget } from "./search-target.ts";
+import { emptySimulation, shrinksFailures, simulateTarget } from "./search-target.ts";
+import { type Reduction, reductionOf, SmallRng, seedsFor, shrinkWorkload } from "./shrink-workload.ts";
 
 /** Enables every kind of fault. Each run samples its own rate for each. */
 const defaultConfig: SimulationConfig = {
@@ -55,10 +56,23 @@ const shrinkingEvents = 200_000;
 /** A cluster, the options to simulate it, and the name of the scenario that generated it. */
 type Trial = readonly [Cluster, SimulationOptions, string];
 
-/** Every trial that fuzzing may run, whatever the code under test. */
+/** Every trial that may find a failure, whatever the code under test. */
 export function* generateTrials(options: FuzzOptions): Generator<Trial> {
   yield* generateRegularTrials(options);
   for (const size of stress.sizes) yield* generateStressTrials(options, size);
+}
+
+/** The trials that may have produced a run with this seed. */
+export function findTrials(options: FuzzOptions, seed: number): Iterable<Trial> {
+  const reduction = reductionOf(seed);
+  return reduction ? [generateSmallTrial(options, reduction)] : generateTrials(options);
+}
+
+/** A small cluster, whose faults are extreme if those of the failed trial were. */
+function generateSmallTrial(options: FuzzOptions, reduction: Reduction): Trial {
+  const rng = new SmallRng(reduction, options.clusters);
+  const [cluster, simulation, scenario] = generateTrial(options, reduction.trial, rng);
+  return [cluster, { ...simulation, seeds: seedsFor(reduction) }, scenario];
 }
 
 function* generateRegularTrials(options: FuzzOptions): Generator<Trial> {
@@ -112,6 +126,24 @@ async function simulateTrial(context: SearchContext, [cluster, simulation, scena
   return annotatedResult;
 }
 
+/** If the log ends with a failure, looks for a shorter one in a small cluster, and logs that too. */
+async function shrinkLastFailure(context: SearchContext, options: FuzzOptions): Promise<void> {
+  const { log, testCase, signal } = context;
+  const failed = log.searches.at(-1);
+  const violation = (failed?.result as Simulation | undefined)?.violation;
+  if (!violation || !shrinksFailures(testCase)) return;
+
+  const trial = Math.floor(violation.seed / runsPerCluster);
+  const smaller = await shrinkWorkload(trial, violation, async (reduction, restrict) => {
+    if (signal.aborted) return undefined;
+    const [cluster, simulation, scenario] = generateSmallTrial(options, reduction);
+    const attemptLog = new SearchLog();
+    await simulateTrial({ ...context, log: attemptLog }, [cluster, restrict(simulation), scenario]);
+    return attemptLog.searches[0];
+  });
+  if (smaller) log.searches.push(smaller);
+}
+
 /** Runs trials until one fails, and logs them all as one simulation. */
 export async function fuzzTarget({ testCase, log, signal }: SearchContext, options: FuzzOptions): Promise<Simulation> {
   const { setting: selectedSetting, depth } = testCase.graded;
@@ -135,6 +167,7 @@ export async function fuzzTarget({ testCase, log, signal }: SearchContext, optio
     if (isInconclusive) trialLog.searches.pop();
     else if (result.outcome !== "held" || result.todos.length > 0 || depth === "glance") break;
   }
+  await shrinkLastFailure(trialContext, options);
   const hasHeld = trialLog.searches.at(-1)?.result.outcome === "held" && trialLog.todos.length === 0;
   if (hasHeld && depth !== "glance") await stressTest(trialContext, options);
   const last = trialLog.searches.at(-1);
@@ -199,7 +232,7 @@ async function runStressTrials(context: SearchContext, trials: Iterable<Trial>, 
   return allHeld && !signal.aborted;
 }
 
-/** Only the last result can be a failure. */
+/** The last result is the one to report. */
 function mergeResults(results: readonly Simulation[]): Simulation {
   const last = results.at(-1)!;
   const events = sum(results, ({ coverage }) => coverage.events);

@@ -19,7 +19,7 @@ import { type BudgetName, budgetNames, type RunToCheck, type RunVerdict } from "
 import { judgeSimulatedRun } from "@workbook/simulator";
 import type { Token } from "@workbook/token";
 import { findAliases } from "./compat.ts";
-import { generateTrials } from "./fuzz.ts";
+import { findTrials } from "./fuzz.ts";
 import { acceptOneLineProperties, type EngineTools } from "./one-line-properties.ts";
 import type { TargetExecutor } from "./platform.ts";
 import { openTarget } from "./run-search.ts";
@@ -106,7 +106,8 @@ class RunChecker {
     };
     const fuzz: EngineTools["fuzz"] = async (options) => {
       // Generating the trials can take seconds, and only a timed run can come from one.
-      if (isTimed) for (const [cluster, simulation] of generateTrials(options)) await simulate(cluster, simulation);
+      if (isTimed)
+        for (const [cluster, simulation] of findTrials(options, seedOf(run))) await simulate(cluster, simulation);
       return emptySimulation("");
     };
     return {
@@ -175,6 +176,10 @@ class RunChecker {
       await executor.close();
     }
   }
+}
+
+function seedOf({ choices }: RecordedRun): number {
+  return choices.find((choice) => choice.kind === "start")?.seed ?? 0;
 }
 
 function isSimulated({ choices }: RecordedRun): boolean {

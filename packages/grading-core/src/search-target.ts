@@ -98,6 +98,11 @@ function hitSmokeLimit({ graded }: TestCase, { outcome }: Pick<Exploration, "out
   return graded.depth === "glance" && outcome === "bounded";
 }
 
+/** Whether a grade is deep enough to shrink its failing runs. */
+export function shrinksFailures({ graded: { depth = "full" } }: TestCase): boolean {
+  return depth === "full" || depth === "sampled";
+}
+
 /** Simulates a cluster once per seed. A grade that isn't full uses fewer seeds, or doesn't shrink a failing run. */
 export async function simulateTarget(
   context: SearchContext,
@@ -108,8 +113,7 @@ export async function simulateTarget(
   const setting = simulationSetting(cluster, options);
   const showProgress = createProgressLine(testCase);
   const { depth = "full" } = testCase.graded;
-  const shrinks = depth === "full" || depth === "sampled";
-  const samplingOptions = { shrinks, seeds: sampleSeeds(options.seeds, depth) };
+  const samplingOptions = { shrinks: shrinksFailures(testCase), seeds: sampleSeeds(options.seeds, depth) };
   const onProgress: SimulateOptions["onProgress"] = ({ runs, of, events }) =>
     showProgress(`${runs} of ${of} runs, ${formatCount(events)} events`);
   const controls = { onProgress, pause: platform().turn, signal };

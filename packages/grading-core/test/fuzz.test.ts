@@ -4,9 +4,9 @@
  * @module-tag thorough
  */
 import { always, type Context, defineCluster, type Monitor, type NodeId, none } from "@workbook/harness";
-import { calm, type Rng } from "@workbook/simulator";
+import { calm, constant, type Rng } from "@workbook/simulator";
 import { expect, it } from "vitest";
-import { describeConfusableNames, generateTrials } from "../src/fuzz.ts";
+import { describeConfusableNames, findTrials, generateTrials } from "../src/fuzz.ts";
 import type { RequirementBody } from "../src/test-case.ts";
 import { createGrader, expectResult } from "./support.ts";
 
@@ -76,6 +76,19 @@ it("the scenarios of fuzzing take turns, and a failure names its scenario", asyn
     expectResult(await fuzz({ clusters: 4, faults: calm, scenarios })).toHold();
   });
   expect(notes[0]).toBe('fuzzing found this run in the scenario "ten nodes"');
+});
+
+it("a failure in a large workload is shown in a small one, which its seed identifies", async () => {
+  const generate = (rng: Rng) => {
+    const others = rng.size(9) * 10 - 8;
+    return { cluster: poll({ others }), always: [patient(others + 1)] };
+  };
+  const options = { clusters: 1, faults: calm, latency: constant(1), scenarios: { generate } };
+  const { run, steps } = await grade(async ({ fuzz }) => expectResult(await fuzz(options)).toHold());
+  expect({ nodes: run!.nodes, steps }).toEqual({ nodes: ["asker", "p1", "p2"], steps: 4 });
+
+  const { seed } = run!.steps[0]!.choice as { seed: number };
+  expect([...findTrials(options, seed)].map(([{ params }]) => params)).toEqual([{ others: 2 }]);
 });
 
 it("`storm` is an alias of `fuzz`", async () => {

@@ -51,7 +51,13 @@ async function showRecording(options: RunOptions, { moves, healingStart, result 
   const allChoices = moves.map(({ choice }) => choice);
   const end = result.failedAtEnd ? healingStart + maxShownMoves : moves.length;
   if (result.failedAtEnd && end <= maxMoves)
-    return showStuckRun(options, { choices: allChoices, calmFrom: healingStart, usualLength: end, failure });
+    return showStuckRun(options, {
+      choices: allChoices,
+      calmFrom: healingStart,
+      usualLength: end,
+      omitsRepeats: true,
+      failure,
+    });
   const choices = allChoices.slice(0, end > maxMoves ? maxShownMoves : end);
   const trace = await playback(options, choices);
   const violation = placeAtEnd(failure, trace);

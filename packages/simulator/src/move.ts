@@ -66,7 +66,9 @@ export function perform(
 function restart(cluster: SimulatedCluster, node: ModelNode, late: readonly Envelope[], bounds: LatencyBounds) {
   if (node.status !== "down") return;
 
-  const timely = cluster.model.flight.heldFor(node).filter((message) => cluster.ageOf(message) <= bounds.toMs + toleranceMs);
+  const timely = cluster.model.flight
+    .heldFor(node)
+    .filter((message) => cluster.ageOf(message) <= bounds.toMs + toleranceMs);
   return cluster.start(node, findLateMessages(timely, late));
 }
 

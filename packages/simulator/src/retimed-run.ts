@@ -36,8 +36,10 @@ export interface RetimingPlan {
   readonly pace: Pace;
   /** The run stops if the script grows beyond this many moves. */
   readonly maxMoves: number;
-  /** If set, a healing phase follows. After this many of its events, a draft ends, and so does a run that has reached its goals. */
+  /** If set, a healing phase follows. After this many of its events, the run ends if it has reached its goals. */
   readonly healingEvents: number | undefined;
+  /** True to end then in any case, and presume that a missing goal stays missing. */
+  readonly presumesStuck: boolean;
 }
 
 /** Something that can happen within a window of time. */
@@ -131,7 +133,7 @@ export class RetimedRun extends SimulatedRun {
   protected override advance(): RunEnding | undefined {
     if (this.events < this.goalCheckEvent) return super.advance();
     this.goalCheckEvent = Infinity;
-    const isOver = this.plan.pace === "draft" || this.checker.missingGoals().length === 0;
+    const isOver = this.plan.presumesStuck || this.checker.missingGoals().length === 0;
     return isOver ? this.checkEnd("time") : super.advance();
   }
 

@@ -104,7 +104,8 @@ export class SeedRunner {
       healingStart = undefined;
       const run: SimulatedRun = createRun({
         ...setup,
-        record: (choice, message, late) => moves.push({ choice, envelope: message?.envelope, late, sleptMs: run.sleptMs }),
+        record: (choice, message, late) =>
+          moves.push({ choice, envelope: message?.envelope, late, sleptMs: run.sleptMs }),
       });
       run.onHealing = () => {
         healingStart = moves.length;

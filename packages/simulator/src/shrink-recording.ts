@@ -6,7 +6,7 @@
  */
 import { shrink, sizeOf } from "./delta-debugging.ts";
 import type { ScriptedMove } from "./move.ts";
-import type { Pace } from "./retimed-run.ts";
+import type { Pace, RetimingPlan } from "./retimed-run.ts";
 import type { Recording, SeedRunner } from "./seed-runner.ts";
 import type { SimulateOptions } from "./simulation.ts";
 
@@ -19,7 +19,7 @@ const draftShare = 0.75;
 /** After the drafts, most of the remaining moves are ones that fall due, so a larger budget gains little. */
 const maxEventsAfterDrafts = 50_000;
 
-/** A draft counts as stuck if a goal is still missing after this many events without faults, plus as many as the original had with them. */
+/** A run is presumed stuck if a goal is still missing after this many events without faults, plus as many as the original had with them. */
 const minHealingEvents = 200;
 
 const exactPaces: readonly Pace[] = ["hurried", "recorded", "earliest"];
@@ -40,6 +40,10 @@ class RecordingShrinker {
   private readonly options: ShrinkOptions;
   /** The shortest run so far that has correct timing. */
   private best: Recording;
+  /** The plans of the runs that have been the best since the last confirmed one. */
+  private unconfirmed: RetimingPlan[] = [];
+  /** The best run that certainly fails. */
+  private confirmed: Recording;
   /** The pace that has worked best. */
   private pace: Pace = "hurried";
   private eventsUsed = 0;
@@ -49,12 +53,16 @@ class RecordingShrinker {
     this.original = original;
     this.options = options;
     this.best = original;
+    this.confirmed = original;
   }
 
   async run(): Promise<Recording> {
     const { shrinkingEvents = defaultShrinkingEvents } = this.options;
     const drafts = await this.shrinkDrafts(this.startBudget(draftShare * shrinkingEvents));
-    for (let back = 1; back <= drafts.length; back *= 2) if (await this.improveWith(drafts.at(-back)!)) break;
+    for (const draft of sampleBackwards(drafts)) {
+      await this.improveWith(draft);
+      if (await this.confirmBest()) break;
+    }
 
     const shortestDraft = drafts.at(-1);
     if (shortestDraft && sizeOf(scriptOf(this.best)) <= sizeOf(shortestDraft)) return this.best;
@@ -63,6 +71,7 @@ class RecordingShrinker {
     const isOverBudget = this.startBudget(Math.min(eventsLeft, maxEventsAfterDrafts));
     await shrink(scriptOf(this.best), (script) => this.improveWith(script, [this.pace]), isOverBudget);
     await shrink(scriptOf(this.best), (script) => this.improveWith(script), isOverBudget);
+    await this.confirmBest();
     return this.best;
   }
 
@@ -71,7 +80,7 @@ class RecordingShrinker {
     const drafts: Script[] = [];
     const whole = scriptOf(this.original);
     const retry = async (script: Script) => {
-      const draft = await this.reproduce(script, "draft", sizeOf(drafts.at(-1) ?? whole) - 1);
+      const draft = await this.reproduce(this.plan(script, "draft", drafts.at(-1) ?? whole));
       if (draft) drafts.push(scriptOf(draft));
       return draft && scriptOf(draft);
     };
@@ -83,26 +92,49 @@ class RecordingShrinker {
   private async improveWith(script: Script, paces = exactPaces): Promise<Script | undefined> {
     const before = this.best;
     for (const pace of paces) {
-      const rerun = await this.reproduce(script, pace, sizeOf(scriptOf(this.best)) - 1);
+      const plan = this.plan(script, pace, scriptOf(this.best));
+      const rerun = await this.reproduce(plan);
       if (!rerun) continue;
       this.best = rerun;
       this.pace = pace;
+      this.unconfirmed.push(plan);
       if (sizeOf(scriptOf(rerun)) <= sizeOf(script)) break;
     }
     return this.best === before ? undefined : scriptOf(this.best);
   }
 
-  /** Returns the run of a script if it's small enough, and fails as the original does. */
-  private async reproduce(script: Script, pace: Pace, maxSize: number): Promise<Recording | undefined> {
+  /** Goes back to the best run that still misses its goal after a whole healing phase. Returns whether that's a new one. */
+  private async confirmBest(): Promise<boolean> {
+    const before = this.confirmed;
+    const { failedAtEnd } = this.original.result;
+    for (const plan of sampleBackwards(this.unconfirmed)) {
+      const rerun = failedAtEnd ? await this.reproduce({ ...plan, presumesStuck: false }) : this.best;
+      if (!rerun) continue;
+      this.confirmed = rerun;
+      break;
+    }
+
+    this.unconfirmed = [];
+    this.best = this.confirmed;
+    return this.confirmed !== before;
+  }
+
+  private plan(script: Script, pace: Pace, toBeat: Script): RetimingPlan {
+    const { result, healingStart } = this.original;
+    const healingEvents = result.failedAtEnd ? minHealingEvents + healingStart : undefined;
+    return { script, pace, maxMoves: sizeOf(toBeat) - 1, healingEvents, presumesStuck: true };
+  }
+
+  /** Returns the run of a plan if it's small enough, and fails as the original does. */
+  private async reproduce(plan: RetimingPlan): Promise<Recording | undefined> {
     if (this.options.signal?.aborted) return undefined;
     const { seed, violation, failedAtEnd } = this.original.result;
-    const healingEvents = failedAtEnd ? minHealingEvents + this.original.healingStart : undefined;
-    const rerun = await this.runner.retime(seed, { script, pace, maxMoves: maxSize, healingEvents });
+    const rerun = await this.runner.retime(seed, plan);
     const { result } = rerun;
     this.eventsUsed += result.events;
 
     const isSameFailure = result.violation?.property === violation?.property && result.failedAtEnd === failedAtEnd;
-    return isSameFailure && sizeOf(scriptOf(rerun)) <= maxSize ? rerun : undefined;
+    return isSameFailure && sizeOf(scriptOf(rerun)) <= plan.maxMoves ? rerun : undefined;
   }
 
   /** Returns a function that tells whether this many further events have been used. */
@@ -110,6 +142,11 @@ class RecordingShrinker {
     const limit = this.eventsUsed + events;
     return () => this.eventsUsed > limit || this.options.signal?.aborted === true;
   }
+}
+
+/** The last item, and earlier ones at doubling distances. */
+function* sampleBackwards<T>(items: readonly T[]): Generator<T> {
+  for (let back = 1; back <= items.length; back *= 2) yield items.at(-back)!;
 }
 
 /** The moves to shrink. If a run misses a goal, the simulator makes those of its healing phase. */

@@ -4,6 +4,7 @@
  */
 import {
   type Choice,
+  canonical,
   type Executor,
   envelopeKey,
   type NodeId,
@@ -19,6 +20,8 @@ import { detailsOf, nameWaitingNodes, type PropertyFailure } from "@workbook/har
 
 /** How many steps after the last fault are searched for the part that repeats. */
 const maxCalmSteps = 200;
+/** How many steps are shown after the last one that does something new. */
+const repeatedStepsShown = 6;
 
 /** A run that ends without its goal. */
 export interface StuckRun {
@@ -27,6 +30,8 @@ export interface StuckRun {
   readonly calmFrom: number;
   /** The number of choices to show, unless the repeating part ends elsewhere. */
   readonly usualLength: number;
+  /** True to show fewer if the rest only repeats earlier steps. */
+  readonly omitsRepeats?: boolean;
   readonly failure: PropertyFailure;
 }
 
@@ -41,6 +46,8 @@ interface Snapshot {
 /** The steps after the last fault: what each one does, and the state before it. One more snapshot follows the last step. */
 interface CalmPhase {
   readonly actions: readonly string[];
+  /** The same, with the content of each message. */
+  readonly exactActions: readonly string[];
   readonly snapshots: readonly Snapshot[];
 }
 
@@ -49,7 +56,7 @@ export async function showStuckRun(options: RunOptions, stuckRun: StuckRun): Pro
   const { calmFrom, usualLength, failure } = stuckRun;
   const { trace: wholeTrace, ...phase } = await playCalmPhase(options, stuckRun);
   const loop = findLoop(phase);
-  const length = loop ? calmFrom + loop.end : Math.max(usualLength, calmFrom + findEndOfFirstTurn(phase.actions));
+  const length = loop ? calmFrom + loop.end : chooseLengthWithoutLoop(stuckRun, phase);
   const stemLength = Math.min(usualLength, loop ? calmFrom + loop.start : length);
   const choices = stuckRun.choices.slice(0, length);
   const messages = wholeTrace.messages.filter(({ sentAt }) => sentAt < length);
@@ -62,6 +69,16 @@ export async function showStuckRun(options: RunOptions, stuckRun: StuckRun): Pro
   const { property, sentence } = violation;
   const steps = stepsAfterStarts(choices.slice(0, stemLength));
   return { property, sentence, choices, steps, trace: { ...trace, violation } };
+}
+
+function chooseLengthWithoutLoop(stuckRun: StuckRun, { actions, exactActions }: CalmPhase): number {
+  const { choices, calmFrom, usualLength, omitsRepeats } = stuckRun;
+  const endOfFirstTurn = calmFrom + findEndOfFirstTurn(actions);
+  if (!omitsRepeats || choices.length <= usualLength) return Math.max(usualLength, endOfFirstTurn);
+
+  const usualActions = exactActions.slice(0, usualLength - calmFrom);
+  const repeatsFrom = calmFrom + 1 + usualActions.findLastIndex((action, at) => usualActions.indexOf(action) === at);
+  return Math.max(Math.min(usualLength, repeatsFrom + repeatedStepsShown), endOfFirstTurn);
 }
 
 /** A failure as the violation at the last step of a trace. */
@@ -84,13 +101,16 @@ async function playCalmPhase(
   const run = new Run({ ...options, executor: { execute } });
   for (const choice of choices.slice(0, calmFrom)) await run.perform(choice);
   const actions: string[] = [];
+  const exactActions: string[] = [];
   const snapshots = [takeSnapshot(run, lastResults)];
   for (const choice of choices.slice(calmFrom, calmFrom + maxCalmSteps)) {
-    actions.push(describeAction(choice, run));
+    const action = describeAction(choice, run);
+    actions.push(action);
+    exactActions.push("message" in choice ? action + canonical(run.flight.find(choice.message).body) : action);
     await run.perform(choice);
     snapshots.push(takeSnapshot(run, lastResults));
   }
-  return { actions, snapshots, trace: run.trace() };
+  return { actions, exactActions, snapshots, trace: run.trace() };
 }
 
 /** What a choice does, without the values that may differ from turn to turn. */

@@ -59,3 +59,7 @@ it("a run whose state keeps changing has no loop, and still shows each action th
   expect(listActors(violation, 3)).toContain("server");
   expect(violation.steps).toBe(60);
 });
+
+it("a run without a loop ends soon after its steps begin to repeat", async () => {
+  expect((await findViolation({ everyMs: 100, counts: true })).steps).toBe(9);
+});

@@ -1,0 +1,112 @@
+/**
+ * Shrinks the workload of a failure that fuzzing found. Only a scenario knows which properties go with which cluster, so this doesn't edit
+ * the cluster: it generates new ones with a limit on every size, and looks for a shorter run that violates the same property.
+ */
+import { rules } from "@workbook/harness";
+import { Rng, type SampledViolation, type Simulation } from "@workbook/simulator";
+import type { Search } from "./search-log.ts";
+import type { SimulationOptions } from "./search-options.ts";
+
+/** One attempt to reproduce a failure in a small cluster. */
+export interface Reduction {
+  /** The number of the trial that failed. */
+  readonly trial: number;
+  /** From 1. */
+  readonly attempt: number;
+}
+
+/**
+ * The limit on sizes in each attempt. A token finds its cluster's properties again through its seed, which names the reduction, so stored
+ * tokens depend on this list and on the numbering of the seeds.
+ */
+const sizeLimits = [1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 6, 6, 3, 3, 3, 3, 4, 4, 8, 8, 12, 12];
+const runsPerAttempt = 20;
+const seedsPerAttempt = 1_000_000;
+
+/** The costs are counted in events, so that every machine shows the same run. */
+const budget = { searchEvents: 50_000, eventsPerRun: 5_000, failures: 3, shrinkingEvents: 30_000 };
+
+/** A run of this many steps is short enough to read. */
+const shortRunSteps = 25;
+
+export function seedsFor({ trial, attempt }: Reduction): number[] {
+  return Array.from(
+    { length: runsPerAttempt },
+    (_, index) => attempt * seedsPerAttempt + trial * runsPerAttempt + index,
+  );
+}
+
+/** The inverse of {@link seedsFor}. Returns undefined for the seed of any other run. */
+export function reductionOf(seed: number): Reduction | undefined {
+  const attempt = Math.floor(seed / seedsPerAttempt);
+  if (attempt < 1 || attempt > sizeLimits.length) return undefined;
+  return { attempt, trial: Math.floor((seed % seedsPerAttempt) / runsPerAttempt) };
+}
+
+/** Generates an ordinary cluster with small sizes. Every other attempt keeps the failed trial's scenario, and the rest try each in turn. */
+export class SmallRng extends Rng {
+  private readonly sizeLimit: number;
+  private readonly turns: Rng;
+
+  constructor({ trial, attempt }: Reduction, clusters: number) {
+    super(attempt * seedsPerAttempt + trial, Infinity);
+    this.sizeLimit = sizeLimits[attempt - 1]!;
+    this.turns = attempt % 2 === 1 ? new Rng(trial, clusters) : new Rng(attempt / 2, Infinity);
+  }
+
+  override size(max: number): number {
+    return Math.min(max, this.sizeLimit);
+  }
+
+  override inTurn<T>(items: readonly T[]): T {
+    return this.turns.inTurn(items);
+  }
+}
+
+/** Simulates a reduction's cluster, with its options passed through `restrict`. Returns undefined if the grade was stopped. */
+type Attempt = (
+  reduction: Reduction,
+  restrict: (options: SimulationOptions) => SimulationOptions,
+) => Promise<Search | undefined>;
+
+/** Returns the search with the shortest run that violates the same property, if it's shorter than the original. */
+export async function shrinkWorkload(
+  trial: number,
+  original: SampledViolation,
+  simulate: Attempt,
+): Promise<Search | undefined> {
+  let best: Search | undefined;
+  let bestSteps = original.steps;
+  let events = 0;
+  let failures = 0;
+
+  for (let attempt = 1; attempt <= sizeLimits.length && bestSteps > shortRunSteps; attempt++) {
+    const search = await simulate({ trial, attempt }, (options) => restrictTo(original.property, options));
+    if (!search) break;
+
+    const { violation, coverage, todos } = search.result as Simulation;
+    events += coverage.events;
+    if (violation) failures++;
+    if (violation?.property === original.property && violation.steps < bestSteps && todos.length === 0) {
+      best = search;
+      bestSteps = violation.steps;
+    }
+    if (events >= budget.searchEvents || failures >= budget.failures) break;
+  }
+  return best;
+}
+
+/** Applies the budget. A violation of another property ends the attempt, and isn't worth shrinking. */
+function restrictTo(property: string, options: SimulationOptions): SimulationOptions {
+  const { always = [], eventually = [], excuses = [] } = options;
+  const names = [...rules, ...excuses, ...[...always, ...eventually].map(({ name }) => name)];
+  return {
+    ...options,
+    // Overtime is cut short at the bound, so a lower one could make slow code miss a goal.
+    ...(!eventually.some(({ name }) => name === property) && { bound: { events: budget.eventsPerRun } }),
+    excuses: names.filter((name) => name !== property),
+    sometimes: [],
+    audits: false,
+    shrinkingEvents: budget.shrinkingEvents,
+  };
+}
