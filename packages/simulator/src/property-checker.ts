@@ -7,6 +7,7 @@ import {
   type StuckReason,
   type PropertyFailure as Violated,
 } from "@workbook/harness/internal";
+import type { RunClock } from "./run-clock.ts";
 
 export interface PropertyFailure extends Violated {
   /** True if the failure needs a very large number of similar events, so that shrinking gains nothing. */
@@ -109,14 +110,14 @@ export class PropertyChecker {
   }
 
   /** Passes an event to the monitors that need it. */
-  see(event: Observed): void {
+  see(event: Observed, clock?: RunClock): void {
     this.observer?.(event);
     const monitorRuns = this.runsByEventKind[event.kind];
     if (monitorRuns === undefined) return;
     for (const monitorRun of monitorRuns) {
       monitorRun.events?.push(event);
       const before = monitorRun.state;
-      monitorRun.state = monitorRun.monitor.observe(before, event);
+      monitorRun.state = monitorRun.monitor.observe(before, event, clock);
       if (monitorRun.state !== before) this.evaluate(monitorRun);
     }
   }

@@ -25,6 +25,7 @@ import {
 } from "@workbook/harness/internal";
 import { FifoLinks } from "./fifo-links.ts";
 import type { PropertyChecker } from "./property-checker.ts";
+import { RunClock } from "./run-clock.ts";
 
 /** Decides on crashes, and schedules the events that a step causes. */
 export interface Driver {
@@ -70,6 +71,7 @@ export class SimulatedCluster {
   todo: string | undefined;
   /** The end of each node's last pause. */
   private readonly awakeSince: number[];
+  private readonly clock: RunClock;
   private readonly options: SimulatedClusterOptions;
   /** The node whose effects are being applied. */
   private actingNode: ModelNode | undefined;
@@ -87,11 +89,12 @@ export class SimulatedCluster {
       follower: {
         looksAtInput: (input) => checker.looksAtInput(input),
         looksAtEffect: (effect) => checker.looksAtEffect(effect),
-        see: (event) => checker.see(event),
+        see: (event) => checker.see(event, this.clock),
         applied: (effect) => this.notifyDriver(this.actingNode!, effect),
       },
     });
     this.links = options.fifo ? new FifoLinks(this.model.flight.held) : undefined;
+    this.clock = new RunClock(this.model);
   }
 
   /** Milliseconds of virtual time, which the driver advances. */
@@ -116,6 +119,7 @@ export class SimulatedCluster {
   start(node: ModelNode, late = this.model.flight.heldFor(node)): StepCompletion {
     const numbers = late.map(({ number }) => number);
     this.lateMessages = late;
+    this.clock.noteDelay(node);
     return this.react(node, this.model.start(node, { seed: this.options.seed, at: this.now }, numbers));
   }
 
@@ -124,7 +128,8 @@ export class SimulatedCluster {
   }
 
   /** Fires a timer, a sleep or a call's timeout. */
-  expire(node: ModelNode, { input }: PendingTimer): StepCompletion {
+  expire(node: ModelNode, { input, deadline }: PendingTimer): StepCompletion {
+    this.clock.noteExpiry(node, deadline);
     return this.react(node, { ...input, at: this.now });
   }
 
@@ -141,6 +146,7 @@ export class SimulatedCluster {
     if (kind === "crash") return this.crash(node);
     this.record({ kind, node: node.id, at: this.now });
     this.model.applyEvent(node, { kind, node: node.id });
+    this.clock.noteDelay(node);
     this.awakeSince[node.index] = node.status === "up" ? this.now : Infinity;
   }
 

@@ -43,8 +43,22 @@ export interface Monitor<S> {
    *
    * @param state the state so far, which must not be modified
    * @param event one of the kinds in `watches`
+   * @param clock the virtual time, which only a simulation has. Read it during the call, and don't store it
    */
-  observe(state: S, event: Observed): S;
+  observe(
+    state: S,
+    event: Observed,
+    clock?: {
+      /** The time of the event. */
+      readonly nowMs: number;
+      /**
+       * The last time at which a node was down or paused, or one of its timers was late. Count the node's deadlines from then on.
+       *
+       * @param node the id of any node of the cluster
+       */
+      punctualSinceMs(node: NodeId): number;
+    },
+  ): S;
 }
 
 /**
