@@ -1,8 +1,9 @@
-/** The cluster for this exercise: runners that use your `Worker`, your lease service, and your storage. */
+/** The clusters for this exercise: runners that use your `Worker`, your lease service, and your storage. */
 import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { LeaseService } from "#submission/lease-service.ts";
 import { Storage } from "#submission/storage.ts";
 import { Worker } from "#submission/worker.ts";
+import { Prober } from "./prober.ts";
 import { Runner } from "./runner.ts";
 import { type Script, Zombie } from "./zombie.ts";
 
@@ -45,4 +46,14 @@ export const workers = defineCluster("workers", (workload: Workload) => {
   // Diagrams are easiest to read with the servers between the first two clients.
   const nodes = Object.fromEntries(clients.toSpliced(1, 0, ...servers));
   return { nodes, inFlightCap: 200, answersAtOnce: true };
+});
+
+/** The lease service alone, with the probers c1, c2, and so on. */
+export const probers = defineCluster("probers", ({ clients }: { readonly clients: number }) => {
+  const nodes = Array.from({ length: clients }, (_, index): [NodeId, NodeFactory] => [
+    `c${index + 1}`,
+    (ctx) => new Prober(ctx),
+  ]);
+  nodes.splice(1, 0, ["leases", (ctx) => new LeaseService(ctx)]);
+  return { nodes: Object.fromEntries(nodes), inFlightCap: 200, answersAtOnce: true };
 });

@@ -3,8 +3,9 @@ import { requirement } from "@workbook/grading";
 import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { assignJobs, workers } from "#given/cluster.ts";
+import { leasesEndOnTime } from "../test/lease-model.ts";
 import { allFinish } from "../test/properties.ts";
-import { outage, safety } from "../test/search.ts";
+import { outage, sampledSafety } from "../test/search.ts";
 
 const faultsMs = 20_000;
 const healingMs = 200_000;
@@ -19,7 +20,7 @@ function busy(count: number, each: number, workMs: number, faults: Partial<Swarm
   return {
     cluster: workers(workload),
     faults: { ...calm, outage, ...faults },
-    always: safety,
+    always: [...sampledSafety, leasesEndOnTime],
     eventually: [allFinish(assignJobs(workload))],
   };
 }

@@ -1,27 +1,7 @@
 /** The guarantees of leases and fencing, stated in terms of the runners' reports and the messages that the lesson prescribes. */
-import { always, eventually, type Goal, type Monitor, type NodeId, type Observed } from "@workbook/harness";
-import type { Entries, Reply, Token, ToLeases, ToStorage, Write } from "#given/messages.ts";
-import type { Report } from "#given/runner.ts";
-
-type Request = ToLeases | ToStorage;
-
-/** The message that an event sends or delivers. A handler that returns nothing sends an empty reply. */
-function messageOf(event: Observed): Request | Reply<Request> | undefined {
-  return "message" in event ? ((event.message ?? undefined) as Request | Reply<Request> | undefined) : undefined;
-}
-
-function reportOf(event: Observed): Report | undefined {
-  return event.kind === "emit" ? (event.observation as Report) : undefined;
-}
-
-/** A monitor's state, with the first violation that it has seen. */
-type Verdict = { readonly violation?: string };
-
-/** An invariant whose monitor finds the violation. */
-function invariant<S extends Verdict>(name: string, monitor: Omit<Monitor<S>, "name">) {
-  const observe = (state: S, event: Observed) => (state.violation ? state : monitor.observe(state, event));
-  return always(name, { ...monitor, name, observe }, ({ violation }) => violation);
-}
+import { always, eventually, type Goal, type Monitor, type NodeId } from "@workbook/harness";
+import type { Entries, Token, Write } from "#given/messages.ts";
+import { invariant, messageOf, reportOf, type Verdict } from "./monitors.ts";
 
 /** What each job found in its latest attempt, and the jobs that are done, in sorted order. */
 type Progress = Verdict & { readonly found: Readonly<Record<string, Entries>>; readonly done: readonly string[] };

@@ -8,12 +8,18 @@ import type { RequirementTools } from "@workbook/grading";
 import { type Always, type Faults, none } from "@workbook/harness";
 import { calm, constant, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { assignJobs, type Workload, workers } from "#given/cluster.ts";
+import { assignJobs, probers, type Workload, workers } from "#given/cluster.ts";
 import { leaseMs } from "#given/messages.ts";
+import { leasesEndOnTime } from "./lease-model.ts";
 import { allFinish, noLostUpdate, oneHolder, tokensGrow } from "./properties.ts";
+import { storageKeepsItsFence } from "./storage-model.ts";
+import { keepsRenewing, onlyGrantedTokens } from "./worker-model.ts";
 
 /** The invariants that hold under all faults. */
 export const safety: readonly Always[] = [noLostUpdate, tokensGrow];
+
+/** The same for a simulation, which can afford to check each reply of the storage. */
+export const sampledSafety: readonly Always[] = [...safety, storageKeepsItsFence, onlyGrantedTokens];
 
 /** Two workers with one job each. */
 export const pair: Workload = { jobs: [1, 1] };
@@ -53,7 +59,7 @@ interface Sampling {
   readonly survivors?: readonly string[];
 }
 
-/** Checks random runs under these faults. */
+/** Checks random runs under these faults, and each reply of the lease service in them. */
 export async function sample(
   { simulate }: RequirementTools,
   workload: Workload,
@@ -66,7 +72,7 @@ export async function sample(
     faults: { ...calm, outage, ...faults },
     faultsMs: 20_000,
     healingMs,
-    always,
+    always: [...always, leasesEndOnTime],
     eventually: [allFinish(assignJobs(workload).filter(([id]) => survivors?.includes(id) ?? true))],
   });
   expect(result).toHold();
@@ -81,7 +87,7 @@ export async function checkNoTakeover({ simulate }: RequirementTools, workload: 
     healingMs: 600_000,
     // Shrinking may leave out a worker's timers, and then even correct code would lose its lease.
     shrinkingEvents: 0,
-    always: [...safety, oneHolder],
+    always: [...safety, leasesEndOnTime, oneHolder],
     eventually: [allFinish(assignJobs(workload))],
   });
   expect(result).toHold();
@@ -91,4 +97,22 @@ export async function checkNoTakeover({ simulate }: RequirementTools, workload: 
 export function checkTakeover(tools: RequirementTools, workMs = 0): Promise<void> {
   const faults = { crash: { w1: 0.5 }, outage: constant(Infinity) };
   return sample(tools, { ...pair, workMs, lastAtMs: 500 }, [tokensGrow], { seeds: 12, faults, survivors: ["w2"] });
+}
+
+/** Checks that workers keep renewing during long jobs, under these faults and after them. */
+export function checkRenewals(tools: RequirementTools, workload: Workload, sampling: Sampling): Promise<void> {
+  return sample(tools, workload, [...sampledSafety, keepsRenewing(workload.workMs ?? 0)], sampling);
+}
+
+/** Checks the lease service's replies to random requests. A single client shows a needless `busy`, which a queue could excuse with two. */
+export async function probe({ simulate }: RequirementTools, faults?: Partial<Swarm>): Promise<void> {
+  for (const clients of [1, 2]) {
+    const result = await simulate(probers({ clients }), {
+      seeds: 120,
+      latency,
+      faults: { ...calm, ...faults },
+      always: [tokensGrow, leasesEndOnTime],
+    });
+    expect(result).toHold();
+  }
 }

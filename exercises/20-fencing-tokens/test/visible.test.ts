@@ -10,7 +10,18 @@ import {
   oneHolder,
   tokensGrow,
 } from "./properties.ts";
-import { checkNoTakeover, checkTakeover, pair, safety, sample, search, shift } from "./search.ts";
+import {
+  checkNoTakeover,
+  checkRenewals,
+  checkTakeover,
+  pair,
+  probe,
+  safety,
+  sample,
+  sampledSafety,
+  search,
+  shift,
+} from "./search.ts";
 
 requirement(
   "workers take turns, and no job's entry is lost",
@@ -58,7 +69,7 @@ requirement(
   async (tools) => {
     await search(tools, pair, safety, { pauses: { w1: 1 } });
     await search(tools, pair, safety, { timeouts: { leases: 2 } });
-    await sample(tools, shift, safety, { seeds: 60, faults: { pause: 0.2, drop: 0.2, duplicate: 0.2 } });
+    await sample(tools, shift, sampledSafety, { seeds: 60, faults: { pause: 0.2, drop: 0.2, duplicate: 0.2 } });
     await checkTakeover(tools);
   },
 );
@@ -69,6 +80,13 @@ requirement(
   async (tools) => {
     await checkNoTakeover(tools, { ...pair, workMs: 30_000, lastAtMs: 2_800 });
     await checkTakeover(tools, 7_000);
+
+    const longJobs = { jobs: [2, 1], workMs: 12_000 };
+    const lossy = { drop: { "w1->leases": 0.5, "w2->leases": 0.5 } };
+    await checkRenewals(tools, longJobs, { seeds: 20, faults: lossy });
+    await checkRenewals(tools, longJobs, { seeds: 20, faults: { pause: { w1: 0.2, w2: 0.05, storage: 0.3 } } });
+    // These jobs end while a renewal is in flight, so its reply can arrive during the next lease.
+    await checkRenewals(tools, { jobs: [4], workMs: 3_830 }, { seeds: 100, faults: lossy });
   },
 );
 
@@ -78,6 +96,7 @@ requirement(
   async (tools) => {
     const workload = { jobs: [1], lastAtMs: 1_000, zombie: "renews-the-old" } as const;
     await sample(tools, workload, [noStaleRenewal], { seeds: 2, healingMs: 60_000 });
+    await probe(tools);
   },
 );
 
@@ -86,6 +105,7 @@ requirement(
   { id: "service-restart", points: 8, concept: "crash recovery", mutant: "counts-from-zero-again", hint: "restarts" },
   async (tools) => {
     await search(tools, pair, safety, { crashes: { leases: 2 }, restarts: { leases: 2 } });
+    await probe(tools, { crash: { leases: 0.4 }, outage: uniform(0, 1_000) });
     await sample(tools, shift, [tokensGrow], { seeds: 20, faults: { crash: { leases: 0.2 } } });
   },
 );
@@ -97,6 +117,9 @@ requirement(
     await search(tools, pair, safety, { crashes: { storage: 1 }, restarts: { storage: 1 }, timeouts: { leases: 1 } });
     // Lost renewals let w2 take over while w1 is still working.
     const faults = { crash: { storage: 0.8 }, drop: { "w1->leases": 0.9 }, outage: uniform(0, 200) };
-    await sample(tools, { ...pair, workMs: 8_000, lastAtMs: 2_000 }, safety, { seeds: 40, faults });
+    await sample(tools, { ...pair, workMs: 8_000, lastAtMs: 2_000 }, sampledSafety, { seeds: 40, faults });
+    // With more jobs, somebody reads what the storage has recovered after a zombie's request.
+    const zombies = { crash: { storage: 0.5 }, pause: { w1: 0.4, w2: 0.4 } };
+    await sample(tools, { jobs: [2, 2, 2] }, sampledSafety, { seeds: 40, faults: zombies });
   },
 );

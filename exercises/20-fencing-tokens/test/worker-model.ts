@@ -1,0 +1,123 @@
+/** What a worker owes its lease in a simulation: it uses only tokens that it was granted, and it keeps renewing while its job runs. */
+import type { Always, Diagnosis, NodeId, Observed } from "@workbook/harness";
+import { leaseMs, type Token } from "#given/messages.ts";
+import { type Clock, formatMs, invariant, messageOf, reportOf, type Verdict } from "./monitors.ts";
+
+/** Each request to the storage carries a token that the lease service has granted to its sender. */
+export const onlyGrantedTokens = invariant<Verdict & { readonly owners: Readonly<Record<Token, NodeId>> }>(
+  "only granted tokens",
+  {
+    watches: ["send"],
+    initial: () => ({ owners: {} }),
+    observe(state, event) {
+      const message = messageOf(event);
+      if (event.kind === "send" && message?.type === "granted")
+        return { owners: { ...state.owners, [message.token]: event.to } };
+
+      const isForStorage = message?.type === "read" || message?.type === "write";
+      if (!isForStorage || state.owners[message.token] === event.node) return state;
+      const sentence = `${event.node} sends a ${message.type} with token ${message.token}, which it was never granted`;
+      return { ...state, violation: { code: "token-not-granted", sentence, nodes: [event.node] } };
+    },
+  },
+);
+
+/** A worker may wait for a reply before it counts the time to its next renewal. */
+const roundTripMs = 200;
+
+/** A worker's attempt at a job, from its latest `acquire` on. */
+interface Attempt {
+  readonly token?: Token;
+  readonly job?: { readonly name: string; readonly endMs: number };
+  /** When the worker last started its job, or sent a renewal. */
+  readonly activeMs: number;
+  /** When its last two renewals reached the service. Until then, when it asked for the lease. */
+  readonly renewedMs: number;
+  readonly renewedBeforeMs: number;
+}
+
+interface Attempts extends Verdict {
+  readonly byWorker: Readonly<Record<NodeId, Attempt | undefined>>;
+  /** The token of the latest renewal that the service has received. */
+  readonly askedToken?: Token;
+}
+
+/** A worker that watches the clock may give up a lease that has run out, or nearly so, for all that it knows. */
+function mayPresumeExpiry({ activeMs, renewedMs, renewedBeforeMs }: Attempt, punctualSinceMs: number): boolean {
+  const hasTriedInVain = activeMs - renewedMs >= leaseMs / 2 - 1;
+  const wasRenewedLate = renewedMs - renewedBeforeMs >= 0.75 * leaseMs;
+  const wasHeldUp = punctualSinceMs > renewedBeforeMs;
+  return hasTriedInVain || wasRenewedLate || wasHeldUp;
+}
+
+function findSilentWorker({ byWorker }: Attempts, clock: Clock): Diagnosis | undefined {
+  for (const [worker, attempt] of Object.entries(byWorker)) {
+    if (!attempt?.job) continue;
+    const { job, token, activeMs, renewedMs } = attempt;
+    const silentMs = Math.min(clock.nowMs, job.endMs) - Math.max(activeMs, renewedMs);
+    if (silentMs <= leaseMs + roundTripMs || mayPresumeExpiry(attempt, clock.punctualSinceMs(worker))) continue;
+
+    const sentence = `${worker} has worked on job ${job.name} for ${formatMs(silentMs)} without sending a renewal of token ${token}`;
+    return { code: "stops-renewing", sentence, nodes: [worker] };
+  }
+  return undefined;
+}
+
+/** The attempt after an event at its worker. */
+function followWorker(attempt: Attempt | undefined, event: Observed, nowMs: number, workMs: number) {
+  const message = messageOf(event);
+  if (message?.type === "acquire") {
+    // With a service that extends the holder's lease on `acquire`, this may be a renewal. Either way, the count starts over.
+    return { activeMs: nowMs, renewedMs: nowMs, renewedBeforeMs: nowMs };
+  }
+  if (!attempt || event.kind === "crash") return undefined;
+
+  const report = reportOf(event);
+  if (report?.type === "work") return { ...attempt, activeMs: nowMs, job: { name: report.job, endMs: nowMs + workMs } };
+  if (message?.type === "renew" && message.token === attempt.token) return { ...attempt, activeMs: nowMs };
+  if (message?.type === "release" && message.token === attempt.token) return undefined;
+  return attempt;
+}
+
+function withAttempt(state: Attempts, worker: NodeId, attempt: Attempt | undefined): Attempts {
+  return attempt === state.byWorker[worker] ? state : { ...state, byWorker: { ...state.byWorker, [worker]: attempt } };
+}
+
+/** The attempts after an event at the lease service. Its crash may end any lease. */
+function followService(state: Attempts, event: Observed, nowMs: number): Attempts {
+  if (event.kind === "crash") return { byWorker: {} };
+  if (event.kind !== "deliver" && event.kind !== "send") return state;
+
+  const worker = event.kind === "send" ? event.to : event.from;
+  const attempt = state.byWorker[worker];
+  const message = messageOf(event);
+  if (!attempt) return state;
+  if (message?.type === "granted") return withAttempt(state, worker, { ...attempt, token: message.token });
+  if (message?.type === "expired" && state.askedToken === attempt.token) return withAttempt(state, worker, undefined);
+  if (message?.type !== "renew") return state;
+
+  const asked = { ...state, askedToken: message.token };
+  if (message.token !== attempt.token) return asked;
+  return withAttempt(asked, worker, { ...attempt, renewedMs: nowMs, renewedBeforeMs: attempt.renewedMs });
+}
+
+/**
+ * A worker whose job is running doesn't fall silent for a whole lease, unless it has reason to think that the lease is gone. A monitor can't
+ * see a reply arrive, so use this only where the service never pauses, and its replies are neither lost nor duplicated.
+ *
+ * @param workMs how long each job takes
+ */
+export function keepsRenewing(workMs: number): Always {
+  return invariant<Attempts>("a working holder renews", {
+    watches: ["send", "deliver", "emit", "crash"],
+    initial: () => ({ byWorker: {} }),
+    observe(state, event, clock) {
+      if (!clock) return state;
+      const violation = findSilentWorker(state, clock);
+      if (violation) return { ...state, violation };
+
+      if (event.node === "leases") return followService(state, event, clock.nowMs);
+      return withAttempt(state, event.node, followWorker(state.byWorker[event.node], event, clock.nowMs, workMs));
+    },
+  });
+}
