@@ -122,7 +122,7 @@ function diagnose(code: string, action: string, { lease, hasRestarted = false }:
 
 function describeLease({ holder, token, confirmedMs, isReleased }: Lease, atMs: number): string {
   if (isReleased) return `${holder} has released token ${token}`;
-  return `${holder} got or last renewed token ${token} ${formatMs(atMs - confirmedMs)} ago, and a lease lasts ${formatMs(leaseMs)}`;
+  return `${holder}'s token ${token} was granted or last renewed ${formatMs(atMs - confirmedMs)} ago, and a lease lasts ${formatMs(leaseMs)}`;
 }
 
 /** A token that is too low, or another client's, is left to the property "tokens grow". */

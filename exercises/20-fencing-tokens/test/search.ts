@@ -85,8 +85,6 @@ export async function checkNoTakeover({ simulate }: RequirementTools, workload: 
     latency,
     faults: calm,
     healingMs: 600_000,
-    // Shrinking may leave out a worker's timers, and then even correct code would lose its lease.
-    shrinkingEvents: 0,
     always: [...safety, leasesEndOnTime, oneHolder],
     eventually: [allFinish(assignJobs(workload))],
   });
