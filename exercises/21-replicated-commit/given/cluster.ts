@@ -64,6 +64,36 @@ export const store = defineCluster("store", ({ script, replicas }: Store) => ({
   answersAtOnce: true,
 }));
 
+/** Several scripted nodes, and elections at given times. */
+export type Workload = {
+  /** Each node's script. A node named `coordinator` takes the place of group C. */
+  readonly scripts: Readonly<Record<NodeId, string>>;
+  /** For each group, the times of its elections in order. It has one more replica than elections. */
+  readonly elections: Readonly<Record<Group, readonly number[]>>;
+  /** When the faults have stopped. Until then, the log keeps telling the last leader of its election. */
+  readonly calmAtMs: number;
+};
+
+const noticeMs = 400;
+
+/** The cluster for a generated workload. */
+export const workload = defineCluster("workload", ({ scripts, elections, calmAtMs }: Workload) => {
+  const replicas: Record<Group, NodeId[]> = { [coordinatorGroup]: ["coordinator"] };
+  for (const [group, times] of Object.entries(elections)) replicas[group] = nameReplicas(group, times.length + 1);
+
+  const nodes: Record<NodeId, NodeFactory> = {};
+  for (const [id, script] of Object.entries(scripts)) {
+    const Scripted = id === "coordinator" ? ScriptedCoordinator : Client;
+    nodes[id] = (ctx) => new Scripted(ctx, replicas, script);
+  }
+  for (const [group, times] of Object.entries(elections)) {
+    const firstTermsMs = times.map((atMs, index) => atMs - (times[index - 1] ?? 0));
+    const notices = 2 + Math.ceil(Math.max(0, calmAtMs - (times.at(-1) ?? 0)) / noticeMs);
+    Object.assign(nodes, createGroup(group, replicas, { afterRecords: 0, firstTermsMs, termMs: noticeMs, notices }));
+  }
+  return { nodes, inFlightCap: 60, answersAtOnce: true };
+});
+
 /** The size of a busy store. */
 export type BusyStore = {
   readonly clients: number;

@@ -8,6 +8,8 @@ export type Elections = {
   readonly afterRecords: number;
   /** How long each leader lasts. A search ignores this, and tries every moment. */
   readonly termMs: number;
+  /** The lengths of the first terms, if they differ from `termMs`. */
+  readonly firstTermsMs?: readonly number[];
   /** How often the last leader is told of its election, once per term. More than once makes up for lost messages. */
   readonly notices: number;
 };
@@ -52,6 +54,9 @@ export class ReplicatedLog implements Node<Append<Message & Plain> | Read> {
   }
 
   private scheduleElection(): void {
-    if (this.successors.length > 0) this.ctx.setTimer("election", this.elections.termMs);
+    if (this.successors.length === 0) return;
+    const { firstTermsMs = [], termMs } = this.elections;
+    const term = Number(this.leader.slice(1));
+    this.ctx.setTimer("election", firstTermsMs[term - 1] ?? termMs);
   }
 }

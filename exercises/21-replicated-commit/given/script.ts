@@ -11,13 +11,14 @@
  * | `pause`, `pause 500` | waits |
  * | `prepare T1 ann=1` | as the coordinator, asks for a vote |
  * | `decide T1` | as the coordinator, commits if the first vote was Yes, and otherwise aborts |
+ * | `abort T1` | as the coordinator, aborts whatever the vote was, as if another group had voted No |
  */
 import type { Group, Tx, Write } from "./messages.ts";
 
 /** One action of a script. */
 export type Action =
   | { readonly kind: "begin" | "abandon" | "prepare"; readonly tx: Tx; readonly writes: readonly Write[] }
-  | { readonly kind: "inquire" | "decide"; readonly tx: Tx }
+  | { readonly kind: "inquire" | "decide" | "abort"; readonly tx: Tx }
   | { readonly kind: "get"; readonly key: string }
   | { readonly kind: "pause"; readonly ms: number };
 
@@ -35,7 +36,7 @@ function parseAction(text: string): Action {
   const [kind, name = "", ...writes] = text.trim().split(" ");
   if (kind === "begin" || kind === "abandon" || kind === "prepare")
     return { kind, tx: name, writes: writes.map(parseWrite) };
-  if (kind === "inquire" || kind === "decide") return { kind, tx: name };
+  if (kind === "inquire" || kind === "decide" || kind === "abort") return { kind, tx: name };
   if (kind === "get") return { kind, key: name };
   if (kind === "pause") return { kind, ms: Number(name || 100) };
   throw new Error(`a script has the unknown action "${text.trim()}"; given/script.ts lists the actions`);

@@ -116,7 +116,8 @@ export class ScriptedCoordinator extends Client {
 
   protected override perform(action: Action): void {
     if (action.kind === "prepare") this.ask("A", { type: "prepare", tx: action.tx, ...action.writes[0]! });
-    else if (action.kind === "decide") {
+    else if (action.kind === "decide" || action.kind === "abort") {
+      if (action.kind === "abort") this.verdicts[action.tx] = "abort";
       this.verdicts[action.tx] ??= "abort";
       this.decided.push(action.tx);
       this.waitingFor = this.waitingFor.filter(({ request }) => request.type !== "prepare" || request.tx !== action.tx);

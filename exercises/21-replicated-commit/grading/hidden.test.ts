@@ -3,14 +3,21 @@ import { requirement } from "@workbook/grading";
 import { calm, constant, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type BusyStore, busyStore, listReplicas } from "#given/cluster.ts";
-import { allFinish, safety, someCommit } from "../test/properties.ts";
-import { checkStore } from "../test/search.ts";
+import { resolvesDoubts } from "../test/announcements.ts";
+import { allFinish, neverAborts, safety, someCommit } from "../test/properties.ts";
+import { confirmedReads, replicatedDecision, replicatedYes } from "../test/replication.ts";
+import { checkStore, failover } from "../test/search.ts";
 
 requirement(
   "a duplicate of one group's Yes doesn't count for another group",
   { id: "duplicate-votes", points: 4, concept: "idempotency", mutant: "counts-votes-not-groups", hint: "counting" },
   async (tools) => {
-    await checkStore(tools, { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" }, { duplicates: { "A1->C1": 1 } });
+    await checkStore(tools, { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" }, { duplicates: { "A1->C1": 1 } }, [
+      neverAborts,
+    ]);
+    // The old and the new leader of group A both vote.
+    const twoVoters = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 A2 B1" };
+    await checkStore(tools, twoVoters, { timeouts: failover("A") });
   },
 );
 
@@ -29,9 +36,9 @@ function busy(size: Omit<BusyStore, "calmAtMs">, crash: number, faults: Partial<
       ...faults,
       crash: Object.fromEntries(mortals.map((id) => [id, crash])),
     },
-    always: safety,
+    always: [...safety, replicatedYes, replicatedDecision, confirmedReads],
     sometimes: [someCommit],
-    eventually: [allFinish([...clients, "last"])],
+    eventually: [resolvesDoubts, allFinish([...clients, "last"])],
   };
 }
 

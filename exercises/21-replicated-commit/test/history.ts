@@ -1,8 +1,9 @@
 /** A monitor that follows the votes, decisions and reads that nodes send, and notes the first message that breaks a guarantee. */
 import type { Decision, Diagnosis, Monitor, NodeId } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
-import type { Announcement, Begin, FromReplica, Get, Group, Tx, Value, Vote, Write } from "#given/messages.ts";
+import type { Announcement, Get, Group, Tx, Value, Vote, Write } from "#given/messages.ts";
 import { groupOfKey } from "#given/script.ts";
+import { groupOfNode, isDeposed, messageOf } from "./traffic.ts";
 
 interface Transaction {
   readonly writes: readonly Write[];
@@ -24,6 +25,8 @@ export interface History {
   readonly versions: PersistentRecord<readonly number[]>;
   /** For each client and key, the number of versions when the client first asked for it. */
   readonly reads: PersistentRecord<number>;
+  /** For each group that has had an election, its leader. */
+  readonly elected: PersistentRecord<NodeId>;
   readonly violation?: Diagnosis & { readonly guarantee: Guarantee };
 }
 
@@ -33,10 +36,16 @@ const unknown: Transaction = { writes: [], yes: [] };
 export const history: Monitor<History> = {
   name: "history",
   watches: ["send"],
-  initial: () => ({ transactions: noFields, holders: noFields, versions: noFields, reads: noFields }),
+  initial: () => ({
+    transactions: noFields,
+    holders: noFields,
+    versions: noFields,
+    reads: noFields,
+    elected: noFields,
+  }),
   observe(state, event) {
     if (event.kind !== "send" || state.violation) return state;
-    const message = event.message as unknown as FromReplica | Begin | Get | null;
+    const message = messageOf(event);
     switch (message?.type) {
       case "begin":
         return noteWrites(state, message.tx, message.writes);
@@ -50,6 +59,8 @@ export const history: Monitor<History> = {
         return noteGet(state, event.node, message);
       case "value":
         return checkValue(state, event.node, event.to, message);
+      case "elected":
+        return { ...state, elected: withField(state.elected, groupOfNode(event.to), event.to) };
       default:
         return state;
     }
@@ -62,7 +73,14 @@ export function decisionOf({ transactions }: History, tx: Tx): Decision | undefi
 }
 
 function violate(state: History, guarantee: Guarantee, code: string, node: NodeId, sentence: string): History {
-  return { ...state, violation: { guarantee, code, sentence, nodes: [node] } };
+  return { ...state, violation: { guarantee, code, sentence, nodes: [node], data: { role: roleOf(state, node) } } };
+}
+
+/** The same wrong response has different causes in each role, so citations depend on it. */
+function roleOf({ elected }: History, replica: NodeId): "first" | "successor" | "deposed" {
+  const leader = fieldOf(elected, groupOfNode(replica));
+  if (leader === undefined) return "first";
+  return isDeposed(replica, leader) ? "deposed" : "successor";
 }
 
 function update(state: History, tx: Tx, transaction: Transaction): History {
@@ -76,7 +94,7 @@ function noteWrites(state: History, tx: Tx, writes: readonly Write[]): History {
 
 function noteYes(state: History, replica: NodeId, { tx }: Vote): History {
   const transaction = fieldOf(state.transactions, tx) ?? unknown;
-  const group = replica.charAt(0);
+  const group = groupOfNode(replica);
   const key = transaction.writes.find((write) => groupOfKey(write.key) === group)?.key;
   if (key === undefined || transaction.decision || transaction.yes.includes(group)) return state;
   const holder = fieldOf(state.holders, key);

@@ -9,9 +9,10 @@ import {
   type NodeId,
   sometimes,
 } from "@workbook/harness";
-import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
-import type { Begin, FromReplica, Get, LogReply, Tx } from "#given/messages.ts";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Begin, FromReplica, Get, Tx } from "#given/messages.ts";
 import { decisionOf, type Guarantee, history } from "./history.ts";
+import { isReplica, messageOf } from "./traffic.ts";
 
 const guarantees: readonly Guarantee[] = ["one decision", "unanimous commit", "exclusive locks", "fresh reads"];
 
@@ -28,28 +29,26 @@ export function canCommit(tx: Tx): Goal {
 /** In some run, a transaction commits. */
 export const someCommit: Goal = sometimes("a commit", history, ({ versions }) => versions !== noFields);
 
-/** For searches without conflicts, in which nothing times out. */
-export const neverAborts: Always = always("no needless abort", history, ({ transactions }) => {
-  const [aborted] = fieldsOf(transactions, ({ decision }) => decision === "abort");
-  return aborted && `${aborted[0]} aborts, although nothing has failed and no other transaction holds its keys`;
-});
-
-/** Follows the records in the one log of a cluster, as text, and the first Yes that none of them backs. */
-const promises: Monitor<{ readonly log: string; readonly unbacked?: string }> = {
-  name: "promises",
-  watches: ["send"],
-  initial: () => ({ log: "" }),
+/** The first transaction that aborts before any replica's timer has fired. */
+const aborts: Monitor<{ readonly aborted?: Tx; readonly hasTimedOut?: boolean }> = {
+  name: "aborts",
+  watches: ["send", "timer", "wake"],
+  initial: () => ({}),
   observe(state, event) {
-    if (event.kind !== "send") return state;
-    const message = event.message as unknown as FromReplica | LogReply<unknown> | null;
-    if (message?.type === "ok") return { ...state, log: JSON.stringify(message.records) };
-    if (message?.type !== "vote" || message.vote !== "yes" || state.log.includes(message.tx)) return state;
-    return { ...state, unbacked: `${event.node} votes Yes for ${message.tx}, which isn't in its group's log yet` };
+    if (state.aborted || state.hasTimedOut) return state;
+    if (event.kind !== "send") return isReplica(event.node) ? { hasTimedOut: true } : state;
+
+    const message = messageOf(event);
+    return message?.type === "decision" && message.decision === "abort" ? { aborted: message.tx } : state;
   },
 };
 
-/** A replica votes Yes only once a record in its group's log names the transaction. */
-export const replicatedYes: Always = always("a replicated Yes", promises, ({ unbacked }) => unbacked);
+/** For searches without conflicts. Timers fire in any order there, so code that batches its appends on a timer may be too slow to commit. */
+export const neverAborts: Always = always(
+  "no needless abort",
+  aborts,
+  ({ aborted }) => aborted && `${aborted} aborts, although nothing has failed and no other transaction holds its keys`,
+);
 
 /** For each scripted node, what it has last asked for, or `done`. */
 function followRequests(clients: readonly NodeId[]): Monitor<PersistentRecord<string>> {

@@ -1,24 +1,24 @@
 /** The searches that the requirements make. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Always, type Cluster, type Faults, type NodeId, none } from "@workbook/harness";
+import { type Cluster, type Faults, type Goal, type NodeId, none, type Property } from "@workbook/harness";
 import { expect } from "vitest";
 import { type ParticipantAlone, participantAlone, type Store, store } from "#given/cluster.ts";
 import { allFinish, canCommit, safety } from "./properties.ts";
 
 /**
  * Checks every schedule of your participant with a scripted coordinator. All safety properties hold, every request gets a response, and
- * T1 can commit.
+ * T1 can commit unless the script aborts it.
  *
  * @param faults the faults besides the failovers
- * @param invariants further safety properties
+ * @param properties further invariants and liveness goals
  */
 export function checkParticipant(
   tools: RequirementTools,
   setup: ParticipantAlone,
   faults: Partial<Faults> = {},
-  invariants: readonly Always[] = [],
+  properties: readonly Property[] = [],
 ): Promise<void> {
-  return check(tools, participantAlone(setup), "coordinator", faults, invariants);
+  return check(tools, participantAlone(setup), "coordinator", faults, properties);
 }
 
 /** Like {@link checkParticipant}, for your coordinator and your participants together. */
@@ -26,9 +26,9 @@ export function checkStore(
   tools: RequirementTools,
   setup: Store,
   faults: Partial<Faults> = {},
-  invariants: readonly Always[] = [],
+  properties: readonly Property[] = [],
 ): Promise<void> {
-  return check(tools, store(setup), "client", faults, invariants);
+  return check(tools, store(setup), "client", faults, properties);
 }
 
 async function check(
@@ -36,16 +36,20 @@ async function check(
   cluster: Cluster,
   client: NodeId,
   faults: Partial<Faults>,
-  invariants: readonly Always[],
+  properties: readonly Property[],
 ): Promise<void> {
+  const { script } = cluster.params as ParticipantAlone | Store;
   const result = await explore(cluster, {
     network: "multiset",
     faults: { ...none, ...faults },
     // Code that appends a record for every retransmission has no end of states, and is then tested with random runs.
     bound: { states: 150_000, executions: 6_000 },
-    always: [...safety, ...invariants],
-    sometimes: [canCommit("T1")],
-    eventually: [allFinish([client])],
+    always: [...safety, ...properties.filter((property) => property.kind === "always")],
+    sometimes: script.includes("abort T1") ? [] : [canCommit("T1")],
+    eventually: [
+      allFinish([client]),
+      ...properties.filter((property): property is Goal => property.kind === "eventually"),
+    ],
   });
   expect(result).toHold();
 }

@@ -1,9 +1,17 @@
 /** The visible requirements, in the order of the steps. `given/script.ts` explains the notation. A replica that crashes never comes back. */
 import { requirement } from "@workbook/grading";
-import { neverAborts, replicatedYes } from "./properties.ts";
+import { announcesToAll, resolvesDoubts } from "./announcements.ts";
+import { grantsFreeKeys } from "./free-keys.ts";
+import { neverAborts } from "./properties.ts";
+import { fuzzParticipant, fuzzStore, fuzzTimeouts } from "./random-runs.ts";
+import { confirmedReads, replicatedDecision, replicatedYes } from "./replication.ts";
 import { checkParticipant, checkStore, failover } from "./search.ts";
+import { listHistories } from "./workloads.ts";
 
 const oneWrite = "prepare T1 ann=1; decide T1; get ann";
+
+/** A second copy of an append can reach the log after any of the later ones. */
+const lateRecord = { duplicates: { "A1->logA": 1 } };
 
 requirement(
   "a participant votes Yes only once its group's log has the transaction",
@@ -38,6 +46,8 @@ requirement(
     // T1's messages arrive again after T2 has overwritten its value.
     const twoWrites = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=2; decide T2; pause";
     await checkParticipant(tools, { script: `${twoWrites}; prepare T1 ann=1, decide T1; get ann`, replicas: 1 });
+    for (const script of listHistories(["committed", "overtaken"], ["committed"]))
+      await checkParticipant(tools, { script, replicas: 1 }, {}, [grantsFreeKeys]);
   },
 );
 
@@ -50,6 +60,11 @@ requirement(
     // The records of two writers of one key must reach the log in an order that the new leader can replay.
     const handover = "prepare T1 ann=1; decide T1, prepare T2 ann=2; decide T2; pause; get ann";
     await checkParticipant(tools, { script: handover, replicas: 2 });
+    for (const script of listHistories(["committed", "aborted"], ["committed", "inDoubt"]))
+      await checkParticipant(tools, { script, replicas: 2 }, lateRecord, [grantsFreeKeys]);
+    // The successor inherits two promises. It has to repeat one, and to defend the other.
+    const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
+    await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
   },
 );
 
@@ -58,8 +73,14 @@ requirement(
   { id: "votes", points: 8, concept: "two-phase commit (2PC)", mutant: "commits-despite-a-no", hint: "counting" },
   async (tools) => {
     const transfer = "begin T1 ann=70 bob=130; get ann; get bob";
-    await checkStore(tools, { script: transfer, replicas: "C1 A1 B1" }, {}, [neverAborts]);
-    await checkStore(tools, { script: "begin T1 ann=1 bob=1, abandon T2 bob=2", replicas: "C1 A1 B1" });
+    await checkStore(tools, { script: transfer, replicas: "C1 A1 B1" }, {}, [neverAborts, announcesToAll]);
+    await checkStore(tools, { script: "begin T1 ann=1 bob=1, abandon T2 bob=2", replicas: "C1 A1 B1" }, {}, [
+      announcesToAll,
+      replicatedDecision,
+    ]);
+    // Neither a duplicate nor a transaction on another key is a reason to abort.
+    for (const other of ["T1 ann=1", "T2 amy=2"])
+      await checkStore(tools, { script: `begin T1 ann=1, begin ${other}`, replicas: "C1 A1" }, {}, [neverAborts]);
   },
 );
 
@@ -82,6 +103,7 @@ requirement(
     const asksTwice = { script: "begin T1 ann=1; begin T1 ann=1", replicas: "C1 A1" };
     await checkStore(tools, asksTwice, { timeouts: { C1: 1 } });
     await checkStore(tools, { script: "begin T1 ann=1", replicas: "C1 A1" }, { drops: { "logC->C1": 1 } });
+    await fuzzTimeouts(tools);
   },
 );
 
@@ -90,6 +112,9 @@ requirement(
   { id: "stale-reads", points: 8, concept: "stale reads", mutant: "reads-from-memory", hint: "deposed" },
   async (tools) => {
     await checkParticipant(tools, { script: oneWrite, replicas: 2 }, { timeouts: failover("A") });
+    const overlapping = "prepare T1 ann=1; decide T1, get ann, get amy";
+    await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
+    await fuzzParticipant(tools);
   },
 );
 
@@ -103,6 +128,9 @@ requirement(
       { script: "begin T1 ann=1; inquire T1", replicas: "C1 C2 A1" },
       { timeouts: failover("C") },
     );
+    // The successor inherits both proposals, in either order.
+    const contested = "begin T1 ann=1, inquire T1; pause; inquire T1; pause; begin T1 ann=1";
+    await checkStore(tools, { script: contested, replicas: "C1 C2 A1" }, {}, [replicatedDecision]);
   },
 );
 
@@ -113,5 +141,9 @@ requirement(
     const script = "abandon T1 ann=1; pause; get ann";
     await checkStore(tools, { script, replicas: "C1 C2 A1" }, { crashes: { C1: 1 } });
     await checkStore(tools, { script, replicas: "C1 A1 A2" }, { crashes: { A1: 1 } });
+    // A vote never arrives, and no client comes back.
+    const forgotten = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 B1" };
+    await checkStore(tools, forgotten, { drops: { "C1->B1": 1 } }, [resolvesDoubts]);
+    await fuzzStore(tools);
   },
 );

@@ -1,0 +1,87 @@
+/** Goals that say who has to be sent a decision. */
+import { eventually, type Goal, type Monitor } from "@workbook/harness";
+import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import { groupOfNode, messageOf } from "./traffic.ts";
+
+/** `overdue`: it has had to ask for a decision that others already had. `settled`: it needs no further announcement. */
+type Status = "waiting" | "overdue" | "settled";
+
+interface Audience {
+  /** For `T1 A` or `T1 client`: the status of a group that has voted Yes for T1, or of T1's client. */
+  readonly parties: PersistentRecord<Status>;
+  /** For each transaction, which came first. The response to an inquiry only has to go to its sender. */
+  readonly firsts: PersistentRecord<"decision" | "inquire">;
+}
+
+const audience: Monitor<Audience> = {
+  name: "audience",
+  watches: ["send"],
+  initial: () => ({ parties: noFields, firsts: noFields }),
+  observe(state, event) {
+    const message = messageOf(event);
+    if (event.kind !== "send") return state;
+    const isYes = message?.type === "vote" && message.vote === "yes";
+    if (!isYes && message?.type !== "begin" && message?.type !== "inquire" && message?.type !== "decision")
+      return state;
+
+    const { type, tx } = message;
+    const party = `${tx} ${groupOfNode(type === "decision" ? event.to : event.node)}`;
+    const first = fieldOf(state.firsts, tx);
+    let status = fieldOf(state.parties, party) ?? "waiting";
+    if (status === "waiting" && type === "decision") status = "settled";
+    if (status === "waiting" && !isYes && first === "decision") status = "overdue";
+
+    const firsts =
+      type === "decision" || type === "inquire" ? withField(state.firsts, tx, first ?? type) : state.firsts;
+    return { parties: withField(state.parties, party, status), firsts };
+  },
+};
+
+function describeUninformed({ parties, firsts }: Audience): string | undefined {
+  for (const [name] of fieldsOf(parties, (status) => status !== "settled")) {
+    const [tx = "", party] = name.split(" ");
+    const who = party === "client" ? "the client" : `group ${party}`;
+    if (fieldOf(firsts, tx) === "decision") return `C1 decides ${tx}, but doesn't tell ${who} without being asked`;
+  }
+  return undefined;
+}
+
+/** For searches without faults or failovers: the client, and each group that votes Yes, is sent the decision without having to ask. */
+export const announcesToAll: Goal = eventually(
+  "an announcement to everyone",
+  audience,
+  (state) => describeUninformed(state) === undefined,
+  describeUninformed,
+);
+
+/** For `T1 A`: true from group A's first Yes for T1, and false once the group has been sent the decision. */
+const doubts: Monitor<PersistentRecord<boolean>> = {
+  name: "doubts",
+  watches: ["send"],
+  initial: () => noFields,
+  observe(state, event) {
+    const message = messageOf(event);
+    if (event.kind !== "send") return state;
+    if (message?.type === "decision") return withField(state, `${message.tx} ${groupOfNode(event.to)}`, false);
+    if (message?.type !== "vote" || message.vote !== "yes") return state;
+
+    const promise = `${message.tx} ${groupOfNode(event.node)}`;
+    return withField(state, promise, fieldOf(state, promise) ?? true);
+  },
+};
+
+function describeDoubt(state: PersistentRecord<boolean>): string | undefined {
+  const [doubt] = fieldsOf(state, (isInDoubt) => isInDoubt);
+  if (!doubt) return undefined;
+
+  const [tx, group] = doubt[0].split(" ");
+  return `group ${group} has voted Yes for ${tx}, and never gets the decision`;
+}
+
+/** Each group that votes Yes is sent the decision, even if no client ever asks for the key. */
+export const resolvesDoubts: Goal = eventually(
+  "a decision for every Yes",
+  doubts,
+  (state) => describeDoubt(state) === undefined,
+  describeDoubt,
+);

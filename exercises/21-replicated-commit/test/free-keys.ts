@@ -1,0 +1,80 @@
+/** A monitor that finds a No for a key that is certainly free. Reads alone would miss a leaked lock, since they may ignore it. */
+import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import type { Prepare, Tx } from "#given/messages.ts";
+import { findTransactions, groupOfNode, isDeposed, messageOf } from "./traffic.ts";
+
+/** A script runs this transaction last: after it has decided all others, read the key, and paused. */
+export const lastTx: Tx = "T99";
+
+interface Keys {
+  /** For `A T1`, the key that T1 writes in group A. */
+  readonly keys: PersistentRecord<string>;
+  /** For each key, the only transaction that has asked for it, or false if several have. */
+  readonly soleWriters: PersistentRecord<Tx | false>;
+  /** Has `A1 ann` if A1 has served a read of ann, and no late prepare of ann has reached it since. */
+  readonly idle: PersistentRecord<true>;
+  /** Has `T1` once it's decided, and `A1 T1` once A1 has sent an append for it, which may time out. */
+  readonly excused: PersistentRecord<true>;
+  readonly elected: PersistentRecord<NodeId>;
+  readonly violation?: Diagnosis;
+}
+
+const keys: Monitor<Keys> = {
+  name: "keys",
+  watches: ["send", "deliver"],
+  initial: () => ({ keys: noFields, soleWriters: noFields, idle: noFields, excused: noFields, elected: noFields }),
+  observe(state, event) {
+    const { node } = event;
+    const message = messageOf(event);
+    if (event.kind !== "send") {
+      const mayTakeLock = message?.type === "prepare" && message.tx !== lastTx;
+      return mayTakeLock ? { ...state, idle: withField(state.idle, `${node} ${message.key}`, undefined) } : state;
+    }
+
+    switch (message?.type) {
+      case "prepare":
+        return notePrepare(state, event.to, message);
+      case "value":
+        return { ...state, idle: withField(state.idle, `${node} ${message.key}`, true) };
+      case "decision":
+        return excuse(state, message.tx);
+      case "append":
+        return findTransactions(message.record).reduce((next, tx) => excuse(next, `${node} ${tx}`), state);
+      case "elected":
+        return { ...state, elected: withField(state.elected, groupOfNode(node), event.to) };
+      case "vote":
+        return message.vote === "no" ? checkNo(state, node, message.tx) : state;
+      default:
+        return state;
+    }
+  },
+};
+
+function excuse(state: Keys, name: string): Keys {
+  return { ...state, excused: withField(state.excused, name, true) };
+}
+
+function notePrepare(state: Keys, replica: NodeId, { tx, key }: Prepare): Keys {
+  const isAlone = (fieldOf(state.soleWriters, key) ?? tx) === tx;
+  const soleWriters = withField(state.soleWriters, key, isAlone && tx);
+  return { ...state, soleWriters, keys: withField(state.keys, `${groupOfNode(replica)} ${tx}`, key) };
+}
+
+function checkNo(state: Keys, replica: NodeId, tx: Tx): Keys {
+  const group = groupOfNode(replica);
+  const key = fieldOf(state.keys, `${group} ${tx}`);
+  const isExcused = fieldOf(state.excused, tx) || fieldOf(state.excused, `${replica} ${tx}`);
+  if (key === undefined || isExcused || isDeposed(replica, fieldOf(state.elected, group))) return state;
+
+  const hasNoRival = fieldOf(state.soleWriters, key) === tx;
+  const haveRivalsFinished = tx === lastTx && fieldOf(state.idle, `${replica} ${key}`);
+  if (!hasNoRival && !haveRivalsFinished) return state;
+
+  const reason = hasNoRival ? `no other transaction has asked for ${key}` : `all other writers of ${key} have finished`;
+  const sentence = `${replica} votes No for ${tx}, although ${reason}`;
+  return { ...state, violation: { code: hasNoRival ? "no-rival" : "leaked-lock", sentence, nodes: [replica] } };
+}
+
+/** A replica that hasn't been deposed doesn't reject an undecided transaction whose key is free. */
+export const grantsFreeKeys: Always = lasting(always("a Yes for a free key", keys, ({ violation }) => violation));

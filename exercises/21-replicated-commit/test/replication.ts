@@ -1,0 +1,94 @@
+/** Properties that tie a replica's responses to its log. They fail at the unsafe response, whether or not a failover exposes it later. */
+import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
+import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import { coordinatorGroup, type Group } from "#given/messages.ts";
+import { findTransactions, groupOfNode, messageOf } from "./traffic.ts";
+
+interface Logged {
+  /** Has `A T1` once a record in group A's log names T1, and `T1` once its decision has been announced. */
+  readonly facts: PersistentRecord<true>;
+  readonly earlyYes?: string;
+  readonly earlyDecision?: string;
+}
+
+const logged: Monitor<Logged> = {
+  name: "logged",
+  watches: ["send"],
+  initial: () => ({ facts: noFields }),
+  observe(state, event) {
+    const message = messageOf(event);
+    const group = groupOfNode(event.node);
+    if (message?.type === "ok") return noteRecord(state, group, message.records.at(-1));
+    if (message?.type !== "vote" && message?.type !== "decision") return state;
+
+    // Once the decision is out, a vote promises nothing.
+    const { tx } = message;
+    if (fieldOf(state.facts, tx)) return state;
+
+    const isLogged = fieldOf(state.facts, `${group} ${tx}`);
+    const unlogged = `${tx}, which isn't in its group's log yet`;
+    if (message.type === "vote")
+      return message.vote !== "yes" || isLogged
+        ? state
+        : { ...state, earlyYes: `${event.node} votes Yes for ${unlogged}` };
+    if (group === coordinatorGroup && !isLogged)
+      return { ...state, earlyDecision: `${event.node} announces ${message.decision} for ${unlogged}` };
+    return { ...state, facts: withField(state.facts, tx, true) };
+  },
+};
+
+function noteRecord(state: Logged, group: Group, record: unknown): Logged {
+  let { facts } = state;
+  for (const tx of findTransactions(record)) facts = withField(facts, `${group} ${tx}`, true);
+  return facts === state.facts ? state : { ...state, facts };
+}
+
+/** A replica votes Yes only once a record in its group's log names the transaction. */
+export const replicatedYes: Always = lasting(always("a replicated Yes", logged, ({ earlyYes }) => earlyYes));
+
+/** The coordinator announces a decision only once a record in its log names the transaction. */
+export const replicatedDecision: Always = lasting(
+  always("a replicated decision", logged, ({ earlyDecision }) => earlyDecision),
+);
+
+interface Confirmations {
+  /** The reads that have reached a replica, as `A1 client ann`. A retransmission is the same read. */
+  readonly arrived: PersistentRecord<true>;
+  /** For each replica, those that have arrived since the log last accepted it. */
+  readonly unconfirmed: PersistentRecord<PersistentRecord<true>>;
+  readonly violation?: Diagnosis;
+}
+
+const confirmations: Monitor<Confirmations> = {
+  name: "confirmations",
+  watches: ["send", "deliver"],
+  initial: () => ({ arrived: noFields, unconfirmed: noFields }),
+  observe(state, event) {
+    const message = messageOf(event);
+    if (event.kind === "deliver" && message?.type === "get")
+      return noteRead(state, event.node, event.from, message.key);
+    if (event.kind !== "send") return state;
+    if (message?.type === "ok") return { ...state, unconfirmed: withField(state.unconfirmed, event.to, undefined) };
+    if (message?.type !== "value") return state;
+
+    const unconfirmed = fieldOf(state.unconfirmed, event.node) ?? noFields;
+    if (!fieldOf(unconfirmed, `${event.node} ${event.to} ${message.key}`)) return state;
+    const sentence = `${event.node} responds to a read of ${message.key}, but the log hasn't confirmed its leadership since that read arrived, so another leader could have changed the value`;
+    return { ...state, violation: { code: "unconfirmed-read", sentence, nodes: [event.node] } };
+  },
+};
+
+function noteRead(state: Confirmations, replica: NodeId, client: NodeId, key: string): Confirmations {
+  const read = `${replica} ${client} ${key}`;
+  if (fieldOf(state.arrived, read)) return state;
+
+  const reads = withField(fieldOf(state.unconfirmed, replica) ?? noFields, read, true);
+  return {
+    ...state,
+    arrived: withField(state.arrived, read, true),
+    unconfirmed: withField(state.unconfirmed, replica, reads),
+  };
+}
+
+/** Between the arrival of a read and its response, the log accepts some request of that replica. [Raft14] */
+export const confirmedReads: Always = lasting(always("confirmed reads", confirmations, ({ violation }) => violation));

@@ -1,0 +1,102 @@
+/**
+ * Generates short workloads. Each runs a few transactions, and then audits the result: it repeats old requests, reads the keys, and writes
+ * again. Records can have any format, so the way to judge a log is to elect a successor and audit that.
+ */
+import type { NodeId } from "@workbook/harness";
+import type { Rng } from "@workbook/simulator";
+import type { Workload } from "#given/cluster.ts";
+import type { Group, Tx } from "#given/messages.ts";
+import { lastTx } from "./free-keys.ts";
+
+/** What can become of a transaction at a participant before the audit. */
+const fates = {
+  committed: (tx: Tx, write: string) => `prepare ${tx} ${write}; decide ${tx}`,
+  aborted: (tx: Tx, write: string) => `prepare ${tx} ${write}; abort ${tx}`,
+  overtaken: (tx: Tx, write: string) => `prepare ${tx} ${write}, abort ${tx}`,
+  inDoubt: (tx: Tx, write: string) => `prepare ${tx} ${write}`,
+};
+
+type Fate = keyof typeof fates;
+
+/** Scripts for a search: one for each pair of fates of two writers of a key. An election can fall into any pause. */
+export function listHistories(firstFates: readonly Fate[], secondFates: readonly Fate[]): string[] {
+  return firstFates.flatMap((first) =>
+    secondFates.map((second) => {
+      const history = `${fates[first]("T1", "ann=1")}; ${fates[second]("T2", "ann=2")}`;
+      const audit =
+        second === "inDoubt"
+          ? "prepare T3 ann=3; abort T3; pause; decide T2; pause; get ann"
+          : `prepare T1 ann=1; decide T1; pause; get ann; pause; prepare ${lastTx} ann=99; abort ${lastTx}`;
+      return `${history}; pause; ${audit}`;
+    }),
+  );
+}
+
+/** How long faults last in a random run. */
+export const faultsMs = 3_000;
+
+/** Longer than the longest timeout that the rules allow. */
+const longPause = "pause 12000";
+
+/** Two or three transactions. Their ids come in any order, one is a prefix of another, and one value is zero. */
+function pickTransactions(rng: Rng): { readonly tx: Tx; readonly value: number }[] {
+  const numbers = interleave(rng, [[1], [2], [10]]).slice(0, rng.oneOf([2, 3, 3]));
+  return numbers.map((number) => ({ tx: `T${number}`, value: number % 10 }));
+}
+
+/** Merges sequences at random, keeping the order within each. */
+function interleave<T>(rng: Rng, sequences: readonly (readonly T[])[]): T[] {
+  const queues = sequences.map((sequence) => [...sequence]);
+  return sequences.flat().flatMap(() => rng.oneOf(queues.filter(({ length }) => length > 0)).splice(0, 1));
+}
+
+/** Up to two elections while the transactions run, and often one between them and the audit. Not always, because it wipes leaked locks. */
+function pickElections(rng: Rng): number[] {
+  const times = rng.list(rng.oneOf([0, 1, 1, 2]), () => 1 + rng.below(rng.oneOf([300, 1_200])));
+  if (times.length < 2 && rng.happens(0.6)) times.push(2 * faultsMs);
+  return times.sort((left, right) => left - right);
+}
+
+/** A scripted coordinator and two readers for group A. */
+export function generateForParticipant(rng: Rng, hasElections: boolean): Workload {
+  const transactions = pickTransactions(rng).map(({ tx, value }) => {
+    const write = `${rng.oneOf(["ann", "ann", "ann", "amy"])}=${value}`;
+    const fate = rng.oneOf<Fate>(["committed", "committed", "committed", "aborted", "overtaken", "inDoubt"]);
+    const phases = [...fates[fate](tx, write).split("; "), `pause ${1 + rng.below(300)}`];
+    return { phases, repeat: fates.committed(tx, write) };
+  });
+
+  const lives = transactions.map(({ phases }) => phases);
+  const history = rng.happens(0.4) ? interleave(rng, lives) : lives.flat();
+  const repeats = transactions.map(({ repeat }) => repeat).reverse();
+  const audit = [...repeats, "get ann, get amy", longPause, `prepare ${lastTx} ann=99; decide ${lastTx}`];
+
+  const scripts = {
+    coordinator: [...history, `pause ${2 * faultsMs}`, ...audit].join("; "),
+    u1: `pause ${1 + rng.below(400)}; get ann`,
+    u2: `pause ${1 + rng.below(1_200)}; get ann, get amy`,
+  };
+  return { scripts, elections: { A: hasElections ? pickElections(rng) : [] }, calmAtMs: faultsMs };
+}
+
+/** A client for each transaction, and the client `last`, for the groups C, A and B. */
+export function generateForStore(rng: Rng): Workload {
+  const scripts: Record<NodeId, string> = {};
+  for (const [index, { tx, value }] of pickTransactions(rng).entries()) {
+    const keys = rng.oneOf([["ann"], ["ann", "bob"], ["bob", "ann"], ["amy", "bob"]]);
+    const request = `${tx} ${keys.map((key) => `${key}=${value}`).join(" ")}`;
+    const reads = keys.map((key) => `get ${key}`).join(", ");
+    const askAgain = `pause ${2 * faultsMs}; ${rng.oneOf([`begin ${request}`, `inquire ${tx}`])}`;
+    const behavior = rng.oneOf([
+      `abandon ${request}`,
+      `begin ${request}; ${reads}; ${askAgain}`,
+      `begin ${request}; begin ${request}; ${askAgain}`,
+      `abandon ${request}; pause ${1 + rng.below(300)}; inquire ${tx}; ${reads}; ${askAgain}`,
+    ]);
+    scripts[`u${index + 1}`] = `pause ${1 + rng.below(1 + 500 * index)}; ${behavior}`;
+  }
+  scripts["last"] = `${longPause}; get ann, get amy, get bob`;
+
+  const elections: Record<Group, number[]> = { C: pickElections(rng), A: pickElections(rng), B: [] };
+  return { scripts, elections, calmAtMs: faultsMs };
+}
