@@ -1,6 +1,6 @@
 /** The searches that the requirements make. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Cluster, type Faults, type Goal, type NodeId, none, type Property } from "@workbook/harness";
+import { type Cluster, type Faults, type Goal, type NodeId, none, type Property, type SearchResult } from "@workbook/harness";
 import { expect } from "vitest";
 import { type ParticipantAlone, participantAlone, type Store, store } from "#given/cluster.ts";
 import { allFinish, canCommit, safety } from "./properties.ts";
@@ -17,7 +17,7 @@ export function checkParticipant(
   setup: ParticipantAlone,
   faults: Partial<Faults> = {},
   properties: readonly Property[] = [],
-): Promise<void> {
+): Promise<SearchResult> {
   return check(tools, participantAlone(setup), "coordinator", faults, properties);
 }
 
@@ -27,7 +27,7 @@ export function checkStore(
   setup: Store,
   faults: Partial<Faults> = {},
   properties: readonly Property[] = [],
-): Promise<void> {
+): Promise<SearchResult> {
   return check(tools, store(setup), "client", faults, properties);
 }
 
@@ -37,7 +37,7 @@ async function check(
   client: NodeId,
   faults: Partial<Faults>,
   properties: readonly Property[],
-): Promise<void> {
+): Promise<SearchResult> {
   const { script } = cluster.params as ParticipantAlone | Store;
   const result = await explore(cluster, {
     network: "multiset",
@@ -52,6 +52,7 @@ async function check(
     ],
   });
   expect(result).toHold();
+  return result;
 }
 
 /** The group's election timer may fire while messages are in flight, so the failover can happen at any moment. */

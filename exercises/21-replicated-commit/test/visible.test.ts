@@ -103,6 +103,9 @@ requirement(
     const asksTwice = { script: "begin T1 ann=1; begin T1 ann=1", replicas: "C1 A1" };
     await checkStore(tools, asksTwice, { timeouts: { C1: 1 } });
     await checkStore(tools, { script: "begin T1 ann=1", replicas: "C1 A1" }, { drops: { "logC->C1": 1 } });
+    // If T1's append times out and T2 gets the key, a successor can find both records, in either order.
+    const rivals = "prepare T1 ann=1; prepare T2 ann=2; decide T1; pause; prepare T3 ann=3";
+    await checkParticipant(tools, { script: rivals, replicas: 2 }, { timeouts: { A1: 1 } });
     await fuzzTimeouts(tools);
   },
 );
@@ -113,8 +116,9 @@ requirement(
   async (tools) => {
     await checkParticipant(tools, { script: oneWrite, replicas: 2 }, { timeouts: failover("A") });
     const overlapping = "prepare T1 ann=1; decide T1, get ann, get amy";
-    await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
-    await fuzzParticipant(tools);
+    const { todos } = await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
+    // A reader can get its response before the run reaches any `todo`.
+    if (todos.length === 0) await fuzzParticipant(tools);
   },
 );
 
