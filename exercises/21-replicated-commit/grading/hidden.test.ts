@@ -4,7 +4,7 @@ import { calm, constant, exponential, logNormal, type Rng, type Swarm } from "@w
 import { expect } from "vitest";
 import { type BusyStore, busyStore, listReplicas } from "#given/cluster.ts";
 import { resolvesDoubts } from "../test/announcements.ts";
-import { allFinish, neverAborts, safety, someCommit } from "../test/properties.ts";
+import { abortsOnlyIfSlow, allFinish, safety, someCommit } from "../test/properties.ts";
 import { confirmedReads, replicatedDecision, replicatedYes } from "../test/replication.ts";
 import { checkStore, failover } from "../test/search.ts";
 
@@ -13,7 +13,7 @@ requirement(
   { id: "duplicate-votes", points: 4, concept: "idempotency", mutant: "counts-votes-not-groups", hint: "counting" },
   async (tools) => {
     await checkStore(tools, { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" }, { duplicates: { "A1->C1": 1 } }, [
-      neverAborts,
+      abortsOnlyIfSlow,
     ]);
     // The old and the new leader of group A both vote.
     const twoVoters = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 A2 B1" };

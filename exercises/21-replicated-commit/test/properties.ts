@@ -43,12 +43,16 @@ const aborts: Monitor<{ readonly aborted?: Tx; readonly hasTimedOut?: boolean }>
   },
 };
 
-/** For searches without conflicts. Timers fire in any order there, so code that batches its appends on a timer may be too slow to commit. */
-export const neverAborts: Always = always(
-  "no needless abort",
-  aborts,
-  ({ aborted }) => aborted && `${aborted} aborts, although nothing has failed and no other transaction holds its keys`,
-);
+function forbidAborts(monitor: typeof aborts): Always {
+  const reason = "nothing has failed and no other transaction holds its keys";
+  return always("no needless abort", monitor, ({ aborted }) => aborted && `${aborted} aborts, although ${reason}`);
+}
+
+/** For a single transaction with a scripted coordinator, where no timer is a reason to abort. */
+export const neverAborts: Always = forbidAborts({ ...aborts, watches: ["send"] });
+
+/** For other searches without conflicts. Timers fire in any order, so code that batches its appends on a timer may be too slow to commit. */
+export const abortsOnlyIfSlow: Always = forbidAborts(aborts);
 
 /** For each scripted node, what it has last asked for, or `done`. */
 function followRequests(clients: readonly NodeId[]): Monitor<PersistentRecord<string>> {

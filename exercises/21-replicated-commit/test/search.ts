@@ -1,6 +1,14 @@
 /** The searches that the requirements make. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Cluster, type Faults, type Goal, type NodeId, none, type Property, type SearchResult } from "@workbook/harness";
+import {
+  type Cluster,
+  type Faults,
+  type Goal,
+  type NodeId,
+  none,
+  type Property,
+  type SearchResult,
+} from "@workbook/harness";
 import { expect } from "vitest";
 import { type ParticipantAlone, participantAlone, type Store, store } from "#given/cluster.ts";
 import { allFinish, canCommit, safety } from "./properties.ts";

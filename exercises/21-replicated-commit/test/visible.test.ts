@@ -2,7 +2,7 @@
 import { requirement } from "@workbook/grading";
 import { announcesToAll, resolvesDoubts } from "./announcements.ts";
 import { grantsFreeKeys } from "./free-keys.ts";
-import { neverAborts } from "./properties.ts";
+import { abortsOnlyIfSlow, neverAborts } from "./properties.ts";
 import { fuzzParticipant, fuzzStore, fuzzTimeouts } from "./random-runs.ts";
 import { confirmedReads, replicatedDecision, replicatedYes } from "./replication.ts";
 import { checkParticipant, checkStore, failover } from "./search.ts";
@@ -31,7 +31,7 @@ requirement(
     const loser = "prepare T1 ann=1; prepare T2 ann=2; decide T2; pause; prepare T3 ann=3; decide T1; get ann";
     await checkParticipant(tools, { script: loser, replicas: 1 });
     const inTurn = "prepare T1 ann=1; prepare T2 amy=2; decide T1; pause; prepare T3 ann=3; decide T2, decide T3";
-    await checkParticipant(tools, { script: inTurn, replicas: 1 }, {}, [neverAborts]);
+    await checkParticipant(tools, { script: inTurn, replicas: 1 }, {}, [abortsOnlyIfSlow]);
   },
 );
 
@@ -73,14 +73,14 @@ requirement(
   { id: "votes", points: 8, concept: "two-phase commit (2PC)", mutant: "commits-despite-a-no", hint: "counting" },
   async (tools) => {
     const transfer = "begin T1 ann=70 bob=130; get ann; get bob";
-    await checkStore(tools, { script: transfer, replicas: "C1 A1 B1" }, {}, [neverAborts, announcesToAll]);
+    await checkStore(tools, { script: transfer, replicas: "C1 A1 B1" }, {}, [abortsOnlyIfSlow, announcesToAll]);
     await checkStore(tools, { script: "begin T1 ann=1 bob=1, abandon T2 bob=2", replicas: "C1 A1 B1" }, {}, [
       announcesToAll,
       replicatedDecision,
     ]);
     // Neither a duplicate nor a transaction on another key is a reason to abort.
     for (const other of ["T1 ann=1", "T2 amy=2"])
-      await checkStore(tools, { script: `begin T1 ann=1, begin ${other}`, replicas: "C1 A1" }, {}, [neverAborts]);
+      await checkStore(tools, { script: `begin T1 ann=1, begin ${other}`, replicas: "C1 A1" }, {}, [abortsOnlyIfSlow]);
   },
 );
 
