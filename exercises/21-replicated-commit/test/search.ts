@@ -47,13 +47,16 @@ async function check(
   properties: readonly Property[],
 ): Promise<SearchResult> {
   const { script } = cluster.params as ParticipantAlone | Store;
+  // A simultaneous inquiry always beats an append that waits for a timer.
+  const mayAlwaysAbort = script.includes("abort T1") || script.includes(", inquire T1");
+
   const result = await explore(cluster, {
     network: "multiset",
     faults: { ...none, ...faults },
     // Code that appends a record for every retransmission has no end of states, and is then tested with random runs.
     bound: { states: 150_000, executions: 6_000 },
     always: [...safety, ...properties.filter((property) => property.kind === "always")],
-    sometimes: script.includes("abort T1") ? [] : [canCommit("T1")],
+    sometimes: mayAlwaysAbort ? [] : [canCommit("T1")],
     eventually: [
       allFinish([client]),
       ...properties.filter((property): property is Goal => property.kind === "eventually"),

@@ -65,6 +65,9 @@ requirement(
     // The successor inherits two promises. It has to repeat one, and to defend the other.
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
     await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
+    // A duplicate of `elected` must not wipe out what the successor has promised since the first one.
+    const rivals = { script: "prepare T1 ann=1; prepare T2 ann=2; decide T1", replicas: 2 };
+    await checkParticipant(tools, rivals, { timeouts: failover("A"), duplicates: { "logA->A2": 1 } });
   },
 );
 
