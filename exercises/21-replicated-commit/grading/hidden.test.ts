@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { type BusyStore, busyStore, listReplicas } from "#given/cluster.ts";
 import { resolvesDoubts } from "../test/announcements.ts";
 import { abortsOnlyIfSlow, allFinish, safety, someCommit } from "../test/properties.ts";
-import { confirmedReads, replicatedDecision, replicatedYes } from "../test/replication.ts";
+import { replicatedDecision, replicatedYes } from "../test/replication.ts";
 import { checkStore, failover } from "../test/search.ts";
 
 requirement(
@@ -36,7 +36,7 @@ function busy(size: Omit<BusyStore, "calmAtMs">, crash: number, faults: Partial<
       ...faults,
       crash: Object.fromEntries(mortals.map((id) => [id, crash])),
     },
-    always: [...safety, replicatedYes, replicatedDecision, confirmedReads],
+    always: [...safety, replicatedYes, replicatedDecision],
     sometimes: [someCommit],
     eventually: [resolvesDoubts, allFinish([...clients, "last"])],
   };

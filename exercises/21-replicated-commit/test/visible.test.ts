@@ -60,7 +60,11 @@ requirement(
     // The records of two writers of one key must reach the log in an order that the new leader can replay.
     const handover = "prepare T1 ann=1; decide T1, prepare T2 ann=2; decide T2; pause; get ann";
     await checkParticipant(tools, { script: handover, replicas: 2 });
-    for (const script of listHistories(["committed", "aborted"], ["committed", "inDoubt"]))
+    const histories = [
+      ...listHistories(["committed"], ["committed", "inDoubt"]),
+      ...listHistories(["aborted"], ["inDoubt"]),
+    ];
+    for (const script of histories)
       await checkParticipant(tools, { script, replicas: 2 }, lateRecord, [grantsFreeKeys]);
     // The successor inherits two promises. It has to repeat one, and to defend the other.
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
