@@ -32,9 +32,9 @@ export const orders = defineCluster(
 );
 
 /** Two poisoned sagas, started a moment apart. The services emit each transient failure, and the operator emits each dead letter. */
-export const patience = defineCluster("patience", ({ fate }: { readonly fate: Fate }) => ({
+export const patience = defineCluster("patience", ({ fate, everyMs = 800 }: { fate: Fate; everyMs?: number }) => ({
   nodes: {
-    client: (ctx) => new Client(ctx, "orchestrator", { sagas: 2, everyMs: 800 }),
+    client: (ctx) => new Client(ctx, "orchestrator", { sagas: 2, everyMs }),
     ...company([fate], true),
   },
   inFlightCap: 16,

@@ -134,6 +134,14 @@ requirement(
   "the pause after each attempt is long enough, and the required pause doubles each time",
   { id: "back-off", points: 5, concept: "message retries", mutant: "pauses-always-as-long", hint: "how-patient" },
   async ({ simulate }) => {
+    // Sagas that don't overlap, or that overlap from the start, show most bugs in the fewest events.
+    for (const everyMs of [10_000, 300]) {
+      const options = { seeds: 1, latency: { kind: "constant", ms: 5 }, faults: calm, healingMs } as const;
+      expect(
+        await simulate(patience({ fate: "reserve poisoned", everyMs }), { ...options, always: [backsOff] }),
+      ).toHold();
+    }
+
     // First the services fail transiently. Then some of their replies are lost, and an orchestrator that compensates may need no dead
     // letter.
     const lost = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };

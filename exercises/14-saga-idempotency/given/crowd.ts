@@ -10,6 +10,8 @@ export type Payments = {
   readonly varied?: boolean;
   /** A time, long after the last request, at which every refund is requested once more. */
   readonly lateMs?: number;
+  /** The requests for each payment, in place of the usual ones: `charge@0 refund@0.5`, with times as fractions of `retryForMs`. */
+  readonly sends?: string;
 };
 
 /**
@@ -47,10 +49,11 @@ export class Crowd implements SingleHandlerNode<Answer> {
   }
 
   onStart(): void {
-    const { payments, spacingMs, varied, lateMs } = this.payments;
+    const { payments, spacingMs, varied, lateMs, sends } = this.payments;
     for (let payment = 1; payment <= payments; payment++) {
       const sender = varied && payment % 2 === 0 ? overtaken[(payment / 2) % 2]! : senders[payment % senders.length]!;
-      for (const [part, type] of Object.entries(sender))
+      const requests = sends?.split(" ").map((request) => request.split("@").reverse()) ?? Object.entries(sender);
+      for (const [part, type] of requests)
         this.ctx.setTimer(`${type}/${payment}/${part}`, payment * spacingMs + Number(part) * this.retryForMs);
       if (lateMs !== undefined) this.ctx.setTimer(`refund/${payment}/late`, lateMs);
     }

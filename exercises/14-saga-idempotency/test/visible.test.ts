@@ -265,29 +265,43 @@ requirement(
     const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {}, seeds: 40 };
     const slowly = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
     const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowly } as const;
-    // A day with crashes. A busy one: its bank declines at first and knows no keys, and sixty keys are needed at once. A day on which
+    // A day without retries, and one with crashes. A busy one: its bank declines at first and knows no keys, and sixty keys are needed at once. A day on which
     // refusals are still needed when the first keys are forgotten. A long day with nothing but refusals and tombstones. And a slow one.
     const days: readonly Day[] = [
+      { payments: 30, spacingMs: 600, bank: "idempotent", declines: 0, sends: "charge@0", ...usual, seeds: 2 },
       { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
       { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual },
       { payments: 12, spacingMs: 300, bank: "idempotent", declines: 10, ...usual },
       { payments: 120, spacingMs: 500, bank: "idempotent", declines: 120, varied: true, ...usual, seeds: 2 },
       slowDay,
     ];
+    // The brief days come first, because a failing run includes every request that is sent before the failure.
+    const brief = { payments: 1, spacingMs: 500, bank: "idempotent", declines: 0, ...usual } as const;
+    const briefDays: readonly Day[] = [
+      { ...brief, sends: "charge@0 charge@1", seeds: 100 },
+      { ...brief, sends: "charge@0 charge@1", bank: "forgetful", declines: 1 },
+      { ...brief, sends: "refund@0 charge@1", seeds: 10 },
+      { ...brief, sends: "charge@0", payments: 2, spacingMs: 9_000, seeds: 10 },
+      { ...brief, sends: "charge@0 refund@1", payments: 2, spacingMs: 9_000, seeds: 10 },
+      { ...brief, sends: "charge@0 refund@1", payments: 2, crash: { receiver: 0.5 } },
+      { ...brief, sends: "charge@0 mistake@1", payments: 2, spacingMs: 3_000, declines: 2 },
+      { ...brief, sends: "charge@0 charge@1 refund@1", payments: 2, spacingMs: 3_400, seeds: 100 },
+      { ...brief, sends: "charge@0 charge@1", payments: 13, spacingMs: 200, seeds: 60 },
+    ];
+    const isCorrect = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept];
+    for (const day of briefDays) expect(await simulateDay(tools, day, { always: isCorrect })).toHold();
+
     for (const day of days) {
       // Twice the keys that can be needed at once, with four records each: a charge and a refund, each begun and made.
       const most = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
-      const always = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept, logHoldsAtMost("receiver", most)];
+      const always = [...isCorrect, logHoldsAtMost("receiver", most)];
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
     // The last refunds arrive too late for a correct response. They only test whether the receiver still knows the charges it has begun.
-    expect(
-      await simulateDay(
-        tools,
-        { ...slowDay, lateMs: 40_000 },
-        { always: [begunIsKept], sometimes: [isAnswered("charged")] },
-      ),
-    ).toHold();
+    for (const day of [{ ...slowDay, payments: 1, sends: "charge@0", crash: { receiver: 0.5 } }, slowDay]) {
+      const properties = { always: [begunIsKept], sometimes: [isAnswered("charged")] };
+      expect(await simulateDay(tools, { ...day, lateMs: 40_000 }, properties)).toHold();
+    }
   },
 );
