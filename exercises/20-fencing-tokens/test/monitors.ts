@@ -6,7 +6,7 @@ import type { Report } from "#given/runner.ts";
 type Request = ToLeases | ToStorage;
 
 /** The time in a simulation. */
-export type Clock = NonNullable<Parameters<Monitor<unknown>["observe"]>[2]>;
+export type Clock = Parameters<NonNullable<Monitor<unknown>["observeTimed"]>>[2];
 
 /** The message that an event sends or delivers. A handler that returns nothing sends an empty reply. */
 export function messageOf(event: Observed): Request | Reply<Request> | undefined {
@@ -21,11 +21,16 @@ export function reportOf(event: Observed): Report | undefined {
 /** A monitor's state, with the first violation that it has seen. */
 export type Verdict = { readonly violation?: Diagnosis | string | undefined };
 
+/** A monitor that gets the clock in the runs that have one. */
+interface Judge<S> extends Pick<Monitor<S>, "watches" | "initial"> {
+  observe(state: S, event: Observed, clock?: Clock): S;
+}
+
 /** An invariant whose monitor finds the violation. */
-export function invariant<S extends Verdict>(name: string, monitor: Omit<Monitor<S>, "name">): Always {
+export function invariant<S extends Verdict>(name: string, monitor: Judge<S>): Always {
   const observe = (state: S, event: Observed, clock?: Clock) =>
     state.violation ? state : monitor.observe(state, event, clock);
-  return always(name, { ...monitor, name, observe }, ({ violation }) => violation);
+  return always(name, { ...monitor, name, observe, observeTimed: observe }, ({ violation }) => violation);
 }
 
 /** A duration, for a failure's message. */

@@ -117,7 +117,9 @@ export class PropertyChecker {
     for (const monitorRun of monitorRuns) {
       monitorRun.events?.push(event);
       const before = monitorRun.state;
-      monitorRun.state = monitorRun.monitor.observe(before, event, clock);
+      const { monitor } = monitorRun;
+      monitorRun.state =
+        clock && monitor.observeTimed ? monitor.observeTimed(before, event, clock) : monitor.observe(before, event);
       if (monitorRun.state !== before) this.evaluate(monitorRun);
     }
   }

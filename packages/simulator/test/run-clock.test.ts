@@ -15,8 +15,9 @@ async function readClock(faults: Partial<Swarm>): Promise<Set<string>> {
     name: "readings",
     watches: ["emit"],
     initial: () => null,
-    observe(state, { node }, clock) {
-      if (clock) readings.add(`at ${clock.nowMs}, punctual since ${clock.punctualSinceMs(node)}`);
+    observe: (state) => state,
+    observeTimed(state, { node }, clock) {
+      readings.add(`at ${clock.nowMs}, punctual since ${clock.punctualSinceMs(node)}`);
       return state;
     },
   };

@@ -43,12 +43,19 @@ export interface Monitor<S> {
    *
    * @param state the state so far, which must not be modified
    * @param event one of the kinds in `watches`
-   * @param clock the virtual time, which only a simulation has. Read it during the call, and don't store it
    */
-  observe(
+  observe(state: S, event: Observed): S;
+  /**
+   * Replaces `observe` in a simulation, which has a clock.
+   *
+   * @param state the state so far
+   * @param event the event
+   * @param clock the virtual time. Read it during the call, and don't store it
+   */
+  observeTimed?(
     state: S,
     event: Observed,
-    clock?: {
+    clock: {
       /** The time of the event. */
       readonly nowMs: number;
       /**
