@@ -106,20 +106,14 @@ export class OddAgency implements Lifecycle {
       const failed = await this.fails(service, request);
       return failed ? failure(habits) : { ok: true, result };
     };
-    // No message shows this failure, so the agency reports it.
-    const throwAtOnce = (kind: "action" | "compensation") => {
-      this.ctx.emit({ type: "threw", attempt: kind, service });
-      failure(habits);
-    };
-
     return {
       name: habits.name,
       action() {
-        if (isSudden && service === full) throwAtOnce("action");
+        if (isSudden && service === full) failure(habits);
         return attempt({ type: "book" }, habits.result);
       },
       compensation(result) {
-        if (suddenFailures-- > 0) throwAtOnce("compensation");
+        if (suddenFailures-- > 0) failure(habits);
         const booking = Object.is(result, habits.result) ? `${service}-1` : `another value than ${habits.shown}`;
         return attempt({ type: "cancel", booking }, null);
       },

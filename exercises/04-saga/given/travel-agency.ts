@@ -63,16 +63,12 @@ export class TravelAgency implements Lifecycle {
     return {
       name: service,
       action: () => {
-        if (service === this.full) {
-          this.ctx.emit({ type: "threw", attempt: "action", service });
-          throw new Error(`no place at the ${service}`);
-        }
+        if (service === this.full) throw new Error(`no place at the ${service}`);
         return this.book(service);
       },
       compensation: (result) => {
         if (this.stumbles[index]) {
           this.stumbles[index]--;
-          this.ctx.emit({ type: "threw", attempt: "compensation", service });
           throw new Error("not now");
         }
         return this.cancel(service, bookingIn(result, this.manner));

@@ -15,7 +15,13 @@ import {
   rules,
   type TraceViolation,
 } from "@workbook/harness";
-import { type BudgetName, budgetNames, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
+import {
+  type BudgetName,
+  budgetNames,
+  hasLateMessages,
+  type RunToCheck,
+  type RunVerdict,
+} from "@workbook/harness/internal";
 import { judgeSimulatedRun } from "@workbook/simulator";
 import type { Token } from "@workbook/token";
 import { findAliases } from "./compat.ts";
@@ -23,7 +29,7 @@ import { findTrials } from "./fuzz.ts";
 import { acceptOneLineProperties, type EngineTools } from "./one-line-properties.ts";
 import type { TargetExecutor } from "./platform.ts";
 import { openTarget } from "./run-search.ts";
-import { emptyExploration, emptySimulation, withExerciseDefaults } from "./search-target.ts";
+import { emptyExploration, emptySimulation } from "./search-target.ts";
 import type { RequirementBody, TestCase } from "./test-case.ts";
 
 /** The token fields that are needed to check a run. */
@@ -112,7 +118,9 @@ class RunChecker {
     };
     return {
       explore: async (cluster, statedOptions) => {
-        const options = withExerciseDefaults(testCase, statedOptions);
+        // A run without late messages is judged without them, so that a stored one keeps its verdict.
+        const deliverAfterRestart = statedOptions.deliverAfterRestart !== false && hasLateMessages(run.choices);
+        const options = { ...statedOptions, deliverAfterRestart };
         const { network, crashCuts = "effects", nonBlocking } = options;
         const isMatch =
           !isTimed && run.choices.length <= maxExploredSteps && network === run.network && crashCuts === run.crashCuts;

@@ -44,7 +44,7 @@ export async function exploreTarget(
 }
 
 /** Fills in the conditions that a search leaves to its exercise. */
-export function withExerciseDefaults(testCase: TestCase, options: SearchOptions): SearchOptions {
+function withExerciseDefaults(testCase: TestCase, options: SearchOptions): SearchOptions {
   if (options.deliverAfterRestart !== undefined || !isAllowed(options.faults.restarts)) return options;
   return { ...options, deliverAfterRestart: platform().deliversAfterRestart?.(testCase) };
 }
