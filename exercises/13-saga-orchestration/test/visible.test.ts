@@ -179,6 +179,8 @@ requirement(
       const result = await explore(orders({ fates, inquiries: 0 }), {
         network: "multiset",
         faults,
+        // A late `begin` would start a saga after the restart, which `resumesTogether` can't tell from resuming it.
+        deliverAfterRestart: false,
         always: safety(fates, faults),
         sometimes: [completes(sometimes), sideBySide, ...(faults === none ? [] : [resumesTogether])],
         eventually: [end(fates), everyPoisonedSagaIsLeft(fates)],

@@ -54,7 +54,7 @@ export interface UnfinishedSearch {
 export async function testRandomly(search: UnfinishedSearch): Promise<Exploration> {
   const { result, history, code, signal } = search;
   const tester = new RandomTester(search);
-  const failedRun = (await tester.runShort()) ?? (await tester.runLong());
+  const failedRun = (await tester.runShort()) ?? (await tester.runLate()) ?? (await tester.runLong());
   if (signal.aborted) return { ...result, outcome: "stopped" };
   const growth = history && describeGrowth(history, code);
   const { unreached, todos, runs } = tester;
@@ -103,6 +103,19 @@ class RandomTester {
       else if (run.rounds === shortRuns.rounds && !this.stalls.has(stall)) this.stalls.set(stall, seed);
     }
     return failedRuns.sort((one, other) => countFailureSteps(one) - countFailureSteps(other))[0];
+  }
+
+  /** Late messages get runs of their own, because they often end the stalls that the others look for. Returns the first that fails. */
+  async runLate(): Promise<LongRun | undefined> {
+    const { spec, signal } = this.search;
+    if (!spec.deliverAfterRestart) return undefined;
+
+    const runs = Math.min(this.countShortRuns(), shortRuns.runs);
+    for (let seed = 0; seed < runs && !signal.aborted; seed++) {
+      const run = await this.run({ seed, rounds: 0, hasLateMessages: true });
+      if (run.walk.checker.violation) return run;
+    }
+    return undefined;
   }
 
   private countShortRuns(): number {

@@ -34,6 +34,8 @@ export interface RunPlan {
   readonly rounds: number;
   /** Ends the stall early, once a node's clock has passed this time. */
   readonly untilMs?: number | undefined;
+  /** Lets messages outlast their receiver's crash. */
+  readonly hasLateMessages?: boolean;
 }
 
 /** Returns the violation if a goal is not met right now. */
@@ -75,7 +77,7 @@ export class LongRun {
     this.rng = new Rng(plan.seed, 1);
     this.maxInFlight = 4 * cluster.inFlightCap;
     this.walk = new RandomWalk(cluster, this.faults, checker, liveRun);
-    this.walk.deliversAfterRestart = spec.deliverAfterRestart === true;
+    this.walk.deliversAfterRestart = plan.hasLateMessages === true;
   }
 
   /** Runs all phases. A violation is left in the walk's checker. */

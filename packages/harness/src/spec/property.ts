@@ -49,7 +49,7 @@ export interface Monitor<S> {
    * Replaces `observe` in a simulation, which has a clock.
    *
    * @param state the state so far
-   * @param event the event
+   * @param event the next event of a kind that the monitor watches
    * @param clock the virtual time. Read it during the call, and don't store it
    */
   observeTimed?(
