@@ -196,3 +196,11 @@ describe("nodes that are declared interchangeable, but aren't", () => {
     expect(notes).toHaveLength(1);
   });
 });
+
+it("an interchangeable name that no node has is reported by name", async () => {
+  const cluster = { ...three, interchangeable: [["p1", "p2", "p4"]] };
+
+  await expect(exploreHere(cluster, { symmetry: true })).rejects.toThrow(
+    'the cluster declares "p4" interchangeable, but has no such node; choose from coordinator, p1, p2, p3',
+  );
+});
