@@ -1,15 +1,11 @@
-/** The command line as a user has it: another process with arguments and an exit code. */
-import { spawn } from "node:child_process";
+/** Runs the command line for a test, and captures its output and its exit code. */
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runSource } from "@workbook/launcher";
 import { vi } from "vitest";
 import { runCommandLine } from "../src/command-line.ts";
-import { root } from "../src/installation.ts";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-const main = join(root, "packages", "workbook", "src", "main.ts");
 
 /** Keeps the commands that tests run away from the progress of tests in other processes. */
 export const stateDir = mkdtempSync(join(tmpdir(), "state-"));
@@ -19,23 +15,6 @@ export interface Said {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
-}
-
-/** Runs a command of the workbook to its end. */
-export function workbook(...words: string[]): Promise<Said> {
-  const child = spawn(process.execPath, [runSource, main, ...words], {
-    stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, WORKBOOK_STATE_DIR: stateDir },
-  });
-  let out = "";
-  let err = "";
-  child.stdout.on("data", (text: Buffer) => {
-    out += text.toString();
-  });
-  child.stderr.on("data", (text: Buffer) => {
-    err += text.toString();
-  });
-  return new Promise((resolve) => child.on("close", (code) => resolve({ code, out, err })));
 }
 
 /** Runs a command that ends by itself, in this process, because starting another one takes seconds. */
