@@ -112,7 +112,7 @@ ${renderRun(run, message)}</details></section>`;
 
 /** Lists what an instructor has to decide, as the command `class` does. */
 function renderDecisions(data: ClassData, issues: readonly Look[]): Html {
-  if (issues.length === 0) return html`<p>None: every submission has a grade.</p>`;
+  if (issues.length === 0) return html`<p>No submissions need your attention.</p>`;
   const renderLines = (lines: string[]) =>
     html`${[...new Set(lines)].map((line, at) => html`${at > 0 && html`<br>`}${line}`)}`;
   const rows = groupByGrade(issues).map((reasons) => {
