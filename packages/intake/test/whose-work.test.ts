@@ -32,16 +32,15 @@ describe("a folder is that of the student whom its name tells", () => {
 
 // Windows and macOS store only Unicode names.
 it.runIf(process.platform === "linux").each(["latin1", "cp850"])(
-  "a name whose bytes an unpacker has left in %s is read (needs Linux)",
+  "a folder whose name is encoded in %s is collected (needs Linux)",
   async (encoding) => {
     const { dir, from } = classOf(roster);
-    const [folder, inner] = ["Jörg Müller_5550002_assignsubmission_file_", "Lösung"].map((name) =>
-      iconv.encode(name, encoding),
-    );
-    const place = Buffer.concat([Buffer.from(`${from}/`), folder!, Buffer.from("/"), inner!]);
+    const folder = iconv.encode("Jörg Müller_5550002_assignsubmission_file_/Lösung", encoding);
+    const place = Buffer.concat([Buffer.from(`${from}/`), folder]);
     mkdirSync(place, { recursive: true });
     for (const [path, text] of Object.entries(work))
       writeFileSync(Buffer.concat([place, Buffer.from(`/${path}`)]), text);
+
     const { submissions } = await collectClass(dir, from);
     expect(submissions[1]).toMatchObject({ status: "collected", source: expect.stringContaining("Jörg Müller_555") });
   },
