@@ -252,6 +252,10 @@ class Attempt {
     const { cluster, options, monitors, system, asymmetryNotes } = this;
     if (!asksForSymmetry(cluster, options) || asymmetryNotes.length > 0) return undefined;
 
+    const unknownId = cluster.interchangeable?.flat().find((id) => !Object.hasOwn(cluster.nodes, id));
+    if (unknownId !== undefined)
+      throw new NotSymmetric(`the search cannot treat ${unknownId} as interchangeable: the cluster has no such node`);
+
     const groups = interchangeableNodes(cluster, options);
     return createSymmetry(system, monitors, goalsOf(options), groups, midStepCrashPredicate(options, system.nodes));
   }

@@ -230,17 +230,10 @@ export function interchangeableNodes({ interchangeable = [], nodes }: Cluster, {
   const locations = budgets.flatMap((budget) => (typeof budget === "number" ? [] : Object.keys(budget)));
   const excludedNodes = new Set(locations.flatMap((where) => where.split("->")));
 
-  const groups = interchangeable
-    .map((group) => group.filter((id) => !excludedNodes.has(id)))
-    .filter(({ length }) => length > 1);
-
-  const unknownId = groups.flat().find((id) => !ids.includes(id));
-  if (unknownId !== undefined)
-    throw new Error(
-      `the cluster declares "${unknownId}" interchangeable, but has no such node; choose from ${ids.join(", ")}`,
-    );
-
-  return groups.map((group) => group.map((id) => ids.indexOf(id)).sort((a, b) => a - b));
+  const groups = interchangeable.map((group) =>
+    group.filter((id) => !excludedNodes.has(id)).map((id) => ids.indexOf(id)),
+  );
+  return groups.filter(({ length }) => length > 1).map((group) => group.sort((a, b) => a - b));
 }
 
 /** Explains why a property rules out the reduction: it follows an individual node along a run. */

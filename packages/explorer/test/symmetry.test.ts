@@ -197,10 +197,9 @@ describe("nodes that are declared interchangeable, but aren't", () => {
   });
 });
 
-it("an interchangeable name that no node has is reported by name", async () => {
-  const cluster = { ...three, interchangeable: [["p1", "p2", "p4"]] };
+it("an unknown interchangeable node gets a note, and the search runs without the reduction", async () => {
+  const { plain, reduced } = await searchBothWays({ ...three, interchangeable: [["p1", "p2", "p4"]] }, {});
 
-  await expect(exploreHere(cluster, { symmetry: true })).rejects.toThrow(
-    'the cluster declares "p4" interchangeable, but has no such node; choose from coordinator, p1, p2, p3',
-  );
+  expect(reduced.notes).toEqual(["the search cannot treat p4 as interchangeable: the cluster has no such node"]);
+  expect(reduced).toMatchObject({ outcome: "exhausted", coverage: { states: plain.coverage.states } });
 });
