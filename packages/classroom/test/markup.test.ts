@@ -1,6 +1,7 @@
 /** Highlighted code and rendered Markdown keep their text, and never let it become HTML. */
 import { expect, test } from "vitest";
 import { highlightLines, renderMarkdown } from "../src/report/markup.ts";
+import { maxCachedParts } from "../src/report/page.ts";
 import { renderChanges, renderListing } from "../src/report/sources.ts";
 
 const code = `/* a </pre>\n<b>comment */\nconst text: Set<string> = "<img src=x>" & 1;\n<script>`;
@@ -35,4 +36,14 @@ test("deeply nested code keeps its text", () => {
 test("notes lose their title, their sections fit under the page's, and their HTML is text", () => {
   const { text } = renderMarkdown("# Notes\n\n## Why\n\n**Sets** <b>\n\n```ts\nreturn;\n```\n");
   expect(text).toMatch(/^<h3>Why<\/h3>\n<p><strong>Sets<\/strong> &lt;b&gt;<\/p>.*<span class="keyword">return/s);
+});
+
+test("a file is highlighted once for all its pages, and a large class's files don't all stay in memory", () => {
+  const reference = "const votes = new Set();";
+  const lines = highlightLines(reference);
+  expect(highlightLines(reference)).toBe(lines);
+
+  for (let student = 0; student < maxCachedParts; student++) highlightLines(`const votes = ${student};`);
+  expect(highlightLines(reference)).not.toBe(lines);
+  expect(highlightLines(reference)).toEqual(lines);
 });

@@ -20,10 +20,17 @@ export function uniqueValues<Item>(items: readonly Item[]): Item[] {
   return items.filter((item, index) => items.findIndex((other) => isDeepStrictEqual(item, other)) === index);
 }
 
-export function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+/** @param maxEntries how many values to keep; a full cache starts over */
+export function memoize<Key, Value>(
+  compute: (key: Key) => Value,
+  maxEntries = Number.POSITIVE_INFINITY,
+): (key: Key) => Value {
   const values = new Map<Key, Value>();
   return (key) => {
-    if (!values.has(key)) values.set(key, compute(key));
+    if (!values.has(key)) {
+      if (values.size >= maxEntries) values.clear();
+      values.set(key, compute(key));
+    }
     return values.get(key)!;
   };
 }

@@ -81,9 +81,10 @@ describe("a resubmission", () => {
   }
 
   test("whose earlier grade was uploaded has one reason, and accepting it is final", async () => {
-    const { outcome, update } = await resubmit("20.00");
+    const { outcome, update, read } = await resubmit("20.00");
     expect(outcome.reasons()).toEqual([[{ code: "changed", from: 20, to: 10, by: "submission" }], []]);
     expect((await update("--accept")).look).toEqual([]);
+    expect(read("report/index.html")).toContain("No submissions need your attention.");
   });
 
   test("with two reasons is one entry in the terminal and in the report", async () => {

@@ -1,8 +1,9 @@
 /** Highlights TypeScript and renders Markdown while a page is written, because the pages run no script for it. All text is escaped. */
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser } from "@lezer/javascript";
+import { memoize } from "@workbook/intake/internal";
 import MarkdownIt from "markdown-it";
-import { Html, html } from "./page.ts";
+import { Html, html, maxCachedParts } from "./page.ts";
 
 const typescript = parser.configure({ dialect: "ts" });
 const highlighter = tagHighlighter([
@@ -14,7 +15,7 @@ const highlighter = tagHighlighter([
 ]);
 
 /** Highlights a whole file, so that comments and strings can span lines. Returns its lines without their line breaks. */
-export function highlightLines(code: string): Html[] {
+export const highlightLines = memoize((code: string): readonly Html[] => {
   const lines: Html[][] = [[]];
   const addText = (text: string, kind: string) =>
     lines.at(-1)!.push(kind ? html`<span class="${kind}">${text}</span>` : html`${text}`);
@@ -25,7 +26,7 @@ export function highlightLines(code: string): Html[] {
     return code.split("\n").map((line) => html`${line}`);
   }
   return lines.map((parts) => html`${parts}`);
-}
+}, maxCachedParts);
 
 export function highlight(code: string): Html {
   const lines = highlightLines(code).map(({ text }) => text);

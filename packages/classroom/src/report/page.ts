@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import { runData, runScript, toSvg } from "@workbook/diagram";
 import { stateFolder } from "@workbook/grading/course";
 import type { Trace } from "@workbook/harness";
+import { memoize } from "@workbook/intake/internal";
 import type { ClassData } from "../graded-class.ts";
 import type { Cluster } from "./clusters.ts";
 
@@ -103,11 +104,21 @@ export function htmlTable(
 </table></div>`;
 }
 
+/** Enough for the runs and files of a student's two pages, and for those that many students share. */
+export const maxCachedParts = 200;
+
+/** Draws a copy of the run, because the diagram's own caches live as long as the run, and a class's runs all stay in memory. */
+const drawRun = memoize((json: string) => {
+  const run: Trace = JSON.parse(json);
+  const source = `data:image/svg+xml;base64,${Buffer.from(toSvg(run)).toString("base64")}`;
+  return { source, data: new Html(runData(run)) };
+}, maxCachedParts);
+
 /** Renders a counterexample on an interactive board, with an SVG fallback where scripts don't run. */
 export function renderRun(run: Trace | undefined, message: string): Html | undefined {
   if (!run) return undefined;
-  const source = `data:image/svg+xml;base64,${Buffer.from(toSvg(run)).toString("base64")}`;
-  return html`<div class="wide" theme="outer" tabindex="0" role="region" aria-label="A space-time diagram"><img src="${source}" alt="A failing run: ${message}"></div>${new Html(runData(run))}`;
+  const { source, data } = drawRun(JSON.stringify(run));
+  return html`<div class="wide" theme="outer" tabindex="0" role="region" aria-label="A space-time diagram"><img src="${source}" alt="A failing run: ${message}"></div>${data}`;
 }
 
 /** Links to students' pages by name, because instructors rarely know the ids. */
