@@ -95,6 +95,13 @@ async function writeSampleDownloads(platform: FictionalCourse["platform"], { tas
     return { student, isLate, isUnreadableArchive: student === 7, submission, at };
   });
   await writeDownloads(root, resolve(dir), { platform, students: fictionalNames, task, uploads });
+
+  // Swedish writes a local time as 2026-12-01 23:59.
+  const deadline = due.toLocaleString("sv", { dateStyle: "short", timeStyle: "short" });
+  print(`Wrote the downloads of ${fictionalNames.length} fictional students. To grade them:`);
+  print(
+    `npm run class -- "${resolve(dir)}-class" "${resolve(dir)}" --task ${task} --due "${deadline}" --worth 20 --late 10`,
+  );
 }
 
 /** Generates the class, or resumes with the one that is in the folder. */

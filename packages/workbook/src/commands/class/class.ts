@@ -234,7 +234,7 @@ async function uploadText({ file, how, table }: Upload, { dir }: ClassFolder): P
 const pendingReasons: Readonly<Partial<Record<Gap, string>>> = {
   "not due": "no grade yet, because the task is not due",
   "not collected since due":
-    "no grade yet; download the submissions again, because the last download is older than the deadline",
+    "no grade yet; download this task's submissions, because it has no download from after its deadline",
 };
 
 /** One line per exercise, plus lines for late work and pending grades. */
