@@ -38,7 +38,7 @@ test("notes lose their title, their sections fit under the page's, and their HTM
   expect(text).toMatch(/^<h3>Why<\/h3>\n<p><strong>Sets<\/strong> &lt;b&gt;<\/p>.*<span class="keyword">return/s);
 });
 
-test("a file is highlighted once for all its pages, and a large class's files don't all stay in memory", () => {
+test("a highlighted file is cached until the cache is full", () => {
   const reference = "const votes = new Set();";
   const lines = highlightLines(reference);
   expect(highlightLines(reference)).toBe(lines);

@@ -233,8 +233,7 @@ async function uploadText({ file, how, table }: Upload, { dir }: ClassFolder): P
 /** Reasons for empty grades that apply to a whole exercise. */
 const pendingReasons: Readonly<Partial<Record<Gap, string>>> = {
   "not due": "no grade yet, because the task is not due",
-  "not collected since due":
-    "no grade yet; download this task's submissions, because it has no download from after its deadline",
+  "not collected since due": "no grade yet; download this task's submissions now that the deadline has passed",
 };
 
 /** One line per exercise, plus lines for late work and pending grades. */
