@@ -156,6 +156,8 @@ export interface ChangeLine {
   readonly text: string;
   /** Present if the change destroys stored data: how, and in which of the node's fields. */
   readonly loss?: { readonly kind: "removal" | "overwrite"; readonly field: string };
+  /** Present if the line isn't about a field. */
+  readonly topic?: "nothing stored" | "timer";
 }
 
 function toLine(change: Change): ChangeLine {
@@ -174,8 +176,10 @@ export function describeSteps(trace: Trace): ChangeLine[][] {
   const ownNodes = new Set(trace.nodes.filter((node) => !isProvided(trace, node)));
   return listChanges(trace).map(({ changes, storesNothing }, index) => {
     if (!ownNodes.has(trace.steps[index]!.node ?? "")) return [];
-    const lines = storesNothing ? [{ text: "stores nothing" }] : changes.map(toLine);
-    return [...lines, ...timers[index]!.map((text) => ({ text }))];
+    const lines: ChangeLine[] = storesNothing
+      ? [{ text: "stores nothing", topic: "nothing stored" }]
+      : changes.map(toLine);
+    return [...lines, ...timers[index]!.map((text) => ({ text, topic: "timer" }) as const)];
   });
 }
 

@@ -3,7 +3,7 @@ import type { NodeId, TracedMessage } from "@workbook/harness";
 import { isNodeEvent, nodeEvents } from "@workbook/harness/internal";
 import { printable } from "./printable.ts";
 import { lostRecords, partitionSides } from "./rows.ts";
-import { crashesIn, type IndexedRun } from "./run-index.ts";
+import { crashesIn, firesEarly, type IndexedRun } from "./run-index.ts";
 import { labelRun, type RunLabels, type TracedEffect, type Wording } from "./run-labels.ts";
 import { joinWithAnd } from "./templates.ts";
 
@@ -59,7 +59,7 @@ export function listClauses(index: number, run: IndexedRun): Clause[] {
 function describeCause(hasActions: boolean, context: Context): Clause[] {
   const { trace, labels, index, node, subject } = context;
   const { choice } = trace.steps[index]!;
-  const early = "early" in choice && choice.early ? " early" : "";
+  const early = firesEarly(choice) ? " early" : "";
   switch (choice.kind) {
     case "deliver":
       return [describeArrival(choice.message, context)];

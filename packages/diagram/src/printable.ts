@@ -28,10 +28,14 @@ export function printable(text: string): string {
 
 const wide =
   /^[\p{Emoji_Presentation}\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]$/u;
+/** Latin letters, and the dashes, quotes, arrows and lines of our own labels. */
+const narrowText = /^[ -\u02ff\u2010-\u2027\u2190-\u2212\u2500-\u25fc]*$/;
 const combiningMark = /^\p{Mark}$/u;
 
 /** The display width of a text: two columns for a wide character, and none for a combining mark. */
 export function displayWidth(text: string): number {
+  if (narrowText.test(text)) return text.length;
+
   let columns = 0;
   for (const character of text) columns += characterWidth(character);
   return columns;

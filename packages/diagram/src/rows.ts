@@ -10,7 +10,7 @@ import {
 } from "@workbook/harness";
 import { formatDuration, isNodeEvent, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { printable } from "./printable.ts";
-import { crashesIn, indexMessages } from "./run-index.ts";
+import { crashesIn, firesEarly, indexMessages } from "./run-index.ts";
 import { labelRun, type TracedEffect } from "./run-labels.ts";
 
 /** The position of a mark. `slot` is its index within the row's lane. */
@@ -159,14 +159,17 @@ function triggerMarks(trace: Trace, index: number, messages: Messages, hasAction
       const { label } = labels.timer(choice.name, choice.node, index);
       // A hidden timer still shows if nothing else marks its step.
       if (label === "" && hasActions) return [];
-      return [timerMark(label || `timer ${printable(choice.name)}`, choice.early)];
+      return [timerMark(label || `timer ${printable(choice.name)}`, firesEarly(choice))];
     }
     case "wake":
-      return [timerMark("sleep ends", choice.early)];
+      return [timerMark("sleep ends", firesEarly(choice))];
     case "expire":
-      return [timerMark(`${labels.call(choice.call, choice.node, index).label} times out`, choice.early)];
+      return [timerMark(`${labels.call(choice.call, choice.node, index).label} times out`, firesEarly(choice))];
     case "retransmit":
-      return [timerMark("retransmits", choice.early), ...sent.map((number) => sendMark(trace, messages.get(number)))];
+      return [
+        timerMark("retransmits", firesEarly(choice)),
+        ...sent.map((number) => sendMark(trace, messages.get(number))),
+      ];
     default:
       // A crash is the last mark of its step.
       return isNodeEvent(choice) && choice.kind !== "crash"

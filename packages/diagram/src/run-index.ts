@@ -121,3 +121,11 @@ function mentionsDecision(record: Plain | undefined, decision: Decision): boolea
   if (record === null || typeof record !== "object") return false;
   return Object.values(record).some((value) => mentionsDecision(value, decision));
 }
+
+/**
+ * True for a timer that the adversary fired while a message was still in flight. A simulation sets the same flag, but its timers fire
+ * when they're due.
+ */
+export function firesEarly(choice: TraceStep["choice"]): boolean {
+  return "early" in choice && choice.early && choice.at === undefined;
+}

@@ -162,13 +162,9 @@ class StepList {
     return [...lines, ...this.fold(gap), ...this.listWaits()];
   }
 
-  /** Says how many steps are left out, and counts the faults among them. */
   private summarize(hiddenRows: readonly RankedRow[]): TextLine[] {
-    const count = hiddenRows.filter(({ row }) => this.layout.rows[row]!.number !== undefined).length;
-    const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
-    if (count === 0) return [];
-    const faultNote = faults.length === 0 ? "" : `, with ${faults.join(", ")}`;
-    const summary = `Not shown: ${count} of ${this.layout.rows.at(-1)!.number} events${faultNote}.`;
+    const summary = describeHiddenRows(this.layout, hiddenRows);
+    if (summary === undefined) return [];
     const withLegend = `${markLegend}. ${summary}`;
     const text = this.layout.keyRows?.size && withLegend.length <= this.width ? withLegend : summary;
     return wrapWithin(text, this.width, 5).map((line) => new TextLine(this.width).write(0, line, "muted"));
@@ -183,13 +179,8 @@ class StepList {
   }
 
   private listWaits(): TextLine[] {
-    const { waits, lanes } = this.layout;
-    if (waits.length === 0) return [];
-    const descriptions = [...new Set(waits.map(({ text }) => text))].map((text) => {
-      const names = waits.filter((wait) => wait.text === text).map(({ lane }) => lanes[lane]!.title);
-      return `${names.join(", ")}: ${text}`;
-    });
-    return wrapWithin(descriptions.join("; "), this.width - 7, 2).map((line) =>
+    if (this.layout.waits.length === 0) return [];
+    return wrapWithin(describeWaits(this.layout), this.width - 7, 2).map((line) =>
       new TextLine(this.width).write(7, line, "wait"),
     );
   }
@@ -242,6 +233,25 @@ function packChanges(
     else return lines.with(-1, lines.at(-1) === "" ? "…" : lines.at(-1) + ellipsis);
   }
   return lines;
+}
+
+/** Says how many events are left out, if any, and counts the faults among them. */
+export function describeHiddenRows({ rows }: Layout, hiddenRows: readonly RankedRow[]): string | undefined {
+  const count = hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
+  if (count === 0) return undefined;
+
+  const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
+  const faultNote = faults.length === 0 ? "" : `, with ${faults.join(", ")}`;
+  return `Not shown: ${count} of ${rows.at(-1)!.number} events${faultNote}.`;
+}
+
+/** The nodes that wait forever, grouped by what they wait for. */
+export function describeWaits({ waits, lanes }: Layout): string {
+  const descriptions = [...new Set(waits.map(({ text }) => text))].map((text) => {
+    const names = waits.filter((wait) => wait.text === text).map(({ lane }) => lanes[lane]!.title);
+    return `${names.join(", ")}: ${text}`;
+  });
+  return descriptions.join("; ");
 }
 
 function formatFaultCount([fault, count]: [Fault, number]): string {

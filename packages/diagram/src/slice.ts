@@ -9,7 +9,7 @@
 import type { Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { type BudgetName, budgetsOf, classifyMiss, faultKinds, isRepair } from "@workbook/harness/internal";
 import type { Row } from "./rows.ts";
-import { indexMessages } from "./run-index.ts";
+import { firesEarly, indexMessages } from "./run-index.ts";
 
 /** A fault, as a summary counts it. */
 export type Fault = (typeof faultKinds)[BudgetName]["noun"];
@@ -93,14 +93,14 @@ function findViolatingStep({ violation, steps }: Trace): number {
 function listFaults({ choice }: TraceStep): Fault[] {
   // Reversed, because a timer fires early before its handler crashes.
   const kinds = budgetsOf(choice)
+    .filter((name) => name !== "timeouts" || firesEarly(choice))
     .map((name) => faultKinds[name])
     .reverse();
   return kinds.filter(({ cost }) => cost > 0).map(({ noun }) => noun);
 }
 
-/** In a simulation, timers fire on time. They are flagged as early whenever a message is in flight, but that isn't an injected fault. */
 function isInjected(step: TraceStep): boolean {
-  return listFaults(step).some((fault) => fault !== "early timeout" || step.choice.at === undefined);
+  return listFaults(step).length > 0;
 }
 
 /** For each step, the message that it delivers, drops or duplicates. */

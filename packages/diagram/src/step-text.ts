@@ -62,7 +62,9 @@ export function describeRow(layout: Layout, row: number, columns: number, height
 }
 
 /** One action within a step. */
-interface Part {
+export interface Part {
+  /** The mark that it describes; absent if only the network acted. */
+  readonly mark?: PlacedMark;
   /** The node that acts, in its first part. */
   readonly actor?: string;
   readonly text: string;
@@ -72,7 +74,7 @@ interface Part {
   readonly isEssential: boolean;
 }
 
-function listParts(layout: Layout, row: number): Part[] {
+export function listParts(layout: Layout, row: number): Part[] {
   const { marks, banner } = layout.rows[row]!;
   if (marks.length === 0) return [describeNetworkStep(layout, row, banner)];
   const parts: Part[] = [];
@@ -84,7 +86,7 @@ function listParts(layout: Layout, row: number): Part[] {
       parts[parts.length - 1] = { ...last, ending: `${last.ending},${ending.replace(" to", "")}` };
     else {
       const isEssential = isFirst || ["crash", "commit", "abort", "failure"].includes(mark.kind);
-      parts.push({ actor: isFirst ? `${layout.lanes[mark.lane]!.title}: ` : "", text, ending, isEssential });
+      parts.push({ mark, actor: isFirst ? `${layout.lanes[mark.lane]!.title}: ` : "", text, ending, isEssential });
     }
   }
   return parts;

@@ -170,7 +170,7 @@ function endsOf({ from, end }: Arrow): { from: number; to: number } {
 }
 
 /** Names the step that sent a message if its sender has acted since, because the arrow would otherwise seem to start at the later step. */
-function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
+export function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
   const since = rows.slice(from.row + 1, index);
   if (!since.some(({ marks }) => marks.some(({ lane }) => lane === from.lane))) return "";
   const number = rows[from.row]?.number;
@@ -180,7 +180,7 @@ function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
 // Marks on a lane, each with a sign and a text. Sending the same message to several nodes is one mark.
 
 /** The sign of each kind. All signs differ, except that a start and a restart look alike. */
-const signs: Readonly<Record<MarkKind, string>> = {
+export const signs: Readonly<Record<MarkKind, string>> = {
   ...eventSigns(),
   arrival: "│",
   timer: "◊",

@@ -1,0 +1,172 @@
+/**
+ * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its importance, and the
+ * lines that are left go round the events that have more to say. Of the lanes and the list, the form that leaves out less is shown.
+ */
+import type { Trace } from "@workbook/harness";
+import { type Layout, layOutForReader } from "../layout.ts";
+import { clip, displayWidth } from "../printable.ts";
+import { type RankedRow, rankRows } from "../slice.ts";
+import { describeHiddenRows, describeWaits } from "../slice-text.ts";
+import { describeLoop, listRowChanges, sortLossesFirst } from "../step-text.ts";
+import { type Painter, TextLine } from "../text-chart.ts";
+import { type Canvas, createLanesForm, createListForm, type DrawnEvent, type Form } from "./forms.ts";
+import { listPhrases, type Phrase, Weight } from "./phrases.ts";
+
+export interface FittedRun {
+  readonly lines: readonly string[];
+  /** True if it has every event with every effect and change. Only timers may be missing. */
+  readonly isWhole: boolean;
+}
+
+/** The events that got lines. */
+type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
+
+const numberColumns = 5;
+/** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
+const markedLines = 2;
+/** Lanes are easier to read than a list, unless their notes make them this much taller. */
+const maxLanesGrowth = 1.35;
+
+/** A run that can be drawn at any size. */
+export class CompactRun {
+  private readonly layout: Layout;
+  /** The most important first. */
+  private readonly ranked: readonly RankedRow[];
+  private readonly loopFrom: number;
+  /** The columns for a mark and a number, the sign of a loop, and a time. */
+  private readonly gutter: number;
+  private readonly phrases = new Map<number, readonly Phrase[]>();
+  private readonly changes: ReturnType<typeof listRowChanges>;
+
+  constructor(trace: Trace) {
+    this.layout = layOutForReader(trace);
+    const { rows, keyRows } = this.layout;
+    const isMarked = ({ row }: RankedRow) => keyRows?.has(row) === true;
+    const isEmptyStart = ({ row }: RankedRow) =>
+      rows.length > 1 && rows[row]!.number === undefined && rows[row]!.marks.length === 0;
+    const ranked = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
+    this.ranked = [...ranked.filter(isMarked), ...ranked.filter((row) => !isMarked(row))];
+    this.loopFrom = describeLoop(trace, this.layout)?.fromRow ?? Infinity;
+    this.changes = listRowChanges(trace, this.layout);
+
+    const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
+    this.gutter = numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+  }
+
+  /** The numbers of the events that matter most, which a reader must see. */
+  listMarkedEvents(): number[] {
+    return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
+  }
+
+  /** Draws at most `height` lines, or a single event if there's no room for more. */
+  draw(width: number, height: number, paint?: Painter): FittedRun {
+    const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
+    const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
+
+    const hiddenNote = describeHiddenRows(
+      this.layout,
+      this.ranked.filter((row) => !events.has(row)),
+    );
+    const inOrder = [...events].sort(([left], [right]) => left.row - right.row);
+    const lines = [
+      ...(form.names ? [form.names] : []),
+      ...inOrder.flatMap(([row, event]) => this.addGutter(row, event.lines)),
+      ...waits,
+      ...(hiddenNote ? [this.drawRemark(width, hiddenNote, "muted")] : []),
+    ];
+    const isWhole = this.measureLoss(events) === 0;
+    return { lines: lines.map((line) => line.toString(paint)), isWhole };
+  }
+
+  private createCanvas(width: number, height: number): Canvas {
+    const { layout, phrases, changes } = this;
+    const phrasesOf = (row: number) => {
+      if (!phrases.has(row)) phrases.set(row, listPhrases(layout, row, sortLossesFirst(changes[row]!)));
+      return phrases.get(row)!;
+    };
+    const rows = this.ranked.slice(0, Math.max(1, height)).map(({ row }) => row);
+    return { layout, width, gutter: this.gutter, rows, phrasesOf };
+  }
+
+  private chooseForm(canvas: Canvas, height: number): { form: Form; events: Allocation } {
+    const attempt = (form: Form) => {
+      const events = this.allocate(form, height - (form.names ? 1 : 0));
+      return { form, events, loss: this.measureLoss(events), height: countLines(events) };
+    };
+    const list = attempt(createListForm(canvas, false));
+    const lanesForm = createLanesForm(canvas);
+    const lanes = lanesForm && attempt(lanesForm);
+
+    const isMuchTaller = lanes && lanes.height > list.height * maxLanesGrowth + 1;
+    if (lanes && lanes.loss <= list.loss && !isMuchTaller) return lanes;
+    if (list.loss > 0) return list;
+
+    const roomyList = attempt(createListForm(canvas, true));
+    const hasEverything = [...roomyList.events.values()].every(({ omitted }) => omitted.length === 0);
+    return hasEverything ? roomyList : list;
+  }
+
+  private allocate(form: Form, height: number): Allocation {
+    const fitsWhole = this.ranked.length <= height;
+    // One line says what is left out.
+    let spareLines = fitsWhole ? height : Math.max(1, height - 1);
+    const events = new Map<RankedRow, DrawnEvent>();
+    const grant = (row: RankedRow, maxLines: number) => {
+      const before = events.get(row)?.lines.length ?? 0;
+      if (spareLines < 1) return;
+      const event = form.draw(row.row, Math.min(maxLines, before + spareLines));
+      events.set(row, event);
+      spareLines -= event.lines.length - before;
+    };
+    const extend = (maxLines: number, weight: number) => {
+      for (const [row, { omitted }] of events)
+        if (omitted.some((phrase) => phrase.weight >= weight)) grant(row, maxLines);
+    };
+
+    for (const row of fitsWhole ? this.ranked : this.pickMarkedRows(spareLines)) grant(row, 1);
+    if (!fitsWhole) extend(markedLines, Weight.send);
+    for (const row of this.ranked) if (!events.has(row) && !row.isIdle) grant(row, 1);
+    for (const weight of [Weight.send, Weight.detail, Weight.timer])
+      for (let maxLines = 2; maxLines <= height; maxLines++) extend(maxLines, weight);
+    return events;
+  }
+
+  /** If a run has more faults than lines, only the most important are shown, so that they leave room for what they cause. */
+  private pickMarkedRows(count: number): RankedRow[] {
+    const marked = this.ranked.filter(({ isKey }) => isKey);
+    const others = marked.filter(({ isRequired }) => !isRequired);
+    const faults = marked.filter(({ isRequired }) => isRequired);
+    return [...faults.slice(0, marked.length <= count ? count : Math.max(1, count / 3)), ...others];
+  }
+
+  /** What an allocation leaves out, apart from timers. A marked event weighs most. */
+  private measureLoss(events: Allocation): number {
+    const lossOf = (row: RankedRow) => {
+      const omitted = events.get(row)?.omitted.reduce((sum, { weight }) => sum + weight, 0);
+      if (omitted === undefined) return row.isKey ? 1_000 : Weight.essential;
+      return row.isKey ? 2 * omitted : omitted;
+    };
+    return this.ranked.reduce((sum, row) => sum + lossOf(row), 0);
+  }
+
+  private addGutter({ row }: RankedRow, lines: readonly TextLine[]): readonly TextLine[] {
+    const { rows, violation, keyRows } = this.layout;
+    const { number, time = "" } = rows[row]!;
+    const isViolating = violation?.row === row;
+    const mark = isViolating ? "✗" : keyRows?.has(row) ? "•" : "";
+    const label = number === undefined ? "start" : `${mark}${number}`;
+
+    lines[0]!.write(0, label.padStart(numberColumns), isViolating ? "violation" : "muted");
+    lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
+    if (row >= this.loopFrom) for (const line of lines) line.write(numberColumns + 1, "↻", "wait");
+    return lines;
+  }
+
+  private drawRemark(width: number, text: string, style: "muted" | "wait"): TextLine {
+    return new TextLine(width).write(numberColumns + 1, clip(text, width - numberColumns - 1), style);
+  }
+}
+
+function countLines(events: Allocation): number {
+  return [...events.values()].reduce((sum, { lines }) => sum + lines.length, 0);
+}

@@ -1,0 +1,234 @@
+/** The two ways to draw an event in little room: on lanes, where an arrow and its effects share a line, or in a list. */
+import { isNodeEventName } from "@workbook/harness/internal";
+import { type Arrow, duplicateNote, type Layout } from "../layout.ts";
+import { clip, displayWidth } from "../printable.ts";
+import { sentAtNote, signs } from "../text.ts";
+import { TextLine } from "../text-chart.ts";
+import { type PackedEvent, type Phrase, packPhrases, styleOf, Weight, writePhrases } from "./phrases.ts";
+
+export interface DrawnEvent {
+  readonly lines: readonly TextLine[];
+  readonly omitted: PackedEvent["omitted"];
+}
+
+export interface Form {
+  /** The line with the lanes' names, if there are lanes. */
+  readonly names?: TextLine | undefined;
+  /** Draws an event, and leaves the gutter blank. */
+  draw(row: number, maxLines: number): DrawnEvent;
+}
+
+/** What a form draws, and where. */
+export interface Canvas {
+  readonly layout: Layout;
+  readonly width: number;
+  /** The columns on the left, for numbers and times. */
+  readonly gutter: number;
+  /** The rows that may get a line, which determine how far apart the lanes are. */
+  readonly rows: readonly number[];
+  phrasesOf(row: number): readonly Phrase[];
+}
+
+const maxNameColumns = 14;
+
+/**
+ * A list: the node, a sign, and what the node does.
+ *
+ * @param isRoomy true to start a line for each kind of effect
+ */
+export function createListForm({ layout, width, gutter, phrasesOf }: Canvas, isRoomy: boolean): Form {
+  const names = layout.lanes.map(({ title }) => clip(title, maxNameColumns));
+  const signColumn = gutter + Math.max(...names.map(displayWidth)) + 1;
+  const columns = Math.max(1, width - signColumn - 2);
+  const startsLine = (phrase: Phrase, previous: Phrase) =>
+    phrase.lane !== previous.lane || (isRoomy && phrase.kind !== previous.kind && previous.kind !== "arrival");
+
+  return {
+    draw(row, maxLines) {
+      const packed = packPhrases(phrasesOf(row), { columns, maxLines }, startsLine);
+      const lines = packed.lines.map((phrases, index) => {
+        const { lane } = phrases[0]!;
+        const { kind, isContinued } = pickSignPhrase(phrases)!;
+        const line = new TextLine(width).write(signColumn, isContinued ? "" : signOf(kind), styleOf(kind));
+        const isNewNode = index === 0 || packed.lines[index - 1]![0]!.lane !== lane;
+        if (isNewNode && lane !== undefined) line.write(gutter, names[lane]!, "name");
+        return writePhrases(line, signColumn + 2, phrases);
+      });
+      return { lines, omitted: packed.omitted };
+    },
+  };
+}
+
+/** The phrase whose sign stands for several: a crash or a decision, or else the first effect. */
+function pickSignPhrase(phrases: readonly Phrase[]): Phrase | undefined {
+  const marks = phrases.filter(({ kind, isContinued }) => !isContinued && kind !== "arrival" && kind !== "change");
+  const isDecisive = ({ kind }: Phrase) => ["commit", "abort", "failure"].includes(kind) || isNodeEventName(kind);
+  return marks.findLast(isDecisive) ?? marks[0] ?? phrases[0];
+}
+
+function signOf(kind: Phrase["kind"]): string {
+  if (kind === "change") return "·";
+  return kind === "network" ? " " : signs[kind];
+}
+
+/** An arrow needs its two lanes, its head, and a space and a dash on each side of its label. */
+const arrowColumns = 6;
+const minGap = 7;
+const minNoteColumns = 30;
+/** The share of the width beyond which the lanes leave too little for the notes. */
+const maxLanesShare = 0.55;
+
+/** Lanes, with a note on the right of each event. Returns `undefined` if they would be too close together. */
+export function createLanesForm(canvas: Canvas): Form | undefined {
+  const positions = placeLanes(canvas);
+  return positions && new LanesForm(canvas, positions);
+}
+
+/** Each gap holds its lane's name. The gaps then grow for the labels, the shortest label first, for as long as there's room. */
+function placeLanes({ layout, width, gutter, rows }: Canvas): number[] | undefined {
+  const gaps = layout.lanes.slice(0, -1).map(({ title }) => Math.max(minGap, displayWidth(title) + 2));
+  const sum = (from = 0, to = gaps.length) => gaps.slice(from, to).reduce((total, gap) => total + gap, 0);
+  const room = Math.min(width - gutter - minNoteColumns, Math.floor(width * maxLanesShare));
+  if (sum() > room) return undefined;
+
+  const arrows = rows.flatMap((row) => findArrow(layout, row) ?? []);
+  const labelled = arrows.flatMap((arrow) =>
+    arrow.labels.map((label) => ({ arrow, needed: displayWidth(label) + arrowColumns })),
+  );
+  for (const { arrow, needed } of labelled.sort((left, right) => left.needed - right.needed)) {
+    const from = Math.min(arrow.from, arrow.to);
+    const to = Math.max(arrow.from, arrow.to);
+    const missing = needed - sum(from, to);
+    if (from < to && missing > 0 && sum() + missing <= room) gaps[to - 1]! += missing;
+  }
+  return layout.lanes.map((_, lane) => gutter + sum(0, lane));
+}
+
+/** The message that an event delivers, drops or duplicates. */
+interface RowArrow {
+  readonly from: number;
+  readonly to: number;
+  /** The whole label, and the one without its details in parentheses. */
+  readonly labels: readonly string[];
+  readonly fate: "delivered" | "lost" | "duplicated";
+}
+
+function findArrow(layout: Layout, row: number): RowArrow | undefined {
+  const toRowArrow = ({ from, end, label }: Arrow, note: string, fate: RowArrow["fate"]): RowArrow => {
+    const labels = [label, label.replace(/ \(.*\)/, "")].map((text) => text + note);
+    return { from: from.lane, to: end.lane, labels, fate };
+  };
+  const duplicate = layout.arrows.find(({ copiedInRow }) => copiedInRow === row);
+  if (duplicate) return toRowArrow(duplicate, " ×2", "duplicated");
+
+  // A crash also loses messages, but they aren't what its event is about.
+  const fate = layout.rows[row]!.marks.length === 0 ? "lost" : "delivered";
+  const arrow = layout.arrows.find(({ end }) => end.kind === fate && end.row === row);
+  if (!arrow || layout.rows[row]!.banner !== undefined) return undefined;
+  return toRowArrow(arrow, duplicateNote(arrow) + sentAtNote(layout, arrow, row), fate);
+}
+
+class LanesForm implements Form {
+  readonly names: TextLine;
+  private readonly canvas: Canvas;
+  /** The column of each lane. */
+  private readonly positions: readonly number[];
+
+  constructor(canvas: Canvas, positions: readonly number[]) {
+    this.canvas = canvas;
+    this.positions = positions;
+    this.names = new TextLine(canvas.width);
+    for (const [lane, { title }] of canvas.layout.lanes.entries()) this.names.write(positions[lane]!, title, "name");
+  }
+
+  draw(row: number, maxLines: number): DrawnEvent {
+    const { layout, width } = this.canvas;
+    const arrow = findArrow(layout, row);
+    const label = arrow?.labels.find((text) => displayWidth(text) + arrowColumns <= this.measure(arrow));
+    const noteColumn = this.positions.at(-1)! + 2;
+    const phrases = this.listNotes(row, label === undefined ? undefined : arrow);
+    const packed = packPhrases(phrases, { columns: width - noteColumn, maxLines }, isOtherNode);
+
+    const notes = packed.lines.length > 0 ? packed.lines : [[]];
+    const lines = notes.map((note) => writePhrases(this.drawLanes(row), noteColumn, note));
+    if (arrow) this.drawArrow(lines[0]!, arrow, label);
+    for (const [index, note] of notes.entries()) this.drawSign(lines[index]!, note);
+
+    const isShortened = label !== undefined && label !== arrow!.labels[0];
+    const details: Phrase[] = isShortened ? [{ text: label, weight: Weight.detail, kind: "arrival" }] : [];
+    return { lines, omitted: [...packed.omitted, ...details] };
+  }
+
+  private measure({ from, to }: RowArrow): number {
+    return Math.abs(this.positions[to]! - this.positions[from]!);
+  }
+
+  /** An event's phrases without those that the arrows already say, and with each node's name before its first. */
+  private listNotes(row: number, labelledArrow: RowArrow | undefined): Phrase[] {
+    const { layout, phrasesOf } = this.canvas;
+    if (labelledArrow && labelledArrow.fate !== "delivered") {
+      const text = `the network ${labelledArrow.fate === "lost" ? "drops" : "duplicates"} it`;
+      return [{ text, weight: Weight.essential, kind: "network" }];
+    }
+
+    const all = phrasesOf(row);
+    const actions = all.filter(({ kind }) => kind !== "change");
+    const { marks } = layout.rows[row]!;
+    const isOnlySend = marks.length > 1 && marks.filter(({ kind }) => kind === "send").length === 1;
+    const arrivesNext = ({ message }: Phrase) =>
+      layout.arrows.some(
+        (arrow) => arrow.message === message && arrow.end.kind !== "in flight" && arrow.end.row === row + 1,
+      );
+    const isNextArrow = (phrase: Phrase) =>
+      phrase.kind === "send" && isOnlySend && phrase === actions.at(-1) && arrivesNext(phrase);
+    const isThisArrow = ({ kind }: Phrase) => kind === "arrival" && labelledArrow !== undefined;
+    const notes = all.filter((phrase) => !isThisArrow(phrase) && !isNextArrow(phrase));
+
+    return notes.map((phrase, index) => {
+      const isFirst = index === 0 || isOtherNode(phrase, notes[index - 1]!);
+      if (!isFirst || phrase.lane === undefined) return phrase;
+      const weight = phrase.weight === Weight.timer ? phrase.weight : Weight.essential;
+      return { ...phrase, weight, text: `${layout.lanes[phrase.lane]!.title}: ${phrase.text}` };
+    });
+  }
+
+  private drawLanes(row: number): TextLine {
+    const { lanes, partitions } = this.canvas.layout;
+    const line = new TextLine(this.canvas.width);
+    for (const [lane, { idle }] of lanes.entries()) {
+      const isIdle = idle.some(({ from, untilRow = Infinity }) => from.row < row && row < untilRow);
+      const isCutOff = partitions.some(
+        ({ lanes: side, fromRow, untilRow = Infinity }) => side.includes(lane) && fromRow <= row && row < untilRow,
+      );
+      line.write(this.positions[lane]!, isIdle ? "┊" : isCutOff ? "║" : "│", "lane");
+    }
+    return line;
+  }
+
+  private drawArrow(line: TextLine, arrow: RowArrow, label: string | undefined): void {
+    const { fate } = arrow;
+    const from = this.positions[arrow.from]!;
+    const to = this.positions[arrow.to]!;
+    const style = fate === "lost" ? "lost" : "arrival";
+    const dash = fate === "duplicated" ? "┄" : "─";
+    const direction = to > from ? 1 : -1;
+    const head = { delivered: direction === 1 ? "►" : "◄", lost: "╳", duplicated: dash }[fate];
+    if (from === to) return void line.write(to + 1, head, style);
+
+    const left = Math.min(from, to);
+    const length = this.measure(arrow);
+    line.write(left + 1, dash.repeat(length - 1), style);
+    line.write(from, direction === 1 ? "├" : "┤", style).write(to - direction, head, style);
+    if (label) line.write(left + Math.floor((length - displayWidth(label) - 1) / 2), ` ${label} `, style);
+  }
+
+  private drawSign(line: TextLine, note: readonly Phrase[]): void {
+    const phrase = pickSignPhrase(note);
+    const hasSign = phrase && !phrase.isContinued && !["arrival", "change", "network", "send"].includes(phrase.kind);
+    if (hasSign) line.write(this.positions[phrase.lane!]!, signOf(phrase.kind), styleOf(phrase.kind));
+  }
+}
+
+function isOtherNode(phrase: Phrase, previous: Phrase): boolean {
+  return phrase.lane !== previous.lane;
+}

@@ -1,0 +1,175 @@
+/** What an event says in a compact diagram: short phrases, of which the least important give way when lines are scarce. */
+import type { ChangeLine } from "../changes.ts";
+import type { Layout } from "../layout.ts";
+import { clip, displayWidth, shortenNames, wrap } from "../printable.ts";
+import type { MarkKind } from "../rows.ts";
+import { splitWords } from "../slice.ts";
+import { listParts, type Part } from "../step-text.ts";
+import type { TextLine, TextStyle } from "../text-chart.ts";
+
+/** How much a phrase matters. */
+export const Weight = {
+  /** A timer that is set or cancelled. */
+  timer: 0,
+  /** A field that gains a value, or the part of a label that an arrow has no room for. */
+  detail: 1,
+  send: 2,
+  /** A write, an observation, a change that destroys data, or that nothing is stored. */
+  record: 3,
+  /** It names something that the verdict names. */
+  evidence: 4,
+  /** The event's trigger, a decision, or a crash. */
+  essential: 6,
+} as const;
+
+export interface Phrase {
+  readonly text: string;
+  readonly weight: number;
+  readonly kind: MarkKind | "change" | "network";
+  /** The lane of the node that acts; absent for the network. */
+  readonly lane?: number | undefined;
+  /** The number of the message that arrives or leaves. */
+  readonly message?: number | undefined;
+  /** True for the rest of a phrase that was too long for its line. */
+  readonly isContinued?: boolean;
+}
+
+/** A message that lists a hundred rows would otherwise fill the screen. */
+const maxPhraseColumns = 160;
+
+/** An event's trigger, its effects in order, and then what it changed. */
+export function listPhrases(layout: Layout, row: number, changes: readonly ChangeLine[]): Phrase[] {
+  const verdictWords = new Set(splitWords(layout.violation?.sentence ?? ""));
+  const isEvidence = (text: string) => splitWords(text).some((word) => /\d/.test(word) && verdictWords.has(word));
+  const weigh = ({ text, isEssential, mark }: Part) => {
+    if (isEssential) return Weight.essential;
+    if (isEvidence(text)) return Weight.evidence;
+    return mark?.kind === "send" ? Weight.send : Weight.record;
+  };
+
+  const actions = listParts(layout, row).map((part): Phrase => {
+    const { kind = "network", lane, message } = part.mark ?? {};
+    return {
+      text: clip(shortenNames(part.text), maxPhraseColumns) + part.ending,
+      weight: weigh(part),
+      kind,
+      lane,
+      message,
+    };
+  });
+  const lane = actions[0]?.lane;
+  const changed = changes.map(
+    (change): Phrase => ({ text: change.text, weight: weighChange(change), kind: "change", lane }),
+  );
+  return [...actions, ...changed];
+}
+
+function weighChange({ loss, topic }: ChangeLine): number {
+  if (topic === "timer") return Weight.timer;
+  return loss || topic === "nothing stored" ? Weight.record : Weight.detail;
+}
+
+/** The phrases of one line. */
+export type PackedLine = readonly Phrase[];
+
+export interface PackedEvent {
+  readonly lines: readonly PackedLine[];
+  /** The phrases that are missing or cut short. */
+  readonly omitted: readonly Phrase[];
+}
+
+const separator = "; ";
+const ellipsis = " …";
+/** Less than this of a phrase says nothing. */
+const minCutColumns = 16;
+
+/**
+ * Fills lines with whole phrases, in their order. If they don't all fit, the lightest are left out, and an ellipsis says so.
+ *
+ * @param startsLine true for a phrase that may not follow another on its line
+ */
+export function packPhrases(
+  phrases: readonly Phrase[],
+  { columns, maxLines }: { readonly columns: number; readonly maxLines: number },
+  startsLine: (phrase: Phrase, previous: Phrase) => boolean = () => false,
+): PackedEvent {
+  const byWeight = phrases.toSorted((left, right) => right.weight - left.weight);
+  const pack = (count: number, lastText?: string) => {
+    const kept = byWeight.slice(0, count);
+    const omitted = byWeight.slice(lastText === undefined ? count : count - 1);
+    const shown = phrases
+      .filter((phrase) => kept.includes(phrase))
+      .map((phrase) => (lastText !== undefined && phrase === kept.at(-1) ? { ...phrase, text: lastText } : phrase));
+    const last = shown.at(-1);
+    const needsEllipsis = last && lastText === undefined && omitted.some(({ weight }) => weight > Weight.timer);
+    const marked = needsEllipsis ? shown.with(-1, { ...last, text: last.text + ellipsis }) : shown;
+    return { lines: fillLines(marked, columns, startsLine), omitted };
+  };
+  const fits = ({ lines }: PackedEvent) => lines.length <= maxLines;
+
+  // More phrases than the lines have columns for needn't be tried.
+  let room = maxLines * (columns + separator.length);
+  let count = byWeight.filter(({ text }) => {
+    room -= text.length + separator.length;
+    return room >= 0;
+  }).length;
+  while (count > 0 && !fits(pack(count))) count--;
+  const packed = pack(count);
+  const next = byWeight[count];
+  const comesLast = next && byWeight.slice(0, count).every((kept) => phrases.indexOf(kept) < phrases.indexOf(next));
+  if (!comesLast || next.weight === Weight.timer) return packed;
+
+  // The beginning of the next phrase fills the rest of the last line.
+  const usedColumns =
+    count === 0 ? 0 : displayWidth(joinPhrases(pack(count, byWeight[count - 1]!.text).lines.at(-1)!) + separator);
+  const spareColumns = columns - usedColumns;
+  if (count > 0 && spareColumns < minCutColumns) return packed;
+  const withBeginning = pack(count + 1, clip(next.text + ellipsis, spareColumns));
+  return fits(withBeginning) ? withBeginning : packed;
+}
+
+function joinPhrases(phrases: readonly Phrase[]): string {
+  return phrases.map(({ text }) => text).join(separator);
+}
+
+function fillLines(
+  phrases: readonly Phrase[],
+  columns: number,
+  startsLine: (phrase: Phrase, previous: Phrase) => boolean,
+): PackedLine[] {
+  const lines: Phrase[][] = [];
+  let usedColumns = 0;
+  for (const phrase of phrases) {
+    const line = lines.at(-1);
+    const { width, pieces } = measure(phrase, columns);
+    if (line && usedColumns + separator.length + width <= columns && !startsLine(phrase, line.at(-1)!)) {
+      line.push(phrase);
+      usedColumns += separator.length + width;
+    } else {
+      lines.push(...pieces.map((text, index) => [{ ...phrase, text, isContinued: index > 0 }]));
+      usedColumns = pieces.length === 1 ? width : displayWidth(pieces.at(-1)!);
+    }
+  }
+  return lines;
+}
+
+function measure({ text }: Phrase, columns: number): { width: number; pieces: readonly string[] } {
+  const width = displayWidth(text);
+  return { width, pieces: width <= columns ? [text] : wrap(text, columns) };
+}
+
+/** Writes a line's phrases from a column on, each in the style of its kind. */
+export function writePhrases(line: TextLine, column: number, phrases: PackedLine): TextLine {
+  let at = column;
+  for (const [index, { text, kind }] of phrases.entries()) {
+    const piece = index < phrases.length - 1 ? text + separator : text;
+    line.write(at, piece, styleOf(kind));
+    at += displayWidth(piece);
+  }
+  return line;
+}
+
+export function styleOf(kind: Phrase["kind"]): TextStyle {
+  if (kind === "change") return "write";
+  return kind === "network" ? "lost" : kind;
+}

@@ -1,0 +1,91 @@
+/** A run that is fitted to a window. */
+import type { Trace } from "@workbook/harness";
+import { expect, it } from "vitest";
+import { CompactRun } from "../src/compact/fit.ts";
+import { story, toSvg, toText } from "../src/index.ts";
+import { displayWidth } from "../src/printable.ts";
+import { lessonRuns } from "./support/lesson-runs.ts";
+import { randomRun } from "./support/random-runs.ts";
+
+const listEvents = (lines: readonly string[]) =>
+  lines.flatMap((line) => /^ *[•✗]?(\d+) /.exec(line)?.[1] ?? []).map(Number);
+
+it.each([
+  [100, 29],
+  [80, 19],
+  [40, 8],
+])("a run stays within %i columns and %i lines, in order, and counts what it leaves out", async (width, height) => {
+  const randomRuns = await Promise.all([1, 2, 3].map((seed) => randomRun(seed, seed + 1, 15 * seed)));
+  for (const trace of [...lessonRuns, ...randomRuns]) {
+    const run = new CompactRun(trace);
+    const { lines } = run.draw(width, height);
+    const events = listEvents(lines);
+    const allEvents = listEvents(run.draw(200, 200).lines);
+
+    expect(lines.length).toBeLessThanOrEqual(height);
+    expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(width);
+    expect(events).toEqual(allEvents.filter((number) => events.includes(number)));
+    expect(Number(/Not shown: (\d+)/.exec(lines.join("\n"))?.[1] ?? 0)).toBe(allEvents.length - events.length);
+
+    // The start, the nodes that wait and the count of hidden events may take a line each.
+    const marked = run.listMarkedEvents();
+    if (marked.length + 3 <= height) expect(events).toEqual(expect.arrayContaining(marked));
+  }
+});
+
+/** A client's request arrives, and its timer fires while the reply is in flight. */
+function createRun(at?: number): Trace {
+  const step = { effects: [], sent: [], lost: [], printed: [] };
+  const send = (to: string, type: string) => ({ kind: "send", to, message: { type } }) as const;
+  return {
+    schema: "workbook.trace/1",
+    cluster: { name: "toy", params: {} },
+    network: "multiset",
+    crashCuts: "effects",
+    nodes: ["client", "server"],
+    messages: [
+      { number: 0, kind: "send", from: "client", to: "server", body: { type: "put" }, sentAt: 0 },
+      { number: 1, kind: "send", from: "server", to: "client", body: { type: "ok" }, sentAt: 1 },
+    ],
+    steps: [
+      {
+        ...step,
+        choice: { kind: "start", node: "client" },
+        node: "client",
+        effects: [send("server", "put")],
+        sent: [0],
+      },
+      {
+        ...step,
+        choice: { kind: "deliver", message: 0 },
+        node: "server",
+        effects: [send("client", "ok"), { kind: "force", record: { type: "value" } }],
+        sent: [1],
+      },
+      { ...step, choice: { kind: "timer", node: "client", name: "retry", early: true, at }, node: "client" },
+    ],
+    violation: { property: "patience", sentence: "the client gave up", step: 2 },
+  } as Trace;
+}
+
+it("an arrow and its effects share a line, and the effects keep their order", () => {
+  expect(new CompactRun(createRun()).draw(80, 10).lines.join("\n")).toMatchInlineSnapshot(`
+    "      client   server
+    start │        │ client: sends put to server
+        1 ├─ put ─►│ server: sends ok to client (in flight); forces value
+       ✗2 ◊        │ client: timer retry (early)"
+  `);
+});
+
+it("only a timer that the adversary has fired is called early, and not one that was due in a simulation", () => {
+  const drawAll = (trace: Trace) => [
+    toText(trace),
+    toSvg(trace),
+    String(story(trace)),
+    new CompactRun(trace).draw(80, 10).lines.join(),
+  ];
+  const saysEarly = (text: string) => /fires early|\(early\)/.test(text);
+
+  expect(drawAll(createRun()).map(saysEarly)).toEqual([true, true, true, true]);
+  expect(drawAll(createRun(50)).map(saysEarly)).toEqual([false, false, false, false]);
+});
