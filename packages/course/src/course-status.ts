@@ -1,7 +1,7 @@
 /** Computes a learner's status in the course from the exercises' metadata and the saved progress. */
 import { countHiddenPoints, readTracks, shortName, type TimedExercise } from "@workbook/grading/course";
+import { findPosition } from "@workbook/grading/feedback";
 import { readVersion } from "./graded-files.ts";
-import { findPosition } from "./lesson-position.ts";
 import {
   type ExerciseProgress,
   findShownFailure,
@@ -34,7 +34,7 @@ export interface ExerciseStatus {
   readonly notShown: number;
   /** The step that the learner has reached, in a few words; absent if all visible requirements pass. */
   readonly step?: string | undefined;
-  /** The failure that the grade shows: the plainest of the first step that has one. */
+  /** The failure that the grade shows: usually the plainest of the first step that has one. */
   readonly failure?: { readonly requirement: string; readonly message: string; readonly trace: string } | undefined;
   readonly hints: ExerciseProgress["hints"];
   readonly shown: boolean;
@@ -100,7 +100,7 @@ export function findNext(
 
 function computeStatus(root: string, exercise: TimedExercise, progress: ExerciseProgress): ExerciseStatus {
   const { version, whole, hints, shown } = progress;
-  const { id, title, subtrack, totalMinutes, optional } = exercise;
+  const { id, title, subtrack, totalMinutes, optional, steps = [] } = exercise;
   const verdicts = listVerdicts(progress);
   // Verdicts on earlier versions still say how far the learner has come, but their points don't count.
   const currentVerdicts = verdicts.filter((verdict) => verdict.version === version);
@@ -119,7 +119,7 @@ function computeStatus(root: string, exercise: TimedExercise, progress: Exercise
     points: sum(currentVerdicts, "points"),
     outOf: sum(currentVerdicts, "outOf"),
     notShown,
-    step: findPosition(root, id, verdicts, progress.reached ?? 1)?.step,
+    step: findPosition({ steps }, verdicts, progress.reached)?.step,
     failure: first && { requirement: first.id, message: first.message, trace: first.trace },
     hints,
     shown,

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { readSource, sourcesIn, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord, Target } from "@workbook/grading";
 import { isTestFile, shortName } from "@workbook/grading/course";
-import { sampleCommand } from "@workbook/grading/feedback";
+import { sampleCommand } from "@workbook/grading/report-text";
 import { isOwnWork } from "@workbook/grading-core";
 import { root } from "./installation.ts";
 import { findTypeErrorsInBackground } from "./type-errors.ts";

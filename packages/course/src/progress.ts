@@ -7,9 +7,15 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { EndedHunt } from "@workbook/adversary";
 import type { RequirementRecord } from "@workbook/grading";
-import { findReachedStep } from "@workbook/grading/citation";
-import { readExercise, stateFolder } from "@workbook/grading/course";
-import { findFailureToShow, rankPlainness } from "@workbook/grading/plainest";
+import { readExercise, readLesson, stateFolder } from "@workbook/grading/course";
+import {
+  diagnose,
+  extendHistory,
+  findFailureToShow,
+  findReachedStep,
+  type History,
+  type Lesson,
+} from "@workbook/grading/feedback";
 import { writeAtomic } from "@workbook/launcher";
 import { isInUse, renameWithRetry } from "@workbook/launcher/internal/files";
 import * as z from "zod";
@@ -31,7 +37,7 @@ const requirementSchema = z.looseObject({
   visibility: z.string().optional(),
   /** The version of the code that got this verdict; see `readVersion`. */
   version: z.string().optional(),
-  /** A failure's `rankPlainness`. */
+  /** A failure's place in the order of showing; see `Diagnosis`. */
   plainness: z.number().optional(),
 });
 
@@ -44,8 +50,10 @@ const exerciseSchema = z.looseObject({
   whole: z.boolean(),
   /** True once all requirements have passed. It is never reset, so that the learner can break the code on purpose. */
   solved: z.boolean().optional(),
-  /** The number of the furthest step that the learner has reached; see `readReachedStep`. */
+  /** The number of the furthest step that the learner has reached; see `readHistory`. */
   reached: z.number().optional(),
+  /** The step of the failure that the last whole grade showed, if that's a later one. */
+  horizon: z.number().optional(),
   /** The highest level shown so far, by hint name. */
   hints: z.record(z.string(), z.number().int().min(1).max(3)),
   /** True if the reference was shown before the exercise was solved. */
@@ -106,43 +114,47 @@ export function recordGrade(
   updateProgress(root, [...new Set(records.map((record) => record.exercise))], (before, exercise) => {
     const version = versions?.get(exercise) ?? readVersion(root, exercise);
     const exerciseRecords = records.filter((record) => record.exercise === exercise);
-    const verdicts = Object.fromEntries(exerciseRecords.map((record) => [record.id, toVerdict(record, version)]));
-    const reached = readReachedStep(root, exercise, before);
+    const lesson = findLesson(root, exercise);
+    const verdicts = Object.fromEntries(
+      exerciseRecords.map((record) => [record.id, toVerdict(lesson, record, version)]),
+    );
+    const history = readHistory(root, exercise, before);
     const after = {
       ...before,
       version,
       whole: whole || before.whole,
-      ...(whole ? { again: undefined } : {}),
-      reached: whole ? findReachedStep(readSteps(root, exercise), exerciseRecords, reached) : reached,
+      ...(whole ? { again: undefined, ...extendHistory(lesson, exerciseRecords, history) } : history),
       requirements: whole ? verdicts : { ...before.requirements, ...verdicts },
     };
     return hasPassed(before) || hasPassed(after) ? { ...after, solved: true } : after;
   });
 }
 
-/** The furthest step that the learner has reached. Earlier versions didn't store it, but their last grade tells. */
-export function readReachedStep(root: string, exercise: string, progress: ExerciseProgress): number {
-  if (progress.reached !== undefined || !progress.whole) return progress.reached ?? 1;
-  return findReachedStep(readSteps(root, exercise), listVerdicts(progress));
+/** How far the learner has come, if a whole grade has said so. Earlier versions didn't store it, but their last grade tells. */
+export function readHistory(root: string, exercise: string, progress: ExerciseProgress): History | undefined {
+  const { reached, horizon, whole } = progress;
+  if (reached !== undefined) return { reached, horizon };
+  return whole ? { reached: findReachedStep(findLesson(root, exercise).steps, listVerdicts(progress)) } : undefined;
 }
 
 /** Forgets the reached step, because the code was replaced by the starter or a checkpoint. The next grade finds it again. */
 export function recordReset(root: string, exercise: string): void {
-  updateProgress(root, [exercise], (before) => ({ ...before, reached: 1 }));
+  updateProgress(root, [exercise], (before) => ({ ...before, reached: 1, horizon: undefined }));
 }
 
 export function listVerdicts({ requirements }: ExerciseProgress): (StoredVerdict & { readonly id: string })[] {
   return Object.entries(requirements).map(([id, verdict]) => ({ ...verdict, id }));
 }
 
-function readSteps(root: string, exercise: string) {
+/** The progress outlives an exercise that was removed from the course. */
+function findLesson(root: string, exercise: string): Lesson {
   const exists = existsSync(join(root, "exercises", exercise, "exercise.json"));
-  return exists ? (readExercise(root, exercise).steps ?? []) : [];
+  return exists ? readLesson(root, exercise) : { steps: [], rules: {}, hints: [] };
 }
 
-function toVerdict(record: RequirementRecord, version: string): StoredVerdict {
+function toVerdict(lesson: Lesson, record: RequirementRecord, version: string): StoredVerdict {
   const { status, points, outOf, message, trace, visibility } = record;
-  const plainness = status === "failed" || status === "error" ? rankPlainness(record) : undefined;
+  const plainness = status === "failed" || status === "error" ? diagnose(lesson, record).plainness : undefined;
   const verdict = { status, points, outOf, message, trace, version, plainness };
   return visibility === "hidden" ? { ...verdict, visibility } : verdict;
 }
@@ -158,12 +170,12 @@ export function hasPassed({ solved, whole, version, requirements = {} }: Partial
 export function findShownFailure(
   root: string,
   exercise: string,
-  { requirements, version }: ExerciseProgress,
+  { requirements, version, reached, horizon }: ExerciseProgress,
 ): (StoredVerdict & { readonly id: string }) | undefined {
   const standings = Object.entries(requirements)
     .filter(([, verdict]) => verdict.version === version)
     .map(([id, verdict]) => ({ ...verdict, id, visibility: verdict.visibility ?? "public" }));
-  return findFailureToShow(readExercise(root, exercise).steps ?? [], standings);
+  return findFailureToShow(readExercise(root, exercise).steps ?? [], standings, horizon ?? reached);
 }
 
 /** Marks exercises as needing a new grade, and keeps their verdicts. */

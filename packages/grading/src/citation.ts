@@ -1,5 +1,5 @@
 /**
- * Internal: which rule of a lesson a failing run breaks, and which step a learner is at. It reads no files, so the site can use it too.
+ * Internal: which rule of a lesson a failing run breaks. It reads no files, so the site can use it too.
  *
  * @packageDocumentation
  */
@@ -103,50 +103,4 @@ function matchesViolation(row: CitationRow, { property, sentence, code, data }: 
 /** A requirement's title states a fact, so it can stand in for a guarantee that has no wording of its own. */
 function toSentence(title: string): string {
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}.`;
-}
-
-/** A requirement without a status hasn't been graded yet. */
-interface Result {
-  readonly id: string;
-  readonly status?: string | undefined;
-  readonly visibility?: string | undefined;
-}
-
-/** The step to fix next: the first one with a visible requirement that doesn't pass. */
-export function findCurrentStep<Step extends NonNullable<Outline["steps"]>[number]>(
-  steps: readonly Step[],
-  results: readonly Result[],
-): Step | undefined {
-  const unmetRequirements = results.filter(({ status, visibility }) => status !== "passed" && visibility !== "hidden");
-  return steps.find(({ requirements }) => unmetRequirements.some(({ id }) => id in requirements));
-}
-
-/**
- * The number of the furthest step that a learner has reached. Breaking an earlier step doesn't take them back, but starting over does.
- *
- * @param before the step that they had reached before these results
- */
-export function findReachedStep(steps: NonNullable<Outline["steps"]>, results: readonly Result[], before = 1): number {
-  const current = findCurrentStep(steps, results);
-  const number = current ? steps.indexOf(current) + 1 : steps.length;
-  const hasStartedOver = number === 1 && results.every(({ status }) => status === "not-started");
-  return hasStartedOver ? 1 : Math.min(Math.max(number, before), steps.length);
-}
-
-/** The numbers of the steps before the reached one that no longer pass. */
-export function findBrokenSteps(
-  steps: NonNullable<Outline["steps"]>,
-  results: readonly Result[],
-  reached: number,
-): number[] {
-  return steps.flatMap((step, index) => (index + 1 < reached && findCurrentStep([step], results) ? index + 1 : []));
-}
-
-export function describeBrokenSteps(numbers: readonly number[]): string {
-  const list = new Intl.ListFormat("en-GB").format(numbers.map(String));
-  const fact =
-    numbers.length === 1
-      ? `Step ${list} passed before, and no longer does`
-      : `Steps ${list} passed before, and no longer do`;
-  return `${fact}, so check your latest changes.`;
 }

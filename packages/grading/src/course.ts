@@ -11,11 +11,9 @@ export {
   describeAmbiguity,
   exerciseIds,
   findExercises,
-  findLessonStep,
-  type LessonStepInfo,
-  readCurrentStep,
   readExercise,
   readHints,
+  readLesson,
   readRules,
   shortName,
 } from "./exercise.ts";

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { InvalidFileError, JsonLines, parseJsonFile } from "@workbook/harness/json-file";
 import * as z from "zod";
-import { findCurrentStep } from "./citation.ts";
+import type { Lesson } from "./feedback.ts";
 
 /** One step of an exercise. */
 const stepSchema = z.strictObject({
@@ -88,48 +88,15 @@ export function readExercise(root: string, id: string): Exercise {
   throw new InvalidFileError(path, [{ line: new JsonLines(text).find(["id"]), message }]);
 }
 
-/** The step of an exercise to which a requirement belongs, and the rule that it checks. */
-export interface LessonStepInfo {
-  /** The step in a few words: `Step 3 of 5: Silence is a No`. */
-  readonly step: string;
-  /** The number of the step, from 1. */
-  readonly number: number;
-  /** The rule as the lesson states it. */
-  readonly rule: string;
-  /** A link to the rule: `exercises/01-two-phase-commit/README.md#rule-1`. */
-  readonly place: string;
-}
-
-/** Finds a requirement's step and rule. Returns `undefined` if the exercise has no steps, or if a learner wrote the requirement. */
-export function findLessonStep(root: string, id: string, requirement: string): LessonStepInfo | undefined {
-  const { steps = [] } = readExercise(root, id);
-  const index = steps.findIndex(({ requirements }) => requirement in requirements);
-  const step = steps[index];
-  if (!step) return undefined;
-  const anchor = `rule-${step.requirements[requirement]}`;
-  return {
-    step: describeStep(steps, index),
-    number: index + 1,
-    rule: readRules(root, id).get(anchor) ?? "",
-    place: `exercises/${id}/README.md#${anchor}`,
-  };
-}
-
-/** The learner's current step, given the results so far. Returns `undefined` if all visible requirements pass. */
-export function readCurrentStep(
-  root: string,
-  id: string,
-  results: Parameters<typeof findCurrentStep>[1],
-): (Pick<LessonStepInfo, "step" | "number"> & { readonly requirements: readonly string[] }) | undefined {
-  const { steps = [] } = readExercise(root, id);
-  const step = findCurrentStep(steps, results);
-  if (!step) return undefined;
-  const index = steps.indexOf(step);
-  return { step: describeStep(steps, index), number: index + 1, requirements: Object.keys(step.requirements) };
-}
-
-function describeStep(steps: readonly { readonly title: string }[], index: number): string {
-  return `Step ${index + 1} of ${steps.length}: ${steps[index]!.title}`;
+/** Reads what the feedback on an exercise needs. */
+export function readLesson(root: string, id: string): Lesson {
+  const { steps = [], citations, guarantees } = readExercise(root, id);
+  // An autograder has no lessons.
+  const headings = existsSync(join(root, "exercises", id, "README.md")) ? [...readRules(root, id)] : [];
+  const rules = Object.fromEntries(
+    headings.map(([anchor, heading]) => [anchor, heading.replace(/^\d+\. /, "").trim()]),
+  );
+  return { steps, citations, guarantees, rules, hints: readHints(root, id) };
 }
 
 /** The rules of a lesson by their anchors. Each is a heading: `### <a id="rule-1"></a>The coordinator counts voters`. */

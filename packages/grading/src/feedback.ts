@@ -1,101 +1,262 @@
 /**
- * Internal: the feedback on a requirement that didn't pass. The terminal and Vitest share it, so that they agree.
+ * Internal: what a grade tells the learner, as plain data. The terminal, Vitest, the site and a student's feedback page only render it, so
+ * they agree. It reads no files.
  *
  * @packageDocumentation
  */
-import { join } from "node:path";
-import { homeOf, isFolder, readSource, shownPath, sourcesIn, type Target, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord } from "@workbook/grading-core";
-import { cite } from "./citation.ts";
-import { findLessonStep, readExercise, readRules } from "./exercise.ts";
+import { describeSlip } from "@workbook/grading-core/internal";
+import { cite, type Outline } from "./citation.ts";
+import {
+  failedToLoad,
+  findFailureToShow,
+  findStage,
+  findStep,
+  isVague,
+  rankPlainness,
+  type Standing,
+} from "./plainest.ts";
+import {
+  describeBrokenSteps,
+  findBrokenSteps,
+  findCurrentStep,
+  findHorizon,
+  findReachedStep,
+  type History,
+  type Result,
+} from "./position.ts";
 
-export { sampleCommand } from "./commands.ts";
-export { isCourseFile } from "./run/requirement-files.ts";
+export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
+export { findCurrentStep, findHorizon, findReachedStep, type History } from "./position.ts";
 
-/** A requirement's closing table as lines of plain text. It's empty if there is none. */
-export function formatDebrief({ debrief }: Pick<RequirementRecord, "debrief">): string[] {
-  if (!debrief) return [];
-
-  const rows = [debrief.columns, ...debrief.rows];
-  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const pad = (cell: string, column: number) =>
-    column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column));
-  return [debrief.caption, ...rows.map((row) => row.map(pad).join("  "))];
+/** What the feedback needs to know about an exercise. */
+export interface Lesson extends Outline {
+  readonly steps: readonly { readonly title: string; readonly requirements: Readonly<Record<string, number>> }[];
+  /** The text of each rule by its anchor, such as `rule-1`. */
+  readonly rules: Readonly<Record<string, string>>;
+  readonly hints: readonly {
+    readonly name: string;
+    readonly rules?: readonly number[] | undefined;
+    readonly levels: readonly string[];
+  }[];
 }
 
-/** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */
-export const maxReportLines = 45;
-
-/** The parts of the lesson that explain a failure. */
-export interface Advice {
-  /** The broken rule, or two if the run can't tell them apart: each with its number, its text, and its file and anchor. */
-  readonly rules: readonly { readonly number: number; readonly rule: string; readonly place: string }[];
-  /** The hint's name. */
-  readonly hint?: string | undefined;
-  /** The broken guarantee as a sentence. It takes the place of the rules and the hint when the run doesn't show which rule is broken. */
+/** All that a failure's run contributes to the feedback, so that a grade can be stored without its runs. */
+export interface Diagnosis {
+  /** The broken rule, two if the run can't tell them apart, or none if it doesn't tell. */
+  readonly rules: readonly number[];
+  /** The names of the hints: one, or one for each of two rules. */
+  readonly hints: readonly string[];
+  /** The broken guarantee as a sentence, if no rule is cited. */
   readonly guarantee?: string | undefined;
-  /** The number of the lesson's step that teaches the fix, if it comes after the requirement's own. */
+  /** The number of the step that teaches the fix, if it comes after the requirement's own. */
   readonly laterStep?: number | undefined;
+  /** Of two failures, the one with the lower number is easier to understand. */
+  readonly plainness: number;
 }
 
-/** True if the code failed to load, as it does with a syntax error or a bad import. No search has run then. */
-export function failedToLoad({ status, searches, outOf }: RequirementRecord): boolean {
-  return status === "failed" && searches.length === 0 && outOf > 0;
+/** A requirement's record, which has its diagnosis if it no longer has its run. */
+export type Graded = RequirementRecord & { readonly diagnosis?: Diagnosis | undefined };
+
+export interface CitedRule {
+  readonly number: number;
+  readonly text: string;
 }
 
-/** Picks the rules and the hint for a failure, or the broken guarantee. Code that doesn't load has broken none, and neither has an endless search. */
-export function adviseOn(root: string, record: RequirementRecord): Advice {
-  const { exercise, fault } = record;
-  if (fault === "unfinished" || failedToLoad(record)) return { rules: [] };
-  const citation = cite(readExercise(root, exercise), record);
-  const rules = citation.rules.map((number) => ({
-    number,
-    rule: readRules(root, exercise).get(`rule-${number}`) ?? "",
-    place: `exercises/${exercise}/README.md#rule-${number}`,
-  }));
-  return { ...citation, rules };
+/** A failure, explained. */
+export interface Explanation extends Pick<Diagnosis, "guarantee"> {
+  /** Its `message` is the verdict, and its `run` the counterexample. */
+  readonly record: Graded;
+  /** The step or the rule that it concerns. Without one, the requirement's title has to do. */
+  readonly heading: string | undefined;
+  readonly rules: readonly CitedRule[];
+  readonly hints: Lesson["hints"];
+  /** Likely oversights in the code, each with its file and line. */
+  readonly slips: readonly string[];
+}
+
+export interface LessonPosition {
+  /** The step in a few words: `Step 3 of 5: Silence is a No`. */
+  readonly step: string;
+  readonly number: number;
+  /** The numbers of the earlier steps that no longer pass. */
+  readonly brokenSteps: readonly number[];
+  /** Says so, if there are any. */
+  readonly warning: string | undefined;
+}
+
+export interface Feedback {
+  /** What the learner should do: fix the `failure`, write the code for the `todo`, or move on, because everything passes. */
+  readonly next: "fix" | "write" | "move on";
+  /** Absent if all visible requirements pass. */
+  readonly position: LessonPosition | undefined;
+  /** The one failure to show. It can wait if the next action is to write. */
+  readonly failure: Explanation | undefined;
+  /** Why the failure isn't one of the step to fix, if it isn't. */
+  readonly aside: string | undefined;
+  /** The ids of the other requirements that probably fail for the same reason. */
+  readonly sameCause: readonly string[];
+  /** The first requirement that has run into a `todo`, in the step to fix if that has one. */
+  readonly todo: Graded | undefined;
 }
 
 /**
- * The heading of a failure: its requirement's step, with the step's title only if that is about the broken rule.
+ * Decides what to tell the learner about an exercise's grade.
  *
- * @param namesStep false to name the broken rule alone; a hidden requirement doesn't say which step the learner is at
+ * @param history absent for code that has never been graded, or that isn't the learner's own
  */
-export function describeHeading(
-  root: string,
-  record: RequirementRecord,
-  namesStep: boolean = record.visibility !== "hidden",
+export function createFeedback(lesson: Lesson, records: readonly Graded[], history?: History): Feedback {
+  const { steps } = lesson;
+  const horizon = findHorizon(steps, records, history);
+  const shown = findFailureToShow(steps, listStandings(lesson, records), horizon)?.record;
+  const position = findPosition(lesson, records, history?.reached);
+
+  const stepToFix = findCurrentStep(steps, records);
+  const isInStepToFix = ({ id }: Graded) => stepToFix !== undefined && Object.hasOwn(stepToFix.requirements, id);
+  const todos = records.filter(({ status }) => status === "not-started");
+  const todo = todos.find(isInStepToFix) ?? todos[0];
+  if (!shown)
+    return { next: todo ? "write" : "move on", position, failure: undefined, aside: undefined, sameCause: [], todo };
+
+  const numberToFix = stepToFix ? steps.indexOf(stepToFix) + 1 : 0;
+  const isElsewhere = stepToFix !== undefined && !isInStepToFix(shown);
+  const canWait = isElsewhere && todos.some(isInStepToFix);
+  const passedOver = `Step ${numberToFix} fails too, but its runs don't show which rule is broken.`;
+  const isPassedOver = isElsewhere && findStage(steps, shown) > numberToFix;
+  const aside = canWait
+    ? `This run belongs to ${describeOwner(steps, shown)}, so it can wait.`
+    : isPassedOver
+      ? passedOver
+      : undefined;
+
+  const explanation = explain(lesson, shown);
+  const isRegression = !isElsewhere && position?.brokenSteps.includes(numberToFix) && shown.fault !== "unfinished";
+  const regression = `You're at step ${position?.number}, but step ${numberToFix} no longer passes`;
+  const failure = isRegression ? { ...explanation, heading: regression } : explanation;
+  return { next: canWait ? "write" : "fix", position, failure, aside, sameCause: listSameCause(shown, records), todo };
+}
+
+function describeOwner(steps: Lesson["steps"], { id, visibility }: Graded): string {
+  if (visibility === "hidden") return "a hidden requirement";
+  const number = findStep(steps, id);
+  return number === 0 ? "none of the steps" : `step ${number}`;
+}
+
+/** The history after a whole grade. It keeps the horizon that the shown failure needs, so that grading again shows the same one. */
+export function extendHistory(lesson: Lesson, records: readonly Graded[], before: History | undefined): History {
+  const { steps } = lesson;
+  const reached = findReachedStep(steps, records, before?.reached);
+  const horizon = findHorizon(steps, records, before);
+  const shown = findFailureToShow(steps, listStandings(lesson, records), horizon);
+
+  const stage = shown ? findStage(steps, shown) : 0;
+  return { reached, horizon: stage > reached && stage <= horizon ? stage : undefined };
+}
+
+/** True if a failure that was found during a grade will still be the one to show at its end. */
+export function isFinal(
+  lesson: Lesson,
+  failure: Graded,
+  records: readonly Graded[],
+  history: History | undefined,
+): boolean {
+  const hasLaterRivals = findHorizon(lesson.steps, records, history) > findStage(lesson.steps, failure);
+  return !(isVague(diagnose(lesson, failure)) && hasLaterRivals);
+}
+
+function listStandings(lesson: Lesson, records: readonly Graded[]): (Standing & { readonly record: Graded })[] {
+  return records.map((record) => ({ ...record, record, plainness: diagnose(lesson, record).plainness }));
+}
+
+/** Failures that violate the same property usually share a fix, and so do searches that don't terminate. */
+function listSameCause(failure: Graded, records: readonly Graded[]): string[] {
+  if (failedToLoad(failure)) return [];
+
+  const causeOf = ({ run, message, fault }: Graded) =>
+    fault === "unfinished" ? fault : (run?.violation?.property ?? message);
+  const others = records.filter((record) => record !== failure && ["failed", "error"].includes(record.status));
+  return others.filter((other) => causeOf(other) === causeOf(failure)).map(({ id }) => id);
+}
+
+/**
+ * Where the learner is. Returns `undefined` if all visible requirements pass.
+ *
+ * @param reached the step that they had reached before these results
+ */
+export function findPosition(
+  { steps }: Pick<Lesson, "steps">,
+  results: readonly (Result & Parameters<typeof failedToLoad>[0])[],
+  reached = 1,
+): LessonPosition | undefined {
+  if (!findCurrentStep(steps, results)) return undefined;
+
+  const number = findReachedStep(steps, results, reached);
+  // Code that doesn't load has broken no step in particular.
+  const loads = !results.some(failedToLoad);
+  const brokenSteps = loads ? findBrokenSteps(steps, results, number) : [];
+  const warning = brokenSteps.length > 0 ? describeBrokenSteps(brokenSteps) : undefined;
+  return { step: describeStep(steps, number), number, brokenSteps, warning };
+}
+
+function describeStep(steps: Lesson["steps"], number: number): string {
+  return `Step ${number} of ${steps.length}: ${steps[number - 1]!.title}`;
+}
+
+/** Matching a long run against the citation table takes a while, and a report asks often. */
+const diagnoses = new WeakMap<Lesson, WeakMap<Graded, Diagnosis>>();
+
+/** Finds the rules that a record breaks, and their hints. Code that doesn't load has broken none, and neither has an endless search. */
+export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
+  const known = diagnoses.get(lesson) ?? new WeakMap<Graded, Diagnosis>();
+  const earlier = record.diagnosis ?? known.get(record);
+  if (earlier) return earlier;
+
+  const breaksNothing = record.status === "passed" || record.fault === "unfinished" || failedToLoad(record);
+  const { hint, ...citation } = breaksNothing ? { rules: [] } : cite(lesson, record);
+  const hints = hint ? [hint] : citation.rules.flatMap((rule) => findHintFor(lesson, rule, record.hint) ?? []);
+  const plainness = rankPlainness(record, citation.rules.length > 0);
+  const diagnosis = { ...citation, hints: [...new Set(hints)], plainness };
+
+  diagnoses.set(lesson, known.set(record, diagnosis));
+  return diagnosis;
+}
+
+/** The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first that does. */
+function findHintFor({ hints }: Lesson, rule: number, ownHint: string): string | undefined {
+  const names = hints.filter(({ rules }) => rules?.includes(rule)).map(({ name }) => name);
+  return names.includes(ownHint) ? ownHint : names[0];
+}
+
+/** Explains any one failure, whatever the rest of its grade says. */
+export function explain(lesson: Lesson, record: Graded): Explanation {
+  const diagnosis = diagnose(lesson, record);
+  return {
+    record,
+    heading: describeHeading(lesson, record, diagnosis),
+    rules: diagnosis.rules.map((number) => ({ number, text: lesson.rules[`rule-${number}`] ?? "" })),
+    hints: diagnosis.hints.flatMap((name) => lesson.hints.find((hint) => hint.name === name) ?? []),
+    guarantee: diagnosis.guarantee,
+    slips: record.slips?.map(describeSlip) ?? [],
+  };
+}
+
+/** The requirement's step, with the step's title only if that is about the broken rule. A hidden requirement names no step. */
+function describeHeading(
+  { steps }: Lesson,
+  record: Graded,
+  { rules, guarantee, laterStep }: Diagnosis,
 ): string | undefined {
-  const { rules, guarantee, laterStep } = adviseOn(root, record);
-  const brokenRulesText = rules.length > 0 ? `${rules.map(({ number }) => number).join(" or ")} is broken` : undefined;
-  const lessonStep = namesStep ? findLessonStep(root, record.exercise, record.id) : undefined;
-  if (!lessonStep) return brokenRulesText && `Rule ${brokenRulesText}`;
+  if (failedToLoad(record)) return "Your code doesn't load";
+  if (record.fault === "unfinished") return "The search doesn't finish";
+
+  const brokenRules = rules.length > 0 ? `${rules.join(" or ")} is broken` : undefined;
+  const number = record.visibility === "hidden" ? 0 : findStep(steps, record.id);
+  if (number === 0) return brokenRules && `Rule ${brokenRules}`;
+
   // A step's title states an insight, so it would read as a diagnosis.
-  const stepNumberText = lessonStep.step.replace(/: .*/, "");
-  if (guarantee) return stepNumberText;
-  if (!brokenRulesText || rules.some(({ place }) => place === lessonStep.place)) return lessonStep.step;
-  return `${stepNumberText}: rule ${brokenRulesText}${laterStep ? `, so read ahead to step ${laterStep}` : ""}`;
-}
-
-/** The question of the `todo` that a requirement ran into, after its file and line. */
-export function describeTodo(root: string, { exercise, message }: RequirementRecord, { kind, dir }: Target): string {
-  const folder = dir ?? workFolder(root, exercise);
-  if (kind !== "submission" || !isFolder(folder)) return message;
-  const calls = sourcesIn(folder).flatMap((path) => findTodos(join(folder, path)));
-  // A question may be built from parts, so the best match is the call with the longest common prefix.
-  const [best] = calls.sort((a, b) => commonPrefix(b.text, message) - commonPrefix(a.text, message));
-  return best ? `${shownPath(homeOf(root), best.file)}:${best.line}: ${message}` : message;
-}
-
-function findTodos(file: string): { file: string; line: number; text: string }[] {
-  const source = readSource(file);
-  // Calls in comments don't count.
-  const calls = source.matchAll(/(?<!\/\/.*|^\s*\/?\*.*)\b(?:todo|NotImplemented)\(\s*["'`]?(.*)/gm);
-  return [...calls].map(({ index, 1: text = "" }) => ({ file, line: source.slice(0, index).split("\n").length, text }));
-}
-
-function commonPrefix(one: string, other: string): number {
-  let length = 0;
-  while (length < one.length && one[length] === other[length]) length++;
-  return length;
+  const untitledStep = `Step ${number} of ${steps.length}`;
+  const ownRule = steps[number - 1]!.requirements[record.id]!;
+  if (guarantee) return untitledStep;
+  if (!brokenRules || rules.includes(ownRule)) return describeStep(steps, number);
+  return `${untitledStep}: rule ${brokenRules}${laterStep ? `, so read ahead to step ${laterStep}` : ""}`;
 }

@@ -1,15 +1,8 @@
-/**
- * Internal: which failure a grade shows, namely the plainest one of the earliest step. It reads no files, so the site can use it too.
- *
- * @packageDocumentation
- */
+/** Which failure a grade shows: the plainest one of the earliest step, unless only a later step's run shows which rule is broken. */
 import type { RequirementRecord } from "@workbook/grading-core";
+import { rules as codeErrors } from "@workbook/harness";
 import { classifyMiss } from "@workbook/harness/internal";
-
-type Failure = Pick<RequirementRecord, "status" | "run">;
-
-/** A lesson's steps, each with its requirements by id. */
-type Steps = readonly { readonly requirements: Readonly<Record<string, unknown>> }[];
+import type { Steps } from "./position.ts";
 
 /** A requirement during a grade. */
 export interface Standing {
@@ -21,13 +14,82 @@ export interface Standing {
   readonly plainness?: number | undefined;
 }
 
+/** The kinds of failures, the plainest first. Ranks are stored with grades, so the first five keep their places. */
+const kinds = [
+  "does not load",
+  "cited invariant",
+  "cited stuck run",
+  "cited livelock",
+  "error in the code",
+  "uncited invariant",
+  "uncited stuck run",
+  "uncited livelock",
+  "cited without a run",
+  "uncited without a run",
+  "no verdict",
+] as const;
+type Kind = (typeof kinds)[number];
+
+/** More events than any run has. */
+const kindWeight = 2 ** 32;
+
+type Failure = Pick<RequirementRecord, "status" | "run" | "searches" | "outOf">;
+
+/** True if the code failed to load, as it does with a syntax error or a bad import. No search has run then. */
+export function failedToLoad({
+  status,
+  searches,
+  outOf,
+}: Pick<Failure, "status" | "outOf"> & Partial<Pick<Failure, "searches">>): boolean {
+  return status === "failed" && searches?.length === 0 && outOf > 0;
+}
+
+/** Orders failures by their kind, and then by the length of their runs. The number can be stored without the run. */
+export function rankPlainness(failure: Failure, citesRule: boolean): number {
+  return kinds.indexOf(classify(failure, citesRule)) * kindWeight + (failure.run?.steps.length ?? 0);
+}
+
+function classify(failure: Failure, citesRule: boolean): Kind {
+  const { status, run } = failure;
+  const citation = citesRule ? "cited" : "uncited";
+  if (!run && status !== "failed") return "no verdict";
+  if (!run) return failedToLoad(failure) ? "does not load" : `${citation} without a run`;
+
+  const { violation } = run;
+  if (!citesRule && codeErrors.some((name) => name === violation?.property)) return "error in the code";
+  if (violation?.loopFrom !== undefined) return `${citation} livelock`;
+  const isStuck = !violation || violation.waits || classifyMiss(violation);
+  return isStuck ? `${citation} stuck run` : `${citation} invariant`;
+}
+
+function kindOf({ plainness = 0 }: Pick<Standing, "plainness">): Kind {
+  return kinds[Math.floor(plainness / kindWeight)] ?? "no verdict";
+}
+
+/** True for a failure that names neither a rule nor a line of the code. */
+export function isVague(failure: Pick<Standing, "plainness">): boolean {
+  return kindOf(failure).startsWith("uncited");
+}
+
+function lacksRun(failure: Standing): boolean {
+  return kindOf(failure).endsWith("without a run");
+}
+
+function citesRuleInRun(failure: Standing): boolean {
+  return kindOf(failure).startsWith("cited") && !lacksRun(failure);
+}
+
+/** The number of the step that lists a requirement, or 0 if none does. */
+export function findStep(steps: Steps, id: string): number {
+  return steps.findIndex(({ requirements }) => Object.hasOwn(requirements, id)) + 1;
+}
+
 /**
- * A requirement's place in the order of fixing: the number of its step, 0 if no step lists it, and after all steps if it's hidden.
- * Grading in this order finds the failure to show soonest.
+ * A requirement's place in the order of fixing: its step, or after all steps if it's hidden. Grading in this order finds the failure to
+ * show soonest.
  */
 export function findStage(steps: Steps, { id, visibility }: Pick<Standing, "id" | "visibility">): number {
-  if (visibility === "hidden") return steps.length + 1;
-  return steps.findIndex(({ requirements }) => Object.hasOwn(requirements, id)) + 1;
+  return visibility === "hidden" ? steps.length + 1 : findStep(steps, id);
 }
 
 /**
@@ -35,34 +97,29 @@ export function findStage(steps: Steps, { id, visibility }: Pick<Standing, "id" 
  * the requirements end, and it never changes during a grade.
  *
  * @param standings all requirements of the grade in the order of their files, which breaks ties
+ * @param horizon the last step whose failure may take the place of a vague one
  */
-export function findFailureToShow<T extends Standing>(steps: Steps, standings: readonly T[]): T | undefined {
-  const candidates = standings.filter(({ status }) => status !== "passed" && status !== "not-started");
-  const firstStage = Math.min(...candidates.map((one) => findStage(steps, one)));
-  const rivals = candidates.filter((one) => findStage(steps, one) === firstStage);
-  if (rivals.some(({ status }) => status === undefined)) return undefined;
-  return rivals.sort((one, other) => (one.plainness ?? 0) - (other.plainness ?? 0))[0];
-}
+export function findFailureToShow<T extends Standing>(
+  steps: Steps,
+  standings: readonly T[],
+  horizon = 0,
+): T | undefined {
+  const isRunning = ({ status }: T) => status === undefined;
+  // Within a stage, a requirement that is still running may yet be the plainest.
+  const rank = (one: T) => (isRunning(one) ? -1 : (one.plainness ?? 0));
+  const candidates = standings
+    .filter(({ status }) => status !== "passed" && status !== "not-started")
+    .sort((left, right) => findStage(steps, left) - findStage(steps, right) || rank(left) - rank(right));
+  const [first] = candidates;
+  if (!first || isRunning(first)) return undefined;
 
-/**
- * Orders failures, the plainest first: code that doesn't load, a violated invariant, a run that gets stuck, a livelock, and a search
- * without a verdict. Within each kind, the shorter run comes first.
- */
-export function comparePlainness(one: Failure, other: Failure): number {
-  return rankPlainness(one) - rankPlainness(other);
-}
+  const isInSameStep = (one: T) => findStep(steps, one.id) === findStep(steps, first.id);
+  const hasRun = (one: T) => one.status === "failed" && !lacksRun(one);
+  const mayAddRule = (one: T) => findStage(steps, one) <= horizon && (isRunning(one) || citesRuleInRun(one));
+  const mayAddRun = (one: T) => isInSameStep(one) && (isRunning(one) || hasRun(one));
+  const withRule = isVague(first) ? candidates.find(mayAddRule) : undefined;
+  const withRun = lacksRun(first) ? candidates.find(mayAddRun) : undefined;
 
-/** More events than any run has. */
-const kindWeight = 2 ** 32;
-
-/** A failure's place in that order, as a number that can be stored without its run. */
-export function rankPlainness(failure: Failure): number {
-  return rankKind(failure) * kindWeight + (failure.run?.steps.length ?? 0);
-}
-
-function rankKind({ status, run }: Failure): number {
-  if (!run) return status === "failed" ? 0 : 4;
-  const { violation } = run;
-  if (violation?.loopFrom !== undefined) return 3;
-  return !violation || violation.waits || classifyMiss(violation) ? 2 : 1;
+  const chosen = withRule ?? withRun ?? first;
+  return isRunning(chosen) ? undefined : chosen;
 }

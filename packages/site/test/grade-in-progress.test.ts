@@ -50,6 +50,8 @@ vi.mock("../src/workbench/sandbox.ts", () => ({
 const exercise = {
   id: "00",
   steps: [{ requirements: { b: 1 } }, { requirements: { a: 1 } }, { requirements: { c: 1 } }],
+  rules: {},
+  hints: [],
   starter: { "shop.ts": "starter" },
   given: {},
   tests: [],

@@ -1,13 +1,15 @@
 /** Which of a grade's failures a lesson's page shows. */
-import { rankPlainness } from "@workbook/grading/plainest";
+import { diagnose } from "@workbook/grading/feedback";
 import type { RequirementRecord } from "@workbook/grading-core";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { GradeState } from "../src/workbench/grade-state.ts";
 import type { WorkbenchExercise } from "../src/workbench/messages.ts";
 
+const step = { choice: { kind: "start", node: "a" }, effects: [], sent: [], lost: [] };
+
 function failAfter(length: number, loopFrom?: number) {
   const violation = { property: "a right total", sentence: "the total is wrong", loopFrom };
-  return { status: "failed", run: { steps: Array.from({ length }), violation } };
+  return { status: "failed", run: { steps: Array.from({ length }, () => step), messages: [], violation } };
 }
 
 const outcomes = {
@@ -25,7 +27,15 @@ const steps = [
   { requirements: { todo: 1, livelock: 1, long: 1, short: 1, hidden: 1 } },
   { requirements: { later: 2 } },
 ];
-const exercise = { steps, version: "1", starter: {}, given: {}, tests: [] } as unknown as WorkbenchExercise;
+const exercise = {
+  steps,
+  rules: {},
+  hints: [],
+  version: "1",
+  starter: {},
+  given: {},
+  tests: [],
+} as unknown as WorkbenchExercise;
 
 beforeEach(() => {
   const values = new Map<string, string>();
@@ -43,7 +53,7 @@ it("shows the plainest failure of the open step, also after a reload", () => {
   const graded = new GradeState("19", exercise);
   graded.requirements.value = records;
   graded.begin(new Map());
-  for (const record of records) graded.receive({ record, plainness: rankPlainness(record) });
+  for (const record of records) graded.receive({ record, ...diagnose(exercise, record) });
   graded.end();
   for (const state of [graded, new GradeState("19", exercise)]) {
     state.viewStep(0);

@@ -1,20 +1,22 @@
 /** Prints a grade while it runs: each requirement as it finishes, the failure to fix as soon as it's known, then each exercise's score. */
 
+import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeHiddenPoints } from "@workbook/course/internal/hidden-points";
 import { findTypeErrors } from "@workbook/course/internal/type-errors";
-import { type GradeSettings, type RequirementRecord, readExercise, type Target, targetIn } from "@workbook/grading";
+import { type GradeSettings, type RequirementRecord, readExercise, targetIn } from "@workbook/grading";
+import type { Feedback } from "@workbook/grading/feedback";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
-import { bold, dim, green, red, yellow } from "./colours.ts";
+import { bold, dim, red, yellow } from "./colours.ts";
+import type { FinishedGrade, GradeListener } from "./grade-listener.ts";
 import {
   closingText,
   detailsText,
   failureText,
-  gradeText,
   positionText,
   requirementText,
+  retryTexts,
   scoreText,
-  sortFailures,
   summaryText,
 } from "./grade-text.ts";
 import { isHandout, root } from "./installation.ts";
@@ -37,12 +39,6 @@ function ownTestsText(tests: NonNullable<GradeRun["ownTests"]>): string {
   return [`${bold("Your own tests:")} ${counts}. They don't count toward the score.`, ...failures].join("\n");
 }
 
-const retryTexts = {
-  fails: red("The last failing run still fails."),
-  passes: `${green("The last failing run passes now.")} That's one schedule, so the checker is trying the others.`,
-  departs: "Your code no longer follows the last failing run, so the checker is searching again.",
-};
-
 export interface PrintOptions {
   /** Show the run of every failed requirement, instead of just one. */
   readonly all?: boolean | undefined;
@@ -50,25 +46,54 @@ export interface PrintOptions {
   readonly verbose?: boolean | undefined;
 }
 
+/** Where a printer writes, and where it gets the type errors of an exercise that fails. */
+interface PrinterHost {
+  readonly write: (text: string) => void;
+  readonly listTypeErrors: (exercise: string) => readonly string[];
+  /** True if the printer may show progress, and redraw it. */
+  readonly isLive: boolean;
+}
+
+/** The text of a whole grade, as a pipe would get it. */
+export function formatGrade(
+  settings: GradeSettings,
+  options: PrintOptions,
+  grade: FinishedGrade,
+  listTypeErrors: PrinterHost["listTypeErrors"],
+): string {
+  const pieces: string[] = [];
+  const printer = new GradePrinter(settings, options, {
+    write: (text) => pieces.push(text),
+    listTypeErrors,
+    isLive: false,
+  });
+  for (const record of grade.run.records) printer.record(record);
+  printer.end(grade);
+  return pieces.join("");
+}
+
 /** Prints one grade. Records must arrive grouped by exercise. */
-export class GradePrinter {
+export class GradePrinter implements GradeListener {
   private readonly settings: GradeSettings;
   private readonly options: PrintOptions;
+  private readonly host: PrinterHost;
   /** The exercise and the target that are being printed. */
   private heading: string | undefined;
-  /** The failure of the current exercise whose run has been printed. */
-  private shownFailure: RequirementRecord | undefined;
+  /** The failure of the current exercise, as it has been printed; empty until then. */
   private shownText = "";
   /** The printed requirements of the current exercise. */
   private group: RequirementRecord[] = [];
   /** The height of the live summary, which is redrawn after each requirement. */
   private summaryLines = 0;
-  /** Printed runs whose HTML pages haven't been written yet. */
-  private shownRuns: { readonly failure: RequirementRecord; readonly target: Target }[] = [];
 
-  constructor(settings: GradeSettings, options: PrintOptions = {}) {
+  constructor(
+    settings: GradeSettings,
+    options: PrintOptions,
+    host: PrinterHost = { write: print, listTypeErrors: findTypeErrors, isLive: true },
+  ) {
     this.settings = settings;
     this.options = options;
+    this.host = host;
   }
 
   /** Prints one requirement, below the name of its exercise. */
@@ -79,41 +104,33 @@ export class GradePrinter {
     this.group.push(record);
     const { all, verbose } = this.options;
     if (!this.listsAll) return this.redrawSummary();
-    print(`${requirementText(record)}\n`);
-    if (all) print(detailsText(record, targetIn(this.settings, exercise, target), previousRecord));
-    if (verbose) print(`${timesText(record)}\n`);
+    this.host.write(`${requirementText(record)}\n`);
+    if (all) this.host.write(detailsText(record, targetIn(this.settings, exercise, target), previousRecord));
+    if (verbose) this.host.write(`${timesText(record)}\n`);
   }
 
-  /** Says what has become of a watch's last failing run, unless a failure is already on the screen. */
   retry(lastFailure: RequirementRecord, outcome: keyof typeof retryTexts): void {
-    if (this.shownFailure || this.listsAll) return;
+    if (this.shownText || this.listsAll) return;
 
     this.enterExercise(lastFailure);
     this.clearSummary();
-    print(`${indented(retryTexts[outcome], 2)}\n`);
+    this.host.write(`${indented(retryTexts[outcome], 2)}\n`);
   }
 
-  /** Prints a failure that another may yet replace. Returns false if there's no place for it. */
-  preview(failure: RequirementRecord): boolean {
-    if (this.shownFailure || this.listsAll) return false;
-
-    this.failure(failure, [failure]);
-    return true;
-  }
-
-  /** Prints the failure that the report shows, while other requirements may still be running. */
-  failure(failure: RequirementRecord, records: readonly RequirementRecord[]): void {
+  failure(feedback: Feedback): void {
     if (this.listsAll) return;
 
-    this.enterExercise(failure);
-    this.clearSummary();
-    const text = failureText(failure, records, targetIn(this.settings, failure.exercise, failure.target));
-    if (!this.shownFailure) print(text);
-    else if (text !== this.shownText) print(`\n  ${bold("The full grade has found a run to look at first.")}\n${text}`);
-
-    this.shownFailure = failure;
-    this.shownText = text;
+    this.enterExercise(feedback.failure!.record);
+    this.printFailure(feedback);
     this.redrawSummary();
+  }
+
+  /** Prints the points of the last exercise, the learner's own tests, the errors outside any requirement, and the remarks. */
+  end({ run: { errors, ownTests = [] }, remarks }: FinishedGrade): void {
+    this.endExercise(errors);
+    if (ownTests.length > 0) this.host.write(`\n${indented(ownTestsText(ownTests), 2)}\n`);
+    for (const error of errors) this.host.write(`\n${yellow(explainError(error))}\n`);
+    for (const remark of remarks) this.host.write(`\n${indented(remark, 2)}\n`);
   }
 
   /** These options list every requirement, and a run would interrupt the list. */
@@ -121,39 +138,30 @@ export class GradePrinter {
     return Boolean(this.options.all || this.options.verbose);
   }
 
+  private printFailure(feedback: Feedback): void {
+    const text = failureText(feedback);
+    if (text === "" || text === this.shownText) return;
+
+    this.clearSummary();
+    if (this.shownText) this.host.write(`\n  ${bold("The full grade has found a run to look at first.")}\n`);
+    this.host.write(text);
+    this.shownText = text;
+  }
+
   /** Redraws the live summary, if stdout is a terminal. */
   private redrawSummary(): void {
-    // Below a run, the learner may ask for a hint, which a redraw would erase.
-    if (this.shownFailure) return setStatusLine(dim("  Checking the other requirements…"));
+    if (!this.host.isLive) return;
+    if (this.shownText) return setStatusLine(dim("  Checking the other requirements…"));
     if (!process.stdout.isTTY) return;
     const text = summaryText(this.group);
     this.clearSummary();
-    print(`${text}\n`);
+    this.host.write(`${text}\n`);
     this.summaryLines = text.split("\n").length;
   }
 
   private clearSummary(): void {
-    if (this.summaryLines > 0) print(`\x1b[${this.summaryLines}A\x1b[J`);
+    if (this.summaryLines > 0) this.host.write(`\x1b[${this.summaryLines}A\x1b[J`);
     this.summaryLines = 0;
-  }
-
-  /** Prints the points of the last exercise, the learner's own tests, and the errors outside any requirement. */
-  end({ errors, ownTests = [] }: Pick<GradeRun, "errors" | "ownTests">): void {
-    this.endExercise(errors);
-    if (ownTests.length > 0) print(`\n${indented(ownTestsText(ownTests), 2)}\n`);
-    for (const error of errors) print(`\n${yellow(explainError(error))}\n`);
-  }
-
-  /** Writes the HTML pages that the output links to. */
-  async writePages(): Promise<void> {
-    const runs = this.shownRuns;
-    this.shownRuns = [];
-    if (runs.length === 0) return;
-    // Imported lazily, because most grades show no run.
-    const { writeRunPage } = await import("./commands/replay.ts");
-    // Code that was saved since the grade may not load. The next grade says so, and writes its own page.
-    for (const { failure, target } of runs)
-      await writeRunPage(failure.trace, target, failure.run?.violation).catch(() => {});
   }
 
   /** Ends the previous exercise and prints a heading, unless the record belongs to the current one. */
@@ -162,35 +170,33 @@ export class GradePrinter {
     this.endExercise();
     this.heading = `${exercise} ${target}`;
     const targetSuffix = target === "submission" ? "" : ` (${target})`;
-    print(`\n${indented(`${bold(exercise)}  ${readExercise(root, exercise).title}${targetSuffix}`, 0)}\n`);
+    this.host.write(`\n${indented(`${bold(exercise)}  ${readExercise(root, exercise).title}${targetSuffix}`, 0)}\n`);
   }
 
   private endExercise(errors: readonly string[] = []): void {
-    const { group } = this;
-    // A preview that no search has confirmed has no part in the report.
-    const shownFailure = group.find((record) => record === this.shownFailure);
+    if (this.group.length > 0) this.printClosing(this.group, errors);
     this.group = [];
-    this.shownFailure = undefined;
-    const [first] = group;
-    if (!first) return;
-    const target = targetIn(this.settings, first.exercise, first.target);
-    const { all } = this.options;
-    const checkTypes = isOwnWork(target) ? findTypeErrors : undefined;
-    const lacksRequirements = errors.some((error) => scoredFiles.exec(error)?.[1] === first.exercise);
-    const score = lacksRequirements ? `  ${bold("No score:")} some requirements didn't load` : scoreText(group);
-    const reportText = () =>
-      shownFailure
-        ? closingText(shownFailure, group, target, checkTypes, score)
-        : gradeText(group, target, checkTypes, score);
-    const text = all ? `${score}\n${positionText(group, target)}` : reportText();
+    this.shownText = "";
+  }
+
+  private printClosing(records: readonly RequirementRecord[], errors: readonly string[]): void {
+    const { exercise, target: label } = records[0]!;
+    const target = targetIn(this.settings, exercise, label);
+    const feedback = readFeedback(records, target);
+    const lacksRequirements = errors.some((error) => scoredFiles.exec(error)?.[1] === exercise);
+    const score = lacksRequirements ? `  ${bold("No score:")} some requirements didn't load` : scoreText(records);
+
     this.clearSummary();
-    print(text);
-    const isPassed = group.every(({ status }) => status === "passed");
-    const hiddenPoints = isHandout && isPassed && group.length > 1 ? describeHiddenPoints(group) : undefined;
-    if (hiddenPoints) print(`${dim(hiddenPoints)}\n`);
-    if (all) return;
-    const failure = shownFailure ?? sortFailures(group)[0];
-    if (failure?.trace) this.shownRuns.push({ failure, target });
+    if (this.options.all) this.host.write(`${score}\n${positionText(feedback)}`);
+    else {
+      this.printFailure(feedback);
+      const typeErrors = feedback.failure && isOwnWork(target) ? this.host.listTypeErrors(exercise) : [];
+      this.host.write(closingText({ records, target, feedback, typeErrors, score }));
+    }
+
+    const hasPassedVisible = isHandout && feedback.next === "move on" && records.length > 1;
+    const hiddenPoints = hasPassedVisible ? describeHiddenPoints(records) : undefined;
+    if (hiddenPoints) this.host.write(`${dim(hiddenPoints)}\n`);
   }
 }
 

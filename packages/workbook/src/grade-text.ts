@@ -2,22 +2,13 @@
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { findPosition, recallStep } from "@workbook/course/internal/lesson-position";
+import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
-import { describeBrokenSteps } from "@workbook/grading/citation";
-import { findLessonStep, readCurrentStep, readExercise, shortName, stateFolder } from "@workbook/grading/course";
-import {
-  adviseOn,
-  describeHeading,
-  describeTodo,
-  failedToLoad,
-  formatDebrief,
-  maxReportLines,
-} from "@workbook/grading/feedback";
-import { comparePlainness, findStage } from "@workbook/grading/plainest";
-import { isOwnWork, sum } from "@workbook/grading-core";
-import { describeSlip } from "@workbook/grading-core/internal";
+import { readLesson, shortName, stateFolder } from "@workbook/grading/course";
+import { type Explanation, explain, type Feedback, failedToLoad } from "@workbook/grading/feedback";
+import { describeReplay, describeTodo, formatDebrief, locateRule, maxReportLines } from "@workbook/grading/report-text";
+import { sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
 import { root } from "./installation.ts";
 import { indented } from "./print.ts";
@@ -36,11 +27,17 @@ export function requirementText({ id, title, points, outOf, status, visibility }
 }
 
 /** Lists the requirements, one line per status. */
-export function summaryText(records: readonly RequirementRecord[]): string {
+export function listByStatus(records: readonly RequirementRecord[]): string[] {
   return (["passed", "failed", "error", "not-started"] as const)
     .map((status) => ({ status, own: records.filter((record) => record.status === status) }))
     .filter(({ own }) => own.length > 0)
-    .map(({ status, own }) => `  ${statusIcons[status]} ${indented(joinIds(own), 4).trimStart()}`)
+    .map(({ status, own }) => `${statusIcons[status]} ${joinIds(own)}`);
+}
+
+/** That list, indented below an exercise's name. */
+export function summaryText(records: readonly RequirementRecord[]): string {
+  return listByStatus(records)
+    .map((line) => `  ${indented(line, 4).trimStart()}`)
     .join("\n");
 }
 
@@ -64,11 +61,12 @@ function detailLines(record: RequirementRecord, target: Target, previous: Requir
   if (isRepeated) return [dim("same as above")];
   // The diagram starts with the violation's message, which is usually the failure's message too.
   const isInRun = run?.violation?.sentence === message;
+  const explanation = explain(readLesson(root, record.exercise), record);
   return [
-    ...slipLines(record),
+    ...slipLines(explanation),
     ...(isInRun ? [] : [bold(message)]),
     ...(run ? [runText(run, indentation), ""] : [dim(`searched: ${record.coverage}`)]),
-    ...adviceLines(record),
+    ...adviceLines(explanation),
     ...(trace ? [`replay:   ${replayCommand(trace, root, target)}`] : []),
   ];
 }
@@ -77,36 +75,39 @@ function labelled(label: string, text: string): string {
   return `${`${label}:`.padEnd(10)}${text}`;
 }
 
-function slipLines({ slips = [] }: RequirementRecord): string[] {
-  return slips.map((slip) => `${bold(yellow("Likely slip:"))} ${describeSlip(slip)}`);
+export function slipLines({ slips }: Explanation): string[] {
+  return slips.map((slip) => `${bold(yellow("Likely slip:"))} ${slip}`);
 }
 
-/** A failure's notes, and the rules of the lesson that it breaks with their hint, or else the broken guarantee. */
-function adviceLines(record: RequirementRecord): string[] {
-  const { rules, hint, guarantee } = adviseOn(root, record);
+/** A failure's notes, and the rules of the lesson that it breaks with their hints, or else the broken guarantee. */
+function adviceLines({ record: { exercise, notes }, rules, hints, guarantee }: Explanation): string[] {
   return [
-    ...record.notes.map((note) => dim(labelled("note", note))),
+    ...notes.map((note) => dim(labelled("note", note))),
     ...(guarantee ? [labelled("broken", guarantee)] : []),
-    ...rules.map(({ rule, place }, index) => `${index === 0 ? "rule:" : "or:  "}     ${rule} ${dim(`(${place})`)}`),
-    ...(hint ? [`hint:     npm run hint -- ${shortName(root, record.exercise)} ${hint}`] : []),
+    ...rules.map((rule, index) =>
+      labelled(index === 0 ? "rule" : "or", `${rule.number}. ${rule.text} ${dim(`(${locateRule(exercise, rule)})`)}`),
+    ),
+    ...hints.map(({ name }) => labelled("hint", `npm run hint -- ${shortName(root, exercise)} ${name}`)),
   ];
+}
+
+export function headingText({ heading, record }: Explanation): string {
+  if (heading === undefined) return `${bold(record.id)}: ${record.title}`;
+  return failedToLoad(record) ? bold(heading) : `${bold(heading)} (${record.id})`;
 }
 
 /**
  * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run, where a terminal leaves
  * them in view. While the current step only has a `todo` left, a later step's failure is brief.
- *
- * @param records the exercise's records, at least up to the failure's step
  */
-export function failureText(failure: RequirementRecord, records: readonly RequirementRecord[], target: Target): string {
-  const lines = findEarlierTodo(failure, records) ? laterFailureLines(failure) : failureLines(failure, records, target);
-  return `\n${indented(lines.join("\n"), 2)}\n`;
-}
+export function failureText({ next, failure, aside }: Feedback): string {
+  if (!failure) return "";
 
-function failureLines(failure: RequirementRecord, records: readonly RequirementRecord[], target: Target): string[] {
-  const { message, run } = failure;
-  return [
-    headingText(failure, records, target),
+  const { id, message, run } = failure.record;
+  const briefLines = [aside, dim(`✗ ${id}: ${message}`)];
+  const fullLines = () => [
+    headingText(failure),
+    ...(aside ? [aside] : []),
     ...slipLines(failure),
     "",
     ...(run ? [drawRun(run, 2, maxReportLines), ""] : []),
@@ -114,62 +115,70 @@ function failureLines(failure: RequirementRecord, records: readonly RequirementR
     ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
     ...adviceLines(failure),
   ];
+  return `\n${indented((next === "write" ? briefLines : fullLines()).join("\n"), 2)}\n`;
 }
 
-function laterFailureLines(failure: RequirementRecord): string[] {
-  const ownStep = failure.visibility === "hidden" ? undefined : findLessonStep(root, failure.exercise, failure.id);
-  const owner = ownStep ? `step ${ownStep.number}` : "a hidden requirement";
-  return [`This run belongs to ${owner}, so it can wait.`, dim(`✗ ${failure.id}: ${failure.message}`)];
+/** A whole grade of one exercise. */
+export interface ExerciseGrade {
+  readonly records: readonly RequirementRecord[];
+  readonly target: Target;
+  readonly feedback: Feedback;
+  /** They may be the cause of the failure. */
+  readonly typeErrors: readonly string[];
+  readonly score: string;
 }
 
 /**
  * The rest of a report, which needs the whole grade: how to replay the failure that was shown, and the score. Unless the current step
  * has a failure, its `todo` comes last, where a terminal leaves it in view.
- *
- * @param findTypeErrors lists an exercise's type errors, which may be the cause. That takes too long for the run to wait for it.
  */
-export function closingText(
-  failure: RequirementRecord | undefined,
-  records: readonly RequirementRecord[],
-  target: Target,
-  findTypeErrors: (exercise: string) => readonly string[] = () => [],
-  score = scoreText(records),
-): string {
+export function closingText(grade: ExerciseGrade): string {
+  const { records, target, feedback, score } = grade;
+  const { next, failure, todo } = feedback;
   const summary = `${summaryText(records)}\n${score}\n`;
-  if (!failure) {
-    const todo = records.find(({ status }) => status === "not-started");
-    const debriefs = records.map((record) => formatDebrief(record).join("\n"));
-    const remarks = todo ? [todoText(todo, records, target)] : [describeUnproved(records), ...debriefs];
-    return summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
-  }
-  const { exercise, id, trace, outOf } = failure;
-  const otherFailures = failedToLoad(failure) ? [] : sortFailures(records).filter((other) => other !== failure);
-  const sameCauseFailures = otherFailures.filter((other) => failureKey(other) === failureKey(failure));
-  const isSaved = isOwnWork(target) && outOf > 0;
-  const replay = isSaved ? `npm run replay -- ${shortName(root, exercise)} ${id}` : replayCommand(trace, root, target);
-  const lines = [
+  const opening = failure
+    ? `${followUpLines(failure, grade)
+        .map((line) => `${indented(line, 2)}\n`)
+        .join("")}\n`
+    : "";
+  if (next === "fix") return opening + summary + positionText(feedback);
+
+  const debriefs = records.map((record) => formatDebrief(record).join("\n"));
+  const remarks = todo
+    ? [[...positionLines(feedback), describeTodo(root, todo, target)].join("\n")]
+    : [describeUnproved(records), ...debriefs];
+  return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
+}
+
+function followUpLines(
+  { record, slips }: Explanation,
+  { records, target, feedback, typeErrors }: ExerciseGrade,
+): string[] {
+  const { exercise, run, trace } = record;
+  const failureCount = records.filter(({ status }) => status === "failed" || status === "error").length;
+  const page = pathToFileURL(runPagePath(exercise)).href;
+  return [
     // A long run has pushed the note off the screen.
-    ...(failure.run && failure.slips ? [`${yellow("slip:")}     ${describeSlip(failure.slips[0]!)}`] : []),
-    ...findTypeErrors(exercise).map((error) => `${yellow("types:")}    ${error}`),
-    ...(trace ? [`replay:   ${replay}`, `page:     ${pathToFileURL(runPagePath(exercise)).href}`] : []),
-    ...(sameCauseFailures.length > 0 ? [`For the same reason: ${joinIds(sameCauseFailures)}`] : []),
-    ...(otherFailures.length > 0 ? [dim("To see every run, add --all.")] : []),
+    ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
+    ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),
+    ...(trace ? [labelled("replay", describeReplay(root, record, target)), labelled("page", page)] : []),
+    ...sameCauseLines(feedback),
+    ...(failureCount > 1 && !failedToLoad(record) ? [dim("To see every run, add --all.")] : []),
   ];
-  const todo = findEarlierTodo(failure, records);
-  const reminder = todo ? `\n${indented(todoText(todo, records, target), 2)}\n` : positionText(records, target);
-  return `${lines.map((line) => `${indented(line, 2)}\n`).join("")}\n${summary}${reminder}`;
+}
+
+export function sameCauseLines({ sameCause }: Feedback): string[] {
+  return sameCause.length > 0 ? [`For the same reason: ${sameCause.join(", ")}`] : [];
 }
 
 /** An exercise's whole report at once. */
 export function gradeText(
   records: readonly RequirementRecord[],
   target: Target,
-  findTypeErrors?: (exercise: string) => readonly string[],
-  score?: string,
+  typeErrors: readonly string[] = [],
 ): string {
-  const [failure] = sortFailures(records);
-  const opening = failure ? failureText(failure, records, target) : "";
-  return opening + closingText(failure, records, target, findTypeErrors, score);
+  const feedback = readFeedback(records, target);
+  return failureText(feedback) + closingText({ records, target, feedback, typeErrors, score: scoreText(records) });
 }
 
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */
@@ -179,68 +188,19 @@ function describeUnproved(records: readonly RequirementRecord[]): string | undef
   return reason && dim(`note: ${joinIds(unprovedRecords)}: tested, not proved: ${reason}`);
 }
 
-/** The current step's `todo`, if the failure belongs to another step. */
-export function findEarlierTodo(
-  failure: RequirementRecord,
-  records: readonly RequirementRecord[],
-): RequirementRecord | undefined {
-  const requirements = readCurrentStep(root, failure.exercise, records)?.requirements ?? [];
-  if (requirements.includes(failure.id)) return undefined;
-  return records.find(({ id, status }) => status === "not-started" && requirements.includes(id));
-}
-
-/** The current step, and below it the question of its `todo`. */
-function todoText(firstTodo: RequirementRecord, records: readonly RequirementRecord[], target: Target): string {
-  const currentStep = readCurrentStep(root, firstTodo.exercise, records);
-  const todo = records.find(({ id, status }) => status === "not-started" && currentStep?.requirements.includes(id));
-  const question = describeTodo(root, todo ?? firstTodo, target);
-  return [...positionLines(records, target), question].join("\n");
-}
-
 /** The end of a report, where a terminal leaves it in view: the learner's step, and the earlier ones that have broken. */
-export function positionText(records: readonly RequirementRecord[], target: Target): string {
-  const lines = positionLines(records, target);
+export function positionText(feedback: Feedback): string {
+  const lines = positionLines(feedback);
   return lines.length > 0 ? `${indented(lines.join("\n"), 2)}\n` : "";
 }
 
-function positionLines(records: readonly RequirementRecord[], target: Target): string[] {
-  const { exercise } = records[0]!;
-  const position = findPosition(root, exercise, records, recallStep(root, exercise, target));
+function positionLines({ position }: Feedback): string[] {
   if (!position) return [];
-
-  const hasBrokenSteps = position.brokenSteps.length > 0 && !records.some(failedToLoad);
-  return [bold(position.step), ...(hasBrokenSteps ? [describeBrokenSteps(position.brokenSteps)] : [])];
-}
-
-function headingText(record: RequirementRecord, records: readonly RequirementRecord[], target: Target): string {
-  const { exercise, id, title, fault } = record;
-  if (failedToLoad(record)) return bold("Your code doesn't load");
-  if (fault === "unfinished") return `${bold("The search doesn't finish")} (${id})`;
-
-  const stepToFix = readCurrentStep(root, exercise, records);
-  const namesStep = stepToFix?.requirements.includes(id);
-  const reached = recallStep(root, exercise, target);
-  if (stepToFix && namesStep && stepToFix.number < reached)
-    return `${bold(`You're at step ${reached}, but step ${stepToFix.number} no longer passes`)} (${id})`;
-
-  const heading = describeHeading(root, record, namesStep);
-  return heading ? `${bold(heading)} (${id})` : `${bold(id)}: ${title}`;
-}
-
-/** The failed requirements in the order to fix them: the visible ones by lesson step, then the hidden ones, and the plainest first. */
-export function sortFailures(records: readonly RequirementRecord[]): RequirementRecord[] {
-  const failures = records.filter(({ status }) => status === "failed" || status === "error");
-  const stageOf = (record: RequirementRecord) => findStage(readExercise(root, record.exercise).steps ?? [], record);
-  return failures.sort((one, other) => stageOf(one) - stageOf(other) || comparePlainness(one, other));
+  return [bold(position.step), ...(position.warning ? [position.warning] : [])];
 }
 
 function joinIds(records: readonly RequirementRecord[]): string {
   return records.map(({ id }) => id).join(", ");
-}
-
-/** Failures that violate the same property usually share a fix, and so do searches that don't terminate. */
-function failureKey({ run, message, fault }: RequirementRecord): string {
-  return fault === "unfinished" ? fault : (run?.violation?.property ?? message);
 }
 
 /** An exercise's score and its number of states, which matters because a slower machine may not finish a large search. */
@@ -259,3 +219,10 @@ export function scoreText(records: readonly RequirementRecord[]): string {
 export function runPagePath(exercise: string): string {
   return join(stateFolder(root), `run-${shortName(root, exercise)}.html`);
 }
+
+/** What a watch says about the last failing run, once it has replayed it. */
+export const retryTexts = {
+  fails: red("The last failing run still fails."),
+  passes: `${green("The last failing run passes now.")} That's one schedule, so the checker is trying the others.`,
+  departs: "Your code no longer follows the last failing run, so the checker is searching again.",
+};

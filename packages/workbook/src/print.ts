@@ -23,6 +23,10 @@ export function countRows(text: string, columns = process.stdout.columns ?? Infi
 /** Prints a URL, and opens it in the browser if there is one. */
 export async function openUrl(url: string): Promise<void> {
   print(`${url}\n`);
+  await openInBrowser(url);
+}
+
+export async function openInBrowser(url: string): Promise<void> {
   const { default: open } = await import("open");
   const browser = await open(url).catch(() => undefined);
   browser?.once("error", () => {});

@@ -1,5 +1,5 @@
 /** Diagrams of runs in a terminal. */
-import { type TextStyle, toText } from "@workbook/diagram";
+import { type Painter, type TextStyle, toText } from "@workbook/diagram";
 import { describeSetup } from "@workbook/diagram/internal";
 import type { Trace } from "@workbook/harness";
 import { bold, cyan, dim, green, italic, magenta, red, yellow } from "./colours.ts";
@@ -24,6 +24,8 @@ const styles: Partial<Record<TextStyle, (text: string) => string>> = {
   write: magenta,
 };
 
+export const paint: Painter = (text, style) => styles[style]?.(text) ?? text;
+
 /** The width when stdout isn't a terminal. */
 const defaultColumns = 100;
 
@@ -33,7 +35,7 @@ export function drawRun(trace: Trace, indentation = 0, maxLines?: number): strin
   return toText(trace, {
     ...(maxLines === undefined ? {} : { atMost: maxLines }),
     width: Math.max(40, columns - indentation),
-    paint: (text, style) => styles[style]?.(text) ?? text,
+    paint,
   });
 }
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { parseTypeErrors } from "@workbook/course/internal/type-errors";
 import { type Report, reportSchema } from "@workbook/grading";
 import { afterAll, describe, expect, it } from "vitest";
-import { explainNothingGraded } from "../src/commands/grade.ts";
+import { explainNothingGraded } from "../src/grade-once.ts";
 import { root } from "../src/installation.ts";
 import { inThisProcess, type Said } from "./command.ts";
 

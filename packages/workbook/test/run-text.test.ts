@@ -73,9 +73,7 @@ describe("the grade of an exercise in which everything fails", () => {
       sampled: false,
       run,
     }));
-  const mistakes = () => [
-    "shard.ts:35: This comparison appears to be unintentional because the types have no overlap.",
-  ];
+  const mistakes = ["shard.ts:35: This comparison appears to be unintentional because the types have no overlap."];
 
   it.each([80, 100])("shows 45 lines of a run at %i columns, and folds only a longer one", (width) => {
     process.stdout.columns = width;

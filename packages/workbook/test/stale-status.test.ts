@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { readCourseStatus } from "@workbook/course/internal/course-status";
+import { readFeedback } from "@workbook/course/internal/feedback";
 import { readVersions } from "@workbook/course/internal/graded-files";
 import { progressFile, recordGrade } from "@workbook/course/internal/progress";
 import type { RequirementRecord } from "@workbook/grading";
 import { copyRecursive } from "@workbook/launcher/internal/files";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { failureText, overviewText } from "../src/dashboard/overview.ts";
-import { sortFailures } from "../src/grade-text.ts";
 import { root } from "../src/installation.ts";
 
 const exercise = "01-two-phase-commit";
@@ -107,6 +107,6 @@ it("verdicts that were stored without a version count until the next grade", () 
 it("the status names the failure that the grade shows", () => {
   const records = [verdict("AC4", "failed", 9), verdict("late-vote", "failed", 4), verdict("AC2", "failed", 2)];
   recordGrade(course, records, true);
-  expect(sortFailures(records)[0]?.id).toBe("late-vote");
+  expect(readFeedback(records, { kind: "submission" }).failure?.record.id).toBe("late-vote");
   expect(status().failure?.requirement).toBe("late-vote");
 });

@@ -1,8 +1,9 @@
 /** Renders a student's page: points and their reasons, requirements, counterexamples, and the diff against the starter. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { type RequirementRecord, readExercise } from "@workbook/grading";
-import { type Citation, cite } from "@workbook/grading/citation";
+import type { RequirementRecord } from "@workbook/grading";
+import { readLesson } from "@workbook/grading/course";
+import { createFeedback, type Explanation, explain, type Lesson } from "@workbook/grading/feedback";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -180,10 +181,17 @@ function renderRequirements(records: readonly VisibleRecord[]): Html {
 
 /**
  * Renders a section for each bug, with its counterexample. A failure without a run appears once for all its requirements, and instructors
- * see only the shortest run per property. If a bug fails only concealed requirements, students see just the instructor's comment.
+ * see only one run per property. The failure that the student's own grade shows comes first. If a bug fails only concealed requirements, students see just the instructor's comment.
  */
 function renderFailures(records: readonly RequirementRecord[], report: Report, reader: Reader): Html[] {
   const failures = records.filter(({ status }) => status === "failed" || status === "error");
+  if (failures.length === 0) return [];
+
+  const lesson = findLesson(report, failures[0]!);
+  const isReadable = (record: RequirementRecord) =>
+    reader === "instructor" || !isConcealed(report.data.settings, record);
+  const first = createFeedback(lesson, records.filter(isReadable)).failure?.record;
+  failures.sort((left, right) => Number(right === first) - Number(left === first));
   // Two runs with the same message can still show different bugs, so students get each of them.
   const groupKey = ({ run, trace, id, message }: RequirementRecord) =>
     (reader === "instructor" && run?.violation?.property) || (run || trace !== "" ? `run of ${id}` : `says ${message}`);
@@ -192,11 +200,10 @@ function renderFailures(records: readonly RequirementRecord[], report: Report, r
       one.comment && group.some((record) => one.records.has(record)) ? one.comment : [],
     );
     const notes = comments.length > 0 && html`${comments.map((comment) => html`<p class="comment">${comment}</p>`)}`;
-    const entries = group.filter((record) => reader === "instructor" || !isConcealed(report.data.settings, record));
+    const entries = group.filter(isReadable);
     if (entries.length === 0) return notes ? html`<h3>A hidden requirement</h3>${notes}` : html``;
-    const shortest = entries.toSorted((a, b) => a.steps - b.steps)[0]!;
-    const { id, title, exercise, message, run, trace } = shortest;
-    const { hint, guarantee } = findAdvice(report.root, shortest);
+    const shown = entries.find((one) => one === first) ?? entries.toSorted((a, b) => a.steps - b.steps)[0]!;
+    const { id, title, exercise, message, run, trace } = shown;
     const links = reader === "student" ? [] : entries.flatMap((one) => reviewLink(report, exercise, one.id) ?? []);
     const heading = entries.length === 1 ? `${id}: ${title}` : entries.map((one) => one.id).join(", ");
     const failsAll = entries.length > 1 && group.length === records.length;
@@ -204,8 +211,7 @@ function renderFailures(records: readonly RequirementRecord[], report: Report, r
 ${links.length > 0 && html`<p>Known bugs and what to ask:${links.map((link) => html` ${link}`)}</p>`}
 ${notes}
 ${renderRun(run, message)}
-${guarantee && html`<p>The broken guarantee: ${guarantee}</p>`}
-${hint && html`<p>For a hint: <code>npm run hint -- ${shortNameOf(exercise)} ${hint}</code></p>`}
+${renderAdvice(explain(lesson, shown))}
 ${trace && renderReplay(trace, `run-${shortNameOf(exercise)}-${id}.txt`)}`;
   });
 }
@@ -218,12 +224,27 @@ function renderReplay(token: string, name: string): Html {
 <pre>npm run replay -- ${file}</pre></details>`;
 }
 
-/** The hint or the guarantee for a failure. A class can outlive an exercise, and then only its requirement's hint is known. */
-function findAdvice(root: string, record: RequirementRecord): Pick<Citation, "hint" | "guarantee"> {
-  const { exercise, hint } = record;
-  return existsSync(join(root, "exercises", exercise, "exercise.json"))
-    ? cite(readExercise(root, exercise), record)
-    : { hint };
+function renderAdvice({ record, slips, rules, guarantee, hints }: Explanation): Html[] {
+  return renderParagraphs(
+    ...slips.map((slip) => `Likely slip: ${slip}`),
+    ...rules.map(({ number, text }, index) => `${index === 0 ? "Rule" : "Or rule"} ${number}. ${text}`),
+    guarantee !== undefined && `The broken guarantee: ${guarantee}`,
+    ...hints.map(({ name }) => html`For a hint: <code>npm run hint -- ${shortNameOf(record.exercise)} ${name}</code>`),
+  );
+}
+
+/** By report, since thousands of pages share them. */
+const lessons = new WeakMap<Report, Map<string, Lesson>>();
+
+/** A class can outlive an exercise, which then has no rules and no hints. */
+function findLesson(report: Report, { exercise }: RequirementRecord): Lesson {
+  const known = lessons.get(report) ?? new Map<string, Lesson>();
+  if (!known.has(exercise)) {
+    const exists = existsSync(join(report.root, "exercises", exercise, "exercise.json"));
+    known.set(exercise, exists ? readLesson(report.root, exercise) : { steps: [], rules: {}, hints: [] });
+    lessons.set(report, known);
+  }
+  return known.get(exercise)!;
 }
 
 /** Definitions of the terms in the coverage column, for readers without the course at hand. */

@@ -32,3 +32,15 @@ export function toPlainText(markdown: string): string {
   const codeBlockOrSoftBreak = /(```.*?```)|(?<=\S)\n(?!\n| *(?:[-|]|\d+\.) |```) */gs;
   return text.replace(codeBlockOrSoftBreak, (_, codeBlock) => codeBlock ?? " ");
 }
+
+/** For a terminal: a step's prose and goal, without its heading, its pictures and what it folds away. */
+export function toStory({ text }: StepText): string {
+  const parts = [
+    /^## .*/,
+    /<!-- counterexample: .*?<!-- \/counterexample -->/gs,
+    /^<details>.*?^<\/details>/gms,
+    /<!--.*?-->|<a id="[^"]*"><\/a>|!\[[^\]]*\]\([^)]*\)/gs,
+  ];
+  const prose = parts.reduce((rest, part) => rest.replace(part, ""), text);
+  return toPlainText(prose.replace(/\n{3,}/g, "\n\n").trim());
+}

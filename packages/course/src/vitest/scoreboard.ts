@@ -1,17 +1,15 @@
 /** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
-import { describeBrokenSteps } from "@workbook/grading/citation";
-import { readCurrentStep } from "@workbook/grading/course";
-import { describeTodo, failedToLoad, isCourseFile } from "@workbook/grading/feedback";
-import { comparePlainness } from "@workbook/grading/plainest";
+import { failedToLoad } from "@workbook/grading/feedback";
+import { describeTodo, isCourseFile } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
+import { readFeedback } from "../feedback.ts";
 import { readVersion } from "../graded-files.ts";
 import { describeHiddenPoints } from "../hidden-points.ts";
 import { isHandout, root } from "../installation.ts";
-import { findPosition, recallStep } from "../lesson-position.ts";
 import { describeNext } from "../next-exercise.ts";
 import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
@@ -127,27 +125,32 @@ export function describeScore({ exercise, records, isComplete }: Score): string 
   return `${exercise}: ${sum("points")} of ${sum("outOf")} points${part}${rest}`;
 }
 
-/** What to do next: the first open step with its failure and `todo`, or the next exercise. */
-export function advise(score: Score): string[] {
-  const { exercise, target, records, isComplete } = score;
-  const firstUnpassed = records.find(({ status }) => status !== "passed");
-  if (!firstUnpassed) {
-    if (!isComplete || !isOwnWork(score.target)) return [];
+/** What to do next: the learner's step with the failure to fix or the `todo` to write, or the next exercise. */
+export function advise({ exercise, target, records, isComplete }: Score): string[] {
+  const { next, position, failure, aside, todo } = readFeedback(records, target);
+  if (next === "move on") {
+    if (!isComplete || !isOwnWork(target)) return [];
     const hiddenPoints = isHandout ? describeHiddenPoints(records) : undefined;
     return [...(hiddenPoints ? [hiddenPoints] : []), ...describeNext(exercise).split("\n")];
   }
-  if (failedToLoad(firstUnpassed)) return [`Your code doesn't load: ${firstUnpassed.message}`];
-  const current = readCurrentStep(root, exercise, records);
-  const openRecords = records.filter(({ id }) => current?.requirements.includes(id) ?? true);
-  const todo = openRecords.find(({ status }) => status === "not-started");
-  const [failure] = openRecords
-    .filter(({ status, visibility }) => status === "failed" && !(current && visibility === "hidden"))
-    .sort(comparePlainness);
-  const position = findPosition(root, exercise, records, recallStep(root, exercise, target));
+
+  const whereabouts = [position && `You are at ${position.step.replace(/^Step/, "step")}`, position?.warning];
+  if (!failure || next === "write")
+    return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`].filter(isText);
+
+  const { record, heading, slips, rules, guarantee, hints } = failure;
+  if (failedToLoad(record)) return [`${heading}: ${record.message}`];
   return [
-    ...(position ? [`You are at ${position.step.replace(/^Step/, "step")}`] : []),
-    ...(position?.brokenSteps.length ? [describeBrokenSteps(position.brokenSteps)] : []),
-    ...(failure ? [`To fix: ${failure.id}: ${failure.message}`] : []),
-    ...(todo ? [`To do: ${describeTodo(root, todo, target)}`] : []),
-  ];
+    ...whereabouts,
+    aside,
+    `To fix: ${record.id}: ${record.message}`,
+    ...slips.map((slip) => `Likely slip: ${slip}`),
+    ...rules.map(({ number, text }, index) => `${index === 0 ? "Rule" : "Or rule"} ${number}. ${text}`),
+    guarantee && `Broken: ${guarantee}`,
+    ...hints.map(({ levels }) => `Hint: ${levels[0]}`),
+  ].filter(isText);
+}
+
+function isText(line: string | undefined): line is string {
+  return line !== undefined;
 }

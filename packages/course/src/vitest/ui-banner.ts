@@ -7,8 +7,9 @@ import { stripVTControlCharacters } from "node:util";
 import { readExercise } from "@workbook/grading/course";
 import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
+import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
-import { findPosition, recallStep } from "../lesson-position.ts";
+import { runPagesPath } from "./run-pages.ts";
 import { advise, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
 /** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
@@ -18,6 +19,8 @@ export interface Banner {
   readonly tone: "passed" | "failed" | "neutral";
   /** A heading, and any further lines. */
   readonly lines: readonly string[];
+  /** The run of the failure to fix: the URL of its picture, which is also that of its page, and its verdict. */
+  readonly picture?: { readonly url: string; readonly description: string } | undefined;
 }
 
 /** The files that were started because the reader opened them, and have not reported yet. */
@@ -62,8 +65,8 @@ function describeCourse(modules: readonly TestModule[]): Banner {
 /** The step to work on: the first open one in these results or, if they have none, in the saved progress. */
 function describeOpenStep(scores: readonly Score[]): string[] {
   for (const { exercise, records, target } of scores) {
-    const current = findPosition(root, exercise, records, recallStep(root, exercise, target));
-    if (current) return [`Next in ${exercise}: ${current.step}`];
+    const { position } = readFeedback(records, target);
+    if (position) return [`Next in ${exercise}: ${position.step}`];
   }
 
   const { next } = readCourseStatus(root);
@@ -82,8 +85,12 @@ function describeFile(module: TestModule | undefined): Banner {
   const tone =
     module.state() === "failed" ? "failed" : passedCount > 0 && passedCount === states.length ? "passed" : "neutral";
   const [score] = tallyScores([module]);
-  const lines = score ? [describeScore(score), ...advise(score)] : [`${passedCount} of ${states.length} tests passed`];
-  return { tone, lines };
+  if (!score) return { tone, lines: [`${passedCount} of ${states.length} tests passed`] };
+
+  const { next, failure } = readFeedback(score.records, score.target);
+  const record = next === "fix" ? failure?.record : undefined;
+  const picture = record?.run && { url: runPagesPath + record.trace, description: record.message };
+  return { tone, lines: [describeScore(score), ...advise(score)], picture };
 }
 
 function describeTest(test: TestCase): Banner {

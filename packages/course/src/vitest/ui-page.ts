@@ -19,28 +19,39 @@ html:not(.dark) [role=note] * { color: #6b4e00; }
 .task-error pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
 .dark .task-error pre { color: #dcdcdc; }
 #workbook-banner { margin: 0.5rem; padding: 0.6rem 1rem; border-radius: 4px; font-size: 0.875rem; white-space: pre-line; background: #8882; }
-#workbook-banner::first-line { font-size: 1.05rem; font-weight: 600; }
+#workbook-banner:has(img) { display: flex; flex-direction: column; gap: 0.5rem; max-height: calc(100vh - 6.5rem); }
+#workbook-banner a { display: flex; min-height: 0; overflow: auto; align-items: flex-start; }
+#workbook-banner img { max-width: 100%; border-radius: 4px; }
+#workbook-banner p::first-line { font-size: 1.05rem; font-weight: 600; }
 #workbook-banner.passed { background: #22c55e26; }
 #workbook-banner.failed { background: #ef444426; }
 </style>`;
 
 /** Keeps the banner at the top of the open report. The UI has no extension point, so the script watches its DOM and polls the server. */
 const script = `<script type="module">
-const banner = Object.assign(document.createElement("div"), { id: "workbook-banner", role: "status" });
+const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+const banner = create("div", { id: "workbook-banner", role: "status" });
 const query = () => location.hash.split("?")[1] ?? "";
 let shownFor;
-function show(tone, lines) {
+let shownContent;
+function show({ tone, lines, picture }) {
   const text = lines.filter(Boolean).join("\\n");
   banner.className = tone;
-  if (banner.textContent !== text) banner.textContent = text;
+  if (shownContent === text + picture?.url) return;
+  shownContent = text + picture?.url;
+  banner.replaceChildren(create("p", { textContent: text }));
+  if (!picture) return;
+  const link = create("a", { href: picture.url, target: "_blank", title: "Step through this run" });
+  link.append(create("img", { src: picture.url, alt: picture.description }));
+  banner.append(link);
 }
 async function refresh() {
   const asked = query();
-  if (asked !== shownFor) show("neutral", ["…"]);
+  if (asked !== shownFor) show({ tone: "neutral", lines: ["…"] });
   shownFor = asked;
   const offline = { tone: "neutral", lines: ["Vitest has stopped, so these results may be out of date."] };
-  const { tone, lines } = await fetch("${bannerPath}?" + asked).then((response) => response.json()).catch(() => offline);
-  if (asked === query()) show(tone, lines);
+  const content = await fetch("${bannerPath}?" + asked).then((response) => response.json()).catch(() => offline);
+  if (asked === query()) show(content);
 }
 new MutationObserver(() => {
   for (const box of document.querySelectorAll('${greenBox}')) if (box.textContent) box.textContent = "";

@@ -1,7 +1,8 @@
 /** Finds the failure to show while a grade is still running, and orders the requirements so that it's known early. */
 import type { RequirementRecord } from "@workbook/grading-core";
-import { type Exercise, readExercise } from "../exercise.ts";
-import { findFailureToShow, findStage, rankPlainness } from "../plainest.ts";
+import { readLesson } from "../exercise.ts";
+import { diagnose, type Lesson } from "../feedback.ts";
+import { findFailureToShow, findStage } from "../plainest.ts";
 import type { OnFailure } from "./grade-run.ts";
 import type { LoadedRequirement } from "./worker-main.ts";
 
@@ -11,7 +12,7 @@ const stagesPerExercise = 1_000;
 /** Follows a grade that has one target per exercise. A requirement is identified by the index of its test case. */
 export class FailureFinder {
   private readonly requirements: readonly LoadedRequirement[];
-  private readonly steps = new Map<string, NonNullable<Exercise["steps"]>>();
+  private readonly lessons = new Map<string, Lesson>();
   private readonly onFailure: OnFailure;
   /** The requirements that have ended. One whose worker died has no record. */
   private readonly ended = new Map<number, RequirementRecord | undefined>();
@@ -21,15 +22,15 @@ export class FailureFinder {
     this.requirements = requirements;
     this.onFailure = onFailure;
     for (const { exercise } of requirements)
-      if (!this.steps.has(exercise)) this.steps.set(exercise, readExercise(root, exercise).steps ?? []);
+      if (!this.lessons.has(exercise)) this.lessons.set(exercise, readLesson(root, exercise));
   }
 
   /** A requirement's rank in the queue: by exercise, and then by step. Only the end of the grade waits for the last hidden ones. */
   rank(index: number): number {
     const requirement = this.requirements[index]!;
-    const position = [...this.steps.keys()].indexOf(requirement.exercise);
-    if (requirement.visibility === "hidden" && position === this.steps.size - 1) return Infinity;
-    return position * stagesPerExercise + findStage(this.steps.get(requirement.exercise)!, requirement);
+    const position = [...this.lessons.keys()].indexOf(requirement.exercise);
+    if (requirement.visibility === "hidden" && position === this.lessons.size - 1) return Infinity;
+    return position * stagesPerExercise + findStage(this.lessons.get(requirement.exercise)!.steps, requirement);
   }
 
   receive(index: number, record: RequirementRecord | undefined): void {
@@ -40,12 +41,16 @@ export class FailureFinder {
   announce(index: number): void {
     const { exercise } = this.requirements[index]!;
     if (this.announcedExercises.has(exercise)) return;
+
+    const lesson = this.lessons.get(exercise)!;
     const standings = this.requirements.flatMap((requirement, position) => {
       const record = this.ended.get(position);
       if (requirement.exercise !== exercise || (this.ended.has(position) && !record)) return [];
-      return [{ ...requirement, record, status: record?.status, plainness: record && rankPlainness(record) }];
+      return [
+        { ...requirement, record, status: record?.status, plainness: record && diagnose(lesson, record).plainness },
+      ];
     });
-    const failure = findFailureToShow(this.steps.get(exercise)!, standings)?.record;
+    const failure = findFailureToShow(lesson.steps, standings)?.record;
     if (!failure) return;
     this.announcedExercises.add(exercise);
     const records = standings.flatMap(({ record }) => record ?? []);

@@ -13,7 +13,7 @@ export type OnRecord = (record: RequirementRecord) => void;
 
 /**
  * Receives the one failure of an exercise that a report shows, as soon as it's known, with the exercise's records so far. That's after the
- * records of earlier exercises, and before the last of its own.
+ * records of earlier exercises, and before the last of its own. If it cites no rule, the report may yet prefer a later step's that does.
  */
 export type OnFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => void;
 

@@ -11,8 +11,8 @@ import {
 } from "@workbook/compiler";
 import { describeTarget, type RequirementRecord } from "@workbook/grading-core";
 import { longFailureOpening } from "@workbook/grading-core/internal";
-import { readExercise, readHints } from "../exercise.ts";
-import { adviseOn } from "../feedback.ts";
+import { readExercise, readLesson } from "../exercise.ts";
+import { diagnose } from "../feedback.ts";
 import { findMutantProblem } from "../mutant-problems.ts";
 
 /** The result of one check of the self-test. */
@@ -144,8 +144,8 @@ function checkCitation(root: string, mutant: Mutant, record: RequirementRecord):
   const { breaks, reportedAs, isUncited } = mutant;
   // A run that wasn't shrunk contains faults that have nothing to do with the bug.
   if (breaks === undefined || record.status !== "failed" || record.partial) return undefined;
-  const { rules, hint } = adviseOn(root, record);
-  const citedRules = rules.map(({ number }) => number);
+  const lesson = readLesson(root, record.exercise);
+  const { rules: citedRules, hints } = diagnose(lesson, record);
   const describeProblem = (what: string) =>
     `its report cites ${what} for "${record.run?.violation?.property}"; correct the citations in exercise.json`;
   if (citedRules.length === 0)
@@ -156,8 +156,9 @@ function checkCitation(root: string, mutant: Mutant, record: RequirementRecord):
       : describeProblem(`rule ${citedRules.join(" or ")}`);
   if (reportedAs || isUncited)
     return `its report cites rule ${breaks} now; remove "${isUncited ? "but the run doesn't tell" : "reported as"}" in mutants.diff`;
-  const hintRules = hint && readHints(root, record.exercise).find(({ name }) => name === hint)?.rules;
-  return hintRules && !hintRules.includes(breaks) ? describeProblem(`the hint "${hint}" of another rule`) : undefined;
+  const citedHints = lesson.hints.filter(({ name }) => hints.includes(name));
+  const isMisleading = citedHints.length > 0 && citedHints.every(({ rules }) => rules && !rules.includes(breaks));
+  return isMisleading ? describeProblem(`the hint "${hints[0]}" of another rule`) : undefined;
 }
 
 /** Requires a failure with a short counterexample. */

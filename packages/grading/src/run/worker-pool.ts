@@ -1,5 +1,6 @@
 /** The parent's side of the worker processes (see `worker-main.ts`), and a pool that keeps them warm in watch mode. */
 import { type ChildProcess, fork } from "node:child_process";
+import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { GradeSettings, JudgedRun, RecordedRun, RequirementRecord, SampleRun } from "@workbook/grading-core";
 import type { Retry } from "./retry-failure.ts";
@@ -73,12 +74,14 @@ export class WorkerProcess {
   constructor(packages: string, confined?: ChildProcess) {
     this.packages = packages;
     this.isConfined = confined !== undefined;
-    // A learner's own test may print. Sending that to stderr keeps it visible, and keeps the command's output clean.
-    const stdio = ["ignore", 2, 2, "ipc"] as const;
+    // A worker never gets the terminal itself: on exit, Node.js would put it back into the mode in which it found it.
+    const stdio = ["ignore", "pipe", "pipe", "ipc"] as const;
     // Node.js 22 and later cache compiled code for the next process.
     const env = { ...process.env, NODE_COMPILE_CACHE: join(packages, "compiled") };
     this.process =
       confined ?? fork(join(packages, "worker-main.mjs"), [], { execArgv: v8Flags, env, stdio: [...stdio] });
+    // A learner's own test may print. Sending that to stderr keeps it visible, and keeps the command's output clean.
+    for (const output of this.outputs) output.setEncoding("utf8").on("data", (text) => process.stderr.write(text));
     this.process.on("message", (message: WorkerResponse) => this.receive(message));
     this.process.once("exit", () => (this.hasEnded = true));
     this.exitCause = new Promise((resolve) => {
@@ -146,9 +149,14 @@ export class WorkerProcess {
     return (await this.request<Extract<WorkerResponse, { kind: "sampled" }>>({ kind: "sample" }, "sampled")).sample;
   }
 
+  private get outputs(): Socket[] {
+    return [this.process.stdout, this.process.stderr].flatMap((output) => (output ? (output as Socket) : []));
+  }
+
   /** Whether the worker keeps this process alive, as it does from its next message on. */
   setReferenced(isReferenced: boolean): void {
-    for (const handle of [this.process, this.process.channel]) handle?.[isReferenced ? "ref" : "unref"]();
+    for (const handle of [this.process, this.process.channel, ...this.outputs])
+      handle?.[isReferenced ? "ref" : "unref"]();
   }
 
   /** Stops the current search. Its test case then gets a partial record. */

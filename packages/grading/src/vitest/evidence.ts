@@ -4,8 +4,9 @@ import type { Target } from "@workbook/compiler";
 import { toSvg } from "@workbook/diagram";
 import type { GradeSettings, RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "../commands.ts";
-import { shortName } from "../exercise.ts";
-import { adviseOn, formatDebrief } from "../feedback.ts";
+import { readLesson, shortName } from "../exercise.ts";
+import { diagnose } from "../feedback.ts";
+import { formatDebrief } from "../report-text.ts";
 
 /** One annotation. */
 export interface Evidence {
@@ -30,7 +31,7 @@ export function evidenceOf(
   const address = trace && runsAt ? runsAt + trace : undefined;
   const passed = record.status === "passed";
   if (passed && !run) return record.debrief ? [{ kind: "note", message: formatDebrief(record).join("\n") }] : [];
-  const hint = passed ? undefined : adviseOn(root, record).hint;
+  const [hint] = diagnose(readLesson(root, exercise), record).hints;
   return [
     run
       ? { kind: passed ? "run" : "counterexample", message, picture: address ? { address } : { svg: toSvg(run) } }

@@ -34,7 +34,8 @@ import {
   vi,
 } from "vitest";
 import { readExercise, shortName } from "../exercise.ts";
-import { describeTodo, failedToLoad } from "../feedback.ts";
+import { failedToLoad } from "../feedback.ts";
+import { describeTodo } from "../report-text.ts";
 import { hiddenFiles } from "../run/requirement-files.ts";
 import { type Evidence, evidenceOf } from "./evidence.ts";
 import { describeFailure } from "./failure-text.ts";

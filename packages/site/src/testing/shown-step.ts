@@ -9,7 +9,17 @@ export function findStepOnPage(
   records: readonly RequirementRecord[],
 ): number | undefined {
   const outer = { texts: {}, imports: {} };
-  const state = new GradeState("", { id: "", version: "", steps, hints: [], starter: {}, given: {}, outer, tests: [] });
+  const state = new GradeState("", {
+    id: "",
+    version: "",
+    steps,
+    rules: {},
+    hints: [],
+    starter: {},
+    given: {},
+    outer,
+    tests: [],
+  });
   state.requirements.value = records;
   for (const record of records) state.receive({ record });
   state.stage.value = "ended";

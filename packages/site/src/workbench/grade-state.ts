@@ -1,7 +1,18 @@
 /** The results of an exercise's last grade. They arrive one by one, and only a whole grade is stored, to survive a reload. */
 
-import { findBrokenSteps, findCurrentStep, findReachedStep } from "@workbook/grading/citation";
-import { findFailureToShow, findStage } from "@workbook/grading/plainest";
+import {
+  createFeedback,
+  explain,
+  extendHistory,
+  type Feedback,
+  findCurrentStep,
+  findFailureToShow,
+  findReachedStep,
+  findStage,
+  type Graded,
+  type History,
+  isFinal,
+} from "@workbook/grading/feedback";
 import { computed, shallowReactive, shallowRef } from "vue";
 import { areFilesEqual, type Files, fingerprint, isStringRecord, withoutLabels } from "./drafts.ts";
 import type { RequirementInfo, RequirementResult, WorkbenchExercise } from "./messages.ts";
@@ -22,6 +33,8 @@ export interface StoredGrade {
   readonly schedules?: Readonly<Record<string, FailingSchedule>>;
   /** The number of the furthest step that the learner has reached. Earlier versions of the site didn't store it. */
   readonly reached?: number;
+  /** The step of the failure that the grade showed, if that's a later one. */
+  readonly horizon?: number | undefined;
 }
 
 type FailingSchedule = Schedule & { readonly isTimed: boolean };
@@ -71,12 +84,13 @@ export class GradeState {
     return this.currentStep.value < 0 ? firstUnpassed : Math.max(firstUnpassed, this.reached.value - 1);
   });
   /** The number of the furthest step that a whole grade has reached. */
-  readonly reached = shallowRef(1);
-  /** The numbers of the earlier steps that no longer pass. Code that doesn't load has run no search, and has broken none. */
-  readonly brokenSteps = computed(() => {
-    const records = this.listRecords().filter(({ searches }) => searches?.length !== 0);
-    return findBrokenSteps(this.exercise.steps, records, this.reached.value);
-  });
+  readonly reached = computed(() => this.history.value?.reached ?? 1);
+  /** What the last whole grade tells the learner, as on the command line. */
+  readonly feedback = computed(() =>
+    this.stage.value === "ended" ? createFeedback(this.exercise, this.listRecords(), this.history.value) : undefined,
+  );
+  /** The numbers of the earlier steps that no longer pass. */
+  readonly brokenSteps = computed(() => this.feedback.value?.position?.brokenSteps ?? []);
   /** The step that the reader has open; `undefined` in an experiment. */
   readonly viewedStep = computed(() => this.steps.value[this.viewedIndex.value]);
   /** The index of the first step with a visible requirement that doesn't pass; -1 if there is none. */
@@ -98,33 +112,26 @@ export class GradeState {
       .filter(({ record }) => record.status !== "passed")
       .sort((one, other) => findStage(steps, one.record) - findStage(steps, other.record) || rank(one) - rank(other));
   });
-  /** The one failure that the page shows: the chosen one, or else one of the open step, as soon as no other can take its place. */
+  /** The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the reader has open. */
   readonly failure = computed(() => {
     const selectedFailure = this.failures.value.find(({ record }) => record.id === this.selectedId.value);
-    const step = this.viewedStep.value;
-    if (selectedFailure || step?.isPassed) return selectedFailure;
-    const standings = (step?.requirements ?? this.requirements.value).map((requirement) => {
-      const result = this.byId.get(requirement.id);
-      return { ...requirement, status: result?.record.status, plainness: result?.plainness };
-    });
-    const isVisibleKnown = standings.every(({ status, visibility }) => status || visibility === "hidden");
-    const first = this.failures.value.find(({ record }) => standings.some(({ id }) => id === record.id));
-    // The shared rule passes over a `todo`, which the page shows too.
-    const isKnown =
-      this.stage.value !== "grading" ||
-      (isVisibleKnown && first?.record.visibility !== "hidden") ||
-      findFailureToShow(this.exercise.steps, standings)?.id === first?.record.id;
-    return isKnown ? first : undefined;
+    if (selectedFailure || this.viewedStep.value?.isPassed) return selectedFailure;
+
+    const feedback = this.feedback.value;
+    const isAtOwnStep = [-1, this.currentStep.value, this.openIndex.value].includes(this.viewedIndex.value);
+    return feedback && isAtOwnStep ? this.findSubject(feedback) : this.findInViewedStep();
   });
+  /** The rule, the hint and the slips for that failure. */
+  readonly explanation = computed(() => this.failure.value && explain(this.exercise, toGraded(this.failure.value)));
   /** The numbers of the shown failure's step and of the learner's, if the failure belongs to a later one. */
   readonly stepsAhead = computed(() => {
     const id = this.failure.value?.record.id ?? "";
     const own = this.exercise.steps.findIndex(({ requirements }) => Object.hasOwn(requirements, id)) + 1;
     const current = this.currentStep.value + 1;
-    return this.stage.value === "ended" && current > 0 && own > Math.max(current, this.reached.value)
-      ? { own, current }
-      : undefined;
+    const isAhead = current > 0 && own > Math.max(current, this.reached.value, this.history.value?.horizon ?? 0);
+    return this.stage.value === "ended" && isAhead ? { own, current } : undefined;
   });
+  private readonly history = shallowRef<History>();
   private readonly viewedIndex = shallowRef(-1);
   private schedules: Record<string, FailingSchedule> = {};
   /** The last whole grade. If the storage is full, it lasts until the page closes. */
@@ -149,14 +156,15 @@ export class GradeState {
     this.showLastGrade();
 
     const records = this.lastGrade?.ended ? this.lastGrade.judged.map(([, { record }]) => record) : undefined;
-    this.reached.value = this.lastGrade?.reached ?? (records ? findReachedStep(this.exercise.steps, records) : 1);
+    const reached = this.lastGrade?.reached ?? (records && findReachedStep(this.exercise.steps, records));
+    this.history.value = reached === undefined ? undefined : { reached, horizon: this.lastGrade?.horizon };
   }
 
   /** Forgets the reached step, because all files were replaced. The next grade finds it again. */
   resetStep(): void {
-    this.reached.value = 1;
+    this.history.value = { reached: 1 };
     const stored = readStored(this.storageName) as StoredGrade | undefined;
-    if (stored) writeStored(this.storageName, { ...stored, reached: 1 });
+    if (stored) writeStored(this.storageName, { ...stored, reached: 1, horizon: undefined });
   }
 
   viewStep(index: number): void {
@@ -193,14 +201,14 @@ export class GradeState {
 
   end(): void {
     this.stage.value = "ended";
-    this.reached.value = findReachedStep(this.exercise.steps, this.listRecords(), this.reached.value);
+    this.history.value = extendHistory(this.exercise, this.listRecords(), this.history.value);
     for (const [id, { record, run, isTimed = false }] of this.byId)
       if (record.status === "failed" && run && record.trace)
         this.schedules[id] = { ...toSchedule(record.trace, run), isTimed };
     // A step that passes must not hide that an earlier one has broken, or that a requirement outside the steps fails.
     const firstUnpassed = this.steps.value.findIndex(({ isPassed }) => !isPassed);
     if (this.viewedStep.value?.isPassed && firstUnpassed < this.viewedIndex.value)
-      this.selectedId.value ??= this.failures.value[0]?.record.id;
+      this.selectedId.value ??= this.findSubject(this.feedback.value!)?.record.id;
     this.save();
   }
 
@@ -210,8 +218,31 @@ export class GradeState {
     this.showLastGrade();
   }
 
-  private listRecords(): RequirementResult["record"][] {
-    return [...this.byId.values()].map(({ record }) => record);
+  /** In the order of their files, which breaks ties. */
+  private listRecords(): Graded[] {
+    return this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []).map(toGraded);
+  }
+
+  /** The result that the feedback asks the learner to work on. */
+  private findSubject({ next, failure, todo }: Feedback): RequirementResult | undefined {
+    const subject = next === "fix" ? failure?.record : todo;
+    return subject && this.byId.get(subject.id);
+  }
+
+  /** The first failure or `todo` of the open step, as soon as no other can take its place. */
+  private findInViewedStep(): RequirementResult | undefined {
+    const standings = (this.viewedStep.value?.requirements ?? this.requirements.value).map((requirement) => {
+      const result = this.byId.get(requirement.id);
+      return { ...requirement, status: result?.record.status, plainness: result?.plainness };
+    });
+    const first = this.failures.value.find(({ record }) => standings.some(({ id }) => id === record.id));
+    if (!first || this.stage.value !== "grading") return first;
+
+    const isVisibleKnown = standings.every(({ status, visibility }) => status || visibility === "hidden");
+    // The shared rule passes over a `todo`, which the page shows too.
+    if (first.record.status === "not-started") return isVisibleKnown ? first : undefined;
+    const shown = this.byId.get(findFailureToShow(this.exercise.steps, standings)?.id ?? "");
+    return shown && isFinal(this.exercise, toGraded(shown), this.listRecords(), this.history.value) ? shown : undefined;
   }
 
   private showLastGrade(): void {
@@ -235,8 +266,12 @@ export class GradeState {
       judged: [...this.byId].map(([id, { run: _run, ...result }]) => [id, result]),
       ended: true,
       schedules: this.schedules,
-      reached: this.reached.value,
+      ...this.history.value,
     };
     writeStored(this.storageName, this.lastGrade);
   }
+}
+
+function toGraded({ record, rules = [], hints, guarantee, laterStep, plainness = 0 }: RequirementResult): Graded {
+  return { ...record, diagnosis: { rules, hints: hints ?? [record.hint], guarantee, laterStep, plainness } };
 }

@@ -159,7 +159,7 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
 
   /** @param receive gets progress and error messages */
   constructor(script: string, exercise: LoadedTests, receive: (message: FromGrader) => void) {
-    const { version, tests, library, steps, citations, guarantees, deliverAfterRestart } = exercise;
+    const { version, tests, library, deliverAfterRestart, steps = [], citations, guarantees, hints = [] } = exercise;
     this.worker = startInSandbox(script);
     this.loaded = new Promise((resolve) => {
       this.worker.port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
@@ -170,7 +170,7 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
     });
     this.post({
       kind: "load",
-      exercise: { version, tests, library, steps, citations, guarantees, deliverAfterRestart },
+      exercise: { version, tests, library, deliverAfterRestart, steps, citations, guarantees, hints },
     });
   }
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** A hint that is revealed level by level: a question, a direction, and then the line itself. The slot follows the last level. */
+import type { Lesson } from "@workbook/grading/feedback";
 import { nextTick, ref } from "vue";
 import MessageText from "./message-text.vue";
-import type { WorkbenchExercise } from "./messages.ts";
 
-const { hint, label } = defineProps<{ hint: WorkbenchExercise["hints"][number]; label: string }>();
+const { hint, label } = defineProps<{ hint: Lesson["hints"][number]; label: string }>();
 const visibleLevels = ref(1);
 const summary = ref<HTMLElement>();
 const levels = ref<HTMLElement>();

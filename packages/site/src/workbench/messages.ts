@@ -6,8 +6,8 @@ import type { Practice } from "@workbook/course/internal/practice";
 import type { TrackOutline } from "@workbook/course/internal/track-ending";
 import type { NarratedRun } from "@workbook/diagram/board";
 import type { Exercise, Hint } from "@workbook/grading";
-import type { Outline } from "@workbook/grading/citation";
 import type { Edition } from "@workbook/grading/edition";
+import type { Diagnosis, Lesson } from "@workbook/grading/feedback";
 import type { Depth, RequirementRecord, TestedProtocol } from "@workbook/grading-core";
 import type { Failure } from "@workbook/harness";
 import type { GameRequest, GameResponse } from "../adversary/rpc.ts";
@@ -20,6 +20,7 @@ export interface WorkbenchExercise {
   /** Which rule and hint a failing run cites. */
   readonly citations?: Exercise["citations"];
   readonly guarantees?: Exercise["guarantees"];
+  readonly rules: Lesson["rules"];
   readonly deliverAfterRestart?: Exercise["deliverAfterRestart"];
   /** What the requirements that this edition lacks are worth. */
   readonly hiddenPoints?: Exercise["hiddenPoints"];
@@ -97,7 +98,7 @@ export type CompiledTests = Omit<CompiledRequirements, "source"> | { readonly er
 
 /** What a grader worker loads. A learner's own tests also need their kit's library. */
 export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "deliverAfterRestart"> &
-  Outline & { readonly library?: string | undefined };
+  Partial<Lesson> & { readonly library?: string | undefined };
 
 /** A message to the bundler worker. The first carries esbuild's WebAssembly; each later one carries a port for the response. */
 export type ToBundler =
@@ -155,18 +156,13 @@ export interface RequirementInfo {
   readonly visibility: "public" | "hidden";
 }
 
-export interface RequirementResult {
+/** Grades that earlier versions stored have only some of the diagnosis, and its hint is in the record. */
+export interface RequirementResult extends Partial<Diagnosis> {
   readonly record: Omit<RequirementRecord, "run">;
-  /** The broken guarantee, if the run doesn't show which rule is broken. The record has no hint then. */
-  readonly guarantee?: string | undefined;
-  /** The number of a later step of the lesson that teaches the fix. */
-  readonly laterStep?: number | undefined;
   /** The counterexample. It isn't stored with a grade, because it can be replayed. */
   readonly run?: NarratedRun | undefined;
   /** True if fuzzing found the run. Such runs mix many faults, so simpler ones are replayed first. */
   readonly isTimed?: boolean | undefined;
-  /** Of two failures, the one with the lower number is easier to understand. Grades that earlier versions stored don't have it. */
-  readonly plainness?: number | undefined;
 }
 
 /**

@@ -1,7 +1,5 @@
 <script setup lang="ts">
 /** The workbench: the editor, the Grade button, the first failure, and its run on the board. */
-import { describeBrokenSteps } from "@workbook/grading/citation";
-import { describeSlip } from "@workbook/grading-core/internal";
 import { computed, onBeforeUnmount, onMounted, ref, useId, watch } from "vue";
 import { downloadBackup } from "./backup.ts";
 import BenchBoard from "./bench-board.vue";
@@ -31,7 +29,8 @@ const { bench } = defineProps<{
 }>();
 const { files, results, isGrading, progress, problem, compileError, isOutdated } = bench;
 const { texts, courseChanges, starter, isStarter, otherCoursesDrafts } = files;
-const { requirements, byId, stage, isSolved, failure, stepsAhead, reached, brokenSteps } = results;
+const { requirements, byId, stage, isSolved, failure, explanation, feedback, stepsAhead, reached, brokenSteps } =
+  results;
 const { exercise, experiment, tests } = bench;
 const saveError = computed(() => files.saveError.value ?? tests?.files.saveError.value);
 const { hints } = exercise;
@@ -49,7 +48,11 @@ const editorHost = ref<HTMLElement>();
 const resultsPane = ref<HTMLElement>();
 const section = ref<HTMLElement>();
 const summary = computed(() => summarizeGrade(bench));
-const hint = computed(() => hints.find(({ name }) => name === failure.value?.record.hint));
+/** Says why the failure of a later step is shown. */
+const aside = computed(() => {
+  const { next, failure: own, aside } = feedback.value ?? {};
+  return next === "fix" && own?.record.id === failure.value?.record.id ? aside : undefined;
+});
 /** The step that the reader has open, if it has a checkpoint to offer after the last hint. */
 const checkpointStep = computed(() => {
   const viewed = results.steps.value.indexOf(results.viewedStep.value!) + 1;
@@ -136,17 +139,23 @@ onBeforeUnmount(() => {
           <p v-if="isSuccess && usesConsole" class="progress">
             <code>console.log</code> prints nothing during a grade, which runs each handler many times. Step through the run on the board to see what each event printed.
           </p>
-          <p v-for="(slip, index) in failure?.record.slips" :key="index" class="news slip">
-            <strong>Likely slip:</strong> <LinkedMessage :message="describeSlip(slip)" @go="openFiles.goTo($event)" />
+          <p v-for="(slip, index) in explanation?.slips" :key="index" class="news slip">
+            <strong>Likely slip:</strong> <LinkedMessage :message="slip" @go="openFiles.goTo($event)" />
           </p>
-          <p v-if="!experiment && !isGrading && brokenSteps.length > 0">You're at step {{ reached }}. {{ describeBrokenSteps(brokenSteps) }}</p>
+          <p v-if="!experiment && !isGrading && brokenSteps.length > 0">You're at step {{ reached }}. {{ feedback?.position?.warning }}</p>
           <div v-if="failure" class="failure" :class="failure.record.status">
             <h3><MessageText :text="failure.record.title" /></h3>
             <p class="message"><LinkedMessage :message="failure.record.message" @go="openFiles.goTo($event)" /></p>
             <p v-if="!experiment && stepsAhead">This belongs to step {{ stepsAhead.own }}, and step {{ stepsAhead.current }} doesn't pass yet. Start there.</p>
-            <p v-if="failure.guarantee">The broken guarantee: <MessageText :text="failure.guarantee" /></p>
+            <p v-if="!experiment && aside">{{ aside }}</p>
+            <template v-if="failure.record.status !== 'not-started'">
+              <p v-for="({ number, text }, index) in explanation?.rules" :key="number" class="rule">
+                <a :href="`#rule-${number}`">{{ index === 0 ? "Rule" : "Or rule" }} {{ number }}.</a> <MessageText :text="text" />
+              </p>
+            </template>
+            <p v-if="explanation?.guarantee" class="guarantee">The broken guarantee: <MessageText :text="explanation.guarantee" /></p>
             <p v-if="failure.laterStep">The fix for this run comes later in the lesson, so read ahead to step {{ failure.laterStep }}.</p>
-            <HintLevels v-if="hint" :key="hint.name" :hint="hint" label="Hint">
+            <HintLevels v-for="(hint, index) in explanation?.hints" :key="hint.name" :hint="hint" :label="index === 0 ? 'Hint' : 'Hint for the other rule'">
               <StepCheckpoint v-if="checkpointStep" :bench="bench" :step="checkpointStep" />
             </HintLevels>
           </div>

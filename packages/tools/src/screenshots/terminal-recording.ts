@@ -1,6 +1,7 @@
 /** Runs a program in a headless terminal, and captures the screen whenever its output pauses. */
 
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Terminal } from "@xterm/headless";
 import headless from "@xterm/headless";
@@ -27,13 +28,15 @@ export interface Size {
 
 /** A screen is captured after this long without output. */
 const idleMs = 250;
+const pollMs = 25;
 
 export class TerminalRecording {
   readonly screens: Screen[] = [];
   private readonly terminal: Terminal;
   private readonly child: ReturnType<typeof spawn>;
   private readonly ended: Promise<void>;
-  private readonly size: Size;
+  private size: Size;
+  private hasEnded = false;
   private idleTimer: NodeJS.Timeout | undefined;
 
   /** Runs a shell command in a folder. */
@@ -45,6 +48,7 @@ export class TerminalRecording {
     const env = { ...process.env, TERM: "xterm-256color", FORCE_COLOR: "1", NO_COLOR: undefined };
     this.child = spawn("script", args, { cwd, env, stdio: ["pipe", "pipe", "ignore"] });
     this.ended = new Promise((resolve) => this.child.once("close", () => resolve()));
+    void this.ended.then(() => (this.hasEnded = true));
     this.child.stdout!.on("data", (data: Buffer) => {
       clearTimeout(this.idleTimer);
       this.terminal.write(data, () => {
@@ -53,9 +57,48 @@ export class TerminalRecording {
     });
   }
 
-  /** Waits until a captured screen contains this text. */
-  async waitForText(text: string): Promise<void> {
-    while (!textOf(this.screens.at(-1) ?? []).includes(text)) await sleep(idleMs);
+  /** The rows that are on the screen now. */
+  get rows(): string[] {
+    const { active } = this.terminal.buffer;
+    return Array.from({ length: this.size.rows }, (_, row) =>
+      active.getLine(active.viewportY + row)!.translateToString(true),
+    );
+  }
+
+  /**
+   * Waits until the screen shows this text, and returns its rows.
+   * @throws Error if the program ends before
+   */
+  async waitForText(text: string | RegExp): Promise<string> {
+    for (;;) {
+      const screen = this.rows.join("\n");
+      if (typeof text === "string" ? screen.includes(text) : text.test(screen)) return screen;
+      if (this.hasEnded) throw new Error(`the program has ended without showing ${text}:\n${screen}`);
+      await sleep(pollMs);
+    }
+  }
+
+  /** True if the terminal delivers each key as it's pressed, instead of whole lines. */
+  get isRaw(): boolean {
+    return /-icanon/.test(this.stty("-a"));
+  }
+
+  resize({ columns, rows }: Size): void {
+    this.size = { columns, rows };
+    this.terminal.resize(columns, rows);
+    this.stty("cols", String(columns), "rows", String(rows));
+  }
+
+  /** Hangs up, as closing a terminal's window does. */
+  close(): Promise<void> {
+    this.child.kill("SIGKILL");
+    return this.ended;
+  }
+
+  private stty(...args: string[]): string {
+    const { pid } = this.child;
+    const [shell] = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").split(" ");
+    return execFileSync("stty", ["-F", `/proc/${shell}/fd/0`, ...args], { encoding: "utf8" });
   }
 
   press(keys: string): void {
@@ -83,10 +126,6 @@ export class TerminalRecording {
       splitByStyle(active.getLine(active.viewportY + row)!, this.size.columns),
     );
   }
-}
-
-function textOf(screen: Screen): string {
-  return screen.map((row) => row.map(({ text }) => text).join(" ")).join("\n");
 }
 
 type Line = NonNullable<ReturnType<Terminal["buffer"]["active"]["getLine"]>>;

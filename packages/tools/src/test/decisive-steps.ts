@@ -3,7 +3,7 @@ import { type Bundle, replayRun } from "@workbook/compiler";
 import { plainStarts, toText } from "@workbook/diagram";
 import { findNodesAtFault, isStuck } from "@workbook/diagram/internal";
 import { bundleSubmission, nodeHostEnvironment, type RequirementRecord } from "@workbook/grading";
-import { maxReportLines } from "@workbook/grading/feedback";
+import { maxReportLines } from "@workbook/grading/report-text";
 import type { Trace } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
 import { departureFrom } from "@workbook/token/internal";

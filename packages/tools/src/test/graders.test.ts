@@ -15,6 +15,7 @@ import { listCompatUses } from "./compat-use.ts";
 import { surveyReports } from "./decisive-steps.ts";
 import { expectAllOk } from "./expect-results.ts";
 import { runStage, type Stage } from "./self-test.ts";
+import { surveyScreens } from "./watch-screens.ts";
 
 const root = findRoot(import.meta.dirname);
 const hasSolutions = existsSync(join(root, "solutions"));
@@ -62,6 +63,17 @@ if (hasSolutions && !exercises)
 
       expect(new Set(failures.map(({ exercise }) => exercise))).toEqual(new Set(ownIds));
       expect(listCompatUses(failures)).toEqual([]);
+    });
+
+    it("in a watch of 100×35 have every marked event on screen for at least 95% of the mutants, and fit at 80×24 too", async (test) => {
+      const [large, small] = surveyScreens(root, records, [
+        { columns: 100, rows: 35 },
+        { columns: 80, rows: 24 },
+      ]);
+      await test.annotate(`marked events on screen: ${large!.summary}; ${small!.summary}`);
+
+      expect(large!.share, `the exceptions: ${large!.exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.95);
+      expect([...large!.defects, ...small!.defects]).toEqual([]);
     });
 
     it("show the decisive step for at least 97% of the mutants, and blame another node for at most 1%", async () => {

@@ -1,5 +1,4 @@
 /** When a learner may see a step's checkpoint, and how `hint` offers it. */
-import { findPosition } from "@workbook/course/internal/lesson-position";
 import {
   hasPassed,
   listVerdicts,
@@ -9,6 +8,7 @@ import {
 } from "@workbook/course/internal/progress";
 import { countCheckpoints, type Files, readCheckpoints } from "@workbook/grading/checkpoints";
 import { readExercise, shortName } from "@workbook/grading/course";
+import { findPosition } from "@workbook/grading/feedback";
 import { InvalidArgumentError } from "commander";
 import { isHandout, root } from "../installation.ts";
 
@@ -62,5 +62,5 @@ export function findLearnerStep(id: string): number {
   const { steps = [] } = readExercise(root, id);
   // Once all visible requirements pass, a hidden one says which step is missing something.
   const hiddenStep = steps.findIndex((step) => unpassed.some((verdict) => verdict.id in step.requirements)) + 1;
-  return findPosition(root, id, verdicts, progress.reached ?? 1)?.number ?? Math.max(hiddenStep, 1);
+  return findPosition({ steps }, verdicts, progress.reached)?.number ?? Math.max(hiddenStep, 1);
 }

@@ -43,16 +43,11 @@ function hint(number: string, name: string | undefined, options: Options): void 
     return printRecipe(id!, options);
   }
 
-  const recipeOffer = offerRecipe(id!, number);
   const hints = readHints(root, id!);
   const names = hints.map((candidate) => candidate.name);
-  if (name === undefined) {
-    if (options.json) return printJson("hints", { exercise: id, names });
-    if (names.length === 0) return print(`${id} has no hints.\n${recipeOffer}`);
-    const example = `to read one: npm run hint -- ${number} ${names[0]}`;
-    print(`${bold(id!)} has hints on: ${names.join(", ")}\n${dim(example)}\n${recipeOffer}`);
-    return;
-  }
+  if (name === undefined)
+    return options.json ? printJson("hints", { exercise: id, names }) : print(`${listHints(id!, number)}\n`);
+
   const selectedHint = hints.find((candidate) => candidate.name === name);
   if (!selectedHint) throw new Error(`${id} has no hint "${name}"; it has ${names.join(", ") || "none"}`);
   recordHint(root, id!, name, options.level);
@@ -61,7 +56,17 @@ function hint(number: string, name: string | undefined, options: Options): void 
     return printJson("hint", { exercise: id, name, level: options.level, levels: selectedHint.levels.length, text });
   const nextLevelCommand = `npm run hint -- ${number} ${name} --level ${options.level + 1}`;
   const notes = options.level < 3 ? [`for a stronger hint: ${nextLevelCommand}`] : offerCheckpoint(id!, number);
-  print(`${[text, ...notes.map((note) => dim(note))].join("\n")}\n${recipeOffer}`);
+  print(`${[text, ...[...notes, ...offerRecipe(id!, number)].map((note) => dim(note))].join("\n")}\n`);
+}
+
+/** Names an exercise's hints, and says how to read one. */
+export function listHints(id: string, number: string): string {
+  const names = readHints(root, id).map(({ name }) => name);
+  const listing =
+    names.length === 0
+      ? [`${id} has no hints.`]
+      : [`${bold(id)} has hints on: ${names.join(", ")}`, dim(`to read one: npm run hint -- ${number} ${names[0]}`)];
+  return [...listing, ...offerRecipe(id, number).map((offer) => dim(offer))].join("\n");
 }
 
 function findStep(id: string, number: number): StepText | undefined {
@@ -81,14 +86,13 @@ function printRecipe(id: string, options: Options): void {
   print(`${bold(`Step ${number}: ${step.title}`)}\n${indented(toPlainText(step.recipe), 0)}\n`);
 }
 
-/** A line that says how to see the recipe of the learner's step; empty if it has none. */
-function offerRecipe(id: string, number: string): string {
-  const step = findLearnerStep(id);
-  if (!findStep(id, step)?.recipe) return "";
-  return `${dim(`for the recipe of step ${step}: npm run hint -- ${number} --step ${step}`)}\n`;
+/** A line that says how to see the recipe of the learner's step, if it has one. */
+export function offerRecipe(id: string, number: string, step = findLearnerStep(id)): string[] {
+  if (!findStep(id, step)?.recipe) return [];
+  return [`for the recipe of step ${step}: npm run hint -- ${number} --step ${step}`];
 }
 
-function offerCheckpoint(id: string, number: string): string[] {
+export function offerCheckpoint(id: string, number: string): string[] {
   const step = findStepToOffer(id);
   if (step === undefined) return [];
   return [

@@ -1,5 +1,6 @@
 /** The interactive terminal dashboard of `npm start`, built from Inquirer prompts. */
 
+import { once } from "node:events";
 import { pathToFileURL } from "node:url";
 import {
   createPrompt,
@@ -20,21 +21,23 @@ import {
 } from "@workbook/course/internal/course-status";
 import { recordHint } from "@workbook/course/internal/progress";
 import { readHints } from "@workbook/grading/course";
+import { findLearnerStep } from "../checkpoints/access.ts";
 import { bold, dim, yellow } from "../colours.ts";
+import { describeError } from "../describe-error.ts";
 import { runPagePath } from "../grade-text.ts";
 import { isHandout, root } from "../installation.ts";
-import { countRows, openUrl } from "../print.ts";
+import { countRows, openInBrowser, openUrl } from "../print.ts";
+import { createGradeSettings } from "../targets.ts";
+import { describeStep, hintLevels, runForPage, showPage } from "../terminal/pages.ts";
+import { WatchSession } from "../watch/session.ts";
 import { type CourseLine, courseLines, failureText } from "./overview.ts";
-import { runWorkbook } from "./run-workbook.ts";
 import type { Servers } from "./servers.ts";
 
 /** The arguments for each action that runs a subcommand. */
-const subcommands: Partial<Record<DashboardChoice["action"], (number: string) => string[]>> = {
-  grade: (number) => ["grade", number],
-  watch: (number) => ["grade", number, "--watch"],
-  diff: (number) => ["diff", number],
-  reference: (number) => ["diff", number, "--show-me"],
-  reset: (number) => ["reset", number],
+const subcommands = {
+  diff: (number: string) => ["diff", number],
+  reference: (number: string) => ["diff", number, "--show-me"],
+  reset: (number: string) => ["reset", number],
 };
 
 /** Runs the dashboard until the learner quits or the signal aborts. */
@@ -45,10 +48,14 @@ export async function runDashboard(servers: Servers, signal: AbortSignal): Promi
     for (;;) {
       const options = { course: readCourseStatus(root), selected, grouping, servers };
       const choice = await mainScreen(options, { signal, clearPromptOnDone: true });
-      if (choice.action === "quit") return;
-      selected = choice.exercise.id;
+      const { action, exercise } = choice;
+      if (action === "quit") return;
+
       grouping = choice.grouping;
-      await runAction(choice, servers, signal);
+      selected = exercise.id;
+      if (action === "grade" || action === "watch")
+        selected = await grade(exercise.id, action === "watch", servers, signal);
+      else await runAction(action, exercise, servers, signal);
     }
   } catch (error) {
     const wasEnded = signal.aborted || error instanceof ExitPromptError;
@@ -56,20 +63,46 @@ export async function runDashboard(servers: Servers, signal: AbortSignal): Promi
   }
 }
 
-async function runAction({ action, exercise }: DashboardChoice, servers: Servers, signal: AbortSignal): Promise<void> {
+/** Grades on the screen of a watch, and returns the exercise that was on it last. */
+async function grade(id: string, watch: boolean, servers: Servers, signal: AbortSignal): Promise<string> {
+  const options = { watch, executor: "in-process" } as const;
+  let session: WatchSession;
+  try {
+    session = new WatchSession(createGradeSettings([id], options), options, {
+      findSite: () => servers.urlOf("Course site"),
+    });
+  } catch (error) {
+    await showPage(() => () => describeError(error), signal);
+    return id;
+  }
+
+  await Promise.race([session.ended, once(signal, "abort")]);
+  void session.close();
+  return session.exercise;
+}
+
+async function runAction(
+  action: Exclude<Action, "grade" | "watch" | "quit">,
+  exercise: ExerciseStatus,
+  servers: Servers,
+  signal: AbortSignal,
+): Promise<void> {
+  const { id, number } = exercise;
   const context = { signal, clearPromptOnDone: true };
-  if (action === "hint" && readHints(root, exercise.id).length === 0)
-    return void process.stdout.write(`${exercise.number} has no hints.\n`);
-  if (action === "hint")
-    return void (await hintsScreen({ exercise: exercise.id, initialLevels: exercise.hints }, context));
-  const site = servers.urlOf("Course site");
-  const folder = `exercises/${exercise.id}/`;
-  if (action === "lesson") await openOrSuggest(site && `${site}${folder}`, `${folder}README.md`);
-  else if (action === "ui")
-    await openOrSuggest(await servers.runInUi?.(exercise.id), `npm run grade -- ${exercise.number} --ui`);
-  else if (action === "view") await showRun(exercise);
-  else await runWorkbook(subcommands[action]?.(exercise.number) ?? []);
-  await anyKey({}, context);
+  if (action === "hint" && readHints(root, id).length === 0) process.stdout.write(`${number} has no hints.\n`);
+  else if (action === "hint") await hintsScreen({ exercise: id, initialLevels: exercise.hints }, context);
+  else if (action === "lesson") await showLesson(id, servers.urlOf("Course site"), signal);
+  else if (action === "ui" || action === "view") {
+    if (action === "ui") await openOrSuggest(await servers.runInUi?.(id), `npm run grade -- ${number} --ui`);
+    else await showRun(exercise);
+    await anyKey({}, context);
+  } else await showPage((redraw) => runForPage(subcommands[action](number), redraw), signal);
+}
+
+async function showLesson(id: string, siteUrl: string | undefined, signal: AbortSignal): Promise<void> {
+  const { text, url } = describeStep(id, findLearnerStep(id), siteUrl);
+  const key = await showPage(() => () => text, signal, [["o", "open it in your browser"]]);
+  if (key === "o") await openInBrowser(url);
 }
 
 async function openOrSuggest(url: string | undefined, fallback: string): Promise<void> {
@@ -217,8 +250,6 @@ function useSize(): { readonly rows: number; readonly columns: number } {
   }, []);
   return size;
 }
-
-const hintLevels = 3;
 
 interface HintsOptions {
   readonly exercise: string;

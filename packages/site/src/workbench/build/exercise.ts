@@ -7,7 +7,7 @@ import { listNames } from "@workbook/compiler/internal/file-names";
 import { findPractice } from "@workbook/course/internal/practice";
 import { readExercise, readHints, sourcesIn } from "@workbook/grading";
 import { countCheckpoints, type Files, readCheckpoints } from "@workbook/grading/checkpoints";
-import { readRelease, readTracks, versionOf } from "@workbook/grading/course";
+import { readLesson, readRelease, readTracks, versionOf } from "@workbook/grading/course";
 import { hashVisibleRequirements } from "@workbook/grading/edition";
 import { type BuildOptions, build } from "esbuild";
 import { packageNames } from "../grader-worker/package-names.ts";
@@ -26,6 +26,7 @@ export async function buildWorkbenchExercise(root: string, id: string): Promise<
     steps,
     citations,
     guarantees,
+    rules: readLesson(root, id).rules,
     deliverAfterRestart,
     hiddenPoints,
     hints: readHints(root, id),

@@ -1,8 +1,7 @@
 /** The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for. */
 import { formatLocation, locate, provideScriptNames } from "@workbook/compiler/browser";
 import { narrateRun } from "@workbook/diagram";
-import { cite, type Outline } from "@workbook/grading/citation";
-import { rankPlainness } from "@workbook/grading/plainest";
+import { diagnose, type Lesson } from "@workbook/grading/feedback";
 import {
   createTestCases,
   locateRequirement,
@@ -29,7 +28,7 @@ addEventListener("message", ({ data }: MessageEvent<ToGrader>) => {
   });
 });
 
-let outline: Outline = {};
+let lesson: Lesson = { steps: [], rules: {}, hints: [] };
 
 async function handle(message: ToGrader): Promise<void> {
   if (message.kind === "load") return load(message.exercise);
@@ -39,9 +38,9 @@ async function handle(message: ToGrader): Promise<void> {
   installPlatform(message.submission, (text) => post({ kind: "progress", text }));
 }
 
-function load({ version, tests, library, steps, citations, guarantees, deliverAfterRestart }: LoadedTests): void {
+function load({ version, tests, library, deliverAfterRestart, ...outline }: LoadedTests): void {
   searchDefaults.deliverAfterRestart = deliverAfterRestart === true;
-  outline = { steps, citations, guarantees };
+  lesson = { ...lesson, ...outline };
   const settings = { root: "", executor: "in-process", version, targets: {} } as const;
   const require =
     library === undefined
@@ -106,18 +105,8 @@ async function gradeRequirement({ index, depth }: Extract<ToGrader, { kind: "gra
   const testCase = { ...claim, graded: { ...claim.graded, depth } };
   const { run, ...record } = await runTestCase(testCase, body, new AbortController().signal);
   const isTimed = run?.steps.some(({ choice }) => choice.at !== undefined);
-  const { hint = "", guarantee, laterStep } = record.status === "passed" ? {} : cite(outline, { ...record, run });
-  const plainness = rankPlainness({ ...record, run });
-  post({
-    kind: "graded",
-    index,
-    record: { ...record, hint },
-    guarantee,
-    laterStep,
-    run: run && narrateRun(run),
-    isTimed,
-    plainness,
-  });
+  const diagnosis = diagnose(lesson, { ...record, run });
+  post({ kind: "graded", index, record, ...diagnosis, run: run && narrateRun(run), isTimed });
 }
 
 function post(message: FromGrader): void {

@@ -1,0 +1,65 @@
+/** Where a learner is in a lesson: the step to fix, the furthest one reached, and those that no longer pass. */
+
+/** A lesson's steps, each with its requirements by id. */
+export type Steps = readonly { readonly requirements: Readonly<Record<string, unknown>> }[];
+
+/** What the earlier grades of a learner's own code have established. */
+export interface History {
+  /** The number of the furthest step that the learner has reached. */
+  readonly reached: number;
+  /** The last step whose failure may be shown, if that's a later one; see {@link findHorizon}. */
+  readonly horizon?: number | undefined;
+}
+
+/** A requirement without a status hasn't been graded yet. */
+export interface Result {
+  readonly id: string;
+  readonly status?: string | undefined;
+  readonly visibility?: string | undefined;
+}
+
+/** The step to fix next: the first one with a visible requirement that doesn't pass. */
+export function findCurrentStep<Step extends Steps[number]>(
+  steps: readonly Step[],
+  results: readonly Result[],
+): Step | undefined {
+  const unmetRequirements = results.filter(({ status, visibility }) => status !== "passed" && visibility !== "hidden");
+  return steps.find(({ requirements }) => unmetRequirements.some(({ id }) => id in requirements));
+}
+
+/**
+ * The number of the furthest step that a learner has reached. Breaking an earlier step doesn't take them back, but starting over does.
+ *
+ * @param before the step that they had reached before these results
+ */
+export function findReachedStep(steps: Steps, results: readonly Result[], before = 1): number {
+  const current = findCurrentStep(steps, results);
+  const number = current ? steps.indexOf(current) + 1 : steps.length;
+  const hasStartedOver = number === 1 && results.every(({ status }) => status === "not-started");
+  return hasStartedOver ? 1 : Math.min(Math.max(number, before), steps.length);
+}
+
+/** The numbers of the steps before the reached one that no longer pass. */
+export function findBrokenSteps(steps: Steps, results: readonly Result[], reached: number): number[] {
+  return steps.flatMap((step, index) => (index + 1 < reached && findCurrentStep([step], results) ? index + 1 : []));
+}
+
+/**
+ * The number of the last step that the code was written for. The steps after it fail because they're still to do, so their runs say
+ * nothing about a bug. Finished code that wasn't graded step by step, such as a submission, may have been written for all of them.
+ */
+export function findHorizon(steps: Steps, results: readonly Result[], history: History | undefined): number {
+  const reached = findReachedStep(steps, results, history?.reached);
+  const hasSkippedAhead = history === undefined || reached > history.reached + 1;
+  const hasTodo = results.some(({ status }) => status === "not-started");
+  return hasSkippedAhead && !hasTodo ? steps.length : Math.max(reached, history?.horizon ?? 0);
+}
+
+export function describeBrokenSteps(numbers: readonly number[]): string {
+  const list = new Intl.ListFormat("en-GB").format(numbers.map(String));
+  const fact =
+    numbers.length === 1
+      ? `Step ${list} passed before, and no longer does`
+      : `Steps ${list} passed before, and no longer do`;
+  return `${fact}, so check your latest changes.`;
+}

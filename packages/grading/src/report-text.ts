@@ -1,0 +1,66 @@
+/**
+ * Internal: what the text reports of the terminal and of Vitest share. Unlike the feedback itself, these parts name files and commands.
+ *
+ * @packageDocumentation
+ */
+import { join } from "node:path";
+import { homeOf, isFolder, readSource, shownPath, sourcesIn, type Target, workFolder } from "@workbook/compiler/target";
+import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
+import { replayCommand } from "./commands.ts";
+import { shortName } from "./exercise.ts";
+import type { CitedRule } from "./feedback.ts";
+
+export { sampleCommand } from "./commands.ts";
+export { isCourseFile } from "./run/requirement-files.ts";
+
+/** A requirement's closing table as lines of plain text. It's empty if there is none. */
+export function formatDebrief({ debrief }: Pick<RequirementRecord, "debrief">): string[] {
+  if (!debrief) return [];
+
+  const rows = [debrief.columns, ...debrief.rows];
+  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const pad = (cell: string, column: number) =>
+    column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column));
+  return [debrief.caption, ...rows.map((row) => row.map(pad).join("  "))];
+}
+
+/** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */
+export const maxReportLines = 45;
+
+/** The file and the anchor of a rule. */
+export function locateRule(exercise: string, { number }: CitedRule): string {
+  return `exercises/${exercise}/README.md#rule-${number}`;
+}
+
+/** The command that replays a failure. The verdicts on the learner's own code are saved, so their runs can be replayed by name. */
+export function describeReplay(
+  root: string,
+  { exercise, id, trace, outOf }: RequirementRecord,
+  target: Target,
+): string {
+  const isSaved = isOwnWork(target) && outOf > 0;
+  return isSaved ? `npm run replay -- ${shortName(root, exercise)} ${id}` : replayCommand(trace, root, target);
+}
+
+/** The question of the `todo` that a requirement ran into, after its file and line. */
+export function describeTodo(root: string, { exercise, message }: RequirementRecord, { kind, dir }: Target): string {
+  const folder = dir ?? workFolder(root, exercise);
+  if (kind !== "submission" || !isFolder(folder)) return message;
+  const calls = sourcesIn(folder).flatMap((path) => findTodos(join(folder, path)));
+  // A question may be built from parts, so the best match is the call with the longest common prefix.
+  const [best] = calls.sort((a, b) => commonPrefix(b.text, message) - commonPrefix(a.text, message));
+  return best ? `${shownPath(homeOf(root), best.file)}:${best.line}: ${message}` : message;
+}
+
+function findTodos(file: string): { file: string; line: number; text: string }[] {
+  const source = readSource(file);
+  // Calls in comments don't count.
+  const calls = source.matchAll(/(?<!\/\/.*|^\s*\/?\*.*)\b(?:todo|NotImplemented)\(\s*["'`]?(.*)/gm);
+  return [...calls].map(({ index, 1: text = "" }) => ({ file, line: source.slice(0, index).split("\n").length, text }));
+}
+
+function commonPrefix(one: string, other: string): number {
+  let length = 0;
+  while (length < one.length && one[length] === other[length]) length++;
+  return length;
+}

@@ -1,0 +1,99 @@
+/** What a grade tells the learner: which failure, with which rule and hint. */
+import type { RequirementRecord } from "@workbook/grading-core";
+import { describe, expect, it } from "vitest";
+import { createFeedback, extendHistory, type History, isFinal, type Lesson } from "../src/feedback.ts";
+
+const lesson: Lesson = {
+  steps: [
+    { title: "First", requirements: { a: 1 } },
+    { title: "Second", requirements: { b: 1, c: 1, secret: 1 } },
+    { title: "Third", requirements: { d: 2 } },
+    { title: "Fourth", requirements: { e: 2 } },
+  ],
+  citations: [
+    { rules: [1], properties: ["cited"] },
+    { rules: [1, 2], properties: ["either"] },
+    { rules: [], properties: ["*"] },
+  ],
+  rules: { "rule-1": "Count voters.", "rule-2": "Force first." },
+  hints: [
+    { name: "voters", rules: [1], levels: ["Who?", "", ""] },
+    { name: "forcing", rules: [2], levels: ["When?", "", ""] },
+  ],
+};
+
+/** How a requirement ends. The others name the property that its run violates. */
+type Outcome = "passed" | "not-started" | "no run" | "cited" | "either" | "uncited" | "handler-threw";
+
+function grade(outcomes: Record<string, Outcome>): RequirementRecord[] {
+  const step = { choice: { kind: "start", node: "n" }, effects: [], sent: [], lost: [] };
+  return ["a", "b", "c", "d", "e", "secret"].map((id) => {
+    const property = outcomes[id] ?? "passed";
+    const status = property === "passed" || property === "not-started" ? property : "failed";
+    // The run that cites a rule is the longer one.
+    const steps = property === "cited" ? [step, step] : [step];
+    const hasRun = status === "failed" && property !== "no run";
+    const run = hasRun ? { steps, messages: [], violation: { property, sentence: "", step: 0 } } : undefined;
+    const visibility = id === "secret" ? "hidden" : "public";
+    return {
+      id,
+      title: id,
+      status,
+      visibility,
+      run,
+      outOf: 1,
+      hint: "",
+      searches: [{}],
+    } as unknown as RequirementRecord;
+  });
+}
+
+describe("the failure to show", () => {
+  it.each<[string, Record<string, Outcome>, History | undefined, string]>([
+    ["has a run if another of its step has", { b: "no run", c: "uncited" }, { reached: 2 }, "c"],
+    [
+      "has a run even if only a hidden one of its step has",
+      { b: "no run", secret: "uncited" },
+      { reached: 2 },
+      "secret",
+    ],
+    ["cites a rule if another of its step does", { b: "uncited", c: "cited" }, { reached: 2 }, "c"],
+    ["cites a rule after an earlier step has broken", { b: "uncited", d: "cited" }, { reached: 3 }, "d"],
+    ["cites a rule in a submission, whose steps are all written", { b: "uncited", e: "cited" }, undefined, "e"],
+    ["isn't from a step that the learner hasn't reached", { b: "uncited", d: "cited" }, { reached: 2 }, "b"],
+    ["isn't from a later step while a todo is left", { b: "uncited", d: "cited", e: "not-started" }, undefined, "b"],
+    ["is an exception, whatever a later step cites", { b: "handler-threw", d: "cited" }, { reached: 3 }, "b"],
+    ["is the earliest of those that cite a rule", { b: "cited", d: "cited" }, { reached: 3 }, "b"],
+  ])("%s", (_, outcomes, history, id) => {
+    const records = grade(outcomes);
+    expect(createFeedback(lesson, records, history).failure?.record.id).toBe(id);
+
+    const later = extendHistory(lesson, records, history);
+    expect(createFeedback(lesson, records, later).failure?.record.id, "in the next grade").toBe(id);
+    expect(extendHistory(lesson, records, later)).toEqual(later);
+  });
+
+  it("is known during the grade unless a later step may cite a rule in its place", () => {
+    const isKnown = (outcome: Outcome, reached: number) => {
+      const records = grade({ b: outcome }).slice(0, 3);
+      return isFinal(lesson, records[1]!, records, { reached });
+    };
+    expect([isKnown("cited", 3), isKnown("uncited", 2), isKnown("uncited", 3)]).toEqual([true, true, false]);
+  });
+});
+
+it("each cited rule has its text and a hint, even if its row names none", () => {
+  const { rules, hints } = createFeedback(lesson, grade({ a: "either" })).failure!;
+  expect(rules.map(({ text }) => text)).toEqual(["Count voters.", "Force first."]);
+  expect(hints.map(({ name }) => name)).toEqual(["voters", "forcing"]);
+});
+
+it.each<[Record<string, Outcome>, string]>([
+  [{}, "move on"],
+  [{ b: "not-started" }, "write"],
+  [{ b: "not-started", d: "cited" }, "write"],
+  [{ b: "not-started", c: "cited" }, "fix"],
+  [{ secret: "cited" }, "fix"],
+])("after %o, the next action is to %s", (outcomes, next) => {
+  expect(createFeedback(lesson, grade(outcomes)).next).toBe(next);
+});

@@ -1,0 +1,125 @@
+/** The terminal, the Vitest UI and a lesson's page tell a learner the same about the same bug. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readHints, readMutants } from "@workbook/grading";
+import { root } from "@workbook/workbook";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { copyCourse, runNode } from "../../../workbook/test/course-copy.ts";
+import { readSources } from "../../src/workbench/build/exercise.ts";
+import { openWorkbench, type Visit, visitLesson } from "./one-lesson.ts";
+import { keep } from "./screenshots.ts";
+import { watchedPage } from "./watched-page.ts";
+
+/** What a host says, in the words that all of them share. */
+interface Said {
+  readonly verdict: string | undefined;
+  readonly rules: readonly string[];
+  readonly guarantee: string | undefined;
+  readonly hints: readonly string[];
+}
+
+type Files = Readonly<Record<string, string>>;
+
+const command = ["packages/launcher/src/run-source.js", "packages/workbook/src/main.ts"];
+let visit: Visit;
+let home: string;
+let ui: ChildProcess | undefined;
+
+visitLesson((begun) => {
+  visit = begun;
+});
+beforeAll(() => {
+  home = copyCourse("a clone");
+});
+afterAll(() => void ui?.kill());
+
+const findAll = (text: string, pattern: RegExp) =>
+  [...text.replaceAll("`", "").matchAll(pattern)].map(([, found]) => found!.trim());
+
+function askTerminal(id: string): Said {
+  const { out } = runNode(home, ...command, "grade", id);
+  const question = (name: string) =>
+    readHints(root, id)
+      .find((hint) => hint.name === name)!
+      .levels[0].replaceAll("`", "");
+  return {
+    verdict: findAll(out, /^ {2}✗ (.*)/gm)[0],
+    rules: findAll(out, /^ {2}(?:rule|or): +(.*) \(exercises/gm),
+    guarantee: findAll(out, /^ {2}broken: (.*)/gm)[0],
+    hints: findAll(out, /^ {2}hint: .* (\S+)$/gm).map(question),
+  };
+}
+
+async function askVitest(id: string, name: string): Promise<Said> {
+  ui = spawn(process.execPath, [...command, "grade", id, "--ui"], { cwd: home });
+  const [url] = /http\S+/.exec(String(await once(ui.stdout!, "data")))!;
+  const { page } = await watchedPage(visit.browser, { height: 720 });
+  await page.goto(url);
+  await page.getByText(`exercises/${id}`).click();
+
+  const banner = page.locator("#workbook-banner.failed");
+  const picture = banner.locator("img");
+  await picture.evaluate((image) => (image as HTMLImageElement).decode());
+  const { y, height } = (await picture.boundingBox())!;
+  expect(y + height, "the picture is in view").toBeLessThanOrEqual(720);
+  await keep(page, `vitest-ui-exercise-${name}`);
+
+  const text = (await banner.textContent())!;
+  await page.close();
+  ui.kill();
+  return {
+    verdict: findAll(text, /^To fix: \S+ (.*)/gm)[0],
+    rules: findAll(text, /^(?:Rule|Or rule) (.*)/gm),
+    guarantee: findAll(text, /^Broken: (.*)/gm)[0],
+    hints: findAll(text, /^Hint: (.*)/gm),
+  };
+}
+
+async function askSite(id: string, files: Files): Promise<Said> {
+  const { page } = await watchedPage(visit.browser);
+  await page.goto(visit.site.at(`/exercises/${id}/`));
+  const { bench, summary } = await openWorkbench(page);
+  for (const [path, text] of Object.entries(files)) {
+    await bench.getByRole("button", { name: path, exact: true }).click();
+    await bench.locator(".cm-content").click();
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.insertText(text);
+  }
+  await bench.getByRole("button", { name: "Grade", exact: true }).click();
+  await summary.getByText("Your score").waitFor();
+  while ((await bench.locator(".failure").count()) === 0)
+    await page.getByRole("link", { name: "Next step" }).first().click();
+
+  const read = async (selector: string) =>
+    (await bench.locator(`.failure ${selector}`).allTextContents()).map((text) => text.trim());
+  const said = {
+    verdict: (await read(".message"))[0],
+    rules: (await read(".rule")).map((text) => text.replace(/^(Rule|Or rule) /, "")),
+    guarantee: (await read(".guarantee"))[0]?.replace("The broken guarantee: ", ""),
+    hints: await read(".hint p"),
+  };
+  await page.close();
+  return said;
+}
+
+it.each([
+  ["00-warm-up", "forgets-what-it-shipped"],
+  ["00-warm-up", "answers-only-once"],
+  ["01-two-phase-commit", "counts-votes-not-voters"],
+  ["01-two-phase-commit", "aborts-while-in-doubt"],
+])("%s, %s: all three show the same verdict, rule and hint", async (id, name) => {
+  const { texts } = readMutants(root, id).find((mutant) => mutant.name === name)!;
+  const files = { ...readSources(join(root, "solutions", id, "src")), ...texts };
+  const folder = join(home, "exercises", id, "src");
+  rmSync(join(home, ".workbook", "progress.json"), { force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text);
+
+  const inTerminal = askTerminal(id);
+  expect(inTerminal.rules).not.toEqual([]);
+  expect(inTerminal.hints).not.toEqual([]);
+  expect(await askVitest(id, name)).toEqual(inTerminal);
+  expect(await askSite(id, files)).toEqual(inTerminal);
+});

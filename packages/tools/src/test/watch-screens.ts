@@ -1,0 +1,69 @@
+/** Draws each mutant's failure as a watch does, and reads from the screen whether the learner sees what matters. */
+import { stripVTControlCharacters } from "node:util";
+import type { RequirementRecord } from "@workbook/grading";
+import { readLesson } from "@workbook/grading/course";
+import { createFeedback, type Explanation } from "@workbook/grading/feedback";
+import { FailureScreen } from "@workbook/workbook/internal/failure-screen";
+
+interface Size {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface ScreenSurvey {
+  /** The share of the mutants with every marked event on screen. */
+  readonly share: number;
+  readonly summary: string;
+  readonly exceptions: readonly string[];
+  /** The screens that overflow the window, or lack the verdict, the rule or its hint. */
+  readonly defects: readonly string[];
+}
+
+/** Returns a survey for each size of the window. */
+export function surveyScreens(
+  root: string,
+  records: readonly RequirementRecord[],
+  sizes: readonly Size[],
+): ScreenSurvey[] {
+  // A partial record has a run that wasn't shrunk, which no report shows.
+  const failures = records.filter(({ target, run, partial }) => target.startsWith("mutant:") && run && !partial);
+  const readings = failures.map((record) => readScreens(root, record, sizes));
+
+  return sizes.map(({ columns, rows }, index) => {
+    const screens = readings.map((bySize) => bySize[index]!);
+    const exceptions = screens.filter(({ hasMarkedEvents }) => !hasMarkedEvents).map(({ name }) => name);
+    const defects = screens.flatMap(({ name, defects }) =>
+      defects.map((defect) => `${name} at ${columns}×${rows}: ${defect}`),
+    );
+    const wholeCount = screens.length - exceptions.length;
+    const summary = `${wholeCount} of ${screens.length} at ${columns}×${rows}`;
+    return { share: wholeCount / screens.length, summary, exceptions, defects };
+  });
+}
+
+function readScreens(root: string, record: RequirementRecord, sizes: readonly Size[]) {
+  const name = `${record.exercise.slice(0, 2)} ${record.target}`;
+  const feedback = createFeedback(readLesson(root, record.exercise), [record]);
+  const screen = new FailureScreen({ feedback, records: [record] });
+
+  return sizes.map(({ columns, rows }) => {
+    // The keys take the last row.
+    const room = { columns, rows: rows - 1 };
+    const text = stripVTControlCharacters(screen.draw(room));
+    const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number));
+    const hasMarkedEvents = screen.run!.listMarkedEvents().every((number) => shownEvents.includes(number));
+    return { name, hasMarkedEvents, defects: findDefects(text, feedback.failure!, room) };
+  });
+}
+
+function findDefects(screen: string, { record, rules, hints }: Explanation, { columns, rows }: Size): string[] {
+  const lines = screen.split("\n");
+  const shows = (text: string) => screen.replace(/\s/g, "").includes(text.replace(/\s/g, ""));
+  return [
+    lines.length > rows && "too tall",
+    lines.some((line) => [...line].length > columns) && "too wide",
+    !shows(`✗ ${record.message.slice(0, 2 * columns)}`) && "no verdict",
+    !rules.every(({ text }) => text !== "" && shows(text)) && "no rule",
+    rules.length > 0 && hints.length === 0 && "a rule without a hint",
+  ].filter((defect) => defect !== false);
+}

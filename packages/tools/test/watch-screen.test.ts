@@ -1,0 +1,108 @@
+/**
+ * The watch and the dashboard in a real pseudo-terminal: what is on the screen, and whether single keys arrive.
+ *
+ * @module-tag thorough
+ */
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readMutants } from "@workbook/grading";
+import { root } from "@workbook/workbook";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { copyCourse } from "../../workbook/test/course-copy.ts";
+import { TerminalRecording } from "../src/screenshots/terminal-recording.ts";
+
+const warmUp = "00-warm-up";
+const laptop = { columns: 100, rows: 35 };
+const small = { columns: 80, rows: 24 };
+
+describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () => {
+  let home: string;
+  let terminal: TerminalRecording;
+  beforeAll(() => {
+    home = copyCourse("a clone");
+  });
+  afterEach(() => terminal.close());
+  afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
+
+  const start = (command: string) => {
+    const program = `'${process.execPath}' packages/launcher/src/run-source.js packages/workbook/src/main.ts`;
+    terminal = new TerminalRecording(`${program} ${command}; echo "exit code $?"; sleep 600`, home, laptop);
+  };
+  const press = (key: string, text: string | RegExp) => {
+    terminal.press(key);
+    return terminal.waitForText(text);
+  };
+  const write = (mutant?: string) => {
+    const folder = join(home, "exercises", warmUp, "src");
+    cpSync(join(root, "solutions", warmUp, "src"), folder, { recursive: true });
+    const { texts = {} } = readMutants(root, warmUp).find(({ name }) => name === mutant) ?? {};
+    for (const [path, text] of Object.entries(texts)) writeFileSync(join(folder, path), text);
+  };
+  /** A run of 66 events, whose full report is taller than either window. */
+  const longRun = "a-bit-for-each-order";
+  const wholeFailure = /customer +shop\n[\s\S]*•\d+ [\s\S]*✗\d+ [\s\S]*\n✗ .*\n[\s\S]*Rule \d\. [\s\S]*q (quit|back)/;
+  const finishedGrade = /^(?![\s\S]*Grading…)[\s\S]* of 100 points[\s\S]*q (quit|back)/;
+
+  it.each(["first", "later"])("a watch takes single keys on a %s start, and gives the terminal back", async () => {
+    start("grade 00 --watch");
+    await terminal.waitForText(finishedGrade);
+    const lesson = await press("l", "q back");
+    expect(lesson.replaceAll("\n", "")).toMatch(
+      /Step 1: A message can arrive twice.*Write the missing line.*README\.md#step-1-a-message/,
+    );
+
+    // The command has a process of its own, and so have the workers of the grade that follows.
+    await press("d", /npm run diff -- 00\n.+/);
+    await press("\r", finishedGrade);
+    expect(terminal.isRaw).toBe(true);
+
+    await press("q", "exit code 0");
+    expect(terminal.isRaw).toBe(false);
+    expect(terminal.rows.join("\n")).toContain("0 of 100 points");
+  });
+
+  it("a watch fits a failure to the window, also after a resize, and has the rest behind keys", async () => {
+    write(longRun);
+    start("grade 00 --watch");
+    const screen = await terminal.waitForText(finishedGrade);
+    expect(screen).toMatch(wholeFailure);
+    expect(screen).toMatch(/^00-warm-up /);
+
+    terminal.resize(small);
+    const smallScreen = await terminal.waitForText(/^00-warm-up [\s\S]*a full report · \? more keys · q quit\s*$/);
+    expect(smallScreen).toMatch(wholeFailure);
+    expect(smallScreen.match(/[•✗]\d+ /g)).toEqual(screen.match(/[•✗]\d+ /g));
+
+    await press("a", /lines 1 to 22 of \d+/);
+    await press("\x1b[F", "replay:");
+    await press("h", "Hint 1 of 3");
+    await press("h", "Hint 2 of 3");
+    const { exercises } = JSON.parse(readFileSync(join(home, ".workbook", "progress.json"), "utf8"));
+    expect(Object.values(exercises[warmUp].hints)).toEqual([2]);
+
+    write();
+    await terminal.waitForText("n opens the next exercise: 01-two-phase-commit");
+    await press("n", /^01-two-phase-commit[\s\S]*not started/);
+    expect(await press("l", "q back")).toMatch(/^01-two-phase-commit +Step 1: [\s\S]*\nGoal: /);
+    await press("\x03", "exit code 130");
+  });
+
+  it.each(["first", "later"])("the dashboard grades on the same screen on a %s start", async (which) => {
+    if (which === "first") rmSync(join(home, ".workbook"), { recursive: true, force: true });
+    rmSync(join(home, ".workbook", "progress.json"), { force: true });
+    write("forgets-what-it-shipped");
+    start("start");
+    await terminal.waitForText("g grade");
+
+    const screen = await press(which === "first" ? "g" : "w", finishedGrade);
+    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1\. /);
+    expect(terminal.isRaw).toBe(true);
+
+    await press("q", "g grade");
+    await press("l", /Write the missing line[\s\S]*q back/);
+    await press("q", "g grade");
+    await press("d", /npm run diff -- 00\n.+/);
+    await press("q", "g grade");
+    await press("q", "exit code 0");
+  });
+});

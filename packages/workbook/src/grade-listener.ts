@@ -1,0 +1,21 @@
+/** What a running grade reports, to a printer or to a watch's screen. */
+import type { RequirementRecord } from "@workbook/grading";
+import type { Feedback } from "@workbook/grading/feedback";
+import type { GradeRun } from "@workbook/grading/run";
+
+/** A grade that ran to its end. */
+export interface FinishedGrade {
+  readonly run: GradeRun;
+  /** Paragraphs on what the records leave unsaid, such as type errors in code that passes. */
+  readonly remarks: readonly string[];
+}
+
+/** Shows a grade while it runs. */
+export interface GradeListener {
+  record(record: RequirementRecord): void;
+  /** Receives what has become of a watch's last failing run. */
+  retry(lastFailure: RequirementRecord, outcome: "fails" | "passes" | "departs"): void;
+  /** Receives the failure to show while other requirements are still running. In a watch, a later one may take its place. */
+  failure(feedback: Feedback): void;
+  end(grade: FinishedGrade): void;
+}

@@ -1,0 +1,120 @@
+/** Runs one grade, tells a listener how it goes, and saves the result. */
+import { readFeedback, recallHistory } from "@workbook/course/internal/feedback";
+import { readVersions, type Versions } from "@workbook/course/internal/graded-files";
+import { formatJson } from "@workbook/course/internal/json";
+import { PassingRemarks } from "@workbook/course/internal/passing-remarks";
+import { recordGrade } from "@workbook/course/internal/progress";
+import { save } from "@workbook/course/internal/save";
+import { announceStarterChange } from "@workbook/course/internal/update/original-starter";
+import { type GradeSettings, type RequirementRecord, reportSchema, targetIn } from "@workbook/grading";
+import { readExercise, readLesson, readRelease } from "@workbook/grading/course";
+import { isFinal } from "@workbook/grading/feedback";
+import type { GradeRun } from "@workbook/grading/run";
+import { isOwnWork } from "@workbook/grading-core";
+import { writeAtomic } from "@workbook/launcher";
+import type { FinishedGrade, GradeListener } from "./grade-listener.ts";
+import { root } from "./installation.ts";
+import { type GradeOptions, parseTargetOptions } from "./targets.ts";
+import type { WatchPreview } from "./watch/preview.ts";
+
+export interface OnceOptions extends GradeOptions {
+  readonly json?: string;
+  readonly verbose?: boolean;
+  readonly all?: boolean;
+}
+
+/** Once the signal fires, the listener hears nothing more, nothing is saved, and the result is `undefined`. */
+export async function gradeOnce(
+  settings: GradeSettings,
+  options: OnceOptions,
+  signal: AbortSignal,
+  listener: GradeListener,
+  preview?: WatchPreview,
+): Promise<FinishedGrade | undefined> {
+  // Imported lazily, because it is slow to load.
+  const { reportOf, runRequirements } = await import("@workbook/grading/run");
+  const exercises = Object.keys(settings.targets);
+  const target = parseTargetOptions(options);
+  const versions = isOwnWork(target) ? readVersions(root, exercises) : undefined;
+  const passingRemarks = new PassingRemarks();
+  const onRecord = (record: RequirementRecord) => {
+    if (signal.aborted) return;
+    listener.record(record);
+    passingRemarks.notice(record, target);
+  };
+  const onFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => {
+    const { exercise } = failure;
+    if (!isFinal(readLesson(root, exercise), failure, records, recallHistory(exercise, target))) return;
+    preview?.noteFailure(failure);
+    listener.failure(readFeedback(records, target));
+  };
+
+  const run = await runRequirements(settings, onRecord, signal, onFailure, preview?.plan(settings, listener));
+  const remarkLines = signal.aborted ? [] : await passingRemarks.describe(run.records, target);
+  if (signal.aborted) return undefined;
+
+  const remarks = [
+    remarkLines.join("\n"),
+    options.watch && run.records.length === 0 ? explainNothingGraded(options, run, exercises) : "",
+    ...(isOwnWork(target) ? exercises.map((id) => announceStarterChange(root, id) ?? "") : []),
+  ];
+  const grade = { run, remarks: remarks.filter((remark) => remark !== "") };
+  preview?.noteGrade(run.records, target);
+  listener.end(grade);
+
+  if (versions) saveProgress(options, run, versions);
+  saveReport(options, () => reportSchema.parse({ ...reportOf(run), ...readRelease(root) }));
+  return grade;
+}
+
+/** The records of each exercise, with the feedback on them. */
+export function listFeedback(settings: GradeSettings, { records: all }: GradeRun) {
+  return [...new Set(all.map(({ exercise }) => exercise))].map((exercise) => {
+    const records = all.filter((record) => record.exercise === exercise);
+    const target = targetIn(settings, exercise, records[0]!.target);
+    return { exercise, records, target, feedback: readFeedback(records, target) };
+  });
+}
+
+/** Writes the HTML pages that the report links to. */
+export async function writePages(settings: GradeSettings, { run }: FinishedGrade): Promise<void> {
+  for (const { feedback, target } of listFeedback(settings, run)) {
+    const failure = feedback.failure?.record;
+    if (!failure?.trace) continue;
+
+    // Imported lazily, because most grades show no run.
+    const { writeRunPage } = await import("./commands/replay.ts");
+    // Code that was saved since the grade may not load. The next grade says so, and writes its own page.
+    await writeRunPage(failure.trace, target, failure.run?.violation).catch(() => {});
+  }
+}
+
+/** Requirements without points are the learner's own, and don't count. */
+function saveProgress(options: OnceOptions, run: GradeRun, versions: Versions): void {
+  const scoredRecords = run.records.filter(({ outOf }) => outOf > 0);
+  recordGrade(root, scoredRecords, isCompleteGrade(options, run), versions);
+}
+
+export function saveReport({ json }: OnceOptions, createReport: () => unknown): void {
+  if (json !== undefined) save(json, () => writeAtomic(json, formatJson(createReport())));
+}
+
+/** True if every requirement was graded. Load errors in the learner's own tests are ignored. */
+export function isCompleteGrade({ requirement }: OnceOptions, { errors }: GradeRun): boolean {
+  const ownTest = /^exercises\/[^/]+\/(src\/[^:]+|test\/(?!visible\.test\.ts)[^:]+\.test\.ts):/;
+  return requirement === undefined && errors.every((error) => ownTest.test(error));
+}
+
+/** Says why no requirement was graded. A learner's edition has no hidden requirements, but `exercise.json` names them there, too. */
+export function explainNothingGraded(
+  { requirement }: Pick<OnceOptions, "requirement">,
+  { errors }: Pick<GradeRun, "errors">,
+  exercises: readonly string[],
+): string {
+  if (errors.length > 0) return "nothing was graded";
+  if (requirement === undefined) return "there are no requirements to grade";
+  const steps = exercises.flatMap((id) => readExercise(root, id).steps ?? []);
+  if (steps.some(({ requirements }) => Object.hasOwn(requirements, requirement)))
+    return `${requirement} is hidden in this edition. Continue with the next step.`;
+  return `there is no requirement "${requirement}" here; grade without --requirement to list them all`;
+}

@@ -1,0 +1,94 @@
+/** The texts that the watch and the dashboard show when a key asks for them: a step of the lesson, a hint, and another command's output. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parseSteps, toStory } from "@workbook/course/internal/pages/recipes";
+import { recordHint } from "@workbook/course/internal/progress";
+import { homeOf, shortName } from "@workbook/grading/course";
+import type { Lesson } from "@workbook/grading/feedback";
+import { bold, dim } from "../colours.ts";
+import { listHints, offerCheckpoint, offerRecipe } from "../commands/hint.ts";
+import { root } from "../installation.ts";
+import { runWorkbook } from "./run-workbook.ts";
+import { describeKeys, Screen } from "./screen.ts";
+
+/** A step's text and goal, and where to read it with its pictures. */
+export function describeStep(id: string, number: number, siteUrl?: string): { text: string; url: string } {
+  const path = join("exercises", id, "README.md");
+  const file = [homeOf(root), root].map((folder) => join(folder, path)).find(existsSync);
+  const step = file && parseSteps(readFileSync(file, "utf8")).find((one) => one.number === number);
+  const lessonUrl = siteUrl ? `${siteUrl}exercises/${id}/` : pathToFileURL(file ?? join(root, path)).href;
+  if (!step) return { text: `${bold(id)} has no text for each step. Its lesson:\n${lessonUrl}\n`, url: lessonUrl };
+
+  const title = `Step ${number}: ${step.title}`;
+  const url = `${lessonUrl}#${toAnchor(title, siteUrl ? "site" : "file")}`;
+  const story = toStory(step).replace(/^(Goal|Turns green):/gm, (label) => bold(label));
+  const notes = [...offerRecipe(id, shortName(root, id), number), `to read the step with its picture: ${toLink(url)}`];
+  return { text: `${bold(id)}  ${bold(title)}\n\n${story}\n\n${notes.map((note) => dim(note)).join("\n")}\n`, url };
+}
+
+/** An OSC 8 hyperlink, which stays clickable when it's wrapped. */
+function toLink(url: string): string {
+  return `\x1b]8;;${url}\x07${url}\x1b]8;;\x07`;
+}
+
+/** GitHub and editors drop a heading's punctuation, and the site turns it into dashes. */
+function toAnchor(heading: string, reader: "site" | "file"): string {
+  const text = heading.toLowerCase();
+  if (reader === "file") return text.replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+  return text.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
+}
+
+export const hintLevels = 3;
+
+/** The hints up to a level, which the learner's progress records. Without any, it lists those of the exercise. */
+export function revealHints(id: string, hints: Lesson["hints"], level: number): string {
+  const number = shortName(root, id);
+  if (hints.length === 0) return `${listHints(id, number)}\n`;
+
+  for (const { name } of hints) recordHint(root, id, name, level);
+  const paragraphs = hints.flatMap(({ name, levels }) => [
+    bold(`Hint ${level} of ${hintLevels}: ${name}`),
+    ...levels.slice(0, level),
+  ]);
+  const notes = [...(level < hintLevels ? [] : offerCheckpoint(id, number)), ...offerRecipe(id, number)];
+  return `${[...paragraphs, notes.map((note) => dim(note)).join("\n")].join("\n\n").trimEnd()}\n`;
+}
+
+/** Shows a command at once, and its output when it has ended. */
+export function runForPage(argv: readonly string[], onEnd: () => void): () => string {
+  const command = dim(`npm run ${argv[0]} -- ${argv.slice(1).join(" ")}`);
+  let output = "";
+  void runWorkbook(argv).then((text) => {
+    output = text;
+    onEnd();
+  });
+  return () => `${command}\n${output}`;
+}
+
+/**
+ * Shows a text on a screen of its own, until a key other than those that scroll is pressed.
+ *
+ * @param createText may call `redraw` when the text has changed
+ * @returns that key
+ */
+export function showPage(
+  createText: (redraw: () => void) => () => string,
+  signal: AbortSignal,
+  keys: Parameters<typeof describeKeys>[0] = [],
+): Promise<string> {
+  return new Promise((resolve) => {
+    const leave = (key: string) => {
+      signal.removeEventListener("abort", onAbort);
+      screen.close();
+      resolve(key);
+    };
+    const onAbort = () => leave("");
+    const screen = new Screen({ onKey: leave, onStderr() {} });
+    signal.addEventListener("abort", onAbort);
+    screen.show({
+      drawBody: createText(screen.redraw),
+      drawFooter: (columns) => describeKeys([...keys, ["q", "back"]], columns),
+    });
+  });
+}

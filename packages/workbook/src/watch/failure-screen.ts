@@ -1,0 +1,124 @@
+/** Lays out a failure for a window: its run, its verdict and its rule always, and the rest of the report as far as there's room. */
+import { CompactRun, describeSetup, type FittedRun } from "@workbook/diagram/internal";
+import type { RequirementRecord } from "@workbook/grading";
+import type { Explanation, Feedback } from "@workbook/grading/feedback";
+import { sum } from "@workbook/grading-core";
+import { bold, dim, red, yellow } from "../colours.ts";
+import { headingText, listByStatus, sameCauseLines, slipLines } from "../grade-text.ts";
+import { paint } from "../run-diagram.ts";
+import { type Size, wrapLines } from "../terminal/screen.ts";
+
+export interface FailureReport {
+  /** It has a failure. */
+  readonly feedback: Feedback;
+  /** The exercise's whole grade; absent while that is still running. */
+  readonly records?: readonly RequirementRecord[] | undefined;
+  /** What the learner must see whatever else is left out, such as a type error. */
+  readonly warnings?: readonly string[] | undefined;
+}
+
+/** The parts that give way to the run, in the order in which they do. */
+const extras = ["spacing", "requirements", "setup", "score"] as const;
+type Extra = (typeof extras)[number];
+
+/** The lines that one paragraph may take. The full report has the rest. */
+const maxLines = { verdict: 4, note: 3, warning: 3 };
+
+/** A failure that can be drawn at any size. */
+export class FailureScreen {
+  readonly run: CompactRun | undefined;
+  private readonly report: FailureReport;
+  private readonly failure: Explanation;
+
+  constructor(report: FailureReport) {
+    this.report = report;
+    this.failure = report.feedback.failure!;
+    const { run } = this.failure.record;
+    this.run = run && new CompactRun(run);
+  }
+
+  /** Shows as many extras as leave the run whole. */
+  draw(size: Size): string {
+    const bare = this.drawWith(new Set(), size);
+    for (let dropped = 0; bare.isWhole && dropped < extras.length; dropped++) {
+      const { lines, isWhole } = this.drawWith(new Set(extras.slice(dropped)), size);
+      if (isWhole && lines.length <= size.rows) return lines.join("\n");
+    }
+    return bare.lines.join("\n");
+  }
+
+  private drawWith(shown: ReadonlySet<Extra>, { columns, rows }: Size): Pick<FittedRun, "lines" | "isWhole"> {
+    const gap = shown.has("spacing") ? [""] : [];
+    const above = [...this.drawHeading(shown, columns), ...gap];
+    const closing = this.drawClosing(shown, columns);
+    const below = [
+      ...(this.run ? gap : []),
+      ...this.drawVerdict(columns),
+      ...(closing.length > 0 ? gap : []),
+      ...closing,
+      ...gap,
+    ];
+
+    const { lines = [], isWhole = true } = this.run?.draw(columns, rows - above.length - below.length, paint) ?? {};
+    return { lines: [...above, ...lines, ...below], isWhole };
+  }
+
+  private drawHeading(shown: ReadonlySet<Extra>, columns: number): string[] {
+    const { exercise, run } = this.failure.record;
+    const { records, feedback, warnings = [] } = this.report;
+    const points = records && !shown.has("score") ? `${describePoints(records)}. ` : "";
+    const titles = [`${bold(exercise)}  ${points}`, points].map((start) => start + headingText(this.failure));
+    const title = titles.find((one) => wrapLines(one, columns).length === 1) ?? titles.at(-1)!;
+    const setup = run && shown.has("setup") ? describeSetup(run) : [];
+
+    return [
+      ...clipLines(title, columns, 1),
+      ...(feedback.aside ? wrapLines(feedback.aside, columns) : []),
+      ...[...slipLines(this.failure), ...warnings.map(yellow)].flatMap((text) =>
+        clipLines(text, columns, maxLines.warning),
+      ),
+      ...setup.flatMap(({ topic, text }) => wrapLines(dim(`${topic}: ${text}`), columns)),
+    ];
+  }
+
+  private drawVerdict(columns: number): string[] {
+    const { record, rules, guarantee } = this.failure;
+    const loopNote = record.run?.violation?.loopFrom === undefined ? "" : " (↻)";
+    const verdict = clipLines(bold(red(record.message + loopNote)), columns - 2, maxLines.verdict);
+    const advice = [
+      ...rules.map(({ number, text }, index) => `${bold(`${index === 0 ? "Rule" : "Or rule"} ${number}.`)} ${text}`),
+      ...(guarantee ? [`${bold("Broken:")} ${guarantee}`] : []),
+    ];
+
+    return [
+      ...verdict.map((line, index) => `${index === 0 ? bold(red("✗")) : " "} ${line}`),
+      ...advice.flatMap((text) => wrapLines(`  ${text}`, columns)),
+      ...record.notes.slice(0, 1).flatMap((note) => clipLines(`  ${dim(note)}`, columns, maxLines.note)),
+    ];
+  }
+
+  private drawClosing(shown: ReadonlySet<Extra>, columns: number): string[] {
+    const { records, feedback } = this.report;
+    if (!records) return [];
+
+    const { position } = feedback;
+    const score = `${bold(`${describePoints(records)}.`)} ${position?.warning ?? ""}`.trimEnd();
+    const lines = [
+      ...(shown.has("requirements") ? [...sameCauseLines(feedback), ...listByStatus(records)] : []),
+      ...(shown.has("score") ? [score] : []),
+    ];
+    return lines.flatMap((line) => wrapLines(line, columns));
+  }
+}
+
+function describePoints(records: readonly RequirementRecord[]): string {
+  return `${sum(records, ({ points }) => points)} of ${sum(records, ({ outOf }) => outOf)} points`;
+}
+
+function clipLines(text: string, columns: number, count: number): string[] {
+  const lines = wrapLines(text, columns);
+  if (lines.length <= count) return lines;
+
+  const kept = wrapLines(text, columns - 2).slice(0, count);
+  return kept.with(-1, `${kept.at(-1)} …`);
+}

@@ -1,0 +1,159 @@
+/** What a watch's screen says about one grade, from its start to its end. */
+import { describeEnding } from "@workbook/course/internal/next-exercise";
+import { hasPassed, progressOf, readProgress } from "@workbook/course/internal/progress";
+import { findTypeErrorsInBackground } from "@workbook/course/internal/type-errors";
+import type { GradeSettings, RequirementRecord } from "@workbook/grading";
+import { readExercise } from "@workbook/grading/course";
+import type { Feedback } from "@workbook/grading/feedback";
+import type { GradeRun } from "@workbook/grading/run";
+import { isOwnWork } from "@workbook/grading-core";
+import { bold, dim } from "../colours.ts";
+import type { FinishedGrade, GradeListener } from "../grade-listener.ts";
+import { listFeedback, type OnceOptions } from "../grade-once.ts";
+import { formatGrade } from "../grade-printer.ts";
+import { retryTexts, summaryText } from "../grade-text.ts";
+import { root } from "../installation.ts";
+import { indented } from "../print.ts";
+import type { Size } from "../terminal/screen.ts";
+import { FailureScreen } from "./failure-screen.ts";
+
+export class GradeView implements GradeListener {
+  /** The exercise that the screen is about. */
+  exercise: string;
+  /** The feedback on that exercise, as far as it's known. */
+  feedback: Feedback | undefined;
+  finished: FinishedGrade | undefined;
+  private readonly settings: GradeSettings;
+  private readonly options: OnceOptions;
+  private readonly onChange: () => void;
+  private readonly startMs = Date.now();
+  private readonly records: RequirementRecord[] = [];
+  /** True if the exercise is the only one, or the one that the learner has just edited. */
+  private readonly isExerciseFixed: boolean;
+  private retryText = "";
+  private typeErrors: readonly string[] = [];
+  private stderr = "";
+  private failureScreen: FailureScreen | undefined;
+  /** Fitting a long run takes a moment, and the progress line is redrawn every second. */
+  private drawnFailure: { readonly size: string; readonly text: string } | undefined;
+
+  /** @param edited the exercise whose change has caused this grade */
+  constructor(settings: GradeSettings, options: OnceOptions, edited: string | undefined, onChange: () => void) {
+    const exercises = Object.keys(settings.targets);
+    this.settings = settings;
+    this.options = options;
+    this.onChange = onChange;
+    this.exercise = edited ?? exercises[0]!;
+    this.isExerciseFixed = edited !== undefined || exercises.length === 1;
+  }
+
+  record(record: RequirementRecord): void {
+    this.records.push(record);
+    this.onChange();
+  }
+
+  retry(_: RequirementRecord, outcome: keyof typeof retryTexts): void {
+    this.retryText = retryTexts[outcome];
+    this.onChange();
+  }
+
+  failure(feedback: Feedback): void {
+    const { exercise } = feedback.failure!.record;
+    const isFirstOfSeveral = !this.isExerciseFixed && !this.feedback;
+    if (exercise !== this.exercise && !isFirstOfSeveral) return;
+
+    this.exercise = exercise;
+    this.feedback = feedback;
+    this.update();
+  }
+
+  end(grade: FinishedGrade): void {
+    const grades = listFeedback(this.settings, grade.run);
+    const firstToDo = (next: Feedback["next"]) => grades.find(({ feedback }) => feedback.next === next);
+    const own = grades.find(({ exercise }) => exercise === this.exercise);
+    const shown = this.isExerciseFixed ? own : (firstToDo("fix") ?? firstToDo("write") ?? grades.at(-1));
+
+    this.finished = grade;
+    this.exercise = shown?.exercise ?? this.exercise;
+    this.feedback = shown?.feedback;
+    this.update();
+    if (shown?.feedback.failure && isOwnWork(shown.target)) void this.checkTypes();
+  }
+
+  /** Keeps what the grade has written to stderr, such as the output of a learner's own test, or why a file wasn't saved. */
+  addStderr(text: string): void {
+    this.stderr += text;
+    this.update();
+  }
+
+  /** The failure to fix, fitted to the room. Without one, the whole report is short enough. */
+  draw(room: Size): string {
+    if (!this.failureScreen) return this.finished ? this.drawFullReport() : this.drawProgress();
+
+    const size = `${room.columns}×${room.rows}`;
+    if (this.drawnFailure?.size !== size) this.drawnFailure = { size, text: this.failureScreen.draw(room) };
+    return this.drawnFailure.text;
+  }
+
+  drawFullReport(): string {
+    if (!this.finished) return this.drawProgress();
+
+    const listTypeErrors = (exercise: string) => (exercise === this.exercise ? this.typeErrors : []);
+    const report = formatGrade(this.settings, this.options, this.finished, listTypeErrors);
+    return `${[report + describeAfterword(this.finished.run), this.stderr].join("\n").trim()}\n`;
+  }
+
+  /** One line on a grade that is still running. */
+  describeProgress(): string | undefined {
+    if (this.finished) return undefined;
+
+    const seconds = Math.floor((Date.now() - this.startMs) / 1000);
+    const progress = dim(`Grading… ${this.records.length} done, ${seconds} s`);
+    return this.failureScreen && this.retryText === retryTexts.fails ? `${progress}  ${this.retryText}` : progress;
+  }
+
+  private drawProgress(): string {
+    const records = this.records.filter(({ exercise }) => exercise === this.exercise);
+    const title = `${bold(this.exercise)}  ${readExercise(root, this.exercise).title}`;
+    return `${[title, indented(this.retryText, 2), summaryText(records)].filter(Boolean).join("\n")}\n`;
+  }
+
+  private async checkTypes(): Promise<void> {
+    this.typeErrors = await findTypeErrorsInBackground(this.exercise);
+    if (this.typeErrors.length > 0) this.update();
+  }
+
+  private update(): void {
+    const { feedback, finished, options } = this;
+    const records = finished?.run.records.filter(({ exercise }) => exercise === this.exercise);
+    // An error outside the requirements comes first, and may leave the exercise without a score.
+    const needsFullReport = options.all || options.verbose || (finished?.run.errors.length ?? 0) > 0;
+    const isFitted = feedback?.next === "fix" && !needsFullReport;
+
+    this.failureScreen = isFitted ? new FailureScreen({ feedback, records, warnings: this.listWarnings() }) : undefined;
+    this.drawnFailure = undefined;
+    this.onChange();
+  }
+
+  private listWarnings(): string[] {
+    const failedTests = this.finished?.run.ownTests?.filter(({ failure }) => failure) ?? [];
+    return [
+      ...(this.finished?.remarks ?? []),
+      ...this.typeErrors.slice(0, 1).map((error) => `Type error: ${error}`),
+      ...(failedTests.length > 0 ? [`Your own tests: ${failedTests.length} failed. Press a to see why.`] : []),
+      ...(this.stderr.trim() ? [`Printed: ${this.stderr.trim().split("\n").at(-1)}`] : []),
+    ];
+  }
+}
+
+/** What follows a watch's report: which results came from the cache, and the ending of an exercise that the learner has solved. */
+export function describeAfterword({ records, remembered = [] }: GradeRun): string {
+  const which = remembered.length === records.length ? "all results" : remembered.join(", ");
+  const cached = `cached: ${which}, because the code that they ran has not changed`;
+
+  const id = records.at(-1)?.exercise;
+  const isAllPassed = records.every(({ status }) => status === "passed");
+  const isSolved = id !== undefined && isAllPassed && hasPassed(progressOf(readProgress(root), id));
+  const ending = isSolved ? describeEnding(id).map((paragraph) => `\n${indented(paragraph, 2)}\n`) : [];
+  return (remembered.length > 0 ? `${dim(indented(cached, 2))}\n` : "") + ending.join("");
+}

@@ -1,0 +1,42 @@
+/** Watch mode: regrades whenever an exercise's files change. A terminal gets a screen with keys, and a pipe gets one report after another. */
+import type { GradeSettings } from "@workbook/grading";
+import { gradeOnce, type OnceOptions, writePages } from "../grade-once.ts";
+import { GradePrinter } from "../grade-printer.ts";
+import { print, setStatusLine } from "../print.ts";
+import { closeAndExit, waitForSignal } from "../shutdown.ts";
+import { describeAfterword } from "./grade-view.ts";
+import { WatchPreview } from "./preview.ts";
+import { GradeScheduler } from "./scheduler.ts";
+import { WatchSession } from "./session.ts";
+
+/** Grades now and after each change, until the user quits. */
+export async function watchAndGrade(settings: GradeSettings, options: OnceOptions): Promise<void> {
+  const interrupted = waitForSignal();
+  if (!process.stdin.isTTY || !process.stdout.isTTY) return watchInPipe(settings, options, interrupted);
+
+  const session = new WatchSession(settings, options);
+  const ending = await Promise.race([interrupted, session.ended]);
+  // In raw mode, Ctrl-C sends no SIGINT.
+  if (ending === "interrupted") process.exitCode = 130;
+  const lastScreen = session.drawWithoutKeys();
+  const closing = session.close();
+  print(`${lastScreen}\n`);
+  await closeAndExit(closing);
+}
+
+async function watchInPipe(settings: GradeSettings, options: OnceOptions, interrupted: Promise<void>): Promise<void> {
+  const repeatedSettings = { ...settings, isRepeated: true };
+  const preview = new WatchPreview();
+  const grades = new GradeScheduler(async (signal) => {
+    const grade = await gradeOnce(repeatedSettings, options, signal, new GradePrinter(settings, options), preview);
+    if (!grade) return setStatusLine("");
+
+    print(`${describeAfterword(grade.run)}\nWatching. Press Ctrl-C to stop.\n`);
+    if (!options.all) await writePages(settings, grade);
+  });
+  grades.watch(settings);
+  grades.schedule();
+
+  await interrupted;
+  await closeAndExit(grades.close());
+}
