@@ -5,12 +5,13 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
+import { exerciseIds } from "@workbook/grading";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { root } from "../src/installation.ts";
-import { copyCourse } from "./course-copy.ts";
+import { copyCourse, runNode } from "./course-copy.ts";
 
 const warmUp = "00-warm-up";
 const vitestProgram = join(root, "node_modules", "vitest", "vitest.mjs");
@@ -43,20 +44,57 @@ describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
     home = copyCourse(form);
   });
   const at = (id: string, path = "") => join(home, "exercises", id, path);
-  const changeStarter = (comment: string) => {
-    const course = form === "a clone" ? home : join(home, "node_modules", packageName);
-    appendFileSync(join(course, "exercises", warmUp, "starter", "shop.ts"), comment);
-  };
+  const inCourse = (id: string, path: string) =>
+    form === "a clone" ? at(id, path) : join(home, "node_modules", packageName, "exercises", id, path);
+  const vitest = (...args: string[]) => runNode(home, vitestProgram, "run", "--reporter=default", ...args).out;
 
-  it("watch mode starts before any src/ has its starter", async () => {
-    expect(await watch(home, "exercises/00")()).toMatch(/Tests {2}4 skipped/);
+  it("the first watch skips each exercise with its first todo, and grades one as soon as it is edited", async () => {
+    const waitForRun = watch(home);
+    const out = await waitForRun();
+    const count = exerciseIds(root).length;
+    expect(out).toMatch(new RegExp(`Test Files {2}${count} skipped .*\\s+Tests {2}${count} skipped`));
+
+    const todos = [...out.matchAll(/^(\S+): not started\. To do: (\S+):(\d+): (1a?: .*)/gm)];
+    expect(todos.map(([, id]) => id)).toEqual(exerciseIds(root));
+    for (const [, , file = "", line, question] of todos) {
+      const lines = readFileSync(join(home, file), "utf8").split("\n");
+      expect(lines[Number(line) - 1]).toContain(`todo("${question}"`);
+    }
+
+    cpSync(join(root, "solutions", warmUp, "src"), at(warmUp, "src"), { recursive: true });
+    expect(await waitForRun()).toContain(`${warmUp}: 100 of 100 points`);
+  });
+
+  it("a run of several exercises grades edited code, and the starter that replaces it", () => {
+    const run = () => vitest("exercises/00", "exercises/01");
+    cpSync(join(root, "solutions", warmUp, "src"), at(warmUp, "src"), { recursive: true });
+    rmSync(join(home, ".workbook", "progress.json"), { force: true });
+    expect(run()).toMatch(/01-two-phase-commit: not started.*\n00-warm-up: 100 of 100 points/);
+
+    cpSync(inCourse(warmUp, "starter"), at(warmUp, "src"), { recursive: true });
+    expect(run()).toContain(`${warmUp}: 0 of 100 points, 4 of 4 requirements not started`);
+  });
+
+  it("an untouched exercise is graded if it has a learner's tests, or isn't strict", () => {
+    const mine = 'import { it } from "vitest";\nit("runs", () => {});';
+    writeFileSync(at("01-two-phase-commit", "test/mine.test.ts"), mine);
+    const manifest = inCourse("03-three-phase-commit", "exercise.json");
+    writeFileSync(manifest, readFileSync(manifest, "utf8").replace('"strict": true', '"strict": false'));
+
+    const out = vitest("exercises/01", "exercises/03");
+    expect(out).toMatch(/Tests {2}1 passed \| 18 skipped/);
+  });
+
+  it("vitest list names the requirements of untouched exercises", () => {
+    const { out } = runNode(home, vitestProgram, "list", "exercises/00", "exercises/04");
+    expect(out).toMatch(/\[04-saga\] .* > Step 1: .* points\)/);
   });
 
   it.each([
     ["the course's folder", "."],
     ["an exercise's folder", `exercises/${warmUp}`],
   ])("watch mode starts in %s after an update of a starter", async (name, folder) => {
-    changeStarter(`// Updated for ${name}.\n`);
+    appendFileSync(inCourse(warmUp, "starter/shop.ts"), `// Updated for ${name}.\n`);
 
     expect(await watch(join(home, folder), "exercises/00")()).toMatch(/Tests {2}4 skipped/);
     expect(readFileSync(at(warmUp, "src/shop.ts"), "utf8")).toContain(name);

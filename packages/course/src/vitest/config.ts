@@ -10,6 +10,7 @@ import { learnerFolder, root, version } from "../installation.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";
 import { scorePlugin } from "./score-plugin.ts";
+import { untouchedPlugin } from "./untouched-plugin.ts";
 
 /** True once {@link defineCourse} has checked the starters, so that its projects needn't each check them again. */
 let isWholeCourse = false;
@@ -25,7 +26,7 @@ export function defineExercise(id: string): ViteUserConfig {
   if (!isWholeCourse && !isReady(root)) readyCourse(root);
 
   const config = defineGrade(ownWorkSettings([id]));
-  return { ...config, test: { ...config.test, name: id } };
+  return { ...config, plugins: [config.plugins, untouchedPlugin(id)], test: { ...config.test, name: id } };
 }
 
 /** The configuration of the whole course: a project for each exercise, and any others. */

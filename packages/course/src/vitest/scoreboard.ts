@@ -81,13 +81,20 @@ export class Scoreboard implements Reporter {
     this.remarks = new PassingRemarks();
     this.isCancelled = false;
     const scores = tallyScores(modules);
-    if (reason === "interrupted" || scores.length === 0) return;
-    const lines = scores.flatMap((score) => [describeScore(score), ...(scores.length === 1 ? advise(score) : [])]);
+    const lines = modules.flatMap(describeSkipped).sort();
+    if (reason === "interrupted" || scores.length + lines.length === 0) return;
+    for (const score of scores) lines.push(describeScore(score), ...(scores.length === 1 ? advise(score) : []));
     for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
     const { config, logger } = this.vitest;
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
     logger[printsData ? "error" : "log"](`${lines.join("\n")}\n`);
   }
+}
+
+/** The line of an exercise that was skipped as untouched, and so has no score. */
+function describeSkipped(module: TestModule): string[] {
+  const { firstTodo } = module.meta();
+  return firstTodo === undefined ? [] : [`${findExercise(module)}: not started. To do: ${firstTodo}`];
 }
 
 function findExercise({ moduleId }: TestModule): string | undefined {
