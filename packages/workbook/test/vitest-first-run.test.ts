@@ -85,6 +85,16 @@ describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
     expect(out).toMatch(/Tests {2}1 passed \| 18 skipped/);
   });
 
+  it("a broken exercise.json fails only its own exercise", () => {
+    const manifest = inCourse("02-coordinator-recovery", "exercise.json");
+    const text = readFileSync(manifest, "utf8");
+    writeFileSync(manifest, "{");
+    const out = vitest("exercises/02", "exercises/04", "exercises/05");
+    writeFileSync(manifest, text);
+
+    expect(out).toMatch(/Test Files {2}1 failed \| 2 skipped/);
+  });
+
   it("vitest list names the requirements of untouched exercises", () => {
     const { out } = runNode(home, vitestProgram, "list", "exercises/00", "exercises/04");
     expect(out).toMatch(/\[04-saga\] .* > Step 1: .* points\)/);

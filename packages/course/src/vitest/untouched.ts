@@ -12,6 +12,15 @@ const numberedTodo = /\btodo\(\s*"(\d+[a-z]?: [^"\\]*)"/g;
 
 /** The first `todo` of an untouched exercise, with its file and line; `undefined` if the exercise needs a real grade. */
 export function describeUntouched(exercise: string): string | undefined {
+  try {
+    return findFirstTodo(exercise);
+  } catch {
+    // The grade reports an unreadable file as a failure of this exercise. Here it would stop Vitest's whole run.
+    return undefined;
+  }
+}
+
+function findFirstTodo(exercise: string): string | undefined {
   // Any other starter may be buggy code for the learner to fix.
   if (!readExercise(root, exercise).strict) return undefined;
 
