@@ -1,17 +1,20 @@
 /**
- * A replay under a debugger.
+ * A replay under a debugger, and the recipes for debugging and unit tests that the docs give.
  *
  * @module-tag thorough
  */
 import { type ChildProcess, spawn } from "node:child_process";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
+import { readMutants } from "@workbook/grading";
 import { runSource } from "@workbook/launcher";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import WebSocket from "ws";
 import { root } from "../src/installation.ts";
 import { inThisProcess } from "./command.ts";
+import { copyCourse, runNode } from "./course-copy.ts";
 
 const main = join(root, "packages", "workbook", "src", "main.ts");
 
@@ -36,13 +39,16 @@ afterEach(() => {
   for (const child of alive.splice(0)) child.kill("SIGKILL");
 });
 
-/** Starts a replay under a debugger that continues after each pause. */
-async function debugged(
-  ...words: string[]
+function debugged(...words: string[]) {
+  return debugNode(root, [runSource, main, "replay", ...words]);
+}
+
+/** Starts Node.js, and attaches a debugger that continues after each pause. */
+async function debugNode(
+  cwd: string,
+  argv: readonly string[],
 ): Promise<{ pauses: string[]; out: string; err: string; code: number | null }> {
-  const child = spawn(process.execPath, [runSource, main, "replay", ...words], {
-    stdio: ["ignore", "pipe", "pipe"],
-  });
+  const child = spawn(process.execPath, argv, { cwd, stdio: ["ignore", "pipe", "pipe"] });
   alive.push(child);
   let out = "";
   let err = "";
@@ -55,13 +61,13 @@ async function debugged(
     const before = err;
     err += text.toString();
     const address = /ws:\S+/.exec(err)?.[0];
-    if (address !== undefined && !before.includes(address)) attach(address, pauses);
+    if (address !== undefined && !before.includes(address)) attach(address, cwd, pauses);
   });
   const code = await ended;
   return { pauses, out, err, code };
 }
 
-function attach(address: string, pauses: string[]): void {
+function attach(address: string, folder: string, pauses: string[]): void {
   const socket = new WebSocket(address);
   const maps = new Map<string, TraceMap>();
   let id = 0;
@@ -84,7 +90,7 @@ function attach(address: string, pauses: string[]): void {
       const map = maps.get(frame.location.scriptId);
       const place =
         map && originalPositionFor(map, { line: frame.location.lineNumber + 1, column: frame.location.columnNumber });
-      const file = relative(root, fileURLToPath(place?.source ?? pathToFileURL("elsewhere")));
+      const file = relative(folder, fileURLToPath(place?.source ?? pathToFileURL("elsewhere")));
       pauses.push(`${file.split(sep).join("/")} ${frame.functionName}`);
       ask("Debugger.resume");
     }
@@ -119,5 +125,61 @@ describe("a replay under a debugger", async () => {
     const { err, code } = await inThisProcess("replay", token, "--debug", "soon");
     expect(err).toContain("a step number from the diagram");
     expect(code).toBe(1);
+  });
+});
+
+interface LaunchFile {
+  readonly configurations: readonly { request: string; program: string; args: string[]; cwd: string }[];
+  readonly inputs: readonly { id: string; default?: string }[];
+}
+
+/** The launch configuration as VS Code runs it for someone who accepts every prompt's default. */
+function readLaunch(home: string) {
+  const { configurations, inputs } = JSON.parse(readFileSync(join(home, ".vscode/launch.json"), "utf8")) as LaunchFile;
+  const { program, args, cwd } = configurations.find(({ request }) => request === "launch")!;
+  const variables = new Map(inputs.map((input) => [`input:${input.id}`, input.default])).set("workspaceFolder", home);
+  const expand = (text: string) => text.replace(/\$\{(.+?)\}/g, (_, name) => variables.get(name) ?? "");
+  return { cwd: expand(cwd), argv: [program, ...args].map(expand) };
+}
+
+describe.each(["a clone", "an installed course"] as const)("the docs' recipes, in %s", (form) => {
+  const src = "exercises/00-warm-up/src";
+  const bug = readMutants(root, "00-warm-up").find(({ name }) => name === "forgets-what-it-shipped")!;
+  const pauses = [`${src}/customer.ts Customer`, `${src}/shop.ts Shop`, ...Array(2).fill(`${src}/shop.ts onOrder`)];
+  let home: string;
+  let workbook: string[];
+
+  const solve = () => cpSync(join(root, "solutions/00-warm-up/src"), join(home, src), { recursive: true });
+  const addBug = () => writeFileSync(join(home, src, "shop.ts"), bug.texts["shop.ts"]!);
+
+  beforeAll(() => {
+    home = copyCourse(form);
+    workbook = readLaunch(home).argv.slice(0, 2);
+    solve();
+    addBug();
+    runNode(home, ...workbook, "grade", "00");
+  }, 120_000);
+  afterAll(() => rmSync(home, { recursive: true }));
+
+  it("launch.json pauses in the learner's code", async () => {
+    const { cwd, argv } = readLaunch(home);
+
+    expect(await debugNode(cwd, ["--inspect-wait=127.0.0.1:0", ...argv])).toMatchObject({ pauses, code: 0 });
+  });
+
+  it("so does a replay by the exercise's number", async () => {
+    expect(await debugNode(home, [...workbook, "replay", "00", "--debug"])).toMatchObject({ pauses, code: 0 });
+  });
+
+  it("the unit test passes on the reference, and catches a bug", () => {
+    const page = readFileSync(join(root, "docs/OWN-SCHEDULES.md"), "utf8");
+    const [, snippet = ""] = /^## Unit-test a node$.*?```ts\n(.*?)```/ms.exec(page) ?? [];
+    writeFileSync(join(home, "exercises/00-warm-up/test/mine.test.ts"), snippet);
+    const runTest = () => runNode(home, join(root, "node_modules/vitest/vitest.mjs"), "run", "mine.test");
+
+    solve();
+    expect(runTest()).toMatchObject({ code: 0, out: expect.stringContaining("1 passed") });
+    addBug();
+    expect(runTest()).toMatchObject({ code: 1, out: expect.stringContaining("AssertionError") });
   });
 });
