@@ -1,5 +1,5 @@
 /** House rules on exercises: their requirements, hints, mutants and questions agree, and a strict exercise has all of them. */
-import { exerciseIds, type RequirementRecord, readHints, readMutants } from "@workbook/grading";
+import { exerciseIds, type RequirementRecord, readExercise, readHints, readMutants } from "@workbook/grading";
 import type { CheckResult } from "@workbook/grading/run";
 import ts from "typescript";
 import { toResult } from "../cli/tally.ts";
@@ -60,6 +60,30 @@ function findMissingOptionalParts(project: Project, id: string): Finding[] {
       .map((name) => ({ path, line: 1, message: `"${name}" is missing, and ${why}` })),
     ...(hintCount < minHints ? [tooFewHints] : []),
   ];
+}
+
+export const citedRulesHaveHints: Rule = {
+  title: "in a strict exercise, every rule that a failure can cite has a hint",
+  findings: ({ root }) =>
+    exerciseIds(root)
+      .filter((id) => isStrict(root, id))
+      .flatMap((id) => tryRead(() => findRulesWithoutHints(root, id)) ?? []),
+};
+
+function findRulesWithoutHints(root: string, id: string): Finding[] {
+  const { steps = [], citations = [] } = readExercise(root, id);
+  const citedRules = new Set([
+    ...steps.flatMap(({ requirements }) => Object.values(requirements)),
+    ...citations.flatMap(({ rules }) => rules),
+  ]);
+  const hintedRules = readHints(root, id).flatMap(({ rules = [] }) => rules);
+
+  return [...citedRules]
+    .filter((rule) => !hintedRules.includes(rule))
+    .map((rule) => ({
+      path: `exercises/${id}/hints.json`,
+      message: `a failure can cite rule ${rule}, but no hint has it in its "rules"; write one, or add the rule to a hint that helps`,
+    }));
 }
 
 export const mutantReferences: Rule = {
@@ -188,6 +212,7 @@ export const exerciseRules: readonly Rule[] = [
   requiredParts,
   exerciseDescriptions,
   hintsAndMutantsExist,
+  citedRulesHaveHints,
   mutantReferences,
   mistakesHaveQuestions,
   lessonFolds,

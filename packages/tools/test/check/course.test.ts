@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { exerciseDescriptions } from "../../src/check/description-rules.ts";
 import {
   checkPoints,
+  citedRulesHaveHints,
   hintsAndMutantsExist,
   mistakesHaveQuestions,
   requiredParts,
@@ -130,6 +131,19 @@ describe("an exercise", () => {
       expect.stringContaining('names the hint "one", which belongs to another rule'),
       expect.stringContaining('names the requirement "gone"'),
     ]);
+  });
+
+  it("has a hint for each rule that a step or a citation names, if it's strict", () => {
+    const steps = [{ title: "Agree", requirements: { first: 1, second: 2 } }];
+    const citations = [{ rules: [2, 3], properties: ["agreement"] }];
+    const hintFor = (...rules: number[]) => ({ hints: [{ ...hints.hints[0], rules }] });
+
+    expect(found(citedRulesHaveHints, described({ steps, citations }, hintFor(2)))).toEqual([
+      expect.stringMatching(/hints.json: .*rule 1,/),
+      expect.stringMatching(/hints.json: .*rule 3,/),
+    ]);
+    expect(found(citedRulesHaveHints, described({ steps, citations }, hintFor(1, 2, 3)))).toEqual([]);
+    expect(found(citedRulesHaveHints, described({ steps, citations, strict: false }, hintFor(2)))).toEqual([]);
   });
 
   it("cites only rules and hints that exist", () => {
