@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds, type Report, readMutants } from "@workbook/grading";
@@ -93,6 +93,21 @@ describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
     expect(out).toMatch(/Test Files/);
     expect(out).not.toContain(" points for the requirements that ran");
     expect(state("04-saga")).toBeUndefined();
+  });
+
+  it("Vitest and grade both point out an edited starter, until reset has moved the edit", () => {
+    const course = form === "a clone" ? home : join(home, "node_modules", packageName);
+    const id = "16-isolation-levels";
+    const repair = "npm run reset -- 16 --starter";
+    expect(vitest(at(id)).out).not.toContain(repair);
+
+    appendFileSync(join(course, "exercises", id, "starter/snapshot-store.ts"), "// mine\n");
+    expect(vitest(at(id)).out).toContain(repair);
+    expect(workbook("grade", "16").out).toContain(repair);
+
+    expect(workbook("reset", "16", "--starter").code).toBe(0);
+    expect(readFileSync(at(id, "src/snapshot-store.ts"), "utf8")).toContain("// mine");
+    expect(workbook("grade", "16").out).not.toContain("starter");
   });
 
   it("a learner's own tests run as theirs, on their real code", () => {

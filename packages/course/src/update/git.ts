@@ -24,17 +24,23 @@ export function findUpstream(root: string): string | undefined {
 export function readUpstreamTree(root: string): Tree {
   const origin = findUpstream(root);
   const base = (origin && tryGit(root, "merge-base", "HEAD", origin)?.trim()) || "HEAD";
-  const output = tryGit(root, "ls-tree", "-r", "-z", base) ?? "";
-  const lines = output.split("\0").filter((line) => line.includes(" blob "));
-  const tree = new Map(lines.map((line) => [line.slice(line.indexOf("\t") + 1), line.split(/[ \t]/)[2]!]));
+  const tree = readTree(root, base);
   for (const path of listLocallyCommitted(root)) tree.delete(path);
   return tree;
 }
 
+/** The hashes of a commit's files, or of those in some folders. */
+export function readTree(root: string, commit: string, ...folders: string[]): Map<string, string> {
+  const output = tryGit(root, "ls-tree", "-r", "-z", commit, "--", ...folders) ?? "";
+  const lines = output.split("\0").filter((line) => line.includes(" blob "));
+  return new Map(lines.map((line) => [line.slice(line.indexOf("\t") + 1), line.split(/[ \t]/)[2]!]));
+}
+
 /** The files touched by commits that were made in this clone, according to the reflog. */
-function listLocallyCommitted(root: string): string[] {
+export function listLocallyCommitted(root: string, ...folders: string[]): string[] {
   const localCommits = ["--walk-reflogs", "--grep-reflog=^commit"];
-  return (tryGit(root, "log", ...localCommits, "--format=", "--name-only", "-z") ?? "").split("\0");
+  const log = tryGit(root, "log", ...localCommits, "--format=", "--name-only", "-z", "--", ...folders);
+  return log?.match(/[^\0]+/g) ?? [];
 }
 
 /** Each version of a starter's file in a clone's history, as its hash and its path in `src/`: `HASH exercises/ID/src/FILE`. */

@@ -7,8 +7,7 @@ import { writeAtomic } from "@workbook/launcher";
 import { learnerFiles, scripts, workspaces } from "../init/learner-files.ts";
 import { formatJson } from "../json.ts";
 import { type Files, hashFiles, listCourseFiles } from "./files.ts";
-import { hasInstalledVersion, readInstallTime } from "./is-ready.ts";
-import { readRecord, recordFile, settledFile, writeRecord } from "./record.ts";
+import { hasInstalledVersion, readInstallTime, readRecord, recordFile, settledFile, writeRecord } from "./record.ts";
 import { type NewVersion, updateCourse } from "./update-course.ts";
 
 const hiddenRequirements = /^exercises\/[^/]+\/grading\//;

@@ -1,10 +1,13 @@
-/** A copy of the starter from which the learner began each exercise, to show them how it has changed since. */
-import { existsSync, readFileSync } from "node:fs";
+/** A copy of the starter from which the learner began each exercise, and how the starter has changed since: by an update, or by their own edit. */
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";
-import { homeOf, shortName } from "@workbook/grading/course";
+import { homeOf, readExercise, shortName } from "@workbook/grading/course";
 import { contentHash, writeAtomic } from "@workbook/launcher";
-import { listCourseFiles } from "./files.ts";
+import { listCourseFiles, type Tree } from "./files.ts";
+import { isClone } from "./git.ts";
+import { listReceivedStarters } from "./received-starters.ts";
+import { readCurrentRecord } from "./record.ts";
 
 /** Texts by path below `starter/`. */
 type Starter = Readonly<Record<string, string>>;
@@ -49,8 +52,61 @@ export function readOriginal(root: string, id: string): OriginalStarter {
   return { files: readStarter(root, id) };
 }
 
-/** Says that the starter has changed, only once for each new starter. */
+/** A file in `starter/` that the learner has changed, added or deleted. */
+export interface StarterEdit {
+  readonly path: string;
+  /** The hash of the course's file; `undefined` if the learner added it. */
+  readonly receivedHash: string | undefined;
+}
+
+/** The files of the starter that match no version that the learner has received. */
+export function findStarterEdits(root: string, id: string): StarterEdit[] {
+  if (findTestHome(root) !== undefined) return [];
+  const versions = [...listReceivedStarters(root, id), ...inferReceivedStarter(root, id)];
+  const [received] = versions;
+  if (received === undefined) return [];
+
+  const current = hashTexts(readStarter(root, id));
+  // Editors leave swap files and backups next to a file that was only opened.
+  const paths = new Set([...received.keys(), ...[...current.keys()].filter((path) => path.endsWith(".ts"))]);
+  return [...paths]
+    .filter((path) => versions.every((version) => version.get(path) !== current.get(path)))
+    .map((path) => ({ path, receivedHash: received.get(path) }));
+}
+
+/**
+ * A download of the whole repository has neither git nor a record. There, the copy stands in for them until a new version is unpacked, which
+ * rewrites `exercise.json` too. An exercise that isn't strict may be the user's own.
+ */
+function inferReceivedStarter(root: string, id: string): Tree[] {
+  const file = originalFile(root, id);
+  if (isClone(root) || !existsSync(file) || readCurrentRecord(homeOf(root)) !== undefined) return [];
+
+  const { files, announced } = readOriginal(root, id);
+  const unpackedAt = statSync(join(root, "exercises", id, "exercise.json")).ctimeMs;
+  const mayBeOutdated = announced !== undefined || unpackedAt >= statSync(file).mtimeMs;
+  return mayBeOutdated || !readExercise(root, id).strict ? [] : [hashTexts(files)];
+}
+
+/** Says that the learner has edited the starter, and how to repair that; `undefined` if they haven't. */
+export function describeStarterEdits(root: string, id: string): string | undefined {
+  const [edit, ...others] = findStarterEdits(root, id);
+  if (edit === undefined) return undefined;
+
+  const files = others.length === 0 ? `starter/${edit.path}` : `${others.length + 1} files in starter/`;
+  return [
+    `You edited ${files}, but only src/ is graded.`,
+    `Your code belongs in exercises/${id}/src/.`,
+    `To move it there and restore the starter: npm run reset -- ${shortName(root, id)} --starter`,
+  ].join("\n");
+}
+
+/** Says that the starter has changed: every time if the learner has edited it, and otherwise once for each new starter. */
 export function announceStarterChange(root: string, id: string): string | undefined {
+  return describeStarterEdits(root, id) ?? announceNewStarter(root, id);
+}
+
+function announceNewStarter(root: string, id: string): string | undefined {
   const { files, announced } = readOriginal(root, id);
   const currentHash = hashStarter(readStarter(root, id));
   if (currentHash === hashStarter(files) || currentHash === announced) return undefined;
@@ -63,6 +119,10 @@ export function announceStarterChange(root: string, id: string): string | undefi
 
   const name = shortName(root, id);
   return `The starter of ${name} has changed since you began. Your code is as you left it.\nTo see what's new: npm run diff -- ${name} --starter-changes`;
+}
+
+function hashTexts(files: Starter): Tree {
+  return new Map(Object.entries(files).map(([path, text]) => [path, contentHash(Buffer.from(text))]));
 }
 
 function hashStarter(files: Starter): string {

@@ -3,8 +3,9 @@
  * edition ships with its record.
  */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { homeOf, versionOf } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { formatJson } from "../json.ts";
 import type { Tree } from "./files.ts";
@@ -74,4 +75,15 @@ function isStringRecord(value: unknown): value is Record<string, string> {
 /** The record of the version that the learner has; `undefined` if there is none. */
 export function readCurrentRecord(root: string): CourseRecord | undefined {
   return readRecord(root, settledFile) ?? readRecord(root, recordFile);
+}
+
+/** True if the learner's folder is in sync with the installed package. */
+export function hasInstalledVersion(root: string): boolean {
+  const record = readRecord(homeOf(root), recordFile);
+  return record?.version === versionOf(root) && record.installedAt === readInstallTime(root);
+}
+
+/** When npm installed the package. This distinguishes builds with the same version, such as two editions for a class. */
+export function readInstallTime(root: string): number {
+  return statSync(join(root, "package.json")).ctimeMs;
 }

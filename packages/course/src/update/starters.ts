@@ -1,11 +1,11 @@
 /** The course ships no `src/` folders. Each is created from the exercise's starter, and tracks it until the learner starts the exercise. */
 import { existsSync, lstatSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";
 import { exerciseIds, homeOf, workFolder } from "@workbook/grading/course";
 import { writeAtomic } from "@workbook/launcher";
 import { type Files, hashFiles, listCourseFiles } from "./files.ts";
-import { formatOriginal, originalFile, readStarter } from "./original-starter.ts";
+import { findStarterEdits, formatOriginal, originalFile, readStarter } from "./original-starter.ts";
 
 /** True if a file with this path and hash came with some version of the course. */
 export type WasHandedOut = (path: string, hash: string) => boolean;
@@ -28,7 +28,8 @@ export function isStarted(root: string, id: string): boolean {
 
 /**
  * Creates missing `src/` folders, and updates unmodified ones to the current starter. In a started exercise, it only restores missing
- * starter files, which other files may import.
+ * starter files, which other files may import. The same goes for an exercise whose starter the learner has edited: if the edit were recorded
+ * as the course's, restoring the starter would erase it from `src/` too.
  *
  * @param wasHandedOut recognizes the starters of versions that left no record
  * @returns the paths of the files that were added to started exercises
@@ -36,7 +37,11 @@ export function isStarted(root: string, id: string): boolean {
 export function syncStarters(root: string, wasHandedOut?: WasHandedOut): string[] {
   return exerciseIds(root).flatMap((id) => {
     const { addedPaths, files } = planSync(root, id, wasHandedOut);
+    const isEdited = files.size > 0 && findStarterEdits(root, id).length > 0;
     for (const [file, text] of files) {
+      const isMissingWork = file.startsWith(workFolder(root, id) + sep) && !existsSync(file);
+      if (isEdited && !isMissingWork) continue;
+
       if (text === undefined) rmSync(file, { force: true });
       else writeAtomic(file, text);
     }

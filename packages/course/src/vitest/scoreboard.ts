@@ -13,6 +13,7 @@ import { isHandout, root } from "../installation.ts";
 import { describeNext } from "../next-exercise.ts";
 import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
+import { describeStarterEdits } from "../update/original-starter.ts";
 
 /** The results of an exercise's requirements. */
 export interface Score {
@@ -85,6 +86,7 @@ export class Scoreboard implements Reporter {
     if (reason === "interrupted" || scores.length + lines.length === 0) return;
     for (const score of scores) lines.push(describeScore(score), ...(scores.length === 1 ? advise(score) : []));
     for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
+    lines.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
     const { config, logger } = this.vitest;
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
     logger[printsData ? "error" : "log"](`${lines.join("\n")}\n`);

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { printJson } from "@workbook/course/internal/json";
 import { nextNumberedPath } from "@workbook/course/internal/numbered-path";
 import { recordReset } from "@workbook/course/internal/progress";
-import { readStarter, saveOriginal } from "@workbook/course/internal/update/original-starter";
+import { findStarterEdits, readStarter, saveOriginal } from "@workbook/course/internal/update/original-starter";
+import { moveStarterEdits } from "@workbook/course/internal/update/restore-starter";
 import { isStarted, listPlaceholders, syncStarters } from "@workbook/course/internal/update/starters";
 import { writeFiles } from "@workbook/grading/checkpoints";
 import { findExercises, workFolder } from "@workbook/grading/course";
@@ -16,6 +17,7 @@ import { isHandout, root } from "../installation.ts";
 interface Options {
   readonly checkpoint?: number;
   readonly showMe?: boolean;
+  readonly starter?: boolean;
   readonly json?: boolean;
 }
 
@@ -34,6 +36,12 @@ export function resetCommand(): Command {
     .addOption(
       new Option("--show-me", "take the checkpoint without the hints (recorded in your progress)").hideHelp(isHandout),
     )
+    .addOption(
+      new Option(
+        "--starter",
+        "if you edited starter/ by mistake: move your edits to src/, and restore starter/",
+      ).conflicts("checkpoint"),
+    )
     .option("--json", "print the result as JSON")
     .action(reset);
 }
@@ -42,8 +50,11 @@ function reset(number: string, options: Options): void {
   const [id] = findExercises(root, [number]);
   const { checkpoint, json } = options;
   if (checkpoint !== undefined) return takeCheckpoint(id!, checkpoint, options);
+  if (options.starter) return repairStarter(id!, json);
+
   const work = workFolder(root, id!);
-  if (!isStarted(root, id!)) {
+  // An untouched `src/` doesn't follow an edited starter by itself.
+  if (!isStarted(root, id!) && findStarterEdits(root, id!).length === 0) {
     if (json) return printJson("reset", { exercise: id, backup: null });
     process.stdout.write(`exercises/${id}/src is already the starter; nothing was changed\n`);
     return;
@@ -53,6 +64,22 @@ function reset(number: string, options: Options): void {
   recordReset(root, id!);
   if (json) return printJson("reset", { exercise: id, backup });
   process.stdout.write(`exercises/${id}/src was reset to the starter; your work is in ${backup}\n`);
+}
+
+function repairStarter(id: string, json: boolean | undefined): void {
+  const result = moveStarterEdits(root, id);
+  const { backup, moved, unmerged, unrestored } = result;
+  if (unrestored.length > 0) process.exitCode = 1;
+  if (json) return printJson("reset", { exercise: id, ...result });
+
+  const lines = [
+    ...moved.map((path) => `your ${path} is now in exercises/${id}/src`),
+    ...unmerged.map((path) => `you changed src/${path} too, so it was left alone; merge your edit from the backup`),
+    ...unrestored.map((path) => `starter/${path} can't be restored here; copy it from a new download of the course`),
+    ...(unrestored.length === 0 ? [`exercises/${id}/starter has no edits now`] : []),
+    ...(backup === null ? [] : [`a backup of your edits is in ${backup}`]),
+  ];
+  process.stdout.write(`${lines.join("\n")}\n`);
 }
 
 function takeCheckpoint(id: string, step: number, { showMe = false, json }: Options): void {

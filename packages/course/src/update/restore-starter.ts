@@ -1,0 +1,63 @@
+/** Repairs an exercise whose learner has written their code in `starter/`. */
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { workFolder } from "@workbook/grading/course";
+import { contentHash, writeAtomic } from "@workbook/launcher";
+import { nextNumberedPath } from "../numbered-path.ts";
+import { isClone, tryGit } from "./git.ts";
+import { findStarterEdits, readOriginal, type StarterEdit } from "./original-starter.ts";
+import { starterRecordsFolder } from "./starters.ts";
+
+/** What became of the edited files, by their paths below `starter/`. */
+export interface MovedEdits {
+  /** The folder with a copy of each edited file; `null` if there was none. */
+  readonly backup: string | null;
+  /** The files that are now in `src/`. */
+  readonly moved: readonly string[];
+  /** The files that the learner has to merge from the backup, because they've changed them in `src/` too. */
+  readonly unmerged: readonly string[];
+  /** The files that the learner has to download again, because nothing here has the course's version. */
+  readonly unrestored: readonly string[];
+}
+
+/** Backs up the learner's edits of the starter, copies them to `src/` unless that would overwrite work, and restores the starter. */
+export function moveStarterEdits(root: string, id: string): MovedEdits {
+  const starter = join(root, "exercises", id, "starter");
+  const work = workFolder(root, id);
+  const backup = nextNumberedPath(join(dirname(work), "starter.backup"));
+  const edits = findStarterEdits(root, id);
+  const moved: string[] = [];
+  const unmerged: string[] = [];
+  const unrestored: string[] = [];
+
+  // Earlier versions recorded an edited starter as the course's, so a sync could take the moved code for a starter.
+  if (edits.length > 0) rmSync(join(starterRecordsFolder(root), `${id}.txt`), { force: true });
+
+  for (const { path, receivedHash } of edits.filter((edit) => existsSync(join(starter, edit.path)))) {
+    const code = readFileSync(join(starter, path));
+    writeAtomic(join(backup, path), code);
+
+    const workFile = join(work, path);
+    const hasOtherWork =
+      existsSync(workFile) && ![receivedHash, contentHash(code)].includes(contentHash(readFileSync(workFile)));
+    if (!hasOtherWork) writeAtomic(workFile, code);
+    (hasOtherWork ? unmerged : moved).push(path);
+  }
+
+  for (const edit of edits) {
+    const text = findReceivedText(root, id, edit);
+    if (text !== undefined) writeAtomic(join(starter, edit.path), text);
+    else if (edit.receivedHash === undefined) rmSync(join(starter, edit.path));
+    else unrestored.push(edit.path);
+  }
+
+  return { backup: existsSync(backup) ? backup : null, moved, unmerged, unrestored };
+}
+
+function findReceivedText(root: string, id: string, { path, receivedHash }: StarterEdit): string | undefined {
+  if (receivedHash === undefined) return undefined;
+
+  const copy = readOriginal(root, id).files[path];
+  if (copy !== undefined && contentHash(Buffer.from(copy)) === receivedHash) return copy;
+  return isClone(root) ? tryGit(root, "cat-file", "blob", receivedHash) : undefined;
+}
