@@ -171,13 +171,15 @@ describe.each(["a clone", "an installed course"] as const)("the docs' recipes, i
     expect(await debugNode(home, [...workbook, "replay", "00", "--debug"])).toMatchObject({ pauses, code: 0 });
   });
 
-  it("the unit test passes on the reference, and catches a bug", () => {
+  it("the unit test compiles, passes on the reference, and catches a bug", () => {
     const page = readFileSync(join(root, "docs/OWN-SCHEDULES.md"), "utf8");
     const [, snippet = ""] = /^## Unit-test a node$.*?```ts\n(.*?)```/ms.exec(page) ?? [];
     writeFileSync(join(home, "exercises/00-warm-up/test/mine.test.ts"), snippet);
     const runTest = () => runNode(home, join(root, "node_modules/vitest/vitest.mjs"), "run", "mine.test");
 
     solve();
+    const compiler = join(root, "node_modules/typescript/bin/tsc");
+    expect(runNode(home, compiler, "--noEmit", "-p", "exercises/00-warm-up")).toEqual({ code: 0, out: "" });
     expect(runTest()).toMatchObject({ code: 0, out: expect.stringContaining("1 passed") });
     addBug();
     expect(runTest()).toMatchObject({ code: 1, out: expect.stringContaining("AssertionError") });
