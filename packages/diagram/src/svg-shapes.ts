@@ -17,7 +17,7 @@ const dark =
   "--split:#352c12;--timer:#e3b55c;--current:#16324f;--on:#14181d";
 
 /** The colours as CSS variables. */
-function palette(selector: string, theme: Theme): string {
+export function palette(selector: string, theme: Theme): string {
   if (theme !== "auto") return `${selector}{${theme === "dark" ? dark : light}}`;
   return `${selector}{${light}}@media (prefers-color-scheme:dark){${selector}{${dark}}}`;
 }

@@ -34,13 +34,18 @@ export interface SvgOptions {
  * `<desc>` hold the narration.
  */
 export function toSvg(trace: Trace, options: SvgOptions = {}): string {
+  return drawSvg(trace, options).markup;
+}
+
+/** The picture, and its size in pixels. */
+export function drawSvg(trace: Trace, options: SvgOptions): { markup: string; width: number; height: number } {
   const { width = 680, theme = "auto", heading = true, playable = false } = options;
   const layout = layOutForReader(trace);
   const annotations = annotate(trace, layout);
   const geometry = computeGeometry(layout, annotations, width, heading);
   const tables = drawTables(trace, annotations.lanesAtFault, geometry.height, geometry.width);
   const legend = drawLegend(layout, annotations, tables.bottom, geometry.width);
-  return element(
+  const markup = element(
     "svg",
     svgAttributes(geometry.width, legend.bottom),
     element("title", {}, escaped(titleOf(layout))),
@@ -68,6 +73,7 @@ export function toSvg(trace: Trace, options: SvgOptions = {}): string {
     tables.markup,
     legend.markup,
   );
+  return { markup, width: geometry.width, height: legend.bottom };
 }
 
 /** The run as JSON, with the characters escaped that XML would interpret. */

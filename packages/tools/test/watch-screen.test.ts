@@ -83,7 +83,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     write();
     await terminal.waitForText("n opens the next exercise: 01-two-phase-commit");
     await press("n", /^01-two-phase-commit[\s\S]*not started/);
-    expect(await press("l", "q back")).toMatch(/^01-two-phase-commit +Step 1: [\s\S]*\nGoal: /);
+    expect(await press("l", "q back")).toMatch(/^01-two-phase-commit +Step 1: [\s\S]*\nTurns green: /);
     await press("\x03", "exit code 130");
   });
 

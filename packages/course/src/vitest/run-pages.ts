@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout } from "node:timers/promises";
 import { replayRun } from "@workbook/compiler";
 import { toHtml, toSvg } from "@workbook/diagram";
+import { toOverviewSvg } from "@workbook/diagram/internal";
 import {
   bundleSubmission,
   type GradeSettings,
@@ -17,14 +18,20 @@ import type { TestCase, Vitest } from "vitest/node";
 /** The path of the pages of failing runs, to be followed by a run's token. */
 export const runPagesPath = "/__workbook__/run/";
 
+/** Asks for a picture that fits below the banner's text, in a window of 1280×720. */
+export const overviewQuery = "overview";
+const overviewRoom = { width: 808, height: 470 };
+
 /** Serves a run in two forms at one URL: a browser asks for a picture to draw it, and for a page to open it. */
 export async function serveRunPage(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const test = await findTest(vitest, request.url!.slice(runPagesPath.length));
+  const [token = "", query] = request.url!.slice(runPagesPath.length).split("?");
+  const test = await findTest(vitest, token);
   const record = test?.meta().requirement;
   if (!test || !record?.run) return void response.writeHead(404).end("This run is out of date. Run the test again.");
   const isPage = request.headers.accept?.includes("text/html") === true;
   const { grade } = test.project.getProvidedContext();
-  const text = isPage ? toHtml(await replayWithSourceLines(record, record.run, grade)) : toSvg(record.run);
+  const drawPicture = query === overviewQuery ? (run: Trace) => toOverviewSvg(run, overviewRoom) : toSvg;
+  const text = isPage ? toHtml(await replayWithSourceLines(record, record.run, grade)) : drawPicture(record.run);
   response.writeHead(200, { "content-type": isPage ? "text/html; charset=utf-8" : "image/svg+xml", vary: "accept" });
   response.end(text);
 }

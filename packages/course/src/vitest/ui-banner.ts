@@ -9,7 +9,7 @@ import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
-import { runPagesPath } from "./run-pages.ts";
+import { overviewQuery, runPagesPath } from "./run-pages.ts";
 import { advise, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
 /** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
@@ -89,7 +89,10 @@ function describeFile(module: TestModule | undefined): Banner {
 
   const { next, failure } = readFeedback(score.records, score.target);
   const record = next === "fix" ? failure?.record : undefined;
-  const picture = record?.run && { url: runPagesPath + record.trace, description: record.message };
+  const picture = record?.run && {
+    url: `${runPagesPath}${record.trace}?${overviewQuery}`,
+    description: record.message,
+  };
   return { tone, lines: [describeScore(score), ...advise(score)], picture };
 }
 

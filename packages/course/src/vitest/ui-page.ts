@@ -19,9 +19,9 @@ html:not(.dark) [role=note] * { color: #6b4e00; }
 .task-error pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
 .dark .task-error pre { color: #dcdcdc; }
 #workbook-banner { margin: 0.5rem; padding: 0.6rem 1rem; border-radius: 4px; font-size: 0.875rem; white-space: pre-line; background: #8882; }
-#workbook-banner:has(img) { display: flex; flex-direction: column; gap: 0.5rem; max-height: calc(100vh - 6.5rem); }
-#workbook-banner a { display: flex; min-height: 0; overflow: auto; align-items: flex-start; }
-#workbook-banner img { max-width: 100%; border-radius: 4px; }
+#workbook-banner:has(img) { display: flex; flex-direction: column; gap: 0.5rem; max-height: max(24rem, 100vh - 6.5rem); }
+#workbook-banner a { display: flex; min-height: 0; }
+#workbook-banner img { max-width: 100%; height: auto; object-fit: contain; object-position: left top; }
 #workbook-banner p::first-line { font-size: 1.05rem; font-weight: 600; }
 #workbook-banner.passed { background: #22c55e26; }
 #workbook-banner.failed { background: #ef444426; }

@@ -107,8 +107,9 @@ async function askSite(id: string, files: Files): Promise<Said> {
 it.each([
   ["00-warm-up", "forgets-what-it-shipped"],
   ["00-warm-up", "answers-only-once"],
+  // Its run has 66 events.
+  ["00-warm-up", "a-bit-for-each-order"],
   ["01-two-phase-commit", "counts-votes-not-voters"],
-  ["01-two-phase-commit", "aborts-while-in-doubt"],
 ])("%s, %s: all three show the same verdict, rule and hint", async (id, name) => {
   const { texts } = readMutants(root, id).find((mutant) => mutant.name === name)!;
   const files = { ...readSources(join(root, "solutions", id, "src")), ...texts };

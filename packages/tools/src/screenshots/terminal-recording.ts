@@ -61,7 +61,10 @@ export class TerminalRecording {
   get rows(): string[] {
     const { active } = this.terminal.buffer;
     return Array.from({ length: this.size.rows }, (_, row) =>
-      active.getLine(active.viewportY + row)!.translateToString(true),
+      active
+        .getLine(active.viewportY + row)!
+        .translateToString(true, 0, this.size.columns)
+        .trimEnd(),
     );
   }
 
@@ -72,7 +75,8 @@ export class TerminalRecording {
   async waitForText(text: string | RegExp): Promise<string> {
     for (;;) {
       const screen = this.rows.join("\n");
-      if (typeof text === "string" ? screen.includes(text) : text.test(screen)) return screen;
+      const isShown = typeof text === "string" ? screen.includes(text) : text.test(screen);
+      if (isShown && !this.terminal.modes.synchronizedOutputMode) return screen;
       if (this.hasEnded) throw new Error(`the program has ended without showing ${text}:\n${screen}`);
       await sleep(pollMs);
     }

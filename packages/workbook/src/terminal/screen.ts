@@ -26,7 +26,9 @@ export interface ScreenListener {
 const codes = {
   open: "\x1b[?1049h\x1b[?25l\x1b[?7l",
   close: "\x1b[?7h\x1b[?25h\x1b[?1049l",
-  home: "\x1b[H",
+  /** Synchronized output: a terminal that has it never shows half a frame. */
+  beginFrame: "\x1b[?2026h\x1b[H",
+  endFrame: "\x1b[?2026l",
   clearLine: "\x1b[2K",
 };
 
@@ -68,7 +70,7 @@ export class Screen {
     const body = this.scroll(wrapLines(this.view.drawBody({ columns, rows: room }), columns), room);
 
     const lines = Array.from({ length: rows }, (_, row) => body[row] ?? footer[row - body.length] ?? "");
-    process.stdout.write(codes.home + lines.map((line) => codes.clearLine + line).join("\r\n"));
+    process.stdout.write(codes.beginFrame + lines.map((line) => codes.clearLine + line).join("\r\n") + codes.endFrame);
   };
 
   /** Gives the terminal back as it was. */
