@@ -1,8 +1,9 @@
 /** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
 import { basename } from "node:path";
+import { toText } from "@workbook/diagram";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { failedToLoad } from "@workbook/grading/feedback";
-import { describeTodo, isCourseFile } from "@workbook/grading/report-text";
+import { describeTodo, isCourseFile, maxReportLines } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
@@ -84,7 +85,8 @@ export class Scoreboard implements Reporter {
     const scores = tallyScores(modules);
     const lines = modules.flatMap(describeSkipped).sort();
     if (reason === "interrupted" || scores.length + lines.length === 0) return;
-    for (const score of scores) lines.push(describeScore(score), ...(scores.length === 1 ? advise(score) : []));
+    for (const score of scores)
+      lines.push(describeScore(score), ...(scores.length === 1 ? [...advise(score), ...drawLaterRun(score)] : []));
     for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
     lines.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
     const { config, logger } = this.vitest;
@@ -158,6 +160,13 @@ export function advise({ exercise, target, records, isComplete }: Score): string
     guarantee && `Broken: ${guarantee}`,
     ...hints.map(({ levels }) => `Hint: ${levels[0]}`),
   ].filter(isText);
+}
+
+/** Vitest's errors have only the runs of the first step that fails, so a later one that takes their place is drawn here. */
+function drawLaterRun({ records, target }: Score): string[] {
+  const { next, failure, aside } = readFeedback(records, target);
+  const run = next === "fix" && aside !== undefined ? failure?.record.run : undefined;
+  return run ? ["", toText(run, { width: 100, atMost: maxReportLines })] : [];
 }
 
 function isText(line: string | undefined): line is string {

@@ -1,4 +1,8 @@
-/** The terminal, the Vitest UI and a lesson's page tell a learner the same about the same bug. */
+/**
+ * The terminal, the Vitest UI and a lesson's page tell a learner the same about the same bug.
+ *
+ * @module-tag release
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
