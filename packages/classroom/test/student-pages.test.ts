@@ -92,6 +92,14 @@ test("a student reads the broken guarantee, and no hint, if the run doesn't show
   expect(student).not.toContain("npm run hint");
 });
 
+test("a student's page starts with the failure that their own grade shows, and states its rule", () => {
+  const failed = { points: 0, status: "failed" } as const;
+  const vague = record({ ...failed, id: "shipped", run: runThatViolates("shipped only what is wanted") });
+  const cited = record({ ...failed, id: "once", run: runThatViolates("no effect twice") });
+  const { student } = pagesFor({ records: [vague, cited] });
+  expect(student).toMatch(/<h3>once: .*<p>Rule 1\. The receiver ships each order only once\.<\/p>.*<h3>shipped: /s);
+});
+
 test("a student reads which files are missing, which question helps, and what the words on searches mean", () => {
   const failed = { points: 0, status: "failed", hint: "voters", coverage: "violated: multiset, 1 drop" } as const;
   const run = runThatViolates("no effect twice");

@@ -20,6 +20,7 @@ it.each([
   ["names only its starter", "1.1.0", "## 1.1.0\n### Starters\n- **02:** reworded.\n", ["02-changed"]],
   ["names it in passing", "1.1.0", "## 1.1.0\n### Graders\n- **05:** like 02.\n", ["02-changed"]],
   ["keeps the released version", "1.0.0", `## 1.0.0\n${entry}`, ["02-changed"]],
+  ["calls the change unreleased", "1.0.0", `## Unreleased\n${entry}## 1.0.0\n`, ["02-changed"]],
   ["lacks the version", "1.1.0", `## 1.0.0\n${entry}`, ["## 1.1.0"]],
   ["follows an unrecorded version", "1.2.0", `## 1.2.0\n${entry}## 1.1.0\n`, ["--record"]],
 ])("judges a changelog that %s", (_, version, changelog, problems) => {

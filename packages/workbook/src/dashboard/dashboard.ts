@@ -1,6 +1,5 @@
 /** The interactive terminal dashboard of `npm start`, built from Inquirer prompts. */
 
-import { once } from "node:events";
 import { pathToFileURL } from "node:url";
 import {
   createPrompt,
@@ -76,7 +75,11 @@ async function grade(id: string, watch: boolean, servers: Servers, signal: Abort
     return id;
   }
 
-  await Promise.race([session.ended, once(signal, "abort")]);
+  const leave = () => session.leave("interrupted");
+  signal.addEventListener("abort", leave);
+  await session.ended;
+  signal.removeEventListener("abort", leave);
+
   void session.close();
   return session.exercise;
 }

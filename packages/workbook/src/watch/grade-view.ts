@@ -34,8 +34,8 @@ export class GradeView implements GradeListener {
   private typeErrors: readonly string[] = [];
   private stderr = "";
   private failureScreen: FailureScreen | undefined;
-  /** Fitting a long run takes a moment, and the progress line is redrawn every second. */
-  private drawnFailure: { readonly size: string; readonly text: string } | undefined;
+  /** The texts by view and size. Drawing a long run takes a moment, and each second and each key redraws the screen. */
+  private readonly drawn = new Map<string, string>();
 
   /** @param edited the exercise whose change has caused this grade */
   constructor(settings: GradeSettings, options: OnceOptions, edited: string | undefined, onChange: () => void) {
@@ -88,19 +88,25 @@ export class GradeView implements GradeListener {
 
   /** The failure to fix, fitted to the room. Without one, the whole report is short enough. */
   draw(room: Size): string {
-    if (!this.failureScreen) return this.finished ? this.drawFullReport() : this.drawProgress();
-
-    const size = `${room.columns}×${room.rows}`;
-    if (this.drawnFailure?.size !== size) this.drawnFailure = { size, text: this.failureScreen.draw(room) };
-    return this.drawnFailure.text;
+    const { failureScreen } = this;
+    if (!failureScreen) return this.drawFullReport(room);
+    return this.drawOnce(`failure ${room.columns}×${room.rows}`, () => failureScreen.draw(room));
   }
 
-  drawFullReport(): string {
-    if (!this.finished) return this.drawProgress();
+  drawFullReport({ columns }: Size): string {
+    const { finished } = this;
+    if (!finished) return this.drawProgress();
 
-    const listTypeErrors = (exercise: string) => (exercise === this.exercise ? this.typeErrors : []);
-    const report = formatGrade(this.settings, this.options, this.finished, listTypeErrors);
-    return `${[report + describeAfterword(this.finished.run), this.stderr].join("\n").trim()}\n`;
+    return this.drawOnce(`report ${columns}`, () => {
+      const listTypeErrors = (exercise: string) => (exercise === this.exercise ? this.typeErrors : []);
+      const report = formatGrade(this.settings, this.options, finished, listTypeErrors);
+      return `${[report + describeAfterword(finished.run), this.stderr].join("\n").trim()}\n`;
+    });
+  }
+
+  private drawOnce(key: string, draw: () => string): string {
+    if (!this.drawn.has(key)) this.drawn.set(key, draw());
+    return this.drawn.get(key)!;
   }
 
   /** One line on a grade that is still running. */
@@ -123,7 +129,8 @@ export class GradeView implements GradeListener {
     if (this.typeErrors.length > 0) this.update();
   }
 
-  private update(): void {
+  /** Draws everything anew. */
+  update(): void {
     const { feedback, finished, options } = this;
     const records = finished?.run.records.filter(({ exercise }) => exercise === this.exercise);
     // An error outside the requirements comes first, and may leave the exercise without a score.
@@ -131,7 +138,7 @@ export class GradeView implements GradeListener {
     const isFitted = feedback?.next === "fix" && !needsFullReport;
 
     this.failureScreen = isFitted ? new FailureScreen({ feedback, records, warnings: this.listWarnings() }) : undefined;
-    this.drawnFailure = undefined;
+    this.drawn.clear();
     this.onChange();
   }
 

@@ -13,7 +13,7 @@ import { root } from "../installation.ts";
 import { openInBrowser } from "../print.ts";
 import { createGradeSettings } from "../targets.ts";
 import { describeStep, hintLevels, revealHints, runForPage } from "../terminal/pages.ts";
-import { describeKeys, readSize, Screen } from "../terminal/screen.ts";
+import { describeKeys, readSize, Screen, type Size } from "../terminal/screen.ts";
 import { GradeView } from "./grade-view.ts";
 import { WatchPreview } from "./preview.ts";
 import { GradeScheduler } from "./scheduler.ts";
@@ -37,7 +37,7 @@ const keyHelp = [
 interface Page {
   /** The key that has opened it. */
   readonly key: string;
-  readonly draw: () => string;
+  readonly draw: (room: Size) => string;
 }
 
 export interface DashboardContext {
@@ -48,7 +48,7 @@ export interface DashboardContext {
 export class WatchSession {
   /** Resolves when the learner leaves. */
   readonly ended: Promise<"quit" | "interrupted">;
-  private leave: (how: "quit" | "interrupted") => void = () => {};
+  leave: (how: "quit" | "interrupted") => void = () => {};
   private settings: GradeSettings;
   private options: OnceOptions;
   private readonly dashboard: DashboardContext | undefined;
@@ -107,22 +107,24 @@ export class WatchSession {
     // The workers' progress line would overwrite the screen.
     const settings = { ...this.settings, isRepeated: true, columns: undefined };
     const preview = new WatchPreview();
-    let isFirst = true;
     const grades = new GradeScheduler(async (signal) => {
-      // The output of a reset stays, although the reset has changed the files.
-      const keepsPage = isFirst || this.page?.key === "r";
-      isFirst = false;
-      this.view = this.createView(grades.lastChange);
+      const view = this.createView(grades.lastChange);
+      this.view = view;
       this.message = "";
-      if (!keepsPage) this.showPage(undefined);
+      // A save brings the grade back into view. The output of a reset stays, although that has changed the files too.
+      if (grades.lastChange && this.page?.key !== "r") this.showPage(undefined);
+      else this.screen.redraw();
 
       try {
-        const grade = await gradeOnce(settings, options, signal, this.view, preview);
-        this.screen.redraw();
-        this.runPage = grade ? writePages(settings, grade) : this.runPage;
+        const grade = await gradeOnce(settings, options, signal, view, preview);
+        if (!grade) return;
+
+        // The ending of a solved exercise depends on the progress, which has been saved only now.
+        view.update();
+        this.runPage = writePages(settings, grade);
         await this.runPage;
       } catch (error) {
-        this.view.end({ run: { records: [], errors: [] }, remarks: [yellow(describeError(error))] });
+        view.end({ run: { records: [], errors: [] }, remarks: [yellow(describeError(error))] });
       }
     });
 
@@ -134,7 +136,7 @@ export class WatchSession {
   private showPage(page: Page | undefined): void {
     this.page = page;
     this.screen.show({
-      drawBody: (room) => (page ? page.draw() : this.view.draw(room)),
+      drawBody: (room) => (page ? page.draw(room) : this.view.draw(room)),
       drawFooter: (columns) =>
         [this.message || this.describeStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
     });
@@ -173,15 +175,15 @@ export class WatchSession {
     this.lastKey = key;
     this.message = "";
 
-    const closesPage =
-      this.page && (["q", "escape", "backspace"].includes(key) || (key === this.page.key && !"hr".includes(key)));
-    if (closesPage) return this.showPage(undefined);
+    const hasSecondPress = key === "h" || key === "r";
+    const goesBack = ["q", "escape", "backspace"].includes(key) || (key === this.page?.key && !hasSecondPress);
+    if (this.page && goesBack) return this.showPage(undefined);
 
     const actions: Readonly<Record<string, () => void>> = {
       "ctrl-c": () => this.leave("interrupted"),
       q: () => this.leave("quit"),
       return: () => this.gradeAgain(),
-      a: () => this.showPage({ key, draw: () => this.view.drawFullReport() }),
+      a: () => this.showPage({ key, draw: (room) => this.view.drawFullReport(room) }),
       l: () => this.showStep(),
       h: () => this.showHint(),
       v: () => void this.viewRun(),

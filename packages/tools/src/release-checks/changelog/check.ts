@@ -33,8 +33,9 @@ function hashRequirements(root: string, id: string): string {
 
 /** Returns what the changelog lacks. A new exercise changes nobody's grade, so it needs no entry. */
 export function checkChangelog(changelog: string, released: Snapshot, current: Snapshot): string[] {
-  const [newest = "", previous] = changelog.split(/^## /m).slice(1);
   const readVersion = (section: string) => section.split(/\s/, 1)[0];
+  const sections = changelog.split(/^## /m).slice(1);
+  const [newest = "", previous] = sections.filter((section) => readVersion(section) !== "Unreleased");
   if (readVersion(newest) !== current.version)
     return [`The first section of CHANGELOG.md must be "## ${current.version}", the version in package.json.`];
 
