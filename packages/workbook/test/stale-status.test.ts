@@ -30,9 +30,19 @@ beforeEach(() => {
 afterEach(() => rmSync(course, { recursive: true }));
 
 function verdict(id: string, status: "passed" | "failed", events = 0): RequirementRecord {
-  const run = { steps: Array.from({ length: events }), violation: { property: id, sentence: "" } };
+  const step = { choice: { kind: "start", node: "p1" }, effects: [], sent: [], lost: [] };
+  const run = { steps: Array(events).fill(step), messages: [], violation: { property: id, sentence: "" } };
   const outcome = status === "passed" ? { points: 50, message: "" } : { points: 0, message: `${id} broke`, run };
-  return { exercise, id, status, outOf: 50, trace: "", visibility: "public", ...outcome } as RequirementRecord;
+  return {
+    exercise,
+    id,
+    title: id,
+    status,
+    outOf: 50,
+    trace: "",
+    visibility: "public",
+    ...outcome,
+  } as RequirementRecord;
 }
 
 const allPassed = [verdict("AC1", "passed"), verdict("AC2", "passed")];

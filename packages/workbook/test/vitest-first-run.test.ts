@@ -5,7 +5,7 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds } from "@workbook/grading";
@@ -105,6 +105,9 @@ describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
     ["an exercise's folder", `exercises/${warmUp}`],
   ])("watch mode starts in %s after an update of a starter", async (name, folder) => {
     appendFileSync(inCourse(warmUp, "starter/shop.ts"), `// Updated for ${name}.\n`);
+    // A new version replaces these too, which tells it from a learner's edit.
+    for (const path of ["exercise.json", "../../package.json"])
+      utimesSync(inCourse(warmUp, path), new Date(), new Date());
 
     expect(await watch(join(home, folder), "exercises/00")()).toMatch(/Tests {2}4 skipped/);
     expect(readFileSync(at(warmUp, "src/shop.ts"), "utf8")).toContain(name);
