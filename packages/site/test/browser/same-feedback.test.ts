@@ -9,7 +9,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readHints, readMutants } from "@workbook/grading";
 import { root } from "@workbook/workbook";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeAll, expect, it } from "vitest";
 import { copyCourse, runNode } from "../../../workbook/test/course-copy.ts";
 import { readSources } from "../../src/workbench/build/exercise.ts";
 import { openWorkbench, type Visit, visitLesson } from "./one-lesson.ts";
@@ -37,7 +37,7 @@ visitLesson((begun) => {
 beforeAll(() => {
   home = copyCourse("a clone");
 });
-afterAll(() => void ui?.kill());
+afterEach(() => void ui?.kill());
 
 const findAll = (text: string, pattern: RegExp) =>
   [...text.replaceAll("`", "").matchAll(pattern)].map(([, found]) => found!.trim());
