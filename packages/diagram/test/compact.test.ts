@@ -65,7 +65,7 @@ function createRun(at?: number): Trace {
       { ...step, choice: { kind: "timer", node: "client", name: "retry", early: true, at }, node: "client" },
     ],
     violation: { property: "patience", sentence: "the client gave up", step: 2 },
-  } as Trace;
+  } as unknown as Trace;
 }
 
 it("an arrow and its effects share a line, and the effects keep their order", () => {

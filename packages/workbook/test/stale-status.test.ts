@@ -42,7 +42,7 @@ function verdict(id: string, status: "passed" | "failed", events = 0): Requireme
     trace: "",
     visibility: "public",
     ...outcome,
-  } as RequirementRecord;
+  } as unknown as RequirementRecord;
 }
 
 const allPassed = [verdict("AC1", "passed"), verdict("AC2", "passed")];
