@@ -121,13 +121,10 @@ export function createFeedback(lesson: Lesson, records: readonly Graded[], histo
   const numberToFix = stepToFix ? steps.indexOf(stepToFix) + 1 : 0;
   const isElsewhere = stepToFix !== undefined && !isInStepToFix(shown);
   const canWait = isElsewhere && todos.some(isInStepToFix);
-  const passedOver = `Step ${numberToFix} fails too, but its runs don't show which rule is broken.`;
+  const owner = describeOwner(steps, shown);
+  const passedOver = `This run is from ${owner}, because those of step ${numberToFix} don't show the broken rule.`;
   const isPassedOver = isElsewhere && findStage(steps, shown) > numberToFix;
-  const aside = canWait
-    ? `This run belongs to ${describeOwner(steps, shown)}, so it can wait.`
-    : isPassedOver
-      ? passedOver
-      : undefined;
+  const aside = canWait ? `This run belongs to ${owner}, so it can wait.` : isPassedOver ? passedOver : undefined;
 
   const explanation = explain(lesson, shown);
   const isRegression = !isElsewhere && position?.brokenSteps.includes(numberToFix) && shown.fault !== "unfinished";

@@ -86,7 +86,7 @@ export class Scoreboard implements Reporter {
     const lines = modules.flatMap(describeSkipped).sort();
     if (reason === "interrupted" || scores.length + lines.length === 0) return;
     for (const score of scores)
-      lines.push(describeScore(score), ...(scores.length === 1 ? [...advise(score), ...drawLaterRun(score)] : []));
+      lines.push(describeScore(score), ...(scores.length === 1 ? [...drawLaterRun(score), ...advise(score)] : []));
     for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
     lines.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
     const { config, logger } = this.vitest;
@@ -166,7 +166,7 @@ export function advise({ exercise, target, records, isComplete }: Score): string
 function drawLaterRun({ records, target }: Score): string[] {
   const { next, failure, aside } = readFeedback(records, target);
   const run = next === "fix" && aside !== undefined ? failure?.record.run : undefined;
-  return run ? ["", toText(run, { width: 100, atMost: maxReportLines })] : [];
+  return run ? ["", toText(run, { width: 100, atMost: maxReportLines }), ""] : [];
 }
 
 function isText(line: string | undefined): line is string {

@@ -59,11 +59,14 @@ function describeCourse(modules: readonly TestModule[]): Banner {
   const startedScores = scores.filter(({ records }) => records.some(({ status }) => status !== "not-started"));
   const lines = (startedScores.length > 0 ? startedScores : scores.slice(0, 1)).map(describeScore);
   const invitation = "Open an exercise on the left to see how your code does.";
-  return { tone: "neutral", lines: [...describeOpenStep([...startedScores, ...scores]), invitation, ...lines] };
+  return {
+    tone: "neutral",
+    lines: [...describeOpenStep([...startedScores, ...scores], modules), invitation, ...lines],
+  };
 }
 
 /** The step to work on: the first open one in these results or, if they have none, in the saved progress. */
-function describeOpenStep(scores: readonly Score[]): string[] {
+function describeOpenStep(scores: readonly Score[], modules: readonly TestModule[]): string[] {
   for (const { exercise, records, target } of scores) {
     const { position } = readFeedback(records, target);
     if (position) return [`Next in ${exercise}: ${position.step}`];
@@ -75,7 +78,8 @@ function describeOpenStep(scores: readonly Score[]): string[] {
   const { steps = [] } = readExercise(root, next.id);
   const firstStep = next.state === "untouched" && steps[0] && `Step 1 of ${steps.length}: ${steps[0].title}`;
   const step = next.step ?? firstStep;
-  return [step ? `Next in ${next.id}: ${step}` : `Next: ${next.id}`];
+  const todo = modules.find(({ project }) => project.name === next.id)?.meta().firstTodo;
+  return [step ? `Next in ${next.id}: ${step}` : `Next: ${next.id}`, ...(todo ? [`To do: ${todo}`] : [])];
 }
 
 function describeFile(module: TestModule | undefined): Banner {
