@@ -1,7 +1,5 @@
 /** Exports for the project's other packages. They aren't part of the public API, and can change in any version. */
 
-export { CompactRun, type FittedRun } from "./compact/fit.ts";
-export { toOverviewSvg } from "./compact/overview.ts";
 export { parseFields } from "./fields.ts";
 export { findClassName } from "./roles.ts";
 export { labelRun } from "./run-labels.ts";

@@ -45,13 +45,19 @@ const ownPackage = "packages/classroom";
 /** The only libraries that `run/` and a grading job import. Skipping the package's others makes the container start sooner. */
 const runtimeLibraries = ["zod"];
 const packageFiles = ["src", "setup", "tsconfig.json"];
-/** Docs, type declarations, most of this package, the board's browser code and the compiler for `@workbook/checker` play no part in grading one submission. */
+/**
+ * These play no part in grading one submission: docs, type declarations, most of this package, the diagrams for a browser or a window, the
+ * compiler for `@workbook/checker`, the checkpoints, and what installs a learner's course.
+ */
 const excludedPaths = [
   /\.(md|d\.ts)$/,
   /^packages\/classroom\/src\/(?!autograder\/run\/|grade\/|exports\/results-files\.ts)/,
   /^packages\/classroom\/src\/grade\/(grade-class|queue)\.ts/,
   /^packages\/diagram\/src\/board\/(?!(narrated-run|run|style|table-history)\.ts)/,
+  /^packages\/diagram\/src\/compact\//,
   /^packages\/compiler\/src\/standalone\//,
+  /^packages\/grading\/src\/checkpoints\.ts/,
+  /^packages\/launcher\/setup\/(begin|install|missing-packages|nearest-course|prepare)\.cjs/,
 ];
 const taskFiles = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
 /** Other exercises' starters and titles are needed to tell their work from this task's. */

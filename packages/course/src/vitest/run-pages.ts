@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout } from "node:timers/promises";
 import { replayRun } from "@workbook/compiler";
 import { toHtml, toSvg } from "@workbook/diagram";
-import { toOverviewSvg } from "@workbook/diagram/internal";
+import { toOverviewSvg } from "@workbook/diagram/compact";
 import {
   bundleSubmission,
   type GradeSettings,

@@ -1,5 +1,6 @@
 /** Lays out a failure for a window: its run, its verdict and its rule always, and the rest of the report as far as there's room. */
-import { CompactRun, describeSetup, type FittedRun } from "@workbook/diagram/internal";
+import { CompactRun, type FittedRun } from "@workbook/diagram/compact";
+import { describeSetup } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";
 import type { Explanation, Feedback } from "@workbook/grading/feedback";
 import { sum } from "@workbook/grading-core";
