@@ -79,6 +79,15 @@ export function cite(outline: Outline, failure: Failure): Citation {
   return { rules, hint, laterStep: row.step && row.step > ownStep ? row.step : undefined };
 }
 
+/** The rules whose faulty behavior occurs in a run, whichever property that run violates. */
+export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure): number[] {
+  if (!run) return [];
+
+  const runEvents = listEvents(run);
+  const rows = citations.filter(({ events = [] }) => events.length > 0 && occursIn(events, runEvents));
+  return [...new Set(rows.flatMap(({ rules }) => rules))];
+}
+
 function findRow(citations: readonly CitationRow[], { id, run }: Failure): CitationRow | undefined {
   const violation = run?.violation ?? { property: "", sentence: "" };
   const runEvents = run ? listEvents(run) : [];

@@ -6,7 +6,7 @@
  */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { describeSlip } from "@workbook/grading-core/internal";
-import { cite, type Outline } from "./citation.ts";
+import { cite, listSuspectedRules, type Outline } from "./citation.ts";
 import {
   failedToLoad,
   findFailureToShow,
@@ -20,14 +20,15 @@ import {
   describeBrokenSteps,
   findBrokenSteps,
   findCurrentStep,
-  findHorizon,
+  findLastPassedStep,
   findReachedStep,
   type History,
+  lacksHistory,
   type Result,
 } from "./position.ts";
 
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
-export { findCurrentStep, findHorizon, findReachedStep, type History } from "./position.ts";
+export { findCurrentStep, findReachedStep, type History } from "./position.ts";
 
 /** What the feedback needs to know about an exercise. */
 export interface Lesson extends Outline {
@@ -51,6 +52,8 @@ export interface Diagnosis {
   readonly guarantee?: string | undefined;
   /** The number of the step that teaches the fix, if it comes after the requirement's own. */
   readonly laterStep?: number | undefined;
+  /** If no rule is cited, those whose faulty behavior occurs in the run. That's too little to cite them. */
+  readonly suspects?: readonly number[] | undefined;
   /** Of two failures, the one with the lower number is easier to understand. */
   readonly plainness: number;
 }
@@ -107,7 +110,7 @@ export interface Feedback {
  */
 export function createFeedback(lesson: Lesson, records: readonly Graded[], history?: History): Feedback {
   const { steps } = lesson;
-  const horizon = findHorizon(steps, records, history);
+  const horizon = findHorizon(lesson, records, history);
   const shown = findFailureToShow(steps, listStandings(lesson, records), horizon)?.record;
   const position = findPosition(lesson, records, history?.reached);
 
@@ -143,7 +146,7 @@ function describeOwner(steps: Lesson["steps"], { id, visibility }: Graded): stri
 export function extendHistory(lesson: Lesson, records: readonly Graded[], before: History | undefined): History {
   const { steps } = lesson;
   const reached = findReachedStep(steps, records, before?.reached);
-  const horizon = findHorizon(steps, records, before);
+  const horizon = findHorizon(lesson, records, before);
   const shown = findFailureToShow(steps, listStandings(lesson, records), horizon);
 
   const stage = shown ? findStage(steps, shown) : 0;
@@ -157,8 +160,27 @@ export function isFinal(
   records: readonly Graded[],
   history: History | undefined,
 ): boolean {
-  const hasLaterRivals = findHorizon(lesson.steps, records, history) > findStage(lesson.steps, failure);
+  const { steps } = lesson;
+  const hasLaterRivals =
+    lacksHistory(steps, records, history) || findHorizon(lesson, records, history) > findStage(steps, failure);
   return !(isVague(diagnose(lesson, failure)) && hasLaterRivals);
+}
+
+/**
+ * The number of the last step whose failure may take a vague one's place. The steps after it fail because they're still to be written, so
+ * their runs would point away from the bug. Without a history, it takes evidence to look ahead: a later step that passes, or the same
+ * faulty behavior in both runs.
+ */
+function findHorizon(lesson: Lesson, records: readonly Graded[], history: History | undefined): number {
+  const { steps } = lesson;
+  const known = Math.max(findReachedStep(steps, records, history?.reached), history?.horizon ?? 0);
+  if (!lacksHistory(steps, records, history)) return known;
+
+  const standings = listStandings(lesson, records);
+  const [first, later] = [0, steps.length].map((horizon) => findFailureToShow(steps, standings, horizon)?.record);
+  const suspects = (first && diagnose(lesson, first).suspects) ?? [];
+  const hasSameFault = later !== undefined && diagnose(lesson, later).rules.some((rule) => suspects.includes(rule));
+  return Math.max(known, findLastPassedStep(steps, records), hasSameFault ? findStage(steps, later) : 0);
 }
 
 function listStandings(lesson: Lesson, records: readonly Graded[]): (Standing & { readonly record: Graded })[] {
@@ -212,7 +234,9 @@ export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
   const { hint, ...citation } = breaksNothing ? { rules: [] } : cite(lesson, record);
   const hints = hint ? [hint] : citation.rules.flatMap((rule) => findHintFor(lesson, rule, record.hint) ?? []);
   const plainness = rankPlainness(record, citation.rules.length > 0);
-  const diagnosis = { ...citation, hints: [...new Set(hints)], plainness };
+  const suspects =
+    isVague({ plainness }) && record.status === "failed" ? listSuspectedRules(lesson, record) : undefined;
+  const diagnosis = { ...citation, hints: [...new Set(hints)], suspects, plainness };
 
   diagnoses.set(lesson, known.set(record, diagnosis));
   return diagnosis;

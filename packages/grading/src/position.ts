@@ -7,7 +7,7 @@ export type Steps = readonly { readonly requirements: Readonly<Record<string, un
 export interface History {
   /** The number of the furthest step that the learner has reached. */
   readonly reached: number;
-  /** The last step whose failure may be shown, if that's a later one; see {@link findHorizon}. */
+  /** The last step whose failure may be shown, if that's a later one. */
   readonly horizon?: number | undefined;
 }
 
@@ -44,15 +44,19 @@ export function findBrokenSteps(steps: Steps, results: readonly Result[], reache
   return steps.flatMap((step, index) => (index + 1 < reached && findCurrentStep([step], results) ? index + 1 : []));
 }
 
-/**
- * The number of the last step that the code was written for. The steps after it fail because they're still to do, so their runs say
- * nothing about a bug. Finished code that wasn't graded step by step, such as a submission, may have been written for all of them.
- */
-export function findHorizon(steps: Steps, results: readonly Result[], history: History | undefined): number {
-  const reached = findReachedStep(steps, results, history?.reached);
-  const hasSkippedAhead = history === undefined || reached > history.reached + 1;
-  const hasTodo = results.some(({ status }) => status === "not-started");
-  return hasSkippedAhead && !hasTodo ? steps.length : Math.max(reached, history?.horizon ?? 0);
+/** True if the earlier grades don't tell up to which step the code was written, as for a submission, or for several steps written at once. */
+export function lacksHistory(steps: Steps, results: readonly Result[], history: History | undefined): boolean {
+  const hasSkippedAhead =
+    history === undefined || findReachedStep(steps, results, history.reached) > history.reached + 1;
+  return hasSkippedAhead && !results.some(({ status }) => status === "not-started");
+}
+
+/** The number of the last step whose visible requirements all pass, or 0. */
+export function findLastPassedStep(steps: Steps, results: readonly Result[]): number {
+  const isPassed = (step: Steps[number]) =>
+    results.some(({ id, visibility }) => visibility !== "hidden" && id in step.requirements) &&
+    !findCurrentStep([step], results);
+  return steps.findLastIndex(isPassed) + 1;
 }
 
 export function describeBrokenSteps(numbers: readonly number[]): string {

@@ -12,6 +12,7 @@ const lesson: Lesson = {
   ],
   citations: [
     { rules: [1], properties: ["cited"] },
+    { rules: [2], properties: ["after a crash"], events: ["n crashes"] },
     { rules: [1, 2], properties: ["either"] },
     { rules: [], properties: ["*"] },
   ],
@@ -23,15 +24,26 @@ const lesson: Lesson = {
 };
 
 /** How a requirement ends. The others name the property that its run violates. */
-type Outcome = "passed" | "not-started" | "no run" | "cited" | "either" | "uncited" | "handler-threw";
+type Outcome =
+  | "passed"
+  | "not-started"
+  | "no run"
+  | "cited"
+  | "after a crash"
+  | "crashed"
+  | "either"
+  | "uncited"
+  | "handler-threw";
 
 function grade(outcomes: Record<string, Outcome>): RequirementRecord[] {
   const step = { choice: { kind: "start", node: "n" }, effects: [], sent: [], lost: [] };
+  const crash = { ...step, node: "n", choice: { kind: "crash", node: "n" } };
   return ["a", "b", "c", "d", "e", "secret"].map((id) => {
     const property = outcomes[id] ?? "passed";
     const status = property === "passed" || property === "not-started" ? property : "failed";
     // The run that cites a rule is the longer one.
-    const steps = property === "cited" ? [step, step] : [step];
+    const crashes = property === "crashed" || property === "after a crash";
+    const steps = [step, ...(property === "cited" ? [step] : []), ...(crashes ? [crash] : [])];
     const hasRun = status === "failed" && property !== "no run";
     const run = hasRun ? { steps, messages: [], violation: { property, sentence: "", step: 0 } } : undefined;
     const visibility = id === "secret" ? "hidden" : "public";
@@ -59,7 +71,14 @@ describe("the failure to show", () => {
     ],
     ["cites a rule if another of its step does", { b: "uncited", c: "cited" }, { reached: 2 }, "c"],
     ["cites a rule after an earlier step has broken", { b: "uncited", d: "cited" }, { reached: 3 }, "d"],
-    ["cites a rule in a submission, whose steps are all written", { b: "uncited", e: "cited" }, undefined, "e"],
+    ["cites a rule in a submission whose last step passes", { b: "uncited", d: "cited" }, undefined, "d"],
+    ["cites a rule whose fault both runs show", { b: "crashed", d: "after a crash", e: "cited" }, undefined, "d"],
+    [
+      "isn't from a submission's steps that may be unwritten",
+      { b: "uncited", d: "after a crash", e: "cited" },
+      undefined,
+      "b",
+    ],
     ["isn't from a step that the learner hasn't reached", { b: "uncited", d: "cited" }, { reached: 2 }, "b"],
     ["isn't from a later step while a todo is left", { b: "uncited", d: "cited", e: "not-started" }, undefined, "b"],
     ["is an exception, whatever a later step cites", { b: "handler-threw", d: "cited" }, { reached: 3 }, "b"],

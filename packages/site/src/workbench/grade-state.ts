@@ -272,6 +272,7 @@ export class GradeState {
   }
 }
 
-function toGraded({ record, rules = [], hints, guarantee, laterStep, plainness = 0 }: RequirementResult): Graded {
-  return { ...record, diagnosis: { rules, hints: hints ?? [record.hint], guarantee, laterStep, plainness } };
+function toGraded(result: RequirementResult): Graded {
+  const { record, rules = [], hints = [record.hint], guarantee, laterStep, suspects, plainness = 0 } = result;
+  return { ...record, diagnosis: { rules, hints, guarantee, laterStep, suspects, plainness } };
 }
