@@ -16,6 +16,8 @@ export interface FittedRun {
   readonly lines: readonly string[];
   /** True if it has every event with every effect and change. Only timers may be missing. */
   readonly isWhole: boolean;
+  /** False for the list. */
+  readonly hasLanes: boolean;
 }
 
 /** The events that got lines. */
@@ -75,7 +77,7 @@ export class CompactRun {
       ...(hiddenNote ? [this.drawRemark(width, hiddenNote, "muted")] : []),
     ];
     const isWhole = this.measureLoss(events) === 0;
-    return { lines: lines.map((line) => line.toString(paint)), isWhole };
+    return { lines: lines.map((line) => line.toString(paint)), isWhole, hasLanes: form.names !== undefined };
   }
 
   private createCanvas(width: number, height: number): Canvas {

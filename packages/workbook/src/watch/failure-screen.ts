@@ -38,17 +38,18 @@ export class FailureScreen {
     this.run = run && new CompactRun(run);
   }
 
-  /** Shows as many extras as leave the run whole. */
+  /** Shows as many extras as leave the run whole, and on its lanes. */
   draw(size: Size): string {
     const bare = this.drawWith(new Set(), size);
     for (let dropped = 0; bare.isWhole && dropped < extras.length; dropped++) {
-      const { lines, isWhole } = this.drawWith(new Set(extras.slice(dropped)), size);
-      if (isWhole && lines.length <= size.rows) return lines.join("\n");
+      const { lines, isWhole, hasLanes } = this.drawWith(new Set(extras.slice(dropped)), size);
+      const keepsLanes = hasLanes || !bare.hasLanes;
+      if (isWhole && keepsLanes && lines.length <= size.rows) return lines.join("\n");
     }
     return bare.lines.join("\n");
   }
 
-  private drawWith(shown: ReadonlySet<Extra>, { columns, rows }: Size): Pick<FittedRun, "lines" | "isWhole"> {
+  private drawWith(shown: ReadonlySet<Extra>, { columns, rows }: Size): FittedRun {
     const gap = shown.has("spacing") ? [""] : [];
     const above = [...this.drawHeading(shown, columns), ...gap];
     const closing = this.drawClosing(shown, columns);
@@ -60,8 +61,9 @@ export class FailureScreen {
       ...gap,
     ];
 
-    const { lines = [], isWhole = true } = this.run?.draw(columns, rows - above.length - below.length, paint) ?? {};
-    return { lines: [...above, ...lines, ...below], isWhole };
+    const noRun = { lines: [], isWhole: true, hasLanes: false };
+    const run = this.run?.draw(columns, rows - above.length - below.length, paint) ?? noRun;
+    return { ...run, lines: [...above, ...run.lines, ...below] };
   }
 
   private drawHeading(shown: ReadonlySet<Extra>, columns: number): string[] {
