@@ -197,6 +197,8 @@ export class WatchSession {
   }
 
   private gradeAgain(): void {
+    // The old grade mustn't pass for the new one while that waits for its turn.
+    this.view = this.createView(this.grades.lastChange);
     this.showPage(undefined);
     this.grades.schedule();
   }
