@@ -177,7 +177,9 @@ function findHorizon(lesson: Lesson, records: readonly Graded[], history: Histor
   if (!lacksHistory(steps, records, history)) return known;
 
   const standings = listStandings(lesson, records);
-  const [first, later] = [0, steps.length].map((horizon) => findFailureToShow(steps, standings, horizon)?.record);
+  const first = findFailureToShow(steps, standings)?.record;
+  const later = findFailureToShow(steps, standings, steps.length)?.record;
+
   const suspects = (first && diagnose(lesson, first).suspects) ?? [];
   const hasSameFault = later !== undefined && diagnose(lesson, later).rules.some((rule) => suspects.includes(rule));
   return Math.max(known, findLastPassedStep(steps, records), hasSameFault ? findStage(steps, later) : 0);
