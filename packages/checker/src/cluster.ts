@@ -65,11 +65,13 @@ const shapeSchema = strictObject({ nodes: z.record(z.string(), factorySchema), s
 export function defineCluster<Params = void>(
   name: string,
   build: (params: Params) => {
+    /** A factory for each node, by its name. Nodes start in this order. */
     nodes: Record<
       string,
       // biome-ignore lint/suspicious/noExplicitAny: each node narrows the context and the messages to those of its protocol
       (ctx: Context<any, any>) => object | Record<`on${string}`, (from: string, ...args: any[]) => unknown>
     >;
+    /** The number of calls and loop iterations after which a handler counts as an infinite loop. Default: 200,000. */
     stepLimit?: number;
   },
 ): (params: Params) => Cluster {

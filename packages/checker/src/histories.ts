@@ -108,9 +108,7 @@ function findBlindWrites({ outcome, operations }: Transaction): string[] {
  * Asserts that each read, write and compare-and-set in a history appears to take effect at one instant between its call and its return.
  *
  * @param recorded what the clients saw: whole operations in any order, or Jepsen's operations in the order in which they happened
- * @param options `initial` has the values that keys start with, `null` by default; the only key of a Jepsen history is
- * `register`. `budget` bounds the search steps for each key:
- * 1,000,000 by default.
+ * @param options the initial state of the registers, and the limit of the search
  * @throws ViolationError that names the first operation that no order explains
  * @throws Error if the budget runs out before there is a verdict
  * @example
@@ -125,7 +123,12 @@ function findBlindWrites({ outcome, operations }: Transaction): string[] {
  */
 export function assertLinearizable(
   recorded: readonly RegisterOperation[] | readonly JepsenOperation[],
-  options: { readonly initial?: Readonly<Record<string, string | number | null>>; readonly budget?: number } = {},
+  options: {
+    /** The values that keys start with. Default: `null`. The only key of a Jepsen history is `register`. */
+    readonly initial?: Readonly<Record<string, string | number | null>>;
+    /** The maximum number of search steps for each key. Default: 1,000,000. */
+    readonly budget?: number;
+  } = {},
 ): void {
   const history = isJepsen(recorded) ? toRegisterHistory(recorded) : recorded;
   const operation = z.object({ session: z.string(), key, invokedAt: z.number(), returnedAt: time });

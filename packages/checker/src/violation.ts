@@ -8,6 +8,7 @@ import { CannotCheckError } from "./cannot-check.ts";
  * shows a bug in the protocol.
  */
 export class ViolationError extends Error {
+  /** The same for a {@link ModelError}, so use `instanceof` or `code` to tell the two apart. */
   override readonly name = "ViolationError";
   /** The name of the violated property, or of the rule that a node broke. */
   readonly property: string;

@@ -28,10 +28,13 @@ export interface Bound {
 
 /** Counts that a running search reports. */
 export interface Progress {
+  /** Distinct global states found so far. */
   readonly states: number;
+  /** Transitions taken so far, including those to visited states. */
   readonly transitions: number;
   /** States found and not yet expanded. */
   readonly frontier: number;
+  /** Executions of protocol code so far, excluding audits. */
   readonly executions: number;
 }
 
@@ -71,7 +74,10 @@ export interface ExploreOptions extends Conditions {
   /** Called whenever the search starts over. The function that it returns gets every transition. @internal */
   readonly watchMoves?: (system: System) => (move: Move) => void;
   /** Stops the search once it is aborted. The outcome is then `stopped`, and the coverage up to there is reported. */
-  readonly signal?: { readonly aborted: boolean };
+  readonly signal?: {
+    /** Polled during the search, so an `AbortSignal` works. */
+    readonly aborted: boolean;
+  };
 }
 
 /** A state-space reduction. */
@@ -92,6 +98,7 @@ export interface Exploration extends SearchResult {
   readonly blocked?: Violation;
   /** The longest input history of any node. Present if the search reached its bound. */
   readonly longest?: LongHistory;
+  /** The size of the search, and the reductions that it used. */
   readonly coverage: ExplorationCoverage;
 }
 

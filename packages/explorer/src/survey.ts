@@ -37,12 +37,15 @@ const defaultSurveyStates = 200_000;
 
 /** A cluster, and the executor that runs its nodes. */
 export interface Subject {
+  /** One variant of the protocol, such as one combination of votes. */
   readonly cluster: Cluster;
+  /** Runs this cluster's nodes. */
   readonly executor: Executor;
 }
 
 /** The check, the conditions and the limits of a survey. */
 export interface SurveyOptions<S> {
+  /** How messages are delivered, in all of the clusters. */
   readonly network: Network;
   /** Faults that may happen; none if left out. The graph has no transitions for them. */
   readonly faults?: Faults;
@@ -59,7 +62,10 @@ export interface SurveyOptions<S> {
   /** Awaited periodically, so that the caller's event loop can do other work. */
   readonly pause?: () => Promise<void>;
   /** Ends the survey early, which leaves it without a graph. */
-  readonly signal?: { readonly aborted: boolean };
+  readonly signal?: {
+    /** Polled during the survey, so an `AbortSignal` works. */
+    readonly aborted: boolean;
+  };
 }
 
 /** The result of a survey. */

@@ -18,29 +18,57 @@ import { sum } from "./numbers.ts";
 const { start: _, crash: __, ...otherEvents } = nodeEvents;
 const plainEvents = Object.keys(otherEvents) as (keyof typeof otherEvents)[];
 
+/** The id of the node that the command applies to. */
 const node = z.string();
+/** The id of the message's sender. */
 const from = node;
+/** The id of the message's receiver, which must be up. */
 const to = node;
 /** Picks one of several messages by its type; the oldest one when left out. */
 const type = z.string().optional();
 
 const commonCommands = [
-  /** A node crashes: now, or after its `after`-th effect, counted from its first start. */
-  z.strictObject({ do: z.literal("crash"), node, after: z.int().positive().optional() }),
-  /** All messages in flight arrive, oldest first, and so do the messages that they cause. */
-  z.strictObject({ do: z.literal("settle") }),
-  /** The network separates the nodes on this side from all others. Messages between the sides are lost. */
-  z.strictObject({ do: z.literal("partition"), side: z.array(node) }),
-  z.strictObject({ do: z.literal("heal") }),
+  z.strictObject({
+    /** A node crashes: now, or later if `after` is given. */
+    do: z.literal("crash"),
+    node,
+    /** Delays the crash until the node has had this many effects, counted from its first start. */
+    after: z.int().positive().optional(),
+  }),
+  z.strictObject({
+    /** All messages in flight arrive, oldest first, and so do the messages that they cause. */
+    do: z.literal("settle"),
+  }),
+  z.strictObject({
+    /** The network separates the nodes in `side` from all others. Messages between the sides are lost. */
+    do: z.literal("partition"),
+    /** The nodes on either side of the partition. */
+    side: z.array(node),
+  }),
+  z.strictObject({
+    /** The partition ends. */
+    do: z.literal("heal"),
+  }),
 ] as const;
 
 /** The schema of one command of a script. */
 export const commandSchema = z.discriminatedUnion("do", [
-  /** The oldest message in flight from one node to another arrives. */
-  z.strictObject({ do: z.literal("deliver"), from, to }),
-  /** A timer of a node fires: the one that is due first. */
-  z.strictObject({ do: z.literal("timeout"), node }),
-  z.strictObject({ do: z.literal("restart"), node }),
+  z.strictObject({
+    /** The oldest message in flight from one node to another arrives. */
+    do: z.literal("deliver"),
+    from,
+    to,
+  }),
+  z.strictObject({
+    /** A timer of a node fires: the one that is due first. */
+    do: z.literal("timeout"),
+    node,
+  }),
+  z.strictObject({
+    /** A crashed node starts again, with what its log has on stable storage. */
+    do: z.literal("restart"),
+    node,
+  }),
   ...commonCommands,
 ]);
 /** One command of a script. */
@@ -51,16 +79,39 @@ export type Command = z.infer<typeof commandSchema>;
  * messages.
  */
 export const nodeCommandSchema = z.discriminatedUnion("do", [
-  /** The oldest message in flight from one node to another arrives. */
-  z.strictObject({ do: z.literal("deliver"), from, to, type }),
-  /** The network loses this message. */
-  z.strictObject({ do: z.literal("lose"), from, to, type }),
-  /** The network will deliver this message once more. */
-  z.strictObject({ do: z.literal("repeat"), from, to, type }),
-  /** A timer of a node fires: the one with this name, or the one that is due first. Sleeps and calls have no name. */
-  z.strictObject({ do: z.literal("timeout"), node, name: z.string().optional() }),
-  /** Something else happens to a node, such as a restart. */
-  z.strictObject({ do: z.enum(plainEvents), node }),
+  z.strictObject({
+    /** The oldest message in flight from one node to another arrives. */
+    do: z.literal("deliver"),
+    from,
+    to,
+    type,
+  }),
+  z.strictObject({
+    /** The network loses a message in flight. */
+    do: z.literal("lose"),
+    from,
+    to,
+    type,
+  }),
+  z.strictObject({
+    /** The network duplicates a message in flight. */
+    do: z.literal("repeat"),
+    from,
+    to,
+    type,
+  }),
+  z.strictObject({
+    /** A timer of a node fires. */
+    do: z.literal("timeout"),
+    node,
+    /** Picks the timer. Default: the one that is due first. Sleeps and calls have no name. */
+    name: z.string().optional(),
+  }),
+  z.strictObject({
+    /** A crashed node restarts, a running one pauses, or a paused one resumes. */
+    do: z.enum(plainEvents),
+    node,
+  }),
   ...commonCommands,
 ]);
 /** One command of a script for the nodes of a submission. */

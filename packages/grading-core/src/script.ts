@@ -26,10 +26,13 @@ import { ownNodes } from "./trusted-searches.ts";
 
 /** The result of playing a script. */
 export interface Played {
+  /** The cluster where the script ended, with the steps that led there. */
   readonly run: Run;
+  /** The adversary's choices that the commands became, starts included. They replay the run. */
   readonly choices: readonly Choice[];
   /** Why the script stopped early, if it did. */
   readonly stuck?: string;
+  /** The run's events in order, as a monitor would see them. */
   readonly observed: readonly Observed[];
   /** The smallest budgets with which the adversary could make this run. */
   readonly faults: Faults;

@@ -15,7 +15,9 @@ export function ownNodes(cluster: Cluster): LiveExecutor {
 
 /** Searches the course's own protocols, and adds up their states and transitions. */
 export class OwnSearches {
+  /** The states that this object's searches have visited, summed over all of them. */
   states = 0;
+  /** The transitions that this object's searches have taken, summed over all of them. */
   transitions = 0;
 
   /**

@@ -54,10 +54,16 @@ export function isCommittable(graph: StateGraph<Votes>, state: number, voters: r
 
 /** A local state that violates a condition of Skeen's theorem. */
 export interface SkeenViolation {
+  /**
+   * `both outcomes`: the state's concurrency set contains a commit and an abort. `commit beside noncommittable`: it contains a commit,
+   * although the state is noncommittable.
+   */
   readonly condition: "both outcomes" | "commit beside noncommittable";
+  /** The local state, as an index into the graph's `locals`. */
   readonly state: number;
-  /** The nearest global states in which it is concurrent with a commit, and with an abort. */
+  /** The nearest global state in which it is concurrent with a commit, as an index into the graph's `globals`. */
   readonly commit: number;
+  /** The index of the nearest global state in which it is concurrent with an abort. Only for `both outcomes`. */
   readonly abort?: number | undefined;
 }
 

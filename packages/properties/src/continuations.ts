@@ -85,6 +85,7 @@ function serializeEvent(event: Observed): string {
 export interface CrashPosition {
   /** The number of effects so far: messages, writes and forced writes, decisions, observations. */
   readonly effects: number;
+  /** True from the node's first crash on, when the count stops. */
   readonly crashed: boolean;
 }
 

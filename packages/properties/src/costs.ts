@@ -32,7 +32,9 @@ export interface Cost {
 
 /** A logical timestamp: the number of sequential message delays and forced writes before it. */
 export interface Moment {
+  /** The longest causal chain of messages between hosts that leads here. */
   readonly delays: number;
+  /** The longest causal chain of forced writes that leads here. */
   readonly writes: number;
 }
 
@@ -44,13 +46,21 @@ function maxMoment(one: Moment, other: Moment): Moment {
 
 /** The state of the meter during a run. */
 export interface Metering {
+  /** The totals of the run so far. */
   readonly cost: Cost;
+  /** True once any node has decided. Later forced writes don't count toward `writesToDecide`. */
   readonly decided: boolean;
+  /** Each node's logical time. A node without an entry is still at zero. */
   readonly moments: Readonly<Record<NodeId, Moment>>;
   /** The send time of each message in flight, by link and content, oldest first. */
   readonly flight: Readonly<Record<string, readonly Moment[]>>;
-  /** The node that takes the current step, and the hosts to which it has sent messages in this step. */
-  readonly step: { readonly node: NodeId; readonly hosts: readonly string[] };
+  /** The current step, in which all messages to one host count as one. */
+  readonly step: {
+    /** The node that takes the step. */
+    readonly node: NodeId;
+    /** The other hosts to which it has sent messages in this step. */
+    readonly hosts: readonly string[];
+  };
 }
 
 /** Names the host on which a node runs. */

@@ -73,7 +73,9 @@ export function effect(kind: MakeGoal<readonly EmittedEffect[]>, name: string, n
 
 /** The effects of one node that have this field, such as `shipped`. */
 export interface EffectKind {
+  /** The node that calls `ctx.emit`. */
   readonly node: NodeId;
+  /** The only field of the emitted object: `shipped` for `{ shipped: "order-1" }`. */
   readonly field: string;
 }
 
@@ -165,6 +167,7 @@ export type EffectOf = (node: NodeId, record: Plain) => string | undefined;
 export interface HadEffects {
   /** The set of the effects' names. */
   readonly had: PersistentRecord<true>;
+  /** The name of the first effect that happened a second time, if any did. */
   readonly twice?: string;
 }
 

@@ -10,7 +10,9 @@ import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from ".
 
 /** A change of the amount in a place; negative if the amount shrinks. */
 export interface Movement {
+  /** What holds the amount, such as an account or a warehouse. */
   readonly place: string;
+  /** What the place gains, as an integer. A loss is negative. */
   readonly amount: number;
 }
 
@@ -136,6 +138,7 @@ function describeHoldings(held: PersistentRecord<number>): string {
 export interface SeenStatus {
   /** The entity: `order 1`. */
   readonly of: string;
+  /** What the reader saw, such as `placed`. It must be in one of the {@link Stages}. */
   readonly status: string;
 }
 
@@ -147,6 +150,7 @@ export type Stages = readonly (readonly string[])[];
 
 /** The last status that readers saw of each entity, and the first violation. */
 export interface SeenStatuses {
+  /** The most recently seen status, by entity. */
   readonly last: PersistentRecord<string>;
   /** The message of the first violation. */
   readonly broken?: string;

@@ -15,7 +15,9 @@ import { is, withMember, withoutMember } from "./monitor-parts.ts";
 export interface Exchange {
   /** The node that replies. */
   readonly node: NodeId;
+  /** The `type` of the messages that the node must reply to. */
   readonly request: string;
+  /** The `type` of its reply. */
   readonly answer: string;
   /** The field that correlates a reply with its request, if there is one. */
   readonly key?: string;
@@ -60,7 +62,15 @@ export function everyRequestAnswered({ node, request, answer, key }: Exchange): 
  * @param node the client that must keep asking
  * @param answer the `type` of the reply that puts it off
  */
-export function asksAgain(node: NodeId, answer: string): { eventually: readonly Goal[]; sometimes: readonly Goal[] } {
+export function asksAgain(
+  node: NodeId,
+  answer: string,
+): {
+  /** The goal that the node sends again after each such reply. */
+  eventually: readonly Goal[];
+  /** The goal that some run has such a reply, so that the check isn't vacuous. */
+  sometimes: readonly Goal[];
+} {
   const awaitsRetry: Monitor<boolean> = {
     name: `put off: ${answer}`,
     watches: ["send"],

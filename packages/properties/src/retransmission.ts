@@ -203,7 +203,9 @@ export function endsItsDuty(kind: MakeGoal<EndRecordState>, coordinator: NodeId)
 
 /** The node that waits for an `ack` of its decision, and the nodes that send one. */
 export interface Acknowledged {
+  /** The node that announces the decision, usually the coordinator. */
   readonly teller: NodeId;
+  /** The nodes whose acks it needs. It may retransmit until it has them all. */
   readonly by: readonly NodeId[];
 }
 

@@ -7,6 +7,7 @@ import { type MakeGoal, makeDiagnosedGoal } from "./monitor-parts.ts";
 
 /** One step of a saga, with the names that messages use for its effects: `charge` and `refund`. */
 export interface SagaStep {
+  /** What messages call the step's effect, such as `charge`. */
   readonly action: string;
   /** Left out if the action can't be compensated. */
   readonly compensation?: string | undefined;
@@ -16,9 +17,11 @@ export interface SagaStep {
 
 /** The effect of a step's action or compensation. */
 export interface SagaEffect {
+  /** The name of the saga that the effect belongs to. Each saga is checked on its own. */
   readonly saga: string;
   /** The step's number, counted from 0. */
   readonly step: number;
+  /** Whether the step was carried out or compensated. */
   readonly kind: "action" | "compensation";
 }
 
@@ -261,7 +264,9 @@ export type SagaStatus = "running" | "compensating" | "completed" | "compensated
 
 /** A report of a saga's status. */
 export interface SagaClaim {
+  /** The name of the saga, as in its {@link SagaEffect | effects}. */
   readonly saga: string;
+  /** What the report says, which is checked against the saga's effects. */
   readonly status: SagaStatus;
 }
 
@@ -270,6 +275,7 @@ export type ReadSagaClaim = (event: Observed) => SagaClaim | undefined;
 
 /** A saga's effects, and its last reported status. */
 export interface SaidSaga extends SagaProgress {
+  /** The last status that was reported; `undefined` before the first report. */
   readonly status?: SagaStatus | undefined;
   /** The message for the first report that turned out to be false. */
   readonly untrue?: string | undefined;

@@ -98,7 +98,12 @@ interface ForcedWrites {
  */
 export function forcedWritesAtMost(
   coordinator: NodeId,
-  max: { readonly coordinator: number; readonly participant: number },
+  max: {
+    /** The most forced writes between the first vote and the last ack. */
+    readonly coordinator: number;
+    /** The most forced writes of each participant before it sends its ack. */
+    readonly participant: number;
+  },
 ): Always {
   const limitOf = (id: NodeId) => (id === coordinator ? max.coordinator : max.participant);
   const monitor: Monitor<ForcedWrites> = {

@@ -48,7 +48,12 @@ export function allYes(participants: number): YesOrNo[] {
 }
 
 /** The participants of a cluster: the vote and the name of each. */
-export type Voters = { votes: YesOrNo[]; names: NodeId[] };
+export type Voters = {
+  /** How each participant votes, in the order of `names`. */
+  votes: YesOrNo[];
+  /** The participants' node ids. */
+  names: NodeId[];
+};
 
 /** The part of the simulator's `Rng` that generating voters needs. */
 interface Rng {
@@ -96,8 +101,11 @@ function drawNames(rng: Rng, participants: number, isLarge: boolean): NodeId[] {
 
 /** Nodes that have voted Yes, that have voted No, and that have been told that the transaction is aborted. */
 export interface Votes {
+  /** The nodes that have sent a Yes vote. */
   readonly yes: readonly NodeId[];
+  /** The nodes that have sent a No vote before any abort decision reached them. */
   readonly no: readonly NodeId[];
+  /** The nodes that have received an abort decision. */
   readonly told: readonly NodeId[];
 }
 

@@ -6,34 +6,50 @@ import { eventually, type Goal, type Monitor, type Observed } from "@workbook/ha
 
 /** A transaction's request for access to a key. Reads do not block each other. */
 export interface LockRequest {
+  /** The id of the requesting transaction. */
   readonly tx: string;
   /** The number of the operation in its transaction. */
   readonly op: number;
+  /** The data item to lock. */
   readonly key: string;
+  /** `read` asks for a shared lock, and `write` for an exclusive one. */
   readonly mode: "read" | "write";
 }
 
 /** An observed change in a transaction's requests. */
 export type LockRequestEvent =
+  /** A transaction makes a request, and waits for it. */
   | ({ readonly kind: "asks" } & LockRequest)
   /** The request is granted. */
-  | { readonly kind: "gets"; readonly tx: string; readonly op: number }
+  | {
+      readonly kind: "gets";
+      /** The id of the transaction. */
+      readonly tx: string;
+      /** The number of the operation in its transaction, which identifies the request. */
+      readonly op: number;
+    }
   /** The transaction no longer waits: it was rejected, or its client is down. */
   | { readonly kind: "gives-up"; readonly tx: string }
   /** The transaction has committed or aborted, and should hold nothing any more. */
   | { readonly kind: "ends"; readonly tx: string };
 
-/** The pending requests (`asked`), the granted ones (`got`), and the ended transactions, each in the order of events. */
+/** What is known about the locks. Each list is in the order of events. */
 export interface LockRequests {
+  /** The requests that are still waiting. */
   readonly asked: readonly LockRequest[];
+  /** The requests that were granted. They stay here after their transaction has ended. */
   readonly got: readonly LockRequest[];
+  /** The ids of the transactions that have committed or aborted. */
   readonly ended: readonly string[];
 }
 
 /** A transaction that waits for another, and the key for which it waits. */
 export interface Wait {
+  /** The id of the waiting transaction. */
   readonly from: string;
+  /** The id of a transaction that was granted a conflicting lock. */
   readonly to: string;
+  /** The data item that both want. */
   readonly key: string;
 }
 

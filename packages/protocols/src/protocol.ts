@@ -5,7 +5,10 @@ import type { ClusterDefinition, NodeFactory, NodeId } from "@workbook/harness";
 export type Vote = "yes" | "no" | "fickle";
 
 /** A protocol: one cluster for each way to vote. Participants are p1, p2, …; the coordinator, if any, is `coordinator`. */
-export type Protocol = ClusterDefinition<{ votes: Vote[] }>;
+export type Protocol = ClusterDefinition<{
+  /** How each participant votes, beginning with p1. There are as many participants as votes. */
+  votes: Vote[];
+}>;
 
 export function participantIds(votes: readonly Vote[]): NodeId[] {
   return votes.map((_, index) => `p${index + 1}`);

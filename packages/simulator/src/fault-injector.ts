@@ -32,6 +32,8 @@ export interface Swarm extends NodeFaultChances {
   readonly partition: number;
   /** The probability that a link is slow for a whole run. Per link when named. */
   readonly slow: Chance;
+  /** The probability that a node pauses after a step. Per node when named. Default: 0. */
+  readonly pause?: Chance;
   /** The probability that a node crashes again as soon as it has restarted. */
   readonly crashLoop?: number;
   /** The probability that a duplicate is delayed until the middle of the healing phase, long after all other messages. */

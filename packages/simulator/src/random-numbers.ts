@@ -120,10 +120,34 @@ export class Rng extends RandomNumbers {
 
 /** A distribution of durations in milliseconds of virtual time. It is plain data, so that a report can describe it. */
 export type Latency =
-  | { readonly kind: "constant"; readonly ms: number }
-  | { readonly kind: "uniform"; readonly fromMs: number; readonly toMs: number }
-  | { readonly kind: "exponential"; readonly meanMs: number }
-  | { readonly kind: "log-normal"; readonly medianMs: number; readonly p99Ms: number };
+  /** Every duration is the same. */
+  | {
+      readonly kind: "constant";
+      /** The constant duration. */
+      readonly ms: number;
+    }
+  /** All durations in a range are equally likely. */
+  | {
+      readonly kind: "uniform";
+      /** The lower end of the uniform range. */
+      readonly fromMs: number;
+      /** The upper end of the uniform range. */
+      readonly toMs: number;
+    }
+  /** Most durations are short, but there is no upper bound. */
+  | {
+      readonly kind: "exponential";
+      /** The average of the exponential distribution. */
+      readonly meanMs: number;
+    }
+  /** Has the long tail of real networks. */
+  | {
+      readonly kind: "log-normal";
+      /** Half of the log-normal durations are shorter than this. */
+      readonly medianMs: number;
+      /** 99% of the log-normal durations are shorter than this. */
+      readonly p99Ms: number;
+    };
 
 /**
  * A constant duration.
@@ -153,7 +177,12 @@ export const exponential = (meanMs: number): Latency => ({ kind: "exponential", 
 export const logNormal = (medianMs: number, p99Ms: number): Latency => ({ kind: "log-normal", medianMs, p99Ms });
 
 /** The minimum and maximum of a distribution, in milliseconds. */
-export function spanOf(latency: Latency): { readonly fromMs: number; readonly toMs: number } {
+export function spanOf(latency: Latency): {
+  /** No duration is shorter than this. */
+  readonly fromMs: number;
+  /** No duration is longer than this; `Infinity` if there is no upper bound. */
+  readonly toMs: number;
+} {
   switch (latency.kind) {
     case "constant":
       return { fromMs: latency.ms, toMs: latency.ms };

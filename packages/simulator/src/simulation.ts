@@ -28,14 +28,19 @@ export interface SimulationConfig {
   /** The points at which crashes may fall. Default: between any two effects. */
   readonly crashCuts?: CrashCuts;
   /** The maximum number of events per run. A run that hasn't ended by then proves nothing. Default: 1,000,000. */
-  readonly bound?: { readonly events: number };
+  readonly bound?: {
+    /** Counts starts, deliveries, timers, retransmissions, restarts and heals. */
+    readonly events: number;
+  };
 }
 
 /** The progress of a simulation. */
 export interface SimulationProgress {
   /** Runs that have ended. */
   readonly runs: number;
+  /** The number of runs planned, one for each seed. */
   readonly of: number;
+  /** The events of the runs that have ended, in total. */
   readonly events: number;
 }
 
@@ -68,7 +73,10 @@ export interface SimulateOptions extends SimulationConfig {
   /** Awaited periodically, even within a run, so that the event loop can handle signals, messages and rendering. */
   readonly pause?: () => Promise<void>;
   /** Aborts the simulation, even within a run. The coverage so far is still reported. */
-  readonly signal?: { readonly aborted: boolean };
+  readonly signal?: {
+    /** Polled during the simulation, so an `AbortSignal` works. */
+    readonly aborted: boolean;
+  };
 }
 
 export type CompleteConfig = Required<Omit<SimulationConfig, "stormMs">>;
@@ -112,16 +120,19 @@ export function formatCount(count: number): string {
 
 /** How much a simulation covered. */
 export interface SampledCoverage extends Coverage {
+  /** The number of runs, up to and including the first that failed. */
   readonly runs: number;
   /** Starts, deliveries, timers, retransmissions, restarts and heals, summed over all runs. */
   readonly events: number;
   /** Milliseconds of virtual time of all runs together. */
   readonly virtualMs: number;
+  /** How many faults of each kind were injected, summed over all runs. */
   readonly faults: Readonly<FaultCounts>;
 }
 
 /** A violation, with the seed that found it and the choices that remain after shrinking. */
 export interface SampledViolation extends Violation {
+  /** The seed of the failing run. With the same options, it produces that run again. */
   readonly seed: number;
   /** The number of steps of the run before shrinking. */
   readonly foundSteps: number;
@@ -129,7 +140,9 @@ export interface SampledViolation extends Violation {
 
 /** A summary of one run. */
 export interface RunSummary {
+  /** The seed that the run's latencies and faults were generated from. */
   readonly seed: number;
+  /** The number of its starts, deliveries, timers, retransmissions, restarts and heals. */
   readonly events: number;
   /** Milliseconds of virtual time at its end. */
   readonly virtualMs: number;
@@ -141,7 +154,9 @@ export interface RunSummary {
 export interface Simulation extends SearchResult {
   /** `held`: no run violated a property. `bounded`: a run hit its bound, or the simulation was aborted. */
   readonly outcome: "held" | "violated" | "bounded";
+  /** The counterexample from the first seed that failed, if the outcome is `violated`. */
   readonly violation?: SampledViolation;
+  /** The totals of all runs: events, virtual time and faults. */
   readonly coverage: SampledCoverage;
   /** Every run that counts, in the order of the seeds. */
   readonly runs: readonly RunSummary[];

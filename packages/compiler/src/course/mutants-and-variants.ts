@@ -50,6 +50,7 @@ export interface Variant {
 export type Declared<T> = T & {
   /** The file's name without `.ts`, or the name in `mutants.diff`. */
   readonly name: string;
+  /** The path of the source file or the `.diff` that has the declaration. */
   readonly file: string;
   /** The first line of its entry, if the file is a `.diff`. */
   readonly line?: number;

@@ -27,6 +27,7 @@ export type Rule = (typeof rules)[number];
 
 /** Thrown when a node's code breaks a rule. Catching it doesn't help, because the harness has already recorded it. */
 export class Refusal extends Error {
+  /** Which of the harness's rules the code broke. */
   readonly rule: Rule;
   /** The exception that the message quotes, if the code threw one. */
   readonly thrown?: string;
@@ -41,6 +42,7 @@ export class Refusal extends Error {
 
 /** A broken rule as plain data, as reported for a step. */
 export interface Failure {
+  /** Which of the harness's rules the step broke. */
   readonly rule: Rule;
   /** One line that says what is wrong, where, and what to do instead. */
   readonly sentence: string;

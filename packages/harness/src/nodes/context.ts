@@ -14,8 +14,18 @@ export type Decision = "commit" | "abort";
  * that case.
  */
 export type CallResult<Reply = unknown> =
-  | { readonly ok: true; readonly reply: Reply }
-  | { readonly ok: false; readonly outcome: "indefinite" };
+  /** The reply arrived. */
+  | {
+      readonly ok: true;
+      /** What the receiver's handler returned. */
+      readonly reply: Reply;
+    }
+  /** The call timed out. */
+  | {
+      readonly ok: false;
+      /** The receiver may have processed the request, may still do so, or may never get it. */
+      readonly outcome: "indefinite";
+    };
 
 /** The timeout and retry policy of a call. */
 export interface CallOptions {

@@ -24,6 +24,7 @@
  * ```
  */
 export interface Message {
+  /** Selects the receiver's handler: a `vote` goes to `onVote`. */
   readonly type: string;
 }
 

@@ -25,7 +25,9 @@ export interface ClusterShape {
 
 /** A cluster with its name and parameters, from which another process can rebuild it. */
 export interface Cluster extends ClusterShape {
+  /** The name that was given to {@link defineCluster}. */
   readonly name: string;
+  /** A copy of the argument that the cluster was built from. */
   readonly params: Plain;
   /** The node names that {@link Naming} generated when the cluster was built. */
   readonly numbered?: readonly string[];
@@ -75,6 +77,7 @@ export interface ClusterDefinition<P extends Plain = Plain> {
    * @param params plain data, which a replay token stores
    */
   (params: P): Cluster;
+  /** The name that was given to {@link defineCluster}, by which a replay finds this definition. */
   readonly clusterName: string;
 }
 

@@ -34,6 +34,7 @@ export const none: Faults = { crashes: 0, restarts: 0, drops: 0, duplicates: 0, 
 
 /** The assumptions under which a protocol is checked. */
 export interface Conditions {
+  /** How messages are delivered: each of them once, or any number of times. */
   readonly network: Network;
   /** Makes each link of a `multiset` network deliver in the order of sending. Only a search without symmetry reduction supports it. @internal */
   readonly fifo?: boolean;
@@ -42,6 +43,7 @@ export interface Conditions {
    * timeout. Only a search without symmetry reduction supports it. @internal
    */
   readonly refundsStaleTimers?: boolean;
+  /** How many faults of each kind the adversary may cause in one run. */
   readonly faults: Faults;
   /** Where a node may crash. Default: between any two effects. */
   readonly crashCuts?: CrashCuts;

@@ -30,10 +30,15 @@ export const labelTableSchema = z.strictObject({
   scripted: z.record(z.string(), z.string()).optional(),
   /** For a type of message from provided nodes, the paths of the fields that a report lists as the run's input. */
   inputs: z.record(z.string(), z.array(z.string())).optional(),
+  /** The wording of messages, by their `type`. `*` is for any that has no entry. */
   messages: section,
+  /** The wording of log records, by their `type`. `*` is for any that has no entry. */
   records: section,
+  /** The wording of what nodes pass to `ctx.emit`, by its `type`. A string is its own key, and numbers have the key `number`. */
   emits: section,
+  /** The wording of timers that fire, by their names. `*` is for any that has no entry. */
   timers: section,
+  /** The label on the step that violates a property, by the property's name. Its rules are applied to the failure's message. */
   violations: section,
   /** The fields that are never used to tell two values apart. */
   ignore: z.array(z.string()).optional(),

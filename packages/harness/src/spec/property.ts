@@ -6,29 +6,80 @@
 import type { Decision } from "../nodes/context.ts";
 import type { NodeId, Plain } from "../nodes/plain.ts";
 
-/** An event that an observer of the whole system sees. `node` is the node at which it happens. */
+/** An event that an observer of the whole system sees. */
 export type Observed =
-  | { readonly kind: "start"; readonly node: NodeId }
+  /** A node starts for the first time. */
+  | {
+      readonly kind: "start";
+      /** Where an event happens: at the sender for `send`, and at the receiver for `deliver`. */
+      readonly node: NodeId;
+    }
+  /** A node starts again after a crash. */
   | { readonly kind: "restart"; readonly node: NodeId }
+  /** A node crashes, and loses everything that isn't on stable storage. */
   | { readonly kind: "crash"; readonly node: NodeId }
-  | { readonly kind: "deliver"; readonly node: NodeId; readonly from: NodeId; readonly message: Plain }
-  | { readonly kind: "timer"; readonly node: NodeId; readonly name: string }
+  /** A message or a request arrives. The arrival of a call's reply isn't observed. */
+  | {
+      readonly kind: "deliver";
+      readonly node: NodeId;
+      /** The sender of a delivered message. */
+      readonly from: NodeId;
+      /** The data that is sent or delivered. */
+      readonly message: Plain;
+    }
+  /** A named timer fires. */
+  | {
+      readonly kind: "timer";
+      readonly node: NodeId;
+      /** The timer's name, as it was passed to `ctx.setTimer`. */
+      readonly name: string;
+    }
   /** A sleep has ended. */
   | { readonly kind: "wake"; readonly node: NodeId }
   /** A message, a request or a reply is sent. */
-  | { readonly kind: "send"; readonly node: NodeId; readonly to: NodeId; readonly message: Plain }
-  | { readonly kind: "write"; readonly node: NodeId; readonly record: Plain }
+  | {
+      readonly kind: "send";
+      readonly node: NodeId;
+      /** The receiver of a sent message. */
+      readonly to: NodeId;
+      readonly message: Plain;
+    }
+  /** `log.write` buffers a record, which a crash may still lose. */
+  | {
+      readonly kind: "write";
+      readonly node: NodeId;
+      /** The log record that was buffered, or that became stable. */
+      readonly record: Plain;
+    }
   /** A record reached stable storage: it was forced, or it happened to survive a crash. */
   | { readonly kind: "stable"; readonly node: NodeId; readonly record: Plain }
   /** One forced write, by `log.force` or `log.compact`, however many records it made stable; none if there was nothing to write. */
   | { readonly kind: "force"; readonly node: NodeId }
   /** The log was replaced. */
-  | { readonly kind: "compact"; readonly node: NodeId; readonly records: readonly Plain[] }
-  | { readonly kind: "decide"; readonly node: NodeId; readonly decision: Decision }
-  | { readonly kind: "emit"; readonly node: NodeId; readonly observation: Plain };
+  | {
+      readonly kind: "compact";
+      readonly node: NodeId;
+      /** The whole log after the compaction. */
+      readonly records: readonly Plain[];
+    }
+  /** A node calls `ctx.decide`. */
+  | {
+      readonly kind: "decide";
+      readonly node: NodeId;
+      /** The outcome that the node announces. */
+      readonly decision: Decision;
+    }
+  /** A node calls `ctx.emit`. */
+  | {
+      readonly kind: "emit";
+      readonly node: NodeId;
+      /** The data that the node passed to `ctx.emit`. */
+      readonly observation: Plain;
+    };
 
 /** A deterministic fold over observed events. Its states are plain data and are immutable. */
 export interface Monitor<S> {
+  /** What the monitor tracks, in a few words. A search quotes it when the monitor prevents symmetry reduction. */
   readonly name: string;
   /** The kinds of events that the monitor needs. It does not see others, which keeps searches small. */
   readonly watches: readonly Observed["kind"][];
@@ -89,6 +140,7 @@ export interface Diagnosis {
 
 /** The names of a property. */
 interface Named {
+  /** How reports refer to the property, such as "AC1 agreement". */
   readonly name: string;
   /**
    * The name in stored data, such as an instructor's comments on a failure. By default, it is `name`. Give a property that you rename its
@@ -99,7 +151,9 @@ interface Named {
 
 /** An invariant: a safety property that must hold in every reachable state. */
 export interface Always extends Named {
+  /** Tells an invariant from a {@link Goal}. */
   readonly kind: "always";
+  /** Folds the observed events into the state that `check` receives. */
   readonly monitor: Monitor<unknown>;
   /** Returns an error message if the invariant is violated, and otherwise `false` or `undefined`. */
   readonly check: (state: unknown) => string | false | undefined;
@@ -114,7 +168,12 @@ export interface Always extends Named {
  * stop, it can be reached from every state. `eventually`: once faults stop, every fair run reaches it.
  */
 export interface Goal extends Named {
+  /**
+   * Whether some run must reach the goal (`sometimes`), it must stay reachable (`possible`), or every fair run must reach it
+   * (`eventually`).
+   */
   readonly kind: "sometimes" | "possible" | "eventually";
+  /** Folds the observed events into the state that `reached` receives. */
   readonly monitor: Monitor<unknown>;
   /** Returns whether a state satisfies the goal. */
   readonly reached: (state: unknown) => boolean;
@@ -137,7 +196,9 @@ export type Property = Always | Goal;
 
 /** The state of a node as an outside observer sees it. */
 export interface NodeView {
+  /** The node's name in the cluster. */
   readonly id: NodeId;
+  /** False before the node has started, and from a crash until its restart. A paused node is up. */
   readonly up: boolean;
   /** The number of its crashes. */
   readonly crashes: number;
@@ -149,6 +210,7 @@ export interface NodeView {
 
 /** The state of a cluster as an outside observer sees it: which nodes are up, and what each has decided. */
 export interface ClusterView {
+  /** One entry for each node, in the cluster's order. */
   readonly nodes: readonly NodeView[];
 }
 
@@ -177,7 +239,12 @@ function applyToNode(node: NodeView, event: Observed): NodeView {
  *
  * @param view the state that a property without its own monitor receives
  */
-export function decisions(view: ClusterView): { id: NodeId; decision: Decision }[] {
+export function decisions(view: ClusterView): {
+  /** A node that has decided. */
+  id: NodeId;
+  /** The first outcome that it announced. */
+  decision: Decision;
+}[] {
   return view.nodes.flatMap(({ id, decision }) => (decision ? [{ id, decision }] : []));
 }
 

@@ -15,6 +15,7 @@ export interface Coverage {
 
 /** A violated property, with its counterexample. */
 export interface Violation {
+  /** The name of the violated property, or of the rule that a node broke. */
   readonly property: string;
   /** The message for the learner. */
   readonly sentence: string;
@@ -22,6 +23,7 @@ export interface Violation {
   readonly choices: readonly Choice[];
   /** The number of choices after the plain starts at the beginning. Of a liveness failure, only the stem counts, and not what follows it. */
   readonly steps: number;
+  /** The run, step by step, with each step's effects and the resulting state. Diagrams are drawn from it. */
   readonly trace: Trace;
 }
 
@@ -34,6 +36,7 @@ export interface SearchResult {
   readonly outcome: "exhausted" | "held" | "violated" | "bounded" | "stopped";
   /** The cluster and the conditions in one line; names this search among those of a requirement. */
   readonly setting: string;
+  /** The counterexample, if the outcome is `violated`. */
   readonly violation?: Violation;
   /** Names of `sometimes` goals that were not reached. */
   readonly unreached: readonly string[];
@@ -51,6 +54,7 @@ export interface SearchResult {
   readonly unproved?: string | undefined;
   /** Notes for the reader on how the search was run. */
   readonly notes: readonly string[];
+  /** How many states and transitions the search went through. */
   readonly coverage: Coverage;
 }
 

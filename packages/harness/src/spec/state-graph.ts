@@ -7,6 +7,7 @@ import type { NodeId } from "../nodes/plain.ts";
 
 /** A local state: everything that one node knows at one time. It's the same state in every run in which the node knows the same. */
 export interface NodeState {
+  /** The id of the node that is in this state. */
   readonly node: NodeId;
   /** True if the node has started and has not crashed. */
   readonly up: boolean;
@@ -32,9 +33,11 @@ export interface GlobalState<S = unknown> {
 
 /** All global states of one or several clusters with the same nodes, such as one cluster for each way to vote. */
 export interface StateGraph<S = unknown> {
+  /** The ids of the nodes, in the order in which each global state lists their local states. */
   readonly nodes: readonly NodeId[];
   /** A one-line description of each cluster. */
   readonly clusters: readonly string[];
+  /** The distinct local states of all nodes. Global states refer to them by index. */
   readonly locals: readonly NodeState[];
   /** The first entry is the initial state of the first cluster. */
   readonly globals: readonly GlobalState<S>[];
@@ -42,6 +45,7 @@ export interface StateGraph<S = unknown> {
 
 /** A violated property of the graph, and the global state that shows the violation. */
 export interface Flaw {
+  /** The name under which the report shows the violation. */
   readonly property: string;
   /** The message for the learner. */
   readonly sentence: string;

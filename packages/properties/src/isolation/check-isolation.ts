@@ -12,6 +12,7 @@ import { collectVersions, isWrite, orderVersions, type Versions, valuesRead } fr
 
 /** The verdict on a history. */
 export interface IsolationVerdict {
+  /** The anomalies that were found, such as aborted reads and dependency cycles, whether or not a given level permits them. */
   readonly anomalies: readonly Anomaly[];
   /** The levels that the history satisfies, strongest first. */
   readonly keeps: readonly IsolationLevel[];

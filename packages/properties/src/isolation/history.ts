@@ -6,16 +6,28 @@ export type Value = string | number;
 /** One operation of a transaction. */
 export type Operation =
   /** Adds a value to the end of the key's list. */
-  | { readonly kind: "append"; readonly key: string; readonly value: Value }
-  /** Reads this list under the key. */
-  | { readonly kind: "list"; readonly key: string; readonly values: readonly Value[] }
+  | {
+      readonly kind: "append";
+      /** The list or register that an operation accesses. */
+      readonly key: string;
+      /** What was appended, written or read. No value may be written to the same key twice. */
+      readonly value: Value;
+    }
+  /** Reads the key's list. */
+  | {
+      readonly kind: "list";
+      readonly key: string;
+      /** The whole list that was read, oldest value first. */
+      readonly values: readonly Value[];
+    }
   /** Replaces the key's value. */
   | { readonly kind: "write"; readonly key: string; readonly value: Value }
-  /** Reads this value under the key; `null` before the first write. */
+  /** Reads the key's value, which is `null` before the first write. */
   | { readonly kind: "read"; readonly key: string; readonly value: Value | null };
 
 /** One transaction. */
 export interface Transaction {
+  /** How anomalies refer to the transaction, such as `T1`. */
   readonly id: string;
   /** The session that ran it. In a session, each transaction ends before the next begins. */
   readonly session?: string;
@@ -23,13 +35,15 @@ export interface Transaction {
   readonly outcome: "committed" | "aborted" | "unknown";
   /** In program order. */
   readonly operations: readonly Operation[];
-  /** When the client began it and learned its outcome, in any unit that all transactions share. Only needed for real-time edges. */
+  /** When the client began it, in any unit that all transactions share. Only needed for real-time edges. */
   readonly beganAt?: number;
+  /** When the client learned its outcome, in the unit of `beganAt`. Only needed for real-time edges. */
   readonly endedAt?: number;
 }
 
 /** A history. The transactions of each session must be in session order. */
 export interface History {
+  /** All transactions, including those that aborted or whose outcome is unknown. */
   readonly transactions: readonly Transaction[];
   /**
    * The version order of each register, if the store reports it. Otherwise it is inferred from what transactions read before they wrote.

@@ -16,25 +16,37 @@ export type OperationOutcome =
 export interface OperationCall {
   /** The client's session. Within it, each operation ends before the next begins, even if the timestamps are equal. */
   readonly session: string;
+  /** The register that the operation accesses. Each key is checked on its own. */
   readonly key: string;
   /** The invocation time, in any unit that all operations share. A return at `t` is concurrent with an invocation at `t`. */
   readonly invokedAt: number;
   /** When the client got a response or gave up. Required if the outcome is `ok`. */
   readonly returnedAt?: number;
+  /** Whether the operation took effect (`ok`), definitely didn't (`failed`), or may have (`unknown`). */
   readonly outcome: OperationOutcome;
 }
 
 /** One operation on one key. */
 export type RegisterOperation =
-  /** Reads the value, which is the result if the outcome is `ok`. */
-  | (OperationCall & { readonly kind: "read"; readonly result?: RegisterValue })
+  /** Reads the value. */
+  | (OperationCall & {
+      readonly kind: "read";
+      /** For a read, the value that it returned. Required if the outcome is `ok`. */
+      readonly result?: RegisterValue;
+    })
   /** Replaces the value. */
-  | (OperationCall & { readonly kind: "write"; readonly value: RegisterValue })
-  /** Compare-and-set: replaces the value if it is `expected`. If the outcome is `ok`, the result tells whether it was. */
+  | (OperationCall & {
+      readonly kind: "write";
+      /** What a write or a successful compare-and-set stores. */
+      readonly value: RegisterValue;
+    })
+  /** Compare-and-set: replaces the value if it is `expected`. */
   | (OperationCall & {
       readonly kind: "cas";
+      /** The value that the register must hold for a compare-and-set to succeed. */
       readonly expected: RegisterValue;
       readonly value: RegisterValue;
+      /** For a compare-and-set, whether it replaced the value. Required if the outcome is `ok`. */
       readonly result?: boolean;
     });
 
