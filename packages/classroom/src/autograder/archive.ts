@@ -59,6 +59,9 @@ const excludedPaths = [
   /^packages\/grading\/src\/checkpoints\.ts/,
   /^packages\/launcher\/setup\/(begin|install|missing-packages|nearest-course|prepare)\.cjs/,
 ];
+/** The diagrams' entry point imports the player's bundled script, but an autograder writes no page that would run it. */
+const pageScript = "packages/diagram/src/page-script.ts";
+const emptyPageScript = 'export const script = "";\nexport const scriptHash = "";\n';
 const taskFiles = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
 /** Other exercises' starters and titles are needed to tell their work from this task's. */
 const sharedFiles = ["starter", "exercise.json"];
@@ -102,6 +105,8 @@ export async function autograderFiles(options: AutograderOptions): Promise<Reado
 
 /** Reads a file for the archive. Most of another exercise's description only words that exercise's failures. */
 function readSource(root: string, path: string, task: string): string | Buffer {
+  if (path === pageScript) return emptyPageScript;
+
   const content = readFileSync(join(root, path));
   const [, describedId] = /^exercises\/([^/]+)\/exercise\.json$/.exec(path) ?? [];
   if (describedId === undefined || describedId === task) return content;
