@@ -1,6 +1,7 @@
 /** A TypeDoc theme with compact signatures: types are linked, and tables appear only where they add something. */
 import { ReflectionKind } from "typedoc";
 import { MarkdownTheme, MarkdownThemeContext } from "typedoc-plugin-markdown";
+import { findDiscriminant, listMembers } from "./unions.js";
 
 export class ReferenceTheme extends MarkdownTheme {
   getRenderContext(page) {
@@ -32,7 +33,29 @@ class ReferenceContext extends MarkdownThemeContext {
         declaration.signatures && !this.helpers.hasUsefulTypeDetails(model.type)
           ? this.renderTypeLinks(declaration.signatures)
           : typeDeclarationContainer(model, declaration, options),
+    });
+    this.showInlineFields();
+  }
+
+  /** Shows the fields of union members and of returned arrays' elements, many of which the default theme reduces to `object`. */
+  showInlineFields() {
+    const { declaration, reflectionType, signatureReturns } = this.partials;
+    Object.assign(this.partials, {
       typeDeclarationUnionContainer: (model) => this.renderUnionComments(model.type),
+      // The default theme has this section only if a member is a plain object type.
+      declaration: (model, options) => {
+        const isSkipped = model.type?.type === "union" && !model.type.types.some((type) => type.declaration);
+        const comments = isSkipped ? this.renderUnionComments(model.type) : "";
+        const section = comments && `\n\n${"#".repeat(options.headingLevel)} Union Members\n\n${comments}`;
+        return declaration(model, options) + section;
+      },
+      reflectionType: (model, options) =>
+        reflectionType(model, findDiscriminant(model) ? { forceCollapse: true } : options),
+      signatureReturns: (model, options) => {
+        const element = model.type?.elementType?.declaration;
+        const table = element?.children ? `\n\n${this.partials.typeDeclaration(element, options)}` : "";
+        return signatureReturns(model, options) + table;
+      },
     });
   }
 
@@ -72,24 +95,21 @@ class ReferenceContext extends MarkdownThemeContext {
     return links.size > 0 ? `Types: ${[...links].join(", ")}` : "";
   }
 
-  /** Lists the comments on a union's members and on their fields. Several members may share a field. */
-  renderUnionComments({ types, elementSummaries = [] }) {
-    const members = types.map((type, index) => [type, elementSummaries[index] ?? []]);
-    const fields = types.flatMap(({ declaration }) => declaration?.children ?? []);
-    const lines = [
-      ...members.map(([type, summary]) => [`\`${discriminantOf(type)}\``, summary]),
-      ...fields.map(({ name, comment }) => [`\`${name}\``, comment?.summary ?? []]),
-    ];
-    const bullets = lines
-      .filter(([, summary]) => summary.length > 0)
-      .map(([name, summary]) => `- ${name}: ${this.helpers.getCommentParts(summary)}`);
+  /** Lists the comments on a union's members, and then those on their fields. Several members may share a field. */
+  renderUnionComments(union) {
+    const members = listMembers(union);
+    const fields = members.flatMap((member) => member.fields);
+    const memberList = this.renderList(members);
+    const fieldList = this.renderList(fields.map(({ name, comment }) => ({ label: name, summary: comment?.summary })));
+    return [memberList, memberList && fieldList && "Their fields:", fieldList].filter(Boolean).join("\n\n");
+  }
+
+  renderList(entries) {
+    const bullets = entries
+      .filter(({ summary = [] }) => summary.length > 0)
+      .map(({ label, summary }) => `- \`${label}\`: ${this.helpers.getCommentParts(summary)}`);
     return [...new Set(bullets)].join("\n");
   }
-}
-
-function discriminantOf(type) {
-  const field = type.declaration?.children?.find((child) => child.type?.type === "literal");
-  return field ? `${field.name}: ${field.type}` : `${type}`;
 }
 
 /** Collapses each object type onto one line, innermost first, unless that line would be too long. */
