@@ -9,6 +9,7 @@ import { exerciseIds } from "@workbook/grading";
 import { formatRelease, readRelease } from "@workbook/grading/course";
 import { defineConfig, type HeadConfig, type TransformContext } from "vitepress";
 import { listPreviewTags } from "./link-previews.ts";
+import { layOutReference } from "./markdown/api-layout.ts";
 import { linkApiNames } from "./markdown/api-links.ts";
 import { linkCitations } from "./markdown/citations.ts";
 import { findRepositoryUrl, insertCloneCommand, toPublicUrl } from "./markdown/clone-command.ts";
@@ -77,6 +78,7 @@ export default defineConfig({
     theme: codeColors,
     config(md) {
       linkApiNames(md, root);
+      layOutReference(md, root);
       rewriteProjectLinks(md, root);
       linkCitations(md, root);
       makeScrollable(md);

@@ -184,12 +184,12 @@ function finishEntryPage(contents) {
 
 /**
  * A package's page lists its moved anchors. Sub-pages aren't in the sidebar, so they get no previous and next links. Only pages with
- * public items are searchable.
+ * public items are searchable. The outline reaches down to methods, and `markdown/api-layout.ts` hides the other headings at that depth.
  */
 function renderFrontMatter(router, model, packages) {
   if (!model.kindOf(ReflectionKind.Module)) return "";
   const pages = packages.get(model);
   const fields = pages ? `moved: ${JSON.stringify(movedAnchors(router, pages))}` : "prev: false\nnext: false";
   const isSearchable = !pages && model.children.some(isPublic);
-  return `---\n${fields}\nsearch: ${isSearchable}\n---\n\n`;
+  return `---\n${fields}\noutline: [2, 5]\nsearch: ${isSearchable}\n---\n\n`;
 }

@@ -59,6 +59,38 @@ describe("the API reference", () => {
     expect(readPage("/api/harness/context.html")).toMatch(/<h5 id="property-log".*<h3 id="log"/s);
   });
 
+  it.each([
+    [1280, 720],
+    [390, 844],
+  ])("gives descriptions the column's width, and lists methods in the outline (%i px)", async (width, height) => {
+    const page = await browser.newPage({ viewport: { width, height } });
+    await page.goto(site.at("/api/harness/context.html"), { waitUntil: "networkidle" });
+    const column = await page.locator(".vp-doc").boundingBox();
+    const descriptions = await page
+      .locator("table", { hasText: "Description" })
+      .locator("td:last-child")
+      .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().width));
+    expect.soft(new Set(descriptions)).toEqual(new Set([column!.width]));
+
+    if (width < 1280) await page.getByRole("button", { name: "On this page" }).click();
+    const outline = page.locator(".outline-link:visible");
+    await outline.first().waitFor();
+    const titles = await outline.allTextContents();
+    expect.soft(titles).toEqual(expect.arrayContaining(["Context", "log", "send()", "Log", "force()"]));
+    expect(titles.filter((title) => /Parameters|Example/.test(title))).toEqual([]);
+    await page.close();
+  });
+
+  it.each([
+    ["an interface", "harness/message", "Selects the receiver"],
+    ["a parameter", "properties/stable-storage", "The most forced writes of each participant"],
+    ["a returned array's elements", "harness/property", "The first outcome that it announced"],
+    ["a union of intersections", "properties/linearizability/history", "the register must hold"],
+    ["a union from a zod schema", "grading/grading-core/script-run", "The partition ends"],
+  ])("shows the descriptions of the properties of %s", (_, path, description) => {
+    expect(readPage(`/api/${path}.html`)).toContain(description);
+  });
+
   it("keeps internals at their URLs, and out of search", async () => {
     expect(readPage("/api/harness/cluster.html")).toMatch(/id="engine-internals".*id="describecluster"/s);
     const { page } = await watchedPage(browser);
