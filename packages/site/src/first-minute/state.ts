@@ -4,9 +4,11 @@ import type { Look } from "@workbook/adversary";
 import { choicesInRows, plainStarts, rowsOfChoices } from "@workbook/diagram";
 import type { Choice } from "@workbook/harness";
 import { computed, shallowRef } from "vue";
+import { describeProblem, hasCode } from "../supervision/problem.ts";
+import { type Connection, Supervisor, toHandle } from "../supervision/supervisor.ts";
 import { prefersReducedMotion, sleep } from "../util.ts";
 import { buggyLine, type Vote } from "./handler.ts";
-import type { CheckedSchedule, DemoQuery, DemoResponse } from "./worker.ts";
+import type { CheckedSchedule, DemoRequest, DemoResponse, SearchReport } from "./worker.ts";
 import MinuteWorker from "./worker.ts?worker";
 
 const deliver = (message: number): Choice => ({ kind: "deliver", message });
@@ -24,8 +26,8 @@ const shortestAttack = [
 ];
 /** The number of moves in `shortestAttack`. */
 export const par = 4;
-/** After this long, the reader's line counts as an infinite loop. */
-const timeoutMs = 4_000;
+/** If a run takes this long in two workers, the reader's line counts as an infinite loop. */
+const lookOptions = { limitSeconds: 3 };
 
 export const steps = ["Watch it work", "Break it", "Fix it", "Check every schedule"] as const;
 
@@ -36,7 +38,7 @@ export class FirstMinute {
   readonly problem = shallowRef("");
   /** True during autoplay. */
   readonly isPlaying = shallowRef(false);
-  readonly progress = shallowRef<Extract<DemoResponse, { kind: "tried" }>>();
+  readonly progress = shallowRef<SearchReport>();
   readonly drawings = shallowRef<readonly CheckedSchedule[]>([]);
   /** The schedule that the reader has chosen to see. */
   readonly selectedSchedule = shallowRef<CheckedSchedule>();
@@ -48,10 +50,8 @@ export class FirstMinute {
   private votes: readonly Vote[] = ["yes", "yes"];
   private choices: readonly Choice[] = happyPath;
   private cursor: number | undefined;
-  private worker: Worker | undefined;
-  /** Resolves when the worker is loaded. */
-  private ready: Promise<unknown> = Promise.resolve();
-  private lastRequestId = 0;
+  private worker: Supervisor<DemoRequest, DemoResponse> | undefined;
+  private isSearching = false;
   /** Incremented to cancel autoplay or a search. */
   private generation = 0;
   /** Incremented to discard the response to an earlier `look`. */
@@ -62,7 +62,7 @@ export class FirstMinute {
     this.generation++;
     if (step === 0) void this.autoplay(happyPath, ["yes", "yes"], 620);
     if (step === 1) void this.show([], ["yes", "no"]);
-    if (step === 3) this.search();
+    if (step === 3) void this.search();
   }
 
   /** Makes a choice at the time cursor, and discards the choices after it. */
@@ -101,7 +101,7 @@ export class FirstMinute {
   change(line: string): void {
     if (line === this.line.value) return;
     [this.line.value, this.selectedSchedule.value] = [line, undefined];
-    if (this.step.value === 3) this.search();
+    if (this.step.value === 3) void this.search();
     else
       void this.autoplay(this.choices.length > startChoices(2).length ? this.choices : shortestAttack, this.votes, 330);
   }
@@ -119,7 +119,8 @@ export class FirstMinute {
   }
 
   private terminateWorker(): void {
-    this.worker?.terminate();
+    this.worker?.close();
+    this.isSearching = false;
     this.worker = undefined;
   }
 
@@ -154,55 +155,59 @@ export class FirstMinute {
     [this.choices, this.votes, this.cursor] = [choices, votes, cursor];
     const generation = ++this.lookGeneration;
     const query = { kind: "look", line: this.line.value, votes, choices, above: cursor } as const;
-    const response = await new Promise<DemoResponse>((resolve) => {
-      let timer: ReturnType<typeof setTimeout> | undefined;
-      let isAnswered = false;
-      this.send(query, (reply) => {
-        isAnswered = true;
-        clearTimeout(timer);
-        resolve(reply);
-      });
-      // Start the timeout only once the worker has loaded, so that a slow connection isn't mistaken for an infinite loop.
-      void this.ready.then(() => {
-        if (isAnswered) return;
-        timer = setTimeout(() => {
-          if (generation === this.lookGeneration) this.terminateWorker();
-          resolve({ id: 0, kind: "failed", message: "This line never finishes. Is there an infinite loop?" });
-        }, timeoutMs);
-      });
-    });
-    // Responses can arrive out of order.
-    if (generation !== this.lookGeneration) return false;
+    if (this.isSearching) this.terminateWorker();
+    const response = await this.run(async (connection) =>
+      generation === this.lookGeneration ? connection.request(query, lookOptions) : undefined,
+    );
+    if (!response || generation !== this.lookGeneration) return false;
     this.problem.value = response.kind === "failed" ? response.message : "";
     if (response.kind === "look") this.look.value = response.look;
     return response.kind === "look";
   }
 
-  private search(): void {
+  private async search(): Promise<void> {
     const generation = ++this.generation;
     [this.progress.value, this.drawings.value, this.isPlaying.value] = [undefined, [], false];
     // Terminating the worker cancels any search or `look` in progress.
     this.lookGeneration++;
     this.terminateWorker();
-    this.send({ kind: "search", line: this.line.value }, (response) => {
+    this.problem.value = "";
+    this.isSearching = true;
+
+    const line = this.line.value;
+    const onProgress = ({ report }: { readonly report: SearchReport }) => {
       if (generation !== this.generation) return;
-      if (response.kind === "failed") this.problem.value = response.message;
-      if (response.kind !== "tried") return;
-      this.progress.value = response;
-      this.drawings.value = [...this.drawings.value, ...response.sample];
+      this.progress.value = report;
+      this.drawings.value = [...this.drawings.value, ...report.sample];
+    };
+    const response = await this.run(async (connection) => {
+      if (generation !== this.generation) return undefined;
+      this.drawings.value = [];
+      // A search may be silent for a while, so one run reveals an infinite loop much sooner.
+      const query = { kind: "look", line, votes: ["yes", "yes"], choices: happyPath, above: undefined } as const;
+      await connection.request(query, lookOptions);
+      return connection.request({ kind: "search", line }, { onProgress });
     });
+
+    this.isSearching = false;
+    if (response?.kind === "tried") onProgress({ report: response });
+    if (response?.kind === "failed" && generation === this.generation) this.problem.value = response.message;
   }
 
-  private send(query: DemoQuery, onResponse: (response: DemoResponse) => void): void {
-    const id = ++this.lastRequestId;
-    if (!this.worker) {
-      const worker = new MinuteWorker();
-      this.worker = worker;
-      this.ready = new Promise((resolve) => worker.addEventListener("message", resolve, { once: true }));
-    }
-    this.worker.addEventListener("message", ({ data }: MessageEvent<DemoResponse>) => {
-      if (data.id === id) onResponse(data);
+  private async run(
+    job: (connection: Connection<DemoRequest, DemoResponse>) => Promise<DemoResponse | undefined>,
+  ): Promise<DemoResponse | undefined> {
+    this.worker ??= new Supervisor({
+      role: "demo",
+      start: () => toHandle(new MinuteWorker()),
+      // Jobs wait until the worker has loaded, so that a slow connection isn't mistaken for an infinite loop.
+      setUp: (connection) => connection.request({ kind: "start" }),
     });
-    this.worker.postMessage({ ...query, id });
+    return this.worker.run(job).catch((error: unknown) => {
+      const message = hasCode(error, "worker-silent")
+        ? "This line never finishes. Is there an infinite loop?"
+        : describeProblem(error, "try again");
+      return { kind: "failed", message };
+    });
   }
 }

@@ -15,7 +15,7 @@ export type DemoQuery = { readonly line: string } & (
   | { readonly kind: "search" }
 );
 
-type DemoRequest = DemoQuery & { readonly id: number };
+export type DemoRequest = DemoQuery | { readonly kind: "start" };
 
 /** A complete schedule, with what is needed to draw its thumbnail. */
 export interface CheckedSchedule {
@@ -27,23 +27,24 @@ export interface CheckedSchedule {
   readonly rows: number;
 }
 
-/** A search sends many responses with the same id. */
-export type DemoResponse = { readonly id: number } & (
+/** The state of a search. */
+export interface SearchReport {
+  readonly kind: "tried";
+  readonly count: number;
+  readonly broken: number;
+  /** A sample of the schedules since the last report. */
+  readonly sample: readonly CheckedSchedule[];
+  readonly isDone: boolean;
+  /** True if the coordinator does not commit, although all say Yes and nothing is lost. */
+  readonly neverCommits?: boolean;
+}
+
+export type DemoResponse =
   | { readonly kind: "look"; readonly look: Look }
-  | {
-      readonly kind: "tried";
-      readonly count: number;
-      readonly broken: number;
-      /** A sample of the schedules since the last response. */
-      readonly sample: readonly CheckedSchedule[];
-      readonly isDone: boolean;
-      /** True if the coordinator does not commit, although all say Yes and nothing is lost. */
-      readonly neverCommits?: boolean;
-    }
+  | { readonly kind: "progress"; readonly report: SearchReport }
+  | SearchReport
   | { readonly kind: "failed"; readonly message: string }
-  /** The first message: the worker is loaded. */
-  | { readonly kind: "ready" }
-);
+  | { readonly kind: "ready" };
 
 const boards = new Map<string, Board>();
 
@@ -55,19 +56,18 @@ function getBoard(line: string, votes: readonly Vote[]): Board {
 }
 
 addEventListener("message", ({ data }: MessageEvent<DemoRequest>) => {
-  const { id } = data;
+  if (data.kind === "start") return post({ kind: "ready" });
   const handling = data.kind === "look" ? handleLook(data) : search(data);
-  handling.catch((error: Error) => post({ id, kind: "failed", message: error.message }));
+  handling.catch((error: Error) => post({ kind: "failed", message: error.message }));
 });
 
 const post = (response: DemoResponse) => postMessage(response);
-post({ id: 0, kind: "ready" });
 
-async function handleLook({ id, line, votes, choices, above }: Extract<DemoRequest, { kind: "look" }>): Promise<void> {
+async function handleLook({ line, votes, choices, above }: Extract<DemoRequest, { kind: "look" }>): Promise<void> {
   const board = getBoard(line, votes);
   const runView = await inspectRun(board, { version: "1" }, await longestValidPrefix(board, choices), above);
   const failure = findFailure(runView.view.trace);
-  post(failure === undefined ? { id, kind: "look", look: runView } : { id, kind: "failed", message: failure });
+  post(failure === undefined ? { kind: "look", look: runView } : { kind: "failed", message: failure });
 }
 
 /** The error that the reader's line threw, if any. */
@@ -89,7 +89,7 @@ async function longestValidPrefix(board: Board, choices: readonly Choice[]): Pro
 const twoVotes: readonly Vote[] = ["yes", "no"];
 const threeVotes: readonly Vote[] = ["yes", "yes", "no"];
 
-async function search({ id, line }: Extract<DemoRequest, { kind: "search" }>): Promise<void> {
+async function search({ line }: Extract<DemoRequest, { kind: "search" }>): Promise<void> {
   let count = 0;
   let violationCount = 0;
   let lastPostAt = performance.now();
@@ -97,21 +97,21 @@ async function search({ id, line }: Extract<DemoRequest, { kind: "search" }>): P
   const allYes: readonly Vote[] = ["yes", "yes"];
   for await (const position of enumerateSchedules(getBoard(line, allYes))) {
     const failure = findFailure(position.run.trace());
-    if (failure !== undefined) return post({ id, kind: "failed", message: failure });
+    if (failure !== undefined) return post({ kind: "failed", message: failure });
     if (position.run.stateOf("coordinator").local.decided === "commit") continue;
     sample = [summarize(position, allYes, true)];
-    return post({ id, kind: "tried", count: 1, broken: 1, sample, isDone: true, neverCommits: true });
+    return post({ kind: "tried", count: 1, broken: 1, sample, isDone: true, neverCommits: true });
   }
   for await (const position of enumerateSchedules(getBoard(line, twoVotes))) {
     const isBroken = position.violations().size > 0;
     const failure = isBroken ? findFailure(position.run.trace()) : undefined;
-    if (failure !== undefined) return post({ id, kind: "failed", message: failure });
+    if (failure !== undefined) return post({ kind: "failed", message: failure });
     count++;
     if (isBroken) violationCount++;
     // Many schedules look alike, so sample every 23rd, plus the first few violations.
     if (count % 23 === 1 || (isBroken && violationCount <= 3)) sample.push(summarize(position, twoVotes, isBroken));
     if (performance.now() - lastPostAt < 60) continue;
-    post({ id, kind: "tried", count, broken: violationCount, sample, isDone: false });
+    post({ kind: "progress", report: { kind: "tried", count, broken: violationCount, sample, isDone: false } });
     [sample, lastPostAt] = [[], performance.now()];
   }
   const board = getBoard(line, threeVotes);
@@ -121,7 +121,7 @@ async function search({ id, line }: Extract<DemoRequest, { kind: "search" }>): P
     violationCount++;
     sample.push(summarize(await Position.after(board, attackResult.choices), threeVotes, true));
   }
-  post({ id, kind: "tried", count, broken: violationCount, sample, isDone: true });
+  post({ kind: "tried", count, broken: violationCount, sample, isDone: true });
 }
 
 async function* enumerateSchedules(board: Board): AsyncGenerator<Position> {
