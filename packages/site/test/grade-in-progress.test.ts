@@ -25,7 +25,7 @@ vi.mock("../src/workbench/own-tests.ts", () => ({ acceptsOwnTests: () => false }
 vi.mock("../src/workbench/assets.ts", () => {
   const later = <T>(value: T) => new Promise<T>((resolve) => world.pending.push(() => resolve(value)));
   const bundle = (_: unknown, files: Files) => later({ kind: "bundle", bundle: files.get("shop.ts") });
-  return { loadPrograms: () => later({ bundler: { bundle } }) };
+  return { programsProgress: {}, loadPrograms: () => later({ bundler: { bundle } }) };
 });
 // Each verdict's message is the code that it was given for.
 vi.mock("../src/workbench/sandbox.ts", () => ({

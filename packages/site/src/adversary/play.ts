@@ -8,10 +8,12 @@ import { choicesInRows, plainStarts, rowsOfChoices } from "@workbook/diagram";
 import type { Choice } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
 import { onMounted, onUnmounted, shallowRef, watch } from "vue";
-import { errorMessage, prefersReducedMotion, sleep } from "../util.ts";
+import { describeProblem } from "../supervision/problem.ts";
+import { Supervisor, toHandle } from "../supervision/supervisor.ts";
+import { prefersReducedMotion, sleep } from "../util.ts";
 import { readDraft } from "../workbench/drafts.ts";
 import { connectToOwnProtocol } from "./own-protocol.ts";
-import { GameClient, type GameQuery, type GameResponse } from "./rpc.ts";
+import type { GameClient, GameQuery, GameRequest, GameResponse } from "./rpc.ts";
 import GameWorker from "./worker.ts?worker";
 
 /** Runs the game's worker for as long as the component is mounted. */
@@ -19,12 +21,11 @@ export function usePlay(tables: string): Play {
   const play = new Play(tables);
   const restore = () => play.restore();
   onMounted(() => {
-    const worker = new GameWorker();
-    play.client = new GameClient(
-      (request) => worker.postMessage(request),
-      () => worker.terminate(),
-    );
-    worker.onmessage = ({ data }) => play.client?.receive(data);
+    const worker = new Supervisor<GameRequest, GameResponse>({ role: "game", start: () => toHandle(new GameWorker()) });
+    play.client = {
+      request: (request) => worker.run((connection) => connection.request(request)),
+      close: () => worker.close(),
+    };
     play.restore();
     watch([play.game, play.choices, play.cursor, play.isOwnProtocol], () => play.refresh(), { immediate: true });
     addEventListener("hashchange", restore);
@@ -62,6 +63,7 @@ class Play {
   private readonly tables: string;
   /** Incremented to cancel autoplay. */
   private generation = 0;
+  private lastRequestId = 0;
 
   constructor(tables: string) {
     this.tables = tables;
@@ -148,6 +150,8 @@ class Play {
       () => {},
     );
     this.ownClient = undefined;
+    // The search of a terminated worker never ends.
+    if (this.isOwnProtocol.value) this.isSearching.value = false;
   }
 
   /** Fetches the view of the run, and ignores a response that is stale by the time it arrives. */
@@ -182,13 +186,23 @@ class Play {
 
   /** Sends a query to whichever worker runs the current protocol. */
   private async send(query: GameQuery): Promise<GameResponse | undefined> {
-    if (!this.isOwnProtocol.value) return this.client?.request(query);
+    const id = ++this.lastRequestId;
     try {
-      this.ownClient ??= connectToOwnProtocol(this.game.value, this.tables);
-      return await (await this.ownClient).request(query);
+      const client = this.isOwnProtocol.value ? await this.connectOwnClient() : this.client;
+      return await client?.request({ ...query, id });
     } catch (error) {
-      return { id: 0, failed: errorMessage(error) };
+      return { id, failed: describeProblem(error, "try again") };
     }
+  }
+
+  /** A failed attempt is retried on the next call. */
+  private connectOwnClient(): Promise<GameClient> {
+    const connecting = this.ownClient ?? connectToOwnProtocol(this.game.value, this.tables);
+    this.ownClient = connecting;
+    connecting.catch(() => {
+      if (this.ownClient === connecting) this.ownClient = undefined;
+    });
+    return connecting;
   }
 
   private showFailure(response: GameResponse | undefined): void {

@@ -24,31 +24,9 @@ export type GameResponse = { readonly id: number } & (
   | { readonly failed: string }
 );
 
-/** The page's end of the connection. It matches responses to requests by id. */
-export class GameClient {
-  readonly close: () => void;
-  private readonly send: (request: GameRequest) => void;
-  private readonly pending = new Map<number, (response: GameResponse) => void>();
-  private lastId = 0;
-
-  constructor(send: (request: GameRequest) => void, close: () => void) {
-    this.send = send;
-    this.close = close;
-  }
-
-  request(query: GameQuery): Promise<GameResponse> {
-    return new Promise((resolve) => {
-      this.pending.set(++this.lastId, resolve);
-      this.send({ ...query, id: this.lastId });
-    });
-  }
-
-  receive(response: GameResponse): void {
-    this.pending.get(response.id)?.(response);
-    this.pending.delete(response.id);
-  }
-
-  failAll(failed: string): void {
-    for (const id of this.pending.keys()) this.receive({ id, failed });
-  }
+/** The page's end of a worker that plays games. */
+export interface GameClient {
+  /** @throws SiteError when the worker fails */
+  request(request: GameRequest): Promise<GameResponse>;
+  close(): void;
 }

@@ -1,13 +1,17 @@
 /** The game's worker. It replays and searches off the main thread, so that the page stays responsive. */
 import { boardOf, type GameTable, games, inspectRun, solve } from "@workbook/adversary";
+import { fetchJson } from "../supervision/download.ts";
+import { describeProblem, SiteError } from "../supervision/problem.ts";
+import type { Notice } from "../supervision/supervisor.ts";
 import type { GameRequest, GameResponse } from "./rpc.ts";
 
-const tables = new Map<string, Promise<GameTable>>();
+const tables = new Map<string, GameTable>();
 
 addEventListener("message", ({ data }: MessageEvent<GameRequest>) => {
-  handle(data).then(postMessage, (error: Error) =>
-    postMessage({ id: data.id, failed: error.message } satisfies GameResponse),
-  );
+  handle(data).then(postMessage, (error: Error) => {
+    const failed = error instanceof SiteError ? describeProblem(error, "reload the page") : error.message;
+    postMessage({ id: data.id, failed } satisfies GameResponse);
+  });
 });
 
 async function handle(request: GameRequest): Promise<GameResponse> {
@@ -21,8 +25,9 @@ async function handle(request: GameRequest): Promise<GameResponse> {
   return { id, look, shortest: table.shortest.steps };
 }
 
-function loadTable(url: string): Promise<GameTable> {
-  const cached = tables.get(url) ?? fetch(url).then((response) => response.json() as Promise<GameTable>);
-  tables.set(url, cached);
-  return cached;
+async function loadTable(url: string): Promise<GameTable> {
+  const sendHeartbeat = () => postMessage({ kind: "heartbeat" } satisfies Notice);
+  const table = tables.get(url) ?? (await fetchJson<GameTable>(url, sendHeartbeat));
+  tables.set(url, table);
+  return table;
 }

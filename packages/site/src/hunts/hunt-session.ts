@@ -5,7 +5,7 @@ import type { PlayedRun } from "@workbook/adversary/play";
 import { computed, effectScope, shallowRef, watchEffect } from "vue";
 import { loadExercise, loadPrograms } from "../workbench/assets.ts";
 import type { Files } from "../workbench/drafts.ts";
-import { BrowserGrader } from "../workbench/grader.ts";
+import { ReplayWorker } from "../workbench/grader-clients.ts";
 import type { BundleResult } from "../workbench/messages.ts";
 import { nameHunt } from "./catalog.ts";
 import { readAttempts, recordFinishedHunt, saveAttempt } from "./hunt-progress.ts";
@@ -38,7 +38,7 @@ export class HuntSession {
   readonly result = shallowRef<EndedHunt>();
   private readonly hunt: PackedHunt;
   private readonly scope = effectScope(true);
-  private compiled: { readonly grader: BrowserGrader; readonly code: BundleResult } | undefined;
+  private compiled: { readonly worker: ReplayWorker; readonly code: BundleResult } | undefined;
 
   constructor(id: HuntId, hunt: PackedHunt, referenceFiles: PackedHunts["right"]) {
     [this.id, this.name, this.hunt, this.protocol] = [id, nameHunt(id), hunt, hunt.protocol];
@@ -82,7 +82,7 @@ export class HuntSession {
 
   close(): void {
     this.scope.stop();
-    this.compiled?.grader.close();
+    this.compiled?.worker.end();
   }
 
   private finish(moves: number | undefined, misses: number | undefined): void {
@@ -100,18 +100,12 @@ export class HuntSession {
   }
 
   private async replay(position: RunPosition): Promise<PlayedRun> {
-    const { grader, code } = (this.compiled ??= await this.compile());
+    const { worker, code } = (this.compiled ??= await this.compile());
     if (!this.scope.active) throw new Error("the hunt has been closed");
     const request = { token: this.hunt.run, faults: faultsOf(this.hunt) };
-    try {
-      const played = await grader.replay(code, this.revealsCounterexample ? request : { ...request, ...position });
-      if (played.broken && !this.protocol) this.finish(played.choices.length - this.par.starts, undefined);
-      return played;
-    } catch (error) {
-      // The next try gets a fresh worker.
-      grader.close();
-      throw error;
-    }
+    const played = await worker.replay(code, this.revealsCounterexample ? request : { ...request, ...position });
+    if (played.broken && !this.protocol) this.finish(played.choices.length - this.par.starts, undefined);
+    return played;
   }
 
   /** The code never changes, so it is bundled once rather than for each move. */
@@ -121,9 +115,6 @@ export class HuntSession {
     const code: BundleResult = bundle
       ? { kind: "bundle", bundle }
       : await programs.bundler.bundle(exercise, this.files, true);
-    const grader = new BrowserGrader(exercise, programs, () => {});
-    // A hunt grades nothing. A replay starts a worker of its own.
-    grader.close();
-    return { grader, code };
+    return { worker: new ReplayWorker(programs.grader, exercise), code };
   }
 }

@@ -5,7 +5,7 @@ import type { KeptHunt } from "@workbook/adversary";
 import type { Difficulty } from "@workbook/adversary/internal";
 import type { Bundle } from "@workbook/compiler/browser";
 import type { ShownProtocol } from "@workbook/workbook";
-import { fetchCompressed } from "../workbench/lazy-load.ts";
+import { fetchCompressed } from "../supervision/download.ts";
 
 export interface ListedHunt {
   readonly number: number;

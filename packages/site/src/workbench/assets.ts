@@ -2,12 +2,13 @@
 
 import checkpoints from "virtual:workbench/checkpoints";
 import exercises from "virtual:workbench/exercises";
-import programUrls from "virtual:workbench/programs";
+import programUrls, { totalBytes } from "virtual:workbench/programs";
 import references from "virtual:workbench/references";
+import { shallowRef } from "vue";
+import { fetchCompressed } from "../supervision/download.ts";
 import { Bundler } from "./bundler/bundler.ts";
 import type { Files } from "./drafts.ts";
 import type { GraderPrograms } from "./grader.ts";
-import { fetchCompressed } from "./lazy-load.ts";
 import type { WorkbenchExercise } from "./messages.ts";
 
 export function hasExercise(id: string): boolean {
@@ -34,9 +35,12 @@ export async function loadCheckpoints(id: string): Promise<readonly Files[]> {
   return list.map((files) => new Map(Object.entries(files)));
 }
 
+/** How much of the workers' scripts has arrived; `undefined` unless they are downloading. */
+export const programsProgress = shallowRef<{ readonly loadedBytes: number; readonly totalBytes: number }>();
+
 let programsPromise: Promise<GraderPrograms> | undefined;
 
-/** Loads the grader's script and starts the bundler, once for all workbenches on a page. A failed attempt is retried on the next call. */
+/** Loads the grader's and the bundler's scripts, once for all workbenches on a page. A failed attempt is retried on the next call. */
 export function loadPrograms(): Promise<GraderPrograms> {
   programsPromise ??= fetchPrograms().catch((error: unknown) => {
     programsPromise = undefined;
@@ -46,10 +50,25 @@ export function loadPrograms(): Promise<GraderPrograms> {
 }
 
 async function fetchPrograms(): Promise<GraderPrograms> {
-  const [bundler, grader, wasm] = await Promise.all([
-    fetchCompressed(programUrls.bundler!).then((file) => file.text()),
-    fetchCompressed(programUrls.grader!).then((file) => file.text()),
-    fetchCompressed(programUrls.wasm!).then((file) => file.arrayBuffer()),
-  ]);
-  return { bundler: new Bundler(bundler, wasm), grader };
+  const bytesByName = new Map<string, number>();
+  let isOver = false;
+  const fetchProgram = (name: string) =>
+    fetchCompressed(programUrls[name]!, (bytes) => {
+      bytesByName.set(name, bytes);
+      const loadedBytes = [...bytesByName.values()].reduce((sum, each) => sum + each);
+      // When one download fails, the others go on.
+      if (!isOver) programsProgress.value = { loadedBytes, totalBytes };
+    });
+
+  try {
+    const [bundler, grader, wasm] = await Promise.all([
+      fetchProgram("bundler").then((file) => file.text()),
+      fetchProgram("grader").then((file) => file.text()),
+      fetchProgram("wasm").then((file) => file.arrayBuffer()),
+    ]);
+    return { bundler: new Bundler(bundler, wasm), grader };
+  } finally {
+    isOver = true;
+    programsProgress.value = undefined;
+  }
 }

@@ -1,8 +1,8 @@
 /** Experiments: scratch protocols that a reader can edit without touching their own files. */
 import protocols from "virtual:workbench/broken";
+import { fetchCompressed } from "../supervision/download.ts";
 import { loadExercise } from "./assets.ts";
 import { readDraft } from "./drafts.ts";
-import { fetchCompressed } from "./lazy-load.ts";
 import type { BuggyProtocol, WorkbenchExercise } from "./messages.ts";
 
 /** The experiment on a copy of the learner's files. All others are named after a buggy protocol. */

@@ -1,17 +1,11 @@
 /** Grades a learner's files in the browser: one worker bundles them, and a pool of sandboxed workers checks the requirements. */
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
-import { type Depth, type GradingWorker, TestCaseQueue } from "@workbook/grading-core";
+import { TestCaseQueue } from "@workbook/grading-core";
+import { errorMessage } from "../util.ts";
 import type { Bundler } from "./bundler/bundler.ts";
 import { areFilesEqual, type Files } from "./drafts.ts";
-import type {
-  BundleResult,
-  FromGrader,
-  LoadedTests,
-  RequirementInfo,
-  ToGrader,
-  WorkbenchExercise,
-} from "./messages.ts";
-import { type SandboxedWorker, startInSandbox } from "./sandbox.ts";
+import { type GradedMessage, GraderWorker, ReplayWorker } from "./grader-clients.ts";
+import type { BundleResult, FromGrader, RequirementInfo, WorkbenchExercise } from "./messages.ts";
 
 export interface GraderPrograms {
   readonly bundler: Bundler;
@@ -19,20 +13,25 @@ export interface GraderPrograms {
   readonly grader: string;
 }
 
-/** After this long, a replay counts as an infinite loop. */
-const replayTimeoutMs = 30_000;
+/** An `error` is a failure of the checker or the compiler. The grade in progress then has no result, and must be aborted. */
+export type GraderEvent =
+  | Exclude<FromGrader, { kind: "error" }>
+  | { readonly kind: "error"; readonly message: string; readonly cause: unknown };
+
+type Rank = (requirement: RequirementInfo) => number;
 
 /** Grades submissions to one exercise. */
 export class BrowserGrader {
   private readonly exercise: WorkbenchExercise;
   private readonly programs: GraderPrograms;
-  private readonly receive: (message: FromGrader) => void;
+  private readonly receive: (event: GraderEvent) => void;
   private readonly times: Map<string, number>;
   /** The last bundle. If the learner has paused since the last edit, it is ready by the time they ask for a grade. */
   private lastBundle: { readonly files: Files; readonly bundled: Promise<BundleResult> } | undefined;
   /** Workers are reused between grades: once the JIT has warmed up, a grade takes half the time. */
   private workers: GraderWorker[] = [];
-  private replayWorker: SandboxedWorker | undefined;
+  private readonly replayWorker: ReplayWorker;
+  private hasListedRequirements = false;
 
   /**
    * @param receive gets the list of requirements first, and then the results of each grade
@@ -41,13 +40,14 @@ export class BrowserGrader {
   constructor(
     exercise: WorkbenchExercise,
     programs: GraderPrograms,
-    receive: (message: FromGrader) => void,
+    receive: (event: GraderEvent) => void,
     times = new Map<string, number>(),
   ) {
     this.exercise = exercise;
     this.programs = programs;
     this.receive = receive;
     this.times = times;
+    this.replayWorker = new ReplayWorker(programs.grader, exercise);
     this.prepare();
   }
 
@@ -56,25 +56,18 @@ export class BrowserGrader {
    * @param only a requirement id, to grade only that one
    * @param rank requirements of a lower rank run earlier
    */
-  async grade(files: Files, only?: string, rank?: (requirement: RequirementInfo) => number): Promise<void> {
+  async grade(files: Files, only?: string, rank?: Rank): Promise<void> {
     const { workers } = this;
-    const submission = this.bundle(files);
-    const requirements = await workers[0]!.loaded;
-    const count = Math.min(navigator.hardwareConcurrency || 1, only === undefined ? requirements.length : 1);
-    while (workers.length < count) this.start(workers);
-    const bundleResult = await submission;
-    const queue = new TestCaseQueue<GradedMessage>({
-      times: this.times,
-      only,
-      rank: rank && ((index) => rank(requirements[index]!)),
-      onResult: (message) => {
-        this.times.set(message.record.id, message.record.elapsedMs);
-        this.receive(message);
-      },
-    });
-    for (const worker of workers) worker.open(bundleResult);
-    await Promise.all(workers.map((worker, index) => queue.runWith(worker, index === 0 ? "first" : "longest")));
-    this.receive({ kind: "done" });
+    try {
+      const [submission, requirements] = await Promise.all([this.bundle(files), this.startPool(workers, only)]);
+      if (workers !== this.workers) return;
+
+      for (const worker of workers) worker.open(submission);
+      await this.runRequirements(requirements, only, rank);
+      if (workers === this.workers) this.receive({ kind: "done" });
+    } catch (error) {
+      this.reportFailure(workers, error);
+    }
   }
 
   /**
@@ -83,21 +76,7 @@ export class BrowserGrader {
    */
   async replay(code: Files | BundleResult, request: RunRequest): Promise<PlayedRun> {
     const submission = "kind" in code ? code : await this.programs.bundler.bundle(this.exercise, code, true);
-    const { port } = (this.replayWorker ??= this.startReplayWorker());
-    const playedRun = new Promise<PlayedRun>((resolve, reject) => {
-      const timer = setTimeout(() => {
-        this.stopReplayWorker();
-        reject(new Error("one of its handlers never finishes"));
-      }, replayTimeoutMs);
-      port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
-        if (data.kind !== "replayed" && data.kind !== "error") return;
-        clearTimeout(timer);
-        if (data.kind === "replayed") resolve(data.played);
-        else reject(new Error(data.message));
-      };
-    });
-    port.postMessage({ kind: "replay", submission, ...request } satisfies ToGrader);
-    return playedRun;
+    return this.replayWorker.replay(submission, request);
   }
 
   /** Aborts the current grade, and starts a fresh worker for the next. A replay in flight goes on. */
@@ -108,96 +87,89 @@ export class BrowserGrader {
 
   close(): void {
     for (const worker of this.workers) worker.end();
-    this.stopReplayWorker();
+    this.workers = [];
+    this.replayWorker.end();
   }
 
-  /** Bundles the learner's files without running them. */
+  /**
+   * Bundles the learner's files without running them.
+   * @throws SiteError when the compiler fails
+   */
   bundle(files: Files): Promise<BundleResult> {
-    if (!this.lastBundle || !areFilesEqual(files, this.lastBundle.files))
-      this.lastBundle = { files, bundled: this.programs.bundler.bundle(this.exercise, files) };
-    return this.lastBundle.bundled;
-  }
+    if (this.lastBundle && areFilesEqual(files, this.lastBundle.files)) return this.lastBundle.bundled;
 
-  private startReplayWorker(): SandboxedWorker {
-    const replayWorker = startInSandbox(this.programs.grader);
-    const { version, tests } = this.exercise;
-    replayWorker.port.postMessage({ kind: "load", exercise: { version, tests } } satisfies ToGrader);
-    return replayWorker;
-  }
-
-  private stopReplayWorker(): void {
-    this.replayWorker?.end();
-    this.replayWorker = undefined;
+    const bundled = this.programs.bundler.bundle(this.exercise, files);
+    this.lastBundle = { files, bundled };
+    bundled.catch(() => {
+      if (this.lastBundle?.bundled === bundled) this.lastBundle = undefined;
+    });
+    return bundled;
   }
 
   /** Starts the first worker, which lists the requirements. */
   private prepare(): void {
-    this.workers = [];
-    void this.start(this.workers).loaded.then((requirements) => this.receive({ kind: "loaded", requirements }));
+    const workers: GraderWorker[] = [];
+    this.workers = workers;
+    this.addWorker(workers);
+    this.listRequirements(workers).catch((error: unknown) => this.reportFailure(workers, error));
   }
 
-  private start(workers: GraderWorker[]): GraderWorker {
+  private async listRequirements(workers: readonly GraderWorker[]): Promise<readonly RequirementInfo[]> {
+    const requirements = await workers[0]!.listRequirements();
+    if (!this.hasListedRequirements) {
+      this.hasListedRequirements = true;
+      this.receive({ kind: "loaded", requirements });
+    }
+    return requirements;
+  }
+
+  private async startPool(workers: GraderWorker[], only: string | undefined): Promise<readonly RequirementInfo[]> {
+    const requirements = await this.listRequirements(workers);
+    const count = Math.min(navigator.hardwareConcurrency || 1, only === undefined ? requirements.length : 1);
+    // The others start while the files are being bundled. The grade can do without those that fail.
+    while (workers === this.workers && workers.length < count)
+      this.addWorker(workers)
+        .load()
+        .catch(() => {});
+    return requirements;
+  }
+
+  /** Resolves with the last result, even if some workers are still starting. */
+  private runRequirements(requirements: readonly RequirementInfo[], only?: string, rank?: Rank): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      let resultCount = 0;
+      const queue: TestCaseQueue<GradedMessage> = new TestCaseQueue({
+        times: this.times,
+        only,
+        rank: rank && ((index) => rank(requirements[index]!)),
+        onResult: (message) => {
+          this.times.set(message.record.id, message.record.elapsedMs);
+          this.receive(message);
+          if (++resultCount === queue.order.length) resolve(undefined);
+        },
+      });
+
+      const runs = this.workers.map((worker, index) =>
+        queue.runWith(worker, index === 0 ? "first" : "longest").catch((error: unknown) => {
+          const hasTakenRequirement = worker.index < Infinity;
+          if (index === 0 || hasTakenRequirement) throw error;
+        }),
+      );
+      Promise.all(runs).then(resolve, reject);
+    });
+  }
+
+  private addWorker(workers: GraderWorker[]): GraderWorker {
     const worker = new GraderWorker(this.programs.grader, this.exercise, (message) => {
       // The page shows one line of progress: that of the first requirement still running.
-      if (message.kind !== "progress" || workers.every(({ index }) => index >= worker.index)) this.receive(message);
+      if (workers.every(({ index }) => index >= worker.index)) this.receive(message);
     });
     workers.push(worker);
     return worker;
   }
-}
 
-type GradedMessage = Extract<FromGrader, { kind: "graded" }>;
-
-/** A sandboxed worker that grades one requirement at a time. */
-export class GraderWorker implements GradingWorker<GradedMessage> {
-  /** The requirements, once the worker has loaded them. */
-  readonly loaded: Promise<readonly RequirementInfo[]>;
-  /** The index of the requirement being graded; `Infinity` while idle. */
-  index = Infinity;
-  private readonly worker: SandboxedWorker;
-  private resolveGrade: (message: GradedMessage) => void = () => {};
-
-  /** @param receive gets progress and error messages */
-  constructor(script: string, exercise: LoadedTests, receive: (message: FromGrader) => void) {
-    const { version, tests, library, deliverAfterRestart, steps = [], citations, guarantees, hints = [] } = exercise;
-    this.worker = startInSandbox(script);
-    this.loaded = new Promise((resolve) => {
-      this.worker.port.onmessage = ({ data }: MessageEvent<FromGrader>) => {
-        if (data.kind === "loaded") resolve(data.requirements);
-        else if (data.kind === "graded") this.resolveGrade(data);
-        else receive(data);
-      };
-    });
-    this.post({
-      kind: "load",
-      exercise: { version, tests, library, deliverAfterRestart, steps, citations, guarantees, hints },
-    });
-  }
-
-  async load(): Promise<readonly string[]> {
-    return (await this.loaded).map(({ id }) => id);
-  }
-
-  open(submission: BundleResult): void {
-    this.post({ kind: "open", submission });
-  }
-
-  async judge(index: number, depth?: Depth): Promise<GradedMessage> {
-    this.index = index;
-    this.post({ kind: "grade", index, depth });
-    const message = await new Promise<GradedMessage>((resolve) => {
-      this.resolveGrade = resolve;
-    });
-    this.index = Infinity;
-    return message;
-  }
-
-  /** Terminates the worker immediately. It sends nothing more. */
-  end(): void {
-    this.worker.end();
-  }
-
-  private post(message: ToGrader): void {
-    this.worker.port.postMessage(message);
+  /** The failure of an aborted grade mustn't end the next one. */
+  private reportFailure(workers: readonly GraderWorker[], cause: unknown): void {
+    if (workers === this.workers) this.receive({ kind: "error", message: errorMessage(cause), cause });
   }
 }

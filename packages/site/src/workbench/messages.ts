@@ -100,7 +100,7 @@ export type CompiledTests = Omit<CompiledRequirements, "source"> | { readonly er
 export type LoadedTests = Pick<WorkbenchExercise, "version" | "tests" | "deliverAfterRestart"> &
   Partial<Lesson> & { readonly library?: string | undefined };
 
-/** A message to the bundler worker. The first carries esbuild's WebAssembly; each later one carries a port for the response. */
+/** A message to the bundler worker. The first carries esbuild's WebAssembly. */
 export type ToBundler =
   | { readonly kind: "start"; readonly wasm: ArrayBuffer }
   | { readonly kind: "tests"; readonly files: ReadonlyMap<string, string> }
@@ -115,11 +115,10 @@ export type ToBundler =
 /** The parts of an exercise that are bundled with the learner's files. */
 export type BundledExercise = Pick<WorkbenchExercise, "id" | "given" | "outer">;
 
-/** The result of bundling: a bundle, an error in the learner's code, or an internal error. */
+/** The result of bundling: a bundle, or an error in the learner's code. */
 export type BundleResult =
   | { readonly kind: "bundle"; readonly bundle: Bundle }
-  | { readonly kind: "refused"; readonly failure: Failure }
-  | { readonly kind: "broken"; readonly sentence: string };
+  | { readonly kind: "refused"; readonly failure: Failure };
 
 /** A message to a grader worker: first `load`, then `open`, and then `grade` for one requirement at a time. */
 export type ToGrader =

@@ -1,8 +1,10 @@
 /** The learner's own tests for an exercise, and the last verdict on them. Their grader is loaded on first use. */
 import kits from "virtual:workbench/tests";
 import { computed, shallowRef } from "vue";
+import { fetchCompressed } from "../supervision/download.ts";
+import { describeProblem, SiteError } from "../supervision/problem.ts";
 import { areFilesEqual, type Files, testsSuffix } from "./drafts.ts";
-import { fetchCompressed, loadFailedMessage } from "./lazy-load.ts";
+import { limitWait, loadFailedMessage } from "./lazy-load.ts";
 import { LearnerFiles } from "./learner-files.ts";
 import { LiveRun } from "./live-run.ts";
 import type { TestsKit, WorkbenchExercise } from "./messages.ts";
@@ -61,7 +63,7 @@ export class OwnTests {
     const verdict = await this.runGrader(this.gradedFiles.value, signal).catch((error: Error) => error);
     if (signal.aborted) return;
     this.abortController.value = undefined;
-    if (verdict instanceof Error) this.problem.value = verdict.message;
+    if (verdict instanceof Error) this.problem.value = describeTestsError(verdict);
     else this.verdict.value = verdict;
     void this.run.show("", this.verdict.value?.fault?.run);
   }
@@ -77,7 +79,9 @@ export class OwnTests {
   }
 
   private async runGrader(allFiles: Files, signal: AbortSignal): Promise<TestsVerdict> {
-    const loading = import("./tests-grader.ts").catch(() => Promise.reject(new Error(loadFailedMessage)));
+    const loading = limitWait(import("./tests-grader.ts")).catch(() => {
+      throw new Error(`${loadFailedMessage}. Reload the page.`);
+    });
     const [{ gradeTests }, kit] = await Promise.all([loading, this.load()]);
     // As in class grading, a learner's file never overrides one of the course's.
     const files = new Map([...allFiles].filter(([path]) => !(path in kit.beside)));
@@ -86,4 +90,15 @@ export class OwnTests {
     };
     return gradeTests({ exercise: this.exercise, kit, files, replay: this.replay, onProgress, signal });
   }
+}
+
+function describeTestsError(error: Error): string {
+  if (!(error instanceof SiteError)) return error.message;
+
+  const description = describeProblem(error, "grade your tests again");
+  // Unlike a protocol, tests run without a step limit, so the page can't tell whose fault it is.
+  const hasRunTests = "role" in error.problem && error.problem.role === "checker";
+  return hasRunTests
+    ? `${description} A test can cause this too, with an infinite loop or a promise that never settles.`
+    : description;
 }

@@ -1,5 +1,6 @@
 /** A lesson's SVG pictures embed their run in `<metadata>`: as JSON for the board, and as a token to replay. */
 import type { NarratedRun } from "@workbook/diagram/board";
+import { fetchAndDecode } from "../supervision/download.ts";
 
 /** `undefined` if the picture embeds no run. */
 export async function fetchEmbeddedRun(url: string): Promise<NarratedRun | undefined> {
@@ -9,7 +10,7 @@ export async function fetchEmbeddedRun(url: string): Promise<NarratedRun | undef
 /** The run and its token; `undefined` if the picture embeds no run. */
 export async function fetchMetadata(url: string): Promise<{ run: NarratedRun; token: string } | undefined> {
   try {
-    const picture = await (await fetch(url)).text();
+    const picture = await fetchAndDecode(url, (file) => file.text());
     const metadata = new DOMParser().parseFromString(picture, "image/svg+xml").querySelector("metadata");
     if (!metadata) return undefined;
     return { run: JSON.parse(metadata.textContent), token: metadata.getAttribute("data-token") ?? "" };

@@ -3,25 +3,25 @@
  * cookies. The worker inherits its Content Security Policy: no network access, no `eval`, and no scripts but blobs that the worker creates
  * itself.
  */
+import type { WorkerHandle } from "../supervision/supervisor.ts";
 
 const policy = "default-src 'none'; script-src 'unsafe-inline' blob:; worker-src blob:";
 
 /** Runs in the iframe: starts the worker and relays its messages. */
 const relay = `
   addEventListener("message", ({ data: script, ports: [port] }) => {
-    const worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
-    worker.onmessage = ({ data }) => port.postMessage(data);
-    worker.onerror = ({ message }) => port.postMessage({ kind: "error", message });
-    port.onmessage = ({ data }) => worker.postMessage(data);
+    const reportCrash = ({ message }) => port.postMessage({ kind: "crashed", message });
+    try {
+      const worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
+      worker.onmessage = ({ data }) => port.postMessage(data);
+      worker.onerror = worker.onmessageerror = port.onmessageerror = reportCrash;
+      port.onmessage = ({ data }) => worker.postMessage(data);
+    } catch (error) {
+      reportCrash(error);
+    }
   }, { once: true });`;
 
-export interface SandboxedWorker {
-  readonly port: MessagePort;
-  /** Terminates the worker immediately. */
-  end(): void;
-}
-
-export function startInSandbox(script: string): SandboxedWorker {
+export function startInSandbox(script: string): WorkerHandle {
   const { port1: port, port2: framePort } = new MessageChannel();
   const frame = document.createElement("iframe");
   frame.setAttribute("sandbox", "allow-scripts");

@@ -12,7 +12,8 @@ import {
 import { none } from "@workbook/harness";
 import { loadPrograms } from "./assets.ts";
 import type { Files } from "./drafts.ts";
-import { type BrowserGrader, GraderWorker } from "./grader.ts";
+import type { BrowserGrader } from "./grader.ts";
+import { GraderWorker } from "./grader-clients.ts";
 import type { BundleResult, KitProtocol, TestsKit, WorkbenchExercise } from "./messages.ts";
 
 export interface TestsVerdict {
@@ -40,7 +41,7 @@ export interface TestsRequest {
 /** More workers would only wait for the bundler. */
 const maxWorkers = 4;
 
-/** @throws Error with a message for the learner when the tests cannot be loaded */
+/** @throws Error with a message for the learner when the tests cannot be loaded, and SiteError when a worker fails */
 export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
   const { exercise, kit, files, signal } = request;
   const { bundler, grader } = await loadPrograms();
@@ -48,21 +49,16 @@ export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
   if ("error" in compiledTests) throw new Error(compiledTests.error);
   signal.throwIfAborted();
   const tests = [{ source: `exercises/${exercise.id}/test/own.test.ts`, ...compiledTests }];
-  const workers: GraderWorker[] = [];
+  const workers = Array.from(
+    { length: Math.min(navigator.hardwareConcurrency || 1, maxWorkers) },
+    () => new GraderWorker(grader, { ...exercise, tests, library: kit.library }),
+  );
   const terminateWorkers = () => {
     for (const worker of workers) worker.end();
   };
   signal.addEventListener("abort", terminateWorkers);
-  const workerFailure = new Promise<never>((_, reject) => {
-    while (workers.length < Math.min(navigator.hardwareConcurrency || 1, maxWorkers))
-      workers.push(
-        new GraderWorker(grader, { ...exercise, tests, library: kit.library }, (message) => {
-          if (message.kind === "error") reject(new Error(message.message));
-        }),
-      );
-  });
   try {
-    return await Promise.race([computeVerdict(workers, request), workerFailure]);
+    return await computeVerdict(workers, request);
   } finally {
     terminateWorkers();
   }
@@ -70,7 +66,7 @@ export async function gradeTests(request: TestsRequest): Promise<TestsVerdict> {
 
 async function computeVerdict(workers: readonly GraderWorker[], request: TestsRequest): Promise<TestsVerdict> {
   const { kit, replay, onProgress, signal } = request;
-  const [requirements = []] = await Promise.all(workers.map(({ loaded }) => loaded));
+  const [requirements = []] = await Promise.all(workers.map((worker) => worker.listRequirements()));
   if (requirements.length === 0)
     throw new Error("No requirements were found. Put your tests in a file whose name ends in .test.ts.");
   const runners = workers.map(
@@ -103,7 +99,10 @@ async function bundleProtocol(protocol: KitProtocol, { exercise, kit }: TestsReq
   const { bundler } = await loadPrograms();
   const files = new Map(Object.entries({ ...kit.reference, ...protocol.files }));
   if (!bundles.has(protocol)) bundles.set(protocol, bundler.bundle(exercise, files));
-  const bundleResult = await bundles.get(protocol)!;
+  const bundleResult = await bundles.get(protocol)!.catch((error: unknown) => {
+    bundles.delete(protocol);
+    throw error;
+  });
   // Otherwise every test would appear to catch this protocol.
   if (bundleResult.kind !== "bundle")
     throw new Error("One of the course's protocols couldn't be loaded. Reload the page.");

@@ -2,17 +2,19 @@
 
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { computed, shallowRef } from "vue";
-import { errorMessage } from "../util.ts";
+import { describeProblem, SiteError } from "../supervision/problem.ts";
 import { download } from "./archive.ts";
-import { loadExercise, loadPrograms } from "./assets.ts";
+import { loadExercise, loadPrograms, programsProgress } from "./assets.ts";
 import { areFilesEqual, type Files } from "./drafts.ts";
 import { type Experiment, loadExperiment } from "./experiments.ts";
 import { GradeState } from "./grade-state.ts";
-import { BrowserGrader } from "./grader.ts";
+import { BrowserGrader, type GraderEvent } from "./grader.ts";
 import { LearnerFiles } from "./learner-files.ts";
 import { LiveRun } from "./live-run.ts";
-import type { BundleResult, FromGrader, WorkbenchExercise } from "./messages.ts";
+import type { BundleResult, WorkbenchExercise } from "./messages.ts";
 import { acceptsOwnTests, OwnTests } from "./own-tests.ts";
+
+const retryAction = "grade again";
 
 /** @param experiment the name of an experiment to open instead of the learner's own files */
 export async function openWorkbench(id: string, experiment?: string): Promise<Workbench> {
@@ -31,6 +33,8 @@ export class Workbench {
   /** True once the grader has listed the requirements. */
   readonly isReady = shallowRef(false);
   readonly progress = shallowRef("");
+  /** How much of the checker has arrived; `undefined` unless it's downloading. */
+  readonly loading = computed(() => programsProgress.value);
   /** The run on the board. */
   readonly run = new LiveRun(async (request) => {
     const files = this.files.texts.value;
@@ -43,7 +47,7 @@ export class Workbench {
   readonly replayedFiles = computed(() => this.run.playedRun.value && this.filesByRun.get(this.run.playedRun.value));
   /** True if a failing run was on the board when the latest grade began. It stays there until the grade has something newer. */
   readonly hadFailingRun = shallowRef(false);
-  /** An internal error. */
+  /** A failure of the checker itself, and what to do about it. The next grade clears it, and tries again. */
   readonly problem = shallowRef("");
   /** The compile error in the learner's files, updated as they type. */
   readonly compileError = shallowRef("");
@@ -58,9 +62,8 @@ export class Workbench {
   private grader: BrowserGrader | undefined;
   /** The number of grades so far. Only the latest may start once the grader has loaded. */
   private gradeCount = 0;
+  /** `undefined` before the start, and after a failed one. */
   private starting: Promise<void> | undefined;
-  /** The replay worker takes one request at a time. */
-  private lastReplay: Promise<unknown> = Promise.resolve();
 
   constructor(exercise: WorkbenchExercise, experiment?: Experiment) {
     const name = experiment?.name ?? exercise.id;
@@ -74,7 +77,7 @@ export class Workbench {
 
   /** Loads the grader, and bundles the current files ahead of the first grade. */
   start(): void {
-    this.starting = this.load();
+    this.starting ??= this.load();
     void this.check();
   }
 
@@ -91,6 +94,8 @@ export class Workbench {
     const files = this.files.texts.value;
     this.results.begin(files);
     this.progress.value = "";
+    this.problem.value = "";
+    if (!this.starting) this.start();
     if (this.hadFailingRun.value && this.lastTriedFiles !== files) void this.run.rerun();
     await this.starting;
     if (!this.isGrading.value || number !== this.gradeCount) return;
@@ -108,7 +113,10 @@ export class Workbench {
   async check(): Promise<void> {
     await this.starting;
     const files = this.files.texts.value;
-    const bundleResult = await this.grader?.bundle(files);
+    const bundleResult = await this.grader?.bundle(files).catch((error: unknown) => {
+      // A grade reports its own failures.
+      if (!this.isGrading.value) this.fail(error);
+    });
     if (!bundleResult || files !== this.files.texts.value) return;
     this.compileError.value = bundleResult.kind === "refused" ? bundleResult.failure.sentence : "";
     if (bundleResult.kind !== "bundle") return;
@@ -141,14 +149,12 @@ export class Workbench {
   }
 
   /** @throws Error when the run cannot be replayed */
-  replay(request: RunRequest, code?: Files | BundleResult): Promise<PlayedRun> {
-    const replay = this.lastReplay.then(async () => {
-      await this.starting;
-      if (!this.grader) throw new Error(this.problem.value);
-      return this.grader.replay(code ?? this.files.texts.value, request);
+  async replay(request: RunRequest, code?: Files | BundleResult): Promise<PlayedRun> {
+    await this.starting;
+    if (!this.grader) throw new Error(this.problem.value);
+    return this.grader.replay(code ?? this.files.texts.value, request).catch((error: unknown) => {
+      throw error instanceof SiteError ? new Error(describeProblem(error, retryAction)) : error;
     });
-    this.lastReplay = replay.catch(() => {});
-    return replay;
   }
 
   private async load(): Promise<void> {
@@ -157,26 +163,28 @@ export class Workbench {
       const times = new Map([...this.results.byId].map(([id, { record }]) => [id, record.elapsedMs]));
       this.grader = new BrowserGrader(this.exercise, programs, (message) => this.receive(message), times);
     } catch (error) {
-      this.fail(errorMessage(error));
+      this.starting = undefined;
+      this.fail(error);
     }
   }
 
-  private receive(message: FromGrader): void {
+  private receive(message: GraderEvent): void {
     if (message.kind === "loaded") {
       const only = this.experiment?.requirementId;
       this.results.requirements.value = message.requirements.filter(({ id }) => only === undefined || id === only);
       this.isReady.value = true;
     }
     if (message.kind === "progress") this.progress.value = message.text;
-    if (message.kind === "error") this.fail(message.message);
+    if (message.kind === "error") this.fail(message.cause);
     if (message.kind === "done") this.results.end();
     if (message.kind !== "graded") return;
     this.progress.value = "";
     this.results.receive(message);
   }
 
-  private fail(message: string): void {
-    this.problem.value = `${message}; reload the page`;
+  private fail(error: unknown): void {
+    this.problem.value = describeProblem(error, retryAction);
+    this.progress.value = "";
     this.stop();
   }
 }

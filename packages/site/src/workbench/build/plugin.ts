@@ -2,7 +2,7 @@
  * A Vite plugin for the `virtual:workbench/*` modules. Each exports the URLs of assets that a page fetches when its workbench opens. The
  * assets are gzipped here and decompressed by the page, so they are small on any static host.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -31,7 +31,8 @@ export function workbenchModules(root: string, exercises: readonly string[]): Pl
       const assets = ssr ? [] : await modules[id.slice(prefix.length + 1)]!();
       const imports = assets.map(([, file], index) => `import file${index} from ${JSON.stringify(`${file}?url`)};`);
       const fields = assets.map(([key], index) => `${JSON.stringify(key)}: file${index}`);
-      return `${imports.join("\n")}\nexport default { ${fields.join(", ")} };`;
+      const totalBytes = assets.reduce((sum, [, file]) => sum + statSync(file).size, 0);
+      return `${imports.join("\n")}\nexport default { ${fields.join(", ")} };\nexport const totalBytes = ${totalBytes};`;
     },
   };
 }

@@ -1,10 +1,12 @@
 /** The page's client for the bundler's worker. */
+import { SiteError } from "../../supervision/problem.ts";
+import { Supervisor, startScript } from "../../supervision/supervisor.ts";
 import type { Files } from "../drafts.ts";
 import type { BundledExercise, BundleResult, CompiledTests, ToBundler } from "../messages.ts";
 
 /**
  * Bundles learners' files without running them. esbuild takes seconds of CPU time to warm up, so one worker serves all
- * workbenches of a page for as long as the page is open.
+ * workbenches of a page for as long as the page is open. Its methods throw a `SiteError` when the worker fails.
  */
 export class Bundler {
   private markWarm = () => {};
@@ -12,12 +14,15 @@ export class Bundler {
   readonly warmedUp = new Promise<void>((resolve) => {
     this.markWarm = resolve;
   });
-  private readonly worker: Worker;
+  private readonly worker: Supervisor<ToBundler, unknown>;
 
-  /** @param wasm esbuild's WebAssembly binary, which is transferred to the worker */
+  /** @param wasm esbuild's WebAssembly binary */
   constructor(script: string, wasm: ArrayBuffer) {
-    this.worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
-    this.worker.postMessage({ kind: "start", wasm } satisfies ToBundler, [wasm]);
+    this.worker = new Supervisor({
+      role: "compiler",
+      start: () => startScript(script),
+      setUp: (connection) => connection.request({ kind: "start", wasm }),
+    });
   }
 
   /** @param debug true for a bundle that reports the source location of each step */
@@ -30,14 +35,12 @@ export class Bundler {
     return this.request({ kind: "tests", files });
   }
 
-  private request<Reply>(message: ToBundler): Promise<Reply> {
-    const { port1, port2 } = new MessageChannel();
-    return new Promise((resolve) => {
-      port1.onmessage = ({ data }: MessageEvent<Reply>) => {
-        this.markWarm();
-        resolve(data);
-      };
-      this.worker.postMessage(message, [port2]);
-    });
+  private async request<Reply>(message: ToBundler): Promise<Reply> {
+    try {
+      if (typeof WebAssembly === "undefined") throw new SiteError({ code: "no-webassembly" });
+      return (await this.worker.run((connection) => connection.request(message))) as Reply;
+    } finally {
+      this.markWarm();
+    }
   }
 }

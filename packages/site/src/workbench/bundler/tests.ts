@@ -25,7 +25,8 @@ export async function buildTests(files: ReadonlyMap<string, string>): Promise<Co
     return { code: readOutput(".js"), map: decodeLineMap(readOutput(".map"), nameSource) };
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
-    if (!first?.location) return { error: String(error) };
+    if (!first) throw error;
+    if (!first.location) return { error: String(error) };
     const { file, line, column } = first.location;
     return { error: `${file.replace(":", "/")}:${line}:${column + 1}: ${first.text}` };
   }

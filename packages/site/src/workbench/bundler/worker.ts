@@ -13,6 +13,8 @@ import {
 import { Refusal } from "@workbook/harness";
 import { build, initialize } from "esbuild-wasm/esm/browser.js";
 import { dirname, relative } from "pathe";
+import type { Notice } from "../../supervision/supervisor.ts";
+import { errorMessage } from "../../util.ts";
 import type { BundledExercise, BundleResult, CompiledTests, ToBundler } from "../messages.ts";
 import { buildTests } from "./tests.ts";
 
@@ -28,32 +30,29 @@ const toolchain: Toolchain = {
 
 const losesStackFrames = hasTailCalls();
 
-let esbuildReady: Promise<void> | undefined;
-/** Requests are queued, so that responses arrive in order. */
-let queue: Promise<void> = Promise.resolve();
-
-addEventListener("message", ({ data, ports: [port] }: MessageEvent<ToBundler>) => {
-  if (data.kind === "start")
-    esbuildReady = WebAssembly.compile(data.wasm).then((wasmModule) => initialize({ wasmModule, worker: false }));
-  else queue = queue.then(async () => port?.postMessage(await handle(data)));
+addEventListener("message", ({ data }: MessageEvent<ToBundler>) => {
+  handle(data).then(
+    (reply) => postMessage(reply),
+    (error) => postMessage({ kind: "crashed", message: errorMessage(error) } satisfies Notice),
+  );
 });
 
-async function handle(message: Exclude<ToBundler, { kind: "start" }>): Promise<BundleResult | CompiledTests> {
+/** An error in the learner's files is a reply. Whatever this throws is the compiler's own failure. */
+async function handle(message: ToBundler): Promise<BundleResult | CompiledTests | "started"> {
   if (message.kind === "bundle") return bundle(message);
-  return esbuildReady!.then(
-    () => buildTests(message.files),
-    (error: Error) => ({ error: error.message }),
-  );
+  if (message.kind === "tests") return buildTests(message.files);
+
+  await initialize({ wasmModule: await WebAssembly.compile(message.wasm), worker: false });
+  return "started";
 }
 
 async function bundle({ exercise, files, debug }: Extract<ToBundler, { kind: "bundle" }>): Promise<BundleResult> {
   try {
-    await esbuildReady;
     const compiled = await compile(createSources(exercise, files), toolchain, { debug });
     return { kind: "bundle", bundle: losesStackFrames ? preventTailCalls(compiled) : compiled };
   } catch (error) {
     if (error instanceof Refusal) return { kind: "refused", failure: { rule: error.rule, sentence: error.message } };
-    return { kind: "broken", sentence: error instanceof Error ? error.message : String(error) };
+    throw error;
   }
 }
 

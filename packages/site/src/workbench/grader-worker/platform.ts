@@ -4,6 +4,7 @@ import { type Bundle, bundleSource, findWriteSite } from "@workbook/compiler/bro
 import { type Platform, providePlatform, type TargetCode } from "@workbook/grading-core";
 import { type Cluster, Refusal, type Source } from "@workbook/harness";
 import type { BundleResult } from "../messages.ts";
+import { readClock } from "./clock.ts";
 import { createWorkerExecutor } from "./executor.ts";
 import { chooseHost, turn, workerHost } from "./host.ts";
 
@@ -22,7 +23,11 @@ export function installPlatform(submission: BundleResult, onProgress: (progress:
     load,
     deliversAfterRestart: () => searchDefaults.deliverAfterRestart,
     surroundings: () => workerHost,
-    turn,
+    turn() {
+      // A search can go on for a long time with cached steps alone.
+      readClock();
+      return turn();
+    },
     progress: () => throttle(onProgress),
   });
 }
@@ -45,14 +50,13 @@ function toTargetCode(submission: BundleResult): TargetCode {
  */
 export function createNodeSource(submission: BundleResult, cluster: Pick<Cluster, "name" | "params">): Source {
   return bundleSource(unwrapBundle(submission), cluster, {
-    clock: { now: () => performance.now(), patienceMs: stepTimeoutMs },
+    clock: { now: readClock, patienceMs: stepTimeoutMs },
   });
 }
 
 /** @throws Refusal when the learner's files didn't compile */
 function unwrapBundle(submission: BundleResult): Bundle {
   if (submission.kind === "refused") throw new Refusal(submission.failure.rule, submission.failure.sentence);
-  if (submission.kind === "broken") throw new Error(submission.sentence);
   return submission.bundle;
 }
 

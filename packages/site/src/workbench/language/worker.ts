@@ -4,11 +4,11 @@ import { LanguageQueries } from "./queries.ts";
 
 const queries = new LanguageQueries();
 
-addEventListener("message", ({ data: { query, args }, ports: [port] }: MessageEvent<Request>) => {
+addEventListener("message", ({ data: { query, args } }: MessageEvent<Request>) => {
   try {
-    port?.postMessage(Reflect.apply(queries[query], queries, args));
+    postMessage({ answer: Reflect.apply(queries[query], queries, args) });
   } catch {
     // TypeScript throws on some half-written code. The editor does without this one answer.
-    port?.postMessage(undefined);
+    postMessage({});
   }
 });
