@@ -22,10 +22,14 @@ export class LessonPage {
     const key = `workbook:/:${this.exercise}:grade`;
     await this.tab.evaluate((name) => localStorage.removeItem(name), key);
     await this.tab.evaluate(chooseFiles, files);
-    await waitFor("the files to open", () => this.tab.evaluate(hasOpenedFiles, null));
+    await this.waitFor("the files to open", () => this.tab.evaluate(hasOpenedFiles, null));
 
     await this.click(".split button.grade", "Grade");
-    const stored = await waitFor("the grade", () => this.tab.evaluate((name) => localStorage.getItem(name), key));
+    const stored = await this.waitFor("the grade", async () => {
+      const { grade, hasFailed } = await this.tab.evaluate(readGrade, key);
+      if (hasFailed) throw new Error("the grade ended without a score");
+      return grade;
+    });
 
     const results: [string, { record: RequirementRecord }][] = JSON.parse(stored).judged;
     return results.map(([, { record }]) => record).sort((left, right) => left.id.localeCompare(right.id));
@@ -50,11 +54,21 @@ export class LessonPage {
 
   async waitForText(selector: string, text: string): Promise<void> {
     const read = () => this.tab.evaluate((query) => document.querySelector(query)?.textContent, selector);
-    await waitFor(`"${text}" in ${selector}`, async () => (await read())?.includes(text));
+    await this.waitFor(`"${text}" in ${selector}`, async () => (await read())?.includes(text));
   }
 
   private async click(selector: string, text: string): Promise<void> {
-    await waitFor(`"${text}" to click`, () => this.tab.evaluate(tryClick, { selector, text }));
+    await this.waitFor(`"${text}" to click`, () => this.tab.evaluate(tryClick, { selector, text }));
+  }
+
+  /** @throws Error that quotes the page when the wait fails */
+  private async waitFor<T>(what: string, read: () => Promise<T | false | null | undefined>): Promise<T> {
+    try {
+      return await waitFor(what, read);
+    } catch (error) {
+      const status = await this.tab.evaluate(readStatus, null).catch((reason) => `nothing readable (${reason})`);
+      throw new Error(`${(error as Error).message}; the page said: ${status}`, { cause: error });
+    }
   }
 }
 
@@ -66,6 +80,22 @@ function tryClick({ selector, text }: { selector: string; text: string }): boole
   );
   element?.click();
   return element !== undefined;
+}
+
+/** A grade has failed if it's over, and has left an alert instead of a result. */
+function readGrade(key: string): { grade: string | null; hasFailed: boolean } {
+  const grade = localStorage.getItem(key);
+  const isGrading = Array.from(document.querySelectorAll("button")).some((each) => each.textContent.trim() === "Stop");
+  return { grade, hasFailed: !grade && !isGrading && document.querySelector(".broken[role=alert]") !== null };
+}
+
+/** The page's status lines, alerts and progress bars. */
+function readStatus(): string {
+  const elements = document.querySelectorAll(".summary, .progress, progress, [role=alert]");
+  const texts = Array.from(elements, (element) =>
+    element instanceof HTMLProgressElement ? `${element.value} of ${element.max}` : element.textContent.trim(),
+  );
+  return texts.filter(Boolean).join(" | ") || "nothing";
 }
 
 function chooseFiles(files: Readonly<Record<string, string>>): void {
