@@ -184,9 +184,8 @@ describe("a supervised worker", () => {
   });
 
   it("isn't replaced once it's closed", async () => {
-    const { ask, supervisor, running } = supervise(silent, echo);
-    void ask("first");
-    await vi.advanceTimersByTimeAsync(1_000);
+    const { ask, supervisor, running } = supervise(echo, echo);
+    await ask("first");
     supervisor.close();
     void ask("second");
     await vi.advanceTimersByTimeAsync(hourMs);

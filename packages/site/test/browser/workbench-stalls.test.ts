@@ -45,7 +45,6 @@ async function readOutcome() {
 }
 
 async function expectFullScore(): Promise<void> {
-  await findSummary("points").waitFor();
   expect(await readOutcome()).toEqual({ summary: expect.stringContaining("100 of 100"), problem: "", isStored: true });
 }
 
