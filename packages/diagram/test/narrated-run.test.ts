@@ -4,10 +4,11 @@
  * @module-tag thorough
  */
 import { describe, expect, it } from "vitest";
-import { countFoldableRows, foldOpening } from "../src/board/folding.ts";
+import { fitRows } from "../src/board/folding.ts";
 import { narrateRun } from "../src/board/narrated-run.ts";
 import type { RowOnBoard, RunOnBoard } from "../src/board/run.ts";
 import { countingRun } from "./support/counting-run.ts";
+import { lessonRuns } from "./support/lesson-runs.ts";
 import * as runs from "./support/runs.ts";
 
 const numbersOf = ({ rows }: RunOnBoard, flag: keyof RowOnBoard) =>
@@ -51,17 +52,46 @@ describe("what the nodes store", () => {
   });
 });
 
-describe("the opening events", () => {
-  it("are folded into one row, from which the next message comes", async () => {
-    const run = narrateRun(await countingRun());
-    const { rows, arrows } = foldOpening(run, countFoldableRows(run));
-    expect(rows.slice(0, 2).map(({ number }) => number)).toEqual([undefined, 17]);
-    expect(arrows[0]).toMatchObject({ message: 16, sentIn: 0, end: { row: 1 } });
+describe("a row's summary", () => {
+  it("names the event, and apart from it what the node does", () => {
+    const [start, prepare] = narrateRun(lessonRuns[0]!).rows;
+    expect(start!.summary).toEqual({ event: "start" });
+    expect(prepare!.summary).toEqual({ event: "prepare", sender: 0, records: ["forces prepared"] });
   });
 
-  it("end before a loop, and aren't folded in a short run or one that doesn't fail", async () => {
-    const { violation: _, ...passing } = await countingRun();
-    const traces = [await countingRun({ loopFrom: 8 }), await runs.splitDecision(), passing];
-    expect(traces.map((trace) => countFoldableRows(narrateRun(trace)))).toEqual([7, 0, 0]);
+  it("has an event in every row of every kind of run", async () => {
+    const traces = [...lessonRuns, ...(await Promise.all(Object.values(runs).map((record) => record())))];
+    const events = traces.flatMap((trace) => narrateRun(trace).rows.map(({ summary }) => summary!.event));
+    expect(events).not.toContain("");
+    expect(events).toContain("crashes");
+  });
+});
+
+describe("the rows of a compact board", () => {
+  const fitInto = (run: RunOnBoard, height: number, selected?: number) =>
+    fitRows(run, { height, preferred: height }, selected);
+  const sum = (heights: readonly number[]) => heights.reduce((total, height) => total + height, 0);
+
+  it("get lower before any is folded", async () => {
+    const run = narrateRun(await countingRun());
+    expect(fitInto(run, 31 * 25)).toMatchObject({ rowHeight: 25, folds: [] });
+    expect(fitInto(run, 31 * 17)).toMatchObject({ rowHeight: 17, folds: [] });
+  });
+
+  it("are folded only as far as the height demands, and never if they are marked, in a loop, or selected", async () => {
+    const run = narrateRun(await countingRun({ loopFrom: 28 }));
+    const mustStay = [...run.rows.keys()].filter((row) => row === 9 || run.rows[row]!.isKey || run.rows[row]!.isInLoop);
+    for (let height = 31 * 17 - 1; height > 300; height -= 7) {
+      const { heights } = fitInto(run, height, 9);
+      expect(sum(heights)).toBeLessThanOrEqual(height);
+      expect(sum(heights)).toBeGreaterThan(height - 2 * 17);
+      expect(mustStay.filter((row) => heights[row] !== 17)).toEqual([]);
+    }
+  });
+
+  it("overflow rather than lose a marked event", async () => {
+    const run = narrateRun(await countingRun());
+    const { heights } = fitInto(run, 50);
+    expect(run.rows.filter(({ isKey }, row) => isKey && heights[row] !== 17)).toEqual([]);
   });
 });

@@ -1,7 +1,9 @@
 /** The board, an interactive space-time diagram. The past lies above the "now" line, and the possible next moves below it. */
 import type { Choice } from "@workbook/harness";
+import { drawCompactTexts } from "./compact-drawing.ts";
 import {
   colourOf,
+  createBand,
   createLabel,
   createLaneGap,
   createLaneLine,
@@ -10,19 +12,21 @@ import {
   createMessageLine,
   createRowCaption,
   createStepMark,
-  createViolationBand,
   html,
   type LineLayer,
   positionedDrawing,
   svg,
 } from "./drawings.ts";
+import type { Room } from "./folding.ts";
 import type { MessageChip, MoveAnchor } from "./future.ts";
-import { describeState, headHeight, shortenState } from "./lanes.ts";
+import { describeState, shortenState } from "./lanes.ts";
+import type { NodeAt } from "./moment.ts";
 import { type Drawing, Motion, type Values } from "./motion.ts";
 import { MoveButtons } from "./move-buttons.ts";
 import { type Label, listNotes, lowRow, originKey } from "./past.ts";
 import type { ArrowOnBoard, RowOnBoard } from "./run.ts";
-import { layOutScene, type NodeAt, type PlacedArrow, type Position, type Scene } from "./scene.ts";
+import { layOutScene } from "./scene.ts";
+import type { PlacedArrow, Position, Scene } from "./scene-types.ts";
 import { boardStyle } from "./style.ts";
 import { TimeLine } from "./time-line.ts";
 
@@ -36,16 +40,24 @@ export interface BoardOptions {
   readonly noteOf?: (node: NodeAt) => string | undefined;
   /** The available height. Default: the window's. With 0, the board is as tall as its run. */
   readonly height?: () => number;
-  /** True to put the captions beside the marks where there's no room for a column of them. */
+  /** True to switch to the compact form, with a line of text for each event, where there's no room for a column of captions. */
   readonly keepsCaptions?: boolean;
+  /** What the whole run must fit into, if it keeps its captions. @internal */
+  readonly room?: () => Room;
+  /** Called in place of `onTime` when the reader clicks a row. @internal */
+  readonly onSelect?: (rows: number) => void;
+  /** Called when the reader asks for the folded rows. @internal */
+  readonly onUnfold?: () => void;
 }
 
 /** Renders a board into a host element. */
 export class RunBoard {
   /** The position of the "now" line, in pixels from the top. */
   now = 0;
-  /** The top of the last row above that line. */
+  /** The top of the selected row, or else of the last one above that line. */
   rowTop = 0;
+  /** The height of the nodes' names, which stay in view above the rows. @internal */
+  headHeight = 0;
   private readonly host: HTMLElement;
   private readonly root: ShadowRoot;
   private readonly options: BoardOptions;
@@ -82,8 +94,6 @@ export class RunBoard {
     this.futureBackground = html("div", { class: "dawn" }, this.board);
     this.lineLayer = { into: svg("svg", { "aria-hidden": "true" }, this.board), now: () => this.nowY };
     this.labelLayer = svg("svg", { "aria-hidden": "true" }, this.board);
-    // The host's children lie over the first row.
-    html("slot", {}, this.board);
     this.heads = html("div", { class: "heads" }, this.board);
     this.timeLine = new TimeLine(this.board, (rows) => options.onTime?.(rows));
     this.dock = html("div", { class: "dock", role: "group", "aria-label": "Your move" }, this.root);
@@ -94,10 +104,15 @@ export class RunBoard {
       this.scrollToMark();
     });
     this.observer.observe(host);
-    // If no moves are on offer, clicking a row moves the line there.
-    this.board.onclick = (event) => {
-      if (this.position.moves.length === 0) this.timeLine.moveToClick(event);
-    };
+    this.board.onclick = (event) => this.onClick(event);
+  }
+
+  /** Clicking a row selects it or moves the line there, unless there are buttons for moves on the board. */
+  private onClick(event: MouseEvent): void {
+    const rows = this.timeLine.countRowsTo(event);
+    if (rows === 0 || (this.position.moves.length > 0 && !this.scene.compact)) return;
+    if (this.options.onSelect) this.options.onSelect(rows);
+    else this.timeLine.moveTo(rows);
   }
 
   /**
@@ -105,19 +120,20 @@ export class RunBoard {
    * @param pace the time constant of the easing, in milliseconds
    */
   show(position: Position, pace = 110): void {
-    const hasMoved = this.position.rows !== position.rows;
+    const hasMoved = this.position.rows !== position.rows || this.position.selected !== position.selected;
     this.position = position;
     this.motion.pace = pace;
     this.draw();
     if (!hasMoved) return;
-    this.liveRegion.textContent = this.describeCurrentRow();
+    this.liveRegion.textContent = this.describeRow(position.selected ?? position.rows - 1);
     this.scrollToMark();
   }
 
   /** If the board is wider than its host, scrolls sideways to the node that acts. */
   private scrollToMark(): void {
     const mark = this.position.run.rows[this.position.rows - 1]?.marks[0];
-    if (mark && this.scene?.width > this.width) this.host.scrollLeft = this.scene.laneX(mark.lane) - this.width / 2;
+    const isTooWide = this.scene?.width > this.width && !this.scene.compact;
+    if (mark && isTooWide) this.host.scrollLeft = this.scene.laneX(mark.lane) - this.width / 2;
   }
 
   /** Animates a press on a move's button, before the page makes that move. */
@@ -132,41 +148,46 @@ export class RunBoard {
   }
 
   private draw(): void {
-    const { host, motion, position } = this;
-    const { run } = position;
+    const { position, measure } = this;
+    const { noteOf, keepsCaptions, room } = this.options;
     const focusedElement = this.root.activeElement as HTMLElement | null;
-    this.width = host.clientWidth;
+    this.width = this.host.clientWidth;
     if (this.width === 0) return;
+
     const height = this.options.height?.() ?? innerHeight - 120;
-    const scene = layOutScene(position, {
-      width: this.width,
-      height,
-      measure: this.measure,
-      noteOf: this.options.noteOf,
-      keepsCaptions: this.options.keepsCaptions,
-    });
+    const scene = layOutScene(position, { width: this.width, height, measure, noteOf, keepsCaptions, room: room?.() });
     this.scene = scene;
     this.now = scene.now;
-    this.rowTop = scene.tops[position.rows - 1] ?? 0;
+    this.headHeight = scene.headHeight;
+    this.rowTop = scene.tops[position.selected ?? position.rows - 1] ?? 0;
     this.styleBoard();
+    this.drawScene();
+    this.drawDock();
+    this.timeLine.update(position.rows, scene.tops, this.describeRow(position.rows - 1));
+
+    const hasLostFocus =
+      focusedElement &&
+      focusedElement !== this.timeLine.element &&
+      (!focusedElement.isConnected || focusedElement.closest("[inert]"));
+    if (hasLostFocus) this.refocus();
+  }
+
+  private drawScene(): void {
+    const { motion, scene, position, board, heads } = this;
+    const onUnfold = () => this.options.onUnfold?.();
     motion.begin();
     motion.put("now", { y: scene.now }, {}, () => ({ elements: [], draw: (values) => this.drawNow(values) }));
     for (const [lane, node] of scene.nodes.entries()) this.drawNode(node, lane);
-    for (const [index, row] of run.rows.entries()) this.drawRow(row, index);
+    for (const [index, row] of position.run.rows.entries()) this.drawRow(row, index);
+    if (scene.compact) drawCompactTexts({ motion, board, heads, position, scene, onUnfold }, scene.compact);
+    this.drawSelection();
     this.drawLoop();
     this.drawPar();
     for (const arrow of scene.arrows) this.drawArrow(arrow);
     for (const label of scene.labels) this.drawLabel(label);
     for (const chip of scene.chips) this.drawChip(chip);
     if (!scene.narrow) for (const anchor of scene.anchors) this.drawAnchor(anchor);
-    this.drawDock();
     motion.end();
-    this.timeLine.update(position.rows, scene.tops, this.describeCurrentRow());
-    const hasLostFocus =
-      focusedElement &&
-      focusedElement !== this.timeLine.element &&
-      (!focusedElement.isConnected || focusedElement.closest("[inert]"));
-    if (hasLostFocus) this.refocus();
   }
 
   private styleBoard(): void {
@@ -176,7 +197,11 @@ export class RunBoard {
 
     board.style.height = `${scene.height}px`;
     board.style.width = isTooWide ? `${scene.width}px` : "";
+    board.style.setProperty("--head", `${scene.headHeight}px`);
+    board.style.setProperty("--text", `${scene.compact?.textLeft ?? 0}px`);
+    board.style.setProperty("--event", `${scene.compact?.eventWidth ?? 0}px`);
     board.classList.toggle("stuck", isStuck);
+    board.classList.toggle("compact", scene.compact !== undefined);
     this.host.style.overflowX = isTooWide ? "auto" : "";
   }
 
@@ -222,14 +247,13 @@ export class RunBoard {
   private drawNode(node: NodeAt, lane: number): void {
     const { scene, motion } = this;
     const x = scene.laneX(lane);
-    this.drawHead(node, lane);
-    motion.put(`lane ${node.node}`, { x, bottom: scene.height }, {}, () =>
-      createLaneLine(this.lineLayer, headHeight - 8),
-    );
+    const bottom = scene.compact ? scene.tops.at(-1)! : scene.height;
+    if (!scene.compact) this.drawHead(node, lane);
+    motion.put(`lane ${node.node}`, { x, top: scene.headHeight - 8, bottom }, {}, () => createLaneLine(this.lineLayer));
     for (const { from, until } of node.gaps) {
       const top = scene.markAt(from, lane).y;
-      const bottom = until === undefined ? scene.now : scene.markAt(until, lane).y;
-      motion.put(`gap ${node.node} ${from}`, { x, from: top, to: bottom }, { to: top }, () =>
+      const end = until === undefined ? scene.now : scene.markAt(until, lane).y;
+      motion.put(`gap ${node.node} ${from}`, { x, from: top, to: end }, { to: top }, () =>
         createLaneGap(this.lineLayer),
       );
     }
@@ -238,16 +262,26 @@ export class RunBoard {
   private drawRow(row: RowOnBoard, index: number): void {
     const { scene, motion } = this;
     this.drawCaption(row, index);
-    if (index >= this.position.rows) return;
+    const isFolded = scene.compact?.texts.has(index) === false;
+    if (index >= this.position.rows || isFolded) return;
     if (row.isAtFault)
-      motion.put(`band ${index}`, this.extentOf(index), { h: 0 }, () => createViolationBand(this.lineLayer));
+      motion.put(`band ${index}`, this.extentOf(index), { h: 0 }, () => createBand(this.lineLayer, "var(--hurt)"));
     for (const { lane, kind } of row.marks) {
       const colour = row.isAtFault && this.position.run.lanes[lane]!.fault ? "var(--bad)" : colourOf(lane);
-      const target = { ...scene.markAt(index, lane), r: 1 };
+      const target = { ...scene.markAt(index, lane), r: scene.compact ? (kind === "force" ? 0.85 : 0.72) : 1 };
       motion.put(`mark ${index} ${lane} ${kind} ${colour}`, target, { r: 0 }, () =>
         createStepMark(this.labelLayer, kind, colour),
       );
     }
+  }
+
+  /** A row at fault stays red, so a bar at the edge marks the selection too. */
+  private drawSelection(): void {
+    const { selected } = this.position;
+    if (selected === undefined) return;
+    const extent = this.extentOf(selected);
+    this.motion.put("selection", extent, {}, () => createBand(this.lineLayer, "var(--dawn)"));
+    this.motion.put("selection bar", extent, {}, () => createBand(this.lineLayer, "var(--now)", "4"));
   }
 
   private drawLoop(): void {
@@ -287,24 +321,27 @@ export class RunBoard {
   }
 
   private drawArrow(arrow: PlacedArrow): void {
-    const { route, end, sender, key } = arrow;
+    const { route, end, sender, key, isFaint } = arrow;
     const from = route[0]!;
     const to = route.at(-1)!;
     const isLost = end.kind === "lost";
     const origin = this.findOriginal(arrow) ?? { ex: from.x, ey: from.y };
-    const target = { sx: from.x, sy: from.y, ex: to.x, ey: to.y, d: end.kind === "in flight" ? 0 : 1 };
+    const look = { d: end.kind === "in flight" ? 0 : 1, size: this.scene.compact ? 0.68 : 1, o: isFaint ? 0.45 : 1 };
+    const target = { sx: from.x, sy: from.y, ex: to.x, ey: to.y, ...look };
     const line = this.motion.put(`${key} ${isLost}`, target, { ex: origin["ex"]!, ey: origin["ey"]!, d: 0 }, () =>
       createMessageLine(this.lineLayer, sender, isLost),
     );
     line.route = route;
+    line.elements[0]!.classList.toggle("pending", end.kind === "in flight");
   }
 
   private drawLabel(label: Label): void {
     const { row, side, lines, box } = label;
     const target = { x: side === 1 ? box.x : box.x + box.width, y: box.y };
     const { isAtFault = false } = this.position.run.rows[row]!;
-    const key = JSON.stringify(["label", row, label.slot, side, lines, isAtFault]);
-    this.motion.put(key, target, {}, () => createLabel(this.labelLayer, label, isAtFault));
+    const background = `var(--${isAtFault ? "hurt" : row === this.position.selected ? "dawn" : "paper"})`;
+    const key = JSON.stringify(["label", row, label.slot, side, lines, background]);
+    this.motion.put(key, target, {}, () => createLabel(this.labelLayer, label, background));
   }
 
   /** The current position of the message that a duplicate splits off from. */
@@ -355,23 +392,25 @@ export class RunBoard {
     });
   }
 
-  /** On a narrow board, the moves that have no button on it are listed below it, one per line. */
+  /** On a narrow or compact board, the moves that have no button on it are listed below it. */
   private drawDock(): void {
     const { dock, scene, buttons } = this;
     dock.replaceChildren();
-    const chips = scene.chipStyle === "label" ? scene.chips.filter(({ moves }) => moves.length > 0) : [];
-    dock.hidden = !scene.narrow || chips.length + scene.anchors.length === 0;
-    if (dock.hidden) return;
-    for (const { arrow, moves } of chips) {
-      const line = html("div", { style: `border-left:6px solid ${colourOf(arrow.sender)}` }, dock);
-      buttons.renderMessageButtons(line, moves[0]!.label, moves);
+    dock.hidden = scene.docked.length === 0;
+    dock.style.maxHeight = scene.compact ? `${scene.compact.dockHeight}px` : "";
+    for (const { sender, moves } of scene.docked) {
+      const line = html(
+        "div",
+        sender === undefined ? {} : { style: `border-left:6px solid ${colourOf(sender)}` },
+        dock,
+      );
+      if (sender === undefined) buttons.renderMoveRow(line, moves[0]!);
+      else buttons.renderMessageButtons(line, moves[0]!.label, moves);
     }
-    for (const { move } of scene.anchors) buttons.renderMoveRow(html("div", {}, dock), move);
   }
 
-  /** Describes the last row above the line. */
-  private describeCurrentRow(): string {
-    const row = this.position.run.rows[this.position.rows - 1];
+  private describeRow(index: number): string {
+    const row = this.position.run.rows[index];
     if (!row) return "Before the start";
     return `${row.number === undefined ? "Start" : `Event ${row.number}`}: ${row.caption}`;
   }

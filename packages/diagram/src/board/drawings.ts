@@ -73,19 +73,19 @@ export interface LineLayer {
   readonly now: () => number;
 }
 
-export function createLaneLine({ into, now }: LineLayer, top: number): Drawing {
-  const group = svg("g", { stroke: "var(--lane)", "stroke-width": "2" }, into);
+export function createLaneLine({ into, now }: LineLayer): Drawing {
+  const group = svg("g", { class: "lane", stroke: "var(--lane)", "stroke-width": "2" }, into);
   const past = svg("path", {}, group);
   const future = svg("path", { class: "dash" }, group);
-  return fadingDrawing(group, ({ x, bottom }) => {
+  return fadingDrawing(group, ({ x, top, bottom }) => {
     past.setAttribute("d", `M${x} ${top}V${now()}`);
-    future.setAttribute("d", `M${x} ${now() + 6}V${bottom}`);
+    future.setAttribute("d", `M${x} ${Math.min(now() + 6, bottom!)}V${bottom}`);
   });
 }
 
 /** Hides the part of a lane in which the node is down or paused. */
 export function createLaneGap({ into }: LineLayer): Drawing {
-  const gap = svg("path", { stroke: "var(--paper)", "stroke-width": "6" }, into);
+  const gap = svg("path", { class: "gap", stroke: "var(--paper)", "stroke-width": "6" }, into);
   return fadingDrawing(gap, ({ x, from, to }) => gap.setAttribute("d", `M${x} ${from}V${to}`));
 }
 
@@ -97,10 +97,10 @@ export function createLoopBracket(into: SVGElement): Drawing {
   );
 }
 
-/** The background of a row at fault. */
-export function createViolationBand({ into }: LineLayer): Drawing {
-  const band = svg("rect", { width: "100%", fill: "var(--hurt)" }, into);
-  into.prepend(band);
+/** The background of a row, or a bar at its edge. */
+export function createBand({ into }: LineLayer, fill: string, width = "100%"): Drawing {
+  const band = svg("rect", { width, fill }, into);
+  if (width === "100%") into.prepend(band);
   return fadingDrawing(band, ({ y, h }) => {
     band.setAttribute("y", String(y! - h! / 2));
     band.setAttribute("height", String(h));
@@ -120,14 +120,14 @@ export function createMessageLine({ into, now }: LineLayer, sender: number, isLo
   const future = svg("path", { class: "dash" }, group);
   const cross = { d: "M-6 -6L6 6M6 -6L-6 6" };
   const tip = svg("path", isLost ? cross : { d: "M1 0L-11 -5.5V5.5Z", fill: colour, stroke: "none" }, group);
-  const draw = ({ sx, sy, ex, ey, d }: Values) => {
+  const draw = ({ sx, sy, ex, ey, d, size }: Values) => {
     const points = stretch(line.route, { x: sx!, y: sy! }, { x: ex!, y: ey! });
     const [above, below] = splitAt(points, now());
     past.setAttribute("d", pathData(above));
     future.setAttribute("d", pathData(below));
     const { x, y } = points.at(-2)!;
     const angle = isLost ? 0 : (Math.atan2(ey! - y, ex! - x) * 180) / Math.PI;
-    tip.setAttribute("transform", `translate(${ex} ${ey}) rotate(${angle})`);
+    tip.setAttribute("transform", `translate(${ex} ${ey}) rotate(${angle}) scale(${size})`);
     tip.style.opacity = String(d);
   };
   const line: MessageLine = { ...fadingDrawing(group, draw), route: [] };
@@ -162,10 +162,10 @@ function splitAt(points: readonly Point[], y: number): [readonly Point[], readon
 }
 
 /** A label, aligned toward the point that it belongs to. Its background hides the lanes behind it. */
-export function createLabel(into: SVGElement, { lines, side, box }: Label, isAtFault: boolean): Drawing {
+export function createLabel(into: SVGElement, { lines, side, box }: Label, background: string): Drawing {
   const group = svg("g", { "text-anchor": side === 1 ? "start" : "end" }, into);
   const d = `M0 -1h${side * box.width}v${box.height + 2}H0Z`;
-  svg("path", { d, fill: isAtFault ? "var(--hurt)" : "var(--paper)" }, group);
+  svg("path", { d, fill: background }, group);
   for (const [index, { text, lane, style = "" }] of lines.entries()) {
     const attributes = { y: String(12 + index * lineHeight), fill: colourOf(lane), class: style };
     svg("text", attributes, group).textContent = text;
@@ -179,11 +179,15 @@ const shapes: Readonly<Record<string, string>> = {
   abort: cross,
   crash: cross,
   failure: "M0 -5V1M0 5V5.1",
+  timer: "M0 -5V0L4 3",
+  pause: "M-3 -4V4M3 -4V4",
+  resume: "M-2.5 -4L4 0L-2.5 4Z",
 };
+const hollowKinds = new Set(["abort", "restart", "timer", "pause", "resume"]);
 
 export function createStepMark(into: SVGElement, kind: string, colour: string): Drawing {
   const group = svg("g", { fill: "none", stroke: colour, "stroke-width": "2.4", "stroke-linecap": "round" }, into);
-  const isHollow = kind === "abort" || kind === "restart";
+  const isHollow = hollowKinds.has(kind);
   const radius = kind in shapes ? "11" : kind === "restart" ? "7" : "5";
   if (kind === "force") svg("rect", { x: "-5", y: "-5", width: "10", height: "10", rx: "1", fill: colour }, group);
   else svg("circle", { r: radius, fill: isHollow ? "var(--paper)" : colour }, group);

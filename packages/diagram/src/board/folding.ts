@@ -1,52 +1,100 @@
-/** Folds the opening rows of a long failing run into one, so that the board starts closer to the failure. */
+/** Shares a height among the rows of a compact board. If they would get too low, it folds stretches of rows that matter little. */
 import type { MarkKind } from "../rows.ts";
-import type { ArrowOnBoard, LaneOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
+import type { RunOnBoard } from "./run.ts";
 
-/** At least this many rows stay open at the end. */
-const minOpenRows = 14;
-/** Folding fewer rows isn't worth a click. */
-const minFoldedRows = 4;
-const decisiveKinds: readonly MarkKind[] = ["force", "commit", "abort", "crash"];
-
-/** The number of opening rows to fold, or 0. The opening ends with the first forced write, decision or fault, or a row in red or in a loop. */
-export function countFoldableRows({ rows, arrows }: RunOnBoard): number {
-  if (!rows.some(({ isBroken }) => isBroken)) return 0;
-  const faultRows = new Set(arrows.flatMap(({ end, copiedIn }) => (end.kind === "lost" ? end.row : (copiedIn ?? []))));
-  const matters = ({ isBroken, isAtFault, isInLoop, marks }: RowOnBoard, index: number) =>
-    isBroken ||
-    isAtFault ||
-    isInLoop ||
-    faultRows.has(index) ||
-    (index > 0 && marks.some(({ kind }) => decisiveKinds.includes(kind)));
-  const count = Math.min(rows.findIndex(matters), rows.length - minOpenRows);
-  return count < minFoldedRows ? 0 : count;
+/** The height that a board may take. */
+export interface Room {
+  readonly height: number;
+  /** It takes more than this only to keep its rows legible. */
+  readonly preferred: number;
 }
 
-/** The run with one blank row in place of its first `count` rows. Messages that outlive the fold start from that row. */
-export function foldOpening(run: RunOnBoard, count: number): RunOnBoard {
-  if (count === 0) return run;
-  const shift = (row: number) => Math.max(0, row - count + 1);
-  const shiftLane = (lane: LaneOnBoard): LaneOnBoard => ({
-    ...lane,
-    states: lane.states.map(({ untilRow, ...state }) => ({
-      ...state,
-      fromRow: shift(state.fromRow),
-      ...(untilRow === undefined ? {} : { untilRow: shift(untilRow) }),
-    })),
-    gaps: lane.gaps.map(({ from, until }) => ({
-      from: shift(from),
-      ...(until === undefined ? {} : { until: shift(until) }),
-    })),
+/** A stretch of rows that share one line: from `from` up to, but without, `to`. */
+export interface Fold {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface FittedRows {
+  readonly rowHeight: number;
+  /** The height of each row. A fold's first row has the fold's height, and its others have none. */
+  readonly heights: readonly number[];
+  readonly folds: readonly Fold[];
+}
+
+/** Rows are higher than this only in a tall window. */
+const usualRowHeight = 30;
+const comfortableRowHeight = 22;
+const minRowHeight = 17;
+/** A fold has room for a line of text. */
+export const foldHeight = 16;
+/** Or else it is only a mark, and the events' numbers show what is missing. */
+const thinFoldHeight = 4;
+const faultKinds: readonly MarkKind[] = ["crash", "restart", "pause", "resume"];
+
+/** @param selected a row that stays open, whether or not it matters */
+export function fitRows(run: RunOnBoard, { height, preferred }: Room, selected?: number): FittedRows {
+  const count = run.rows.length;
+  const maxRowHeight = Number.isFinite(height) ? Math.max(usualRowHeight, height / 22) : usualRowHeight;
+  const wanted = Math.min(maxRowHeight, Math.max(comfortableRowHeight, preferred / count));
+  const rowHeight = Math.max(minRowHeight, Math.floor(Math.min(wanted, height / count)));
+  const excess = count * rowHeight - height;
+  if (excess <= 0) return { rowHeight, heights: run.rows.map(() => rowHeight), folds: [] };
+
+  const stretches = listStretches(run, selected);
+  const labeled = chooseFolds(stretches, excess, foldHeight);
+  const isEnough = countSavings(labeled, foldHeight) >= excess;
+  const lineHeight = isEnough ? foldHeight : thinFoldHeight;
+  const folds = isEnough ? labeled : chooseFolds(stretches, excess, thinFoldHeight);
+
+  const heights = run.rows.map(() => rowHeight);
+  for (const { from, to } of folds) heights.fill(0, from, to).fill(lineHeight, from, from + 1);
+  return { rowHeight, heights, folds };
+}
+
+/** The stretches between the rows that are never folded: the start, the end, key events, faults, a loop and the violation. */
+function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefined): Fold[] {
+  const networkFaults = arrows.flatMap(({ end, copiedIn }) => {
+    // A message to a node that is down is lost as a matter of course, and a stuck run has many.
+    const isDropped = end.kind === "lost" && rows[end.row]!.marks.length === 0;
+    return isDropped ? end.row : (copiedIn ?? []);
   });
-  const shiftArrow = ({ sentIn, copiedIn, end, ...arrow }: ArrowOnBoard): ArrowOnBoard => ({
-    ...arrow,
-    sentIn: shift(sentIn),
-    end: end.kind === "in flight" ? end : { ...end, row: shift(end.row) },
-    ...(copiedIn === undefined ? {} : { copiedIn: shift(copiedIn) }),
-  });
-  return {
-    lanes: run.lanes.map(shiftLane),
-    rows: [{ caption: "", isBroken: false, marks: [] }, ...run.rows.slice(count)],
-    arrows: run.arrows.filter(({ end }) => end.kind === "in flight" || end.row >= count).map(shiftArrow),
-  };
+  const hasKeys = rows.some(({ isKey }) => isKey);
+  // Key events include every injected fault.
+  const pinned = new Set([0, rows.length - 1, selected, ...(hasKeys ? [] : networkFaults)]);
+
+  const stretches: Fold[] = [];
+  let from = 0;
+  for (const [index, { isKey, isBroken, isAtFault, isInLoop, marks }] of rows.entries()) {
+    const isFault = marks.some(({ kind }) => faultKinds.includes(kind));
+    const staysOpen = pinned.has(index) || isKey || isBroken || isAtFault || isInLoop || isFault;
+    if (!staysOpen) continue;
+    if (index > from) stretches.push({ from, to: index });
+    from = index + 1;
+  }
+  return stretches;
+}
+
+/** Folds the longest stretches first, and of the last one only as much as it takes. */
+function chooseFolds(stretches: readonly Fold[], excess: number, lineHeight: number): Fold[] {
+  const longestFirst = [...stretches].sort((left, right) => lengthOf(right) - lengthOf(left));
+  const folds: Fold[] = [];
+  let missing = excess;
+  for (const { from, to } of longestFirst) {
+    const isWorthALine = to - from > 1 || lineHeight < foldHeight;
+    if (missing <= 0 || !isWorthALine) break;
+    const needed = Math.max(2, Math.ceil((missing + lineHeight) / minRowHeight));
+    const fold = { from, to: Math.min(to, from + needed) };
+    folds.push(fold);
+    missing -= countSavings([fold], lineHeight);
+  }
+  return folds;
+}
+
+function countSavings(folds: readonly Fold[], lineHeight: number): number {
+  return folds.reduce((sum, fold) => sum + lengthOf(fold) * minRowHeight - lineHeight, 0);
+}
+
+function lengthOf({ from, to }: Fold): number {
+  return to - from;
 }

@@ -13,6 +13,13 @@ export interface Move {
   readonly cuts: readonly { readonly label: string; readonly choice: Choice }[];
 }
 
+/** A line in the list of moves: those that apply to one message, or a single other one. */
+export interface MoveGroup {
+  /** The lane that the message came from. */
+  readonly sender?: number | undefined;
+  readonly moves: readonly Move[];
+}
+
 /** A chip is a row of buttons or, if there are no moves or there's no room for them, a label. */
 export type ChipStyle = "buttons" | "label";
 
@@ -123,6 +130,13 @@ function findMoves({ message }: ArrowOnBoard, moves: readonly Move[]): Move[] {
   return moves
     .filter(({ choice }) => "message" in choice && choice.message === message)
     .sort((one, other) => order.indexOf(one.choice.kind) - order.indexOf(other.choice.kind));
+}
+
+/** Groups all moves for a list. */
+export function groupMoves(moves: readonly Move[], inFlight: readonly ArrowOnBoard[]): MoveGroup[] {
+  const ofMessages = inFlight.map((arrow) => ({ sender: arrow.sender, moves: findMoves(arrow, moves) }));
+  const others = moves.filter(({ choice }) => !("message" in choice)).map((move) => ({ moves: [move] }));
+  return [...ofMessages.filter((group) => group.moves.length > 0), ...others];
 }
 
 function countSideButtons(moves: readonly Move[]): number {

@@ -26,7 +26,13 @@ export interface Heading {
   readonly states: readonly string[];
 }
 
-export function spreadLanes(headings: readonly Heading[], available: number, measure: Measure): Lanes {
+/** @param minWidth the width from which the rows have captions */
+export function spreadLanes(
+  headings: readonly Heading[],
+  available: number,
+  measure: Measure,
+  minWidth: number,
+): Lanes {
   const halves = (nameSize: number, stateSize: number, shorten = (state: string) => state) =>
     headings.map(({ title, states }) => {
       const widths = [...new Set(states)].map((state) => measure(shorten(state), stateSize));
@@ -35,7 +41,7 @@ export function spreadLanes(headings: readonly Heading[], available: number, mea
   const large = halves(15, 13);
   const small = halves(12, 11, shortenState);
   const captionWidth = Math.min(300, Math.max(220, available * 0.27));
-  const captions = available >= 640 && captionWidth + 2 * sum(small) <= available;
+  const captions = available >= minWidth && captionWidth + 2 * sum(small) <= available;
   const first = captions ? captionWidth : Math.max(46, available * 0.13);
   const last = available - (captions ? 92 : 44);
   // The gaps grow slightly from lane to lane. Otherwise the arrows of a broadcast would often lie on top of each other.

@@ -10,6 +10,9 @@ const markMeanings: Readonly<Record<string, string>> = {
   crash: "crashes",
   restart: "restarts",
   failure: "fails",
+  timer: "timer fires",
+  pause: "pauses",
+  resume: "resumes",
 };
 
 export function renderLegend({ lanes, rows, arrows }: RunOnBoard, into: HTMLElement): void {
@@ -33,5 +36,5 @@ export function renderLegend({ lanes, rows, arrows }: RunOnBoard, into: HTMLElem
     createLoopBracket(addEntry("can repeat forever")).draw({ x: 8, from: -8, to: 10, o: 1 });
   const fault = lanes.find((lane) => lane.fault)?.fault;
   if (fault) addMark(fault, "arrival", fault === "stuck" ? "var(--stuck)" : "var(--bad)");
-  if (rows.some(({ isKey }) => isKey)) html("li", {}, into, "• before a number: matters most");
+  if (rows.some(({ isKey }) => isKey)) html("li", {}, into, "bold: matters most");
 }

@@ -9,6 +9,7 @@ import { printable } from "../printable.ts";
 import type { Row } from "../rows.ts";
 import { listRemarks } from "../setup.ts";
 import { findHandlersAtFault } from "../verdict.ts";
+import { summarizeRow } from "./row-summary.ts";
 import { listOwnChanges, type RunOnBoard, runOnBoard } from "./run.ts";
 import { recordTables, type TableHistory } from "./table-history.ts";
 
@@ -47,7 +48,8 @@ export interface NarratedRun extends RunOnBoard {
 
 /** Builds the player's view model of a trace. */
 export function narrateRun(trace: Trace): NarratedRun {
-  const { rows, violation } = layOut(trace);
+  const layout = layOut(trace);
+  const { rows, violation } = layout;
   const texts = narrate(trace);
   const changes = listOwnChanges(trace);
   const count = rows.at(-1)?.number ?? 0;
@@ -67,7 +69,10 @@ export function narrateRun(trace: Trace): NarratedRun {
     if (violation?.row !== index) return { ...details, broken: [] };
     return { ...details, broken: [violation.sentence, ...conclusion(trace).slice(1)], cited: citeCode(trace, rows) };
   });
-  return { ...runOnBoard(trace), told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
+
+  const board = runOnBoard(trace);
+  const summarizedRows = board.rows.map((row, index) => ({ ...row, summary: summarizeRow(layout, index) }));
+  return { ...board, rows: summarizedRows, told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
 }
 
 /** Nodes of one class often end in the same handler, which is cited once. */

@@ -17,11 +17,11 @@ export const nowWidth = 52;
 const besideMark = 16;
 const behindHead = 24;
 
-/** The label of a message, or of what a step does, in the color of a lane. Or a row's caption, in ink. */
+/** The label of a message, or of what a step does, in the color of a lane. */
 interface Text {
   readonly text: string;
   readonly lane: number;
-  readonly style?: "step" | "caption" | "note";
+  readonly style?: "step";
 }
 
 /** The lines of text at a mark, or at the cross of a lost message. */
@@ -48,8 +48,6 @@ export interface Past {
 export interface Grid extends Lanes {
   readonly rowHeight: number;
   readonly measure: Measure;
-  /** True if the captions have no column, and go beside the marks. */
-  readonly hasInlineCaptions: boolean;
 }
 
 interface Slot {
@@ -135,11 +133,9 @@ function heightOfCaption(row: RowOnBoard, grid: Grid): number {
 
 /** The marks without text share a slot. Each other mark has its own, and so has each message that the step loses. */
 function buildSlots(run: RunOnBoard, row: number, grid: Grid): Slot[] {
-  const { laneX, gap, captions, width, hasInlineCaptions } = grid;
+  const { laneX, gap, captions, width } = grid;
   const ending = run.arrows.filter(({ end }) => end.kind !== "in flight" && end.row === row);
-  const marks = buildMarkSlots(run, row, ending, grid).map((slot) =>
-    hasInlineCaptions ? addCaption(run, row, slot) : slot,
-  );
+  const marks = buildMarkSlots(run, row, ending, grid);
   const lost = ending
     .filter(({ end }) => end.kind === "lost")
     .map((arrow): Slot => {
@@ -176,24 +172,6 @@ function buildMarkSlots(run: RunOnBoard, row: number, ending: readonly ArrowOnBo
   });
 }
 
-/**
- * Adds a row's number and caption to the texts at its mark. To save room, the number stands alone before texts that say what the caption
- * would: a step's label, or the message of a step that only receives.
- */
-function addCaption({ rows, arrows }: RunOnBoard, row: number, slot: Slot): Slot {
-  const { number, caption, isKey, storesNothing, marks } = rows[row]!;
-  if (number === undefined) return slot;
-  const prefix = `${isKey ? "•" : ""}${number}.`;
-  const { lane, kind, label } = marks[0]!;
-  const onlyReceives = kind === "arrival" && !arrows.some(({ sentIn }) => sentIn === row);
-  const texts: Text[] =
-    label || (onlyReceives && slot.texts.length > 0)
-      ? slot.texts.map((line, index) => (index === 0 ? { ...line, text: `${prefix} ${line.text}` } : line))
-      : [...slot.texts, { text: `${prefix} ${caption}`, lane: 0, style: "caption" }];
-  if (storesNothing) texts.push({ text: "stores nothing", lane, style: "note" });
-  return { ...slot, texts, reach: Math.min(slot.reach ?? 0, 40) };
-}
-
 /** An event of the network has no mark, so without captions it needs a text. A dropped message has its cross. */
 function describeEvent({ rows, arrows }: RunOnBoard, row: number, ending: readonly ArrowOnBoard[]): Text | undefined {
   const copy = arrows.find(({ copiedIn }) => copiedIn === row);
@@ -205,7 +183,7 @@ function describeEvent({ rows, arrows }: RunOnBoard, row: number, ending: readon
 /** Gives each slot the height of its text, and shares out what is left of the row. */
 function stackSlots(slots: readonly Slot[], row: number, top: number, minHeight: number, grid: Grid): PlacedSlot[] {
   const wrappings = slots.map((slot) => wrapSlot(slot, grid));
-  const padding = slots.length > 1 || grid.rowHeight < 44 || grid.hasInlineCaptions ? 20 : 28;
+  const padding = slots.length > 1 || grid.rowHeight < 44 ? 20 : 28;
   const heights = wrappings.map((all) => Math.min(...all.map(({ lines }) => lines.length)) * lineHeight + padding);
   const extra = Math.max(0, minHeight - sum(heights)) / slots.length;
   return slots.map((slot, index) => {
@@ -221,11 +199,7 @@ function wrapSlot({ x, texts, approach = -1 }: Slot, { left, width, measure }: G
     // A wider label would force arrows into long detours.
     return [Math.max(200, width / 3), 140, 90].map((maxWidth) => {
       const limit = Math.min(room, maxWidth);
-      const parts = texts.map(({ text, style }) =>
-        wrapTo(text, limit, (line) =>
-          style === "caption" || style === "note" ? measure(line, 12, 400) : measure(line, 13),
-        ),
-      );
+      const parts = texts.map(({ text }) => wrapTo(text, limit, (line) => measure(line, 13)));
       const lines = parts.flatMap(({ lines }, index) => lines.map((text) => ({ ...texts[index]!, text })));
       const isSplit = parts.some(({ isSplit }) => isSplit);
       const widest = Math.max(0, ...parts.map(({ width }) => width));

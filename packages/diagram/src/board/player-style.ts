@@ -3,15 +3,17 @@ import { baseStyle } from "./style.ts";
 
 /** The page limits the height of the board and its tables with `--room`. */
 export const playerStyle = `${baseStyle}
-.player{container-type:inline-size}
+.player{container-type:inline-size;--limit:var(--room,min(70vh,680px))}
 .frame{border:1px solid var(--line);border-radius:8px;overflow:clip;background:var(--paper)}
-.stage{display:flex;flex-direction:column;max-height:var(--room,min(70vh,680px))}
-.window{position:relative;flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto}
-.unfold{position:absolute;left:0;top:60px;width:100%;min-height:34px;font-size:13px;color:var(--ink);background:var(--paper);border:solid var(--lane);border-width:1px 0;border-style:dashed;border-radius:0;outline-offset:-3px}
-.unfold:hover{background:var(--dawn)}
+.stage{position:relative;display:flex;flex-direction:column;max-height:var(--limit)}
+.gauge{position:absolute;height:var(--limit)}
+slot{display:block;position:relative}
+::slotted(*){position:absolute;right:0;bottom:0;z-index:1}
+.window{position:relative;flex:1 1 auto;min-height:0;overflow:auto;overflow-anchor:none;overscroll-behavior:auto;outline:0}
+.stage:has(>.window:focus-visible)::after{content:"";position:absolute;inset:0;z-index:2;border:2px solid var(--n2);pointer-events:none}
 .remarks{margin-bottom:6px;font-size:13px}
 .remarks:empty{display:none}
-.tables{position:relative;flex:none;display:flex;flex-wrap:wrap;gap:4px 12px;max-height:calc(var(--room,min(70vh,680px))*.38);padding:6px 10px;overflow:auto;border-top:1px solid var(--line);outline-offset:-3px}
+.tables{position:relative;flex:none;display:flex;flex-wrap:wrap;gap:4px 12px;max-height:calc(var(--limit)*.38);padding:6px 10px;overflow:auto;border-top:1px solid var(--line);outline-offset:-3px}
 .tables:empty{display:none}
 table{align-self:start;border-collapse:collapse;font-size:12px;line-height:15px}
 caption{text-align:left;font:12px/16px system-ui,"Noto Sans",sans-serif;color:var(--soft);border-bottom:2px solid var(--own);white-space:nowrap}
@@ -53,10 +55,17 @@ dd{margin:0;min-width:0}
 ol.log{list-style:none}
 details{margin-top:14px}
 summary{cursor:pointer;color:var(--soft)}
+.pane .frame{border:0;border-radius:0}
+.pane :is(.acts,.remarks,.broken),.bare :is(.tables,.beside){display:none}
+.pane .beside{max-height:96px;padding:0 12px 8px;overflow:auto;outline-offset:-3px}
+.pane:not(.bare){--limit:calc(var(--room) - 96px)}
+@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.printed){display:none}.pane details{margin-top:6px}}
 @container (max-width:480px){.beside{padding:8px 12px 12px}.sentence{margin-top:6px;font-size:15px}}
 @container (min-width:900px){
-.frame{display:grid;grid-template-columns:minmax(0,1fr) 380px}
-.beside{max-height:var(--room,min(70vh,680px));overflow:auto;border-top:0;border-left:1px solid var(--line)}
+.pane .stage{--limit:var(--room)}
+.pane .beside{max-height:var(--room)}
+.player:not(.bare) .frame{display:grid;grid-template-columns:minmax(0,1fr) 380px}
+.beside{max-height:var(--limit);overflow:auto;border-top:0;border-left:1px solid var(--line)}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}
 `;

@@ -1,91 +1,91 @@
-/** The run player: a board, the nodes' tables, and a panel about the row above the "now" line. */
+/** The run player: a board, the nodes' tables, and a panel about the current row. */
 import type { Choice } from "@workbook/harness";
 import { printable } from "../printable.ts";
-import { RunBoard } from "./board.ts";
+import { BoardWindow } from "./board-window.ts";
 import { html } from "./drawings.ts";
-import { countFoldableRows, foldOpening } from "./folding.ts";
 import type { Move } from "./future.ts";
-import { headHeight } from "./lanes.ts";
 import { renderLegend } from "./legend.ts";
 import { LiveTables } from "./live-tables.ts";
 import type { NarratedRun, RowDetails } from "./narrated-run.ts";
 import { playerStyle } from "./player-style.ts";
 import { RowPanel } from "./row-panel.ts";
-import type { RunOnBoard } from "./run.ts";
 
 /** Milliseconds per row during playback. */
 const msPerRow = 1800;
 
 /** Options and callbacks from the page that plays a run. */
 export interface PlayerOptions {
-  /** Where to listen for ←, →, Home and End. Default: the player itself. */
+  /** Where to listen for the arrow keys, Home and End. Default: the player itself. */
   readonly keys?: EventTarget;
   /** Shows only a row's narration and its line of code, with the effects and nodes collapsed below. */
   readonly isBrief?: boolean;
   /** The available height. With 0, the default, the board is as tall as its run. */
   readonly height?: () => number;
-  /** Called when the line has moved, with the row above it and the number of rows above it. */
+  /** Called when the current row has changed, with that row and the number of rows up to it. */
   readonly onRow?: (row: RowDetails, rows: number) => void;
   /** Called with a move that the reader makes at the line. A page that offers moves must handle it. */
   readonly onMove?: (choice: Choice, rows: number) => void;
+  /** For a page with controls of its own. The player starts as a bare board, on which a click or a key only selects a row. @internal */
+  readonly pane?: {
+    /** The share of its room that the run takes, unless it needs more. */
+    readonly share: number;
+    /** True while the reader plays on, so that the line follows the selection. */
+    isPlayingOn(): boolean;
+    onPlayback(isPlaying: boolean): void;
+  };
 }
 
 /** Renders a run player into a host element. */
 export class RunPlayer {
   private run: NarratedRun;
-  /** The run as the board has it, with its opening rows folded. */
-  private drawnRun: RunOnBoard;
   private readonly options: PlayerOptions;
-  private readonly board: RunBoard;
+  private readonly player: HTMLElement;
+  private readonly window: BoardWindow;
   private readonly tables: LiveTables;
   private readonly panel: RowPanel;
-  private readonly viewport: HTMLElement;
-  private readonly unfoldButton: HTMLElement;
   private readonly eventLabel: HTMLElement;
   private readonly remarks: HTMLElement;
   private readonly legend: HTMLElement;
   private readonly buttons: Readonly<Record<"back" | "play" | "forward", HTMLButtonElement>>;
   private readonly listeners = new AbortController();
-  private readonly observer = new ResizeObserver(() => this.scrollToLine());
   private playbackTimer: ReturnType<typeof setInterval> | undefined;
-  /** The number of rows above the line, including the folded ones. */
+  /** The number of rows up to and including the current one. */
   private rows = 0;
-  private foldedRows = 0;
-  private moves: readonly Move[] = [];
+  /** The number of rows above the line. It is more than `rows` while the reader only selects. */
+  private line = 0;
 
   /** Starts at the end of the run. */
   constructor(host: HTMLElement, run: NarratedRun, options: PlayerOptions = {}) {
+    const { pane, onMove, keys = host } = options;
     this.run = run;
-    this.drawnRun = run;
     this.options = options;
     const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
     root.replaceChildren();
     html("style", {}, root, playerStyle);
-    const player = html("div", { class: "player" }, root);
-    this.remarks = html("p", { class: "remarks" }, player);
-    const frame = html("div", { class: "frame" }, player);
+    this.player = html("div", { class: pane ? "player pane bare" : "player" }, root);
+    this.remarks = html("p", { class: "remarks" }, this.player);
+    const frame = html("div", { class: "frame" }, this.player);
+
     const stage = html("div", { class: "stage" }, frame);
-    this.viewport = html("div", { class: "window", theme: "outer" }, stage);
-    this.unfoldButton = html("button", { type: "button", class: "unfold" }, this.viewport);
-    this.unfoldButton.onclick = (event) => this.onUnfold(event);
+    this.window = new BoardWindow(stage, {
+      onTime: (rows) => this.seek(rows),
+      onSelect: (rows) => this.select(rows),
+      onMove: (choice) => onMove?.(choice, this.rows),
+      height: options.height ?? (() => 0),
+      // A game keeps its form while the run grows.
+      share: pane?.share ?? (onMove ? Infinity : 1),
+    });
+    // A pane's button lies over the board's lower right corner.
+    html("slot", { name: "corner" }, stage);
     this.tables = new LiveTables(stage);
-    const sidePanel = html("div", { class: "beside" }, frame);
+
+    const sidePanel = html("div", { class: "beside", tabindex: pane ? "0" : "-1" }, frame);
     const controls = html("div", { class: "acts", role: "group", "aria-label": "Time" }, sidePanel);
     this.buttons = this.createButtons(controls);
     this.eventLabel = html("span", { class: "where" }, controls);
     this.panel = new RowPanel(sidePanel, options.isBrief === true);
     this.legend = html("ul", { class: "legend", "aria-label": "Legend" }, sidePanel);
-    this.board = new RunBoard(this.viewport, {
-      onTime: (rows) => this.seek(rows + this.rowOffset),
-      onMove: (choice) => options.onMove?.(choice, this.rows),
-      height: options.height ?? (() => 0),
-      keepsCaptions: true,
-    });
-    // A hidden player can't scroll. This observer runs after the board's, which lays the rows out for the new size.
-    this.observer.observe(this.viewport);
-    (options.keys ?? host).addEventListener("keydown", (event) => this.onKeyDown(event as KeyboardEvent), {
-      signal: this.listeners.signal,
-    });
+    keys.addEventListener("keydown", (event) => this.onKeyDown(event as KeyboardEvent), this.listeners);
     this.show(run);
   }
 
@@ -93,25 +93,50 @@ export class RunPlayer {
   show(run: NarratedRun, rows = run.rows.length): void {
     this.pause();
     this.run = run;
-    this.fold(countFoldableRows(run));
     this.tables.load(run);
     this.remarks.textContent = (run.remarks ?? []).map(printable).join(" ");
     renderLegend(run, this.legend);
-    this.goToRow(rows);
+    this.select(rows);
   }
 
   /** Offers these moves at the "now" line, until the line is moved. */
   offer(moves: readonly Move[]): void {
-    this.drawBoard(moves);
-    this.scrollToLine();
+    const selected = this.options.pane ? this.rows - 1 : undefined;
+    this.window.show({ run: this.run, rows: this.line, moves, selected });
+  }
+
+  /** Starts playback, from the beginning if the line is at the end. */
+  play(): void {
+    this.seek(this.line === this.run.rows.length ? 1 : this.line);
+    this.playbackTimer = setInterval(() => this.goToRow(this.line + 1), msPerRow);
+    this.announcePlayback(true);
   }
 
   /** Stops playback and removes the listeners. */
   close(): void {
     this.pause();
     this.listeners.abort();
-    this.observer.disconnect();
-    this.board.close();
+    this.window.close();
+  }
+
+  /** @internal */
+  togglePlayback(): void {
+    if (this.playbackTimer === undefined) this.play();
+    else this.pause();
+  }
+
+  /** Makes a row the current one. In a pane, the whole run stays above the line. @internal */
+  select(rows: number): void {
+    this.pause();
+    const showsWholeRun = this.options.pane?.isPlayingOn() === false;
+    this.goToRow(rows, showsWholeRun ? this.run.rows.length : rows);
+  }
+
+  /** Shows or hides a pane's tables, its panel about the current row, and its legend. @internal */
+  showDetails(isShown: boolean): void {
+    this.player.classList.toggle("bare", !isShown);
+    this.tables.show(this.rows);
+    this.window.refit();
   }
 
   private createButtons(into: HTMLElement): RunPlayer["buttons"] {
@@ -122,95 +147,57 @@ export class RunPlayer {
     };
     return {
       back: addButton("Previous event", "‹", () => this.seek(this.rows - 1)),
-      play: addButton("Play", "Play", () => (this.playbackTimer === undefined ? this.play() : this.pause())),
+      play: addButton("Play", "Play", () => this.togglePlayback()),
       forward: addButton("Next event", "›", () => this.seek(this.rows + 1)),
     };
-  }
-
-  private onUnfold(event: MouseEvent): void {
-    // The board would take it for a click on a row.
-    event.stopPropagation();
-    this.fold(0);
-    this.drawBoard(this.moves);
   }
 
   private onKeyDown(event: KeyboardEvent): void {
     const { rows, run } = this;
     const targets = { ArrowLeft: rows - 1, ArrowRight: rows + 1, Home: 1, End: run.rows.length };
-    const targetRow = targets[event.key as keyof typeof targets];
+    // Elsewhere, these two scroll the page or the tables.
+    const isOnBoard = event.composedPath().some((target) => (target as Element).classList?.contains("window"));
+    const vertical = isOnBoard ? { ArrowUp: rows - 1, ArrowDown: rows + 1 } : {};
+    const targetRow = ({ ...targets, ...vertical } as Record<string, number | undefined>)[event.key];
     if (targetRow === undefined || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    this.seek(targetRow);
-  }
-
-  /** Starts playback, from the beginning if the line is at the end. */
-  play(): void {
-    if (this.rows === this.run.rows.length) this.goToRow(1);
-    this.playbackTimer = setInterval(() => this.goToRow(this.rows + 1), msPerRow);
-    this.setPlayLabel("Pause");
+    this.select(targetRow);
   }
 
   private pause(): void {
     clearInterval(this.playbackTimer);
     this.playbackTimer = undefined;
-    this.setPlayLabel("Play");
+    this.announcePlayback(false);
   }
 
-  private setPlayLabel(text: string): void {
+  private announcePlayback(isPlaying: boolean): void {
+    const text = isPlaying ? "Pause" : "Play";
     this.buttons.play.textContent = text;
     this.buttons.play.setAttribute("aria-label", text);
+    this.options.pane?.onPlayback(isPlaying);
   }
 
+  /** Moves the line. */
   private seek(rows: number): void {
-    if (this.playbackTimer !== undefined) this.pause();
+    this.pause();
     this.goToRow(rows);
   }
 
-  private goToRow(targetRow: number): void {
+  private goToRow(targetRow: number, line = targetRow): void {
     const { run, buttons } = this;
     const last = run.rows.length;
-    this.rows = Math.max(1, Math.min(last, targetRow));
-    if (this.rows <= this.foldedRows) this.fold(0);
-    this.drawBoard([]);
+    const clamp = (rows: number) => Math.max(1, Math.min(last, rows));
+    this.rows = clamp(targetRow);
+    this.line = clamp(line);
+    if (this.line === last) this.pause();
+
+    const row = run.told[this.rows - 1]!;
     buttons.back.setAttribute("aria-disabled", String(this.rows === 1));
     buttons.forward.setAttribute("aria-disabled", String(this.rows === last));
-    if (this.rows === last && this.playbackTimer !== undefined) this.pause();
-    const row = run.told[this.rows - 1]!;
     this.eventLabel.textContent = printable(row.name);
     this.panel.show(run, this.rows);
     this.tables.show(this.rows);
-    this.scrollToLine();
+    this.offer([]);
     this.options.onRow?.(row, this.rows);
-  }
-
-  /** Folds this many rows at the top of the board. */
-  private fold(count: number): void {
-    const { run, unfoldButton } = this;
-    this.foldedRows = count;
-    this.drawnRun = foldOpening(run, count);
-    if (count > 0) unfoldButton.textContent = `Show events 1 to ${run.rows[count - 1]!.number}`;
-    else if (unfoldButton.matches(":focus")) this.buttons.back.focus({ preventScroll: true });
-    unfoldButton.hidden = count === 0;
-  }
-
-  /** The folded rows take one row of the board. */
-  private get rowOffset(): number {
-    return Math.max(0, this.foldedRows - 1);
-  }
-
-  private drawBoard(moves: readonly Move[]): void {
-    this.moves = moves;
-    this.board.show({ run: this.drawnRun, rows: this.rows - this.rowOffset, moves });
-  }
-
-  /** Keeps the current row in view, below the nodes' names, with as much of what may follow as fits. */
-  private scrollToLine(): void {
-    const { viewport, board } = this;
-    const { scrollTop, clientHeight: height } = viewport;
-    const below = this.moves.length > 0 ? height * 0.4 : Math.max(48, height * 0.15);
-    const highest = board.now + 14 - height;
-    const lowest = board.rowTop - headHeight;
-    if (scrollTop >= board.now - height + Math.min(below, 90) - 8 && scrollTop <= lowest) return;
-    viewport.scrollTop = Math.max(highest, Math.min(lowest, board.now - height + below));
   }
 }

@@ -45,6 +45,20 @@ export interface RowOnBoard {
     /** A short text for a step that sends no message, and so has no arrow to say what it did: `T1 commits`. */
     readonly label?: string;
   }[];
+  /** Its columns in the compact form. A run that an earlier version drew has none. @internal */
+  readonly summary?: RowSummary;
+}
+
+/** A row in a few short phrases. */
+export interface RowSummary {
+  /** What happens: the label of the message that arrives, a timer, or a fault. */
+  readonly event: string;
+  /** The lane that the message came from, if the event is about one. */
+  readonly sender?: number;
+  /** Failures, crashes, decisions and observations. */
+  readonly actions?: readonly string[];
+  /** Writes to the log. */
+  readonly records?: readonly string[];
 }
 
 /** A message between two lanes. */

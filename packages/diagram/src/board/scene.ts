@@ -1,73 +1,49 @@
 /** The board's layout. The past is drawn above the "now" line. Below it are the possible next moves, each where it would happen. */
 import { createRouter } from "../routes.ts";
-import type { Point } from "../sizes.ts";
-import type { Snapshot } from "../snapshots.ts";
+import { footHeight, layOutCompactScene } from "./compact-scene.ts";
 import {
   bottomOf,
   type ChipStyle,
   createChip,
   entryOf,
-  type MessageChip,
   type Move,
-  type MoveAnchor,
+  type MoveGroup,
   minGapFor,
   placeAnchors,
   stack,
 } from "./future.ts";
-import { describeState, headHeight, type Lanes, spreadLanes } from "./lanes.ts";
-import type { Measure } from "./measure.ts";
+import { describeState, headHeight, spreadLanes } from "./lanes.ts";
+import { arrowAt, isInFlight, type NodeAt, nodeAt } from "./moment.ts";
 import { type Grid, layOutPast, nowWidth, type Past } from "./past.ts";
-import type { ArrowOnBoard, LaneOnBoard, RunOnBoard } from "./run.ts";
-
-/** What a board shows. It is plain data, so that a worker can send it. */
-export interface Position {
-  readonly run: RunOnBoard;
-  /** The number of rows above the line. The plain starts at the beginning share one row. */
-  readonly rows: number;
-  /** The moves that can follow. A board without moves only shows the run. */
-  readonly moves: readonly Move[];
-  /** The length of a shortest solution, which the board marks. */
-  readonly par?: number;
-}
-
-/** A node's state at the line. */
-export interface NodeAt
-  extends Pick<Snapshot, "status" | "fields" | "log" | "memory">,
-    Pick<LaneOnBoard, "node" | "title" | "gaps"> {}
-
-/** What the page provides. With a height of 0, the board is as tall as its run, wherever the line is. */
-export interface Stage {
-  readonly width: number;
-  readonly height: number;
-  readonly measure: Measure;
-  readonly noteOf?: ((node: NodeAt) => string | undefined) | undefined;
-  readonly keepsCaptions?: boolean | undefined;
-}
-
-/** An arrow with its points. A message in flight points to its chip. */
-export interface PlacedArrow extends ArrowOnBoard {
-  readonly route: readonly Point[];
-}
-
-export interface Scene extends Lanes, Omit<Past, "tipOf"> {
-  readonly height: number;
-  readonly nodes: readonly NodeAt[];
-  /** True if the lanes are so close together that the moves without a button on a chip are listed below the board. */
-  readonly narrow: boolean;
-  readonly now: number;
-  /** The height of a row that its texts don't stretch. */
-  readonly rowHeight: number;
-  readonly arrows: readonly PlacedArrow[];
-  readonly chipStyle: ChipStyle;
-  readonly chips: readonly MessageChip[];
-  readonly anchors: readonly MoveAnchor[];
-}
+import type { ArrowOnBoard, RunOnBoard } from "./run.ts";
+import type { PlacedArrow, Position, Scene, Stage } from "./scene-types.ts";
 
 /** The distance from the "now" line to the first chip. */
 const chipsMargin = 16;
 const chipGap = 10;
 
+/** The height of a row with a sentence, on a board that is as tall as its run. */
+const roomyRowHeight = 48;
+/** Labelled arrows need at least this much between two lanes. */
+const minLabelGap = 84;
+
 export function layOutScene(position: Position, stage: Stage): Scene {
+  const isCompact = stage.keepsCaptions && !fitsSentences(position.run, stage);
+  return isCompact ? layOutCompactScene(position, stage) : layOutRoomyScene(position, stage);
+}
+
+/** Whether the whole run fits with sentences and labelled arrows. That depends neither on the line nor on the moves. */
+function fitsSentences(run: RunOnBoard, stage: Stage): boolean {
+  const { preferred = Infinity } = stage.room ?? {};
+  if (headHeight + run.rows.length * roomyRowHeight > preferred) return false;
+
+  const nodes = run.lanes.map((lane) => nodeAt(lane, run.rows.length));
+  const frame = layOutFrame(run, nodes, stage);
+  if (!frame.captions || frame.gap < minLabelGap) return false;
+  return layOutRun(run, { ...frame, rowHeight: roomyRowHeight }).inFlightBottom + footHeight <= preferred;
+}
+
+function layOutRoomyScene(position: Position, stage: Stage): Scene {
   const { run, rows: visibleRows, moves } = position;
   const nodes = run.lanes.map((lane) => nodeAt(lane, visibleRows));
   const frame = layOutFrame(run, nodes, stage);
@@ -79,7 +55,11 @@ export function layOutScene(position: Position, stage: Stage): Scene {
   // Only the captions mark the par, and its empty rows would push a narrow board's moves out of view.
   const par = narrow && !frame.captions ? 0 : (position.par ?? 0);
   const rows = Math.max(run.rows.length, par + 1);
-  const space = isAutoHeight ? 48 * rows : narrow ? 30 * rows : stage.height - headHeight - chipsHeight - 130;
+  const space = isAutoHeight
+    ? roomyRowHeight * rows
+    : narrow
+      ? 30 * rows
+      : stage.height - headHeight - chipsHeight - 130;
   const rowHeight = Math.floor(Math.min(64, Math.max(frame.captions ? 34 : 28, space / rows)));
   const { past, inFlightBottom } = layOutRun(run, { ...frame, rowHeight });
   const now = past.tops[visibleRows]!;
@@ -98,18 +78,27 @@ export function layOutScene(position: Position, stage: Stage): Scene {
     ...(narrow ? [] : anchors.map(({ y }) => y + 50)),
   );
   const scene = { ...frame, ...past, labels, nodes, height, narrow, now, rowHeight, chipStyle, chips, anchors };
-  return { ...scene, arrows: routeArrows(messages, scene, past) };
+  return { ...scene, headHeight, docked: listDockedMoves(scene), arrows: routeArrows(messages, scene, past) };
+}
+
+/** On a narrow board, the moves that have no button on it. */
+function listDockedMoves(scene: Pick<Scene, "narrow" | "chipStyle" | "chips" | "anchors">): MoveGroup[] {
+  if (!scene.narrow) return [];
+  const chips = scene.chipStyle === "label" ? scene.chips.filter(({ moves }) => moves.length > 0) : [];
+  return [
+    ...chips.map(({ arrow, moves }) => ({ sender: arrow.sender, moves })),
+    ...scene.anchors.map(({ move }) => ({ moves: [move] })),
+  ];
 }
 
 /** The lanes, with room for every status that their nodes can have. */
 function layOutFrame({ lanes }: RunOnBoard, nodes: readonly NodeAt[], stage: Stage): Omit<Grid, "rowHeight"> {
-  const { measure, noteOf, keepsCaptions = false } = stage;
+  const { measure, noteOf, keepsCaptions } = stage;
   const headings = nodes.map((node, lane) => {
     const { states, fault = "" } = lanes[lane]!;
     return { title: node.title, states: [noteOf?.(node) ?? describeState(node), fault, ...states.map(describeState)] };
   });
-  const spread = spreadLanes(headings, stage.width, measure);
-  return { ...spread, measure, hasInlineCaptions: keepsCaptions && !spread.captions };
+  return { ...spreadLanes(headings, stage.width, measure, keepsCaptions ? 520 : 640), measure };
 }
 
 /** The chips have buttons if there's room for them. */
@@ -133,12 +122,7 @@ function createChips(
 const runLayouts = new WeakMap<RunOnBoard, { key: string; past: Past; inFlightBottom: number }>();
 
 function layOutRun(run: RunOnBoard, grid: Grid) {
-  const key = [
-    grid.width,
-    grid.rowHeight,
-    grid.hasInlineCaptions,
-    ...run.lanes.map((_, lane) => grid.laneX(lane)),
-  ].join();
+  const key = [grid.width, grid.rowHeight, ...run.lanes.map((_, lane) => grid.laneX(lane))].join();
   const known = runLayouts.get(run);
   if (known?.key === key) return known;
   const past = layOutPast(run, grid);
@@ -153,32 +137,11 @@ function layOutRun(run: RunOnBoard, grid: Grid) {
   return layout;
 }
 
-function isInFlight({ end }: ArrowOnBoard): boolean {
-  return end.kind === "in flight";
-}
-
-/** The state of a node before the first row. */
-const unstarted = { status: "not started", fields: [], log: [], memory: { forgotten: false } } as const;
-
-function nodeAt({ node, title, states, gaps }: LaneOnBoard, visibleRows: number): NodeAt {
-  const { status, fields, log, memory } = states.findLast(({ fromRow }) => fromRow < visibleRows) ?? unstarted;
-  const startedGaps = gaps.filter(({ from }) => from < visibleRows);
-  const visibleGaps = startedGaps.map(({ from, until = visibleRows }) =>
-    until < visibleRows ? { from, until } : { from },
-  );
-  return { node, title, gaps: visibleGaps, status, fields, log, memory };
-}
-
-/** A message's state at the line; empty if it hasn't been sent yet. */
-function arrowAt(arrow: ArrowOnBoard, visibleRows: number): ArrowOnBoard[] {
-  const { end, sentIn, copiedIn = 0, again } = arrow;
-  if (Math.max(sentIn, copiedIn) >= visibleRows) return [];
-  if (end.kind === "in flight" || end.row < visibleRows) return [arrow];
-  // On a `forgetless` network, a message has an arrow per delivery. While it is in flight, one is enough.
-  return again ? [] : [{ ...arrow, end: { kind: "in flight", lane: end.lane } }];
-}
-
-function routeArrows(messages: readonly ArrowOnBoard[], scene: Omit<Scene, "arrows">, past: Past): PlacedArrow[] {
+function routeArrows(
+  messages: readonly ArrowOnBoard[],
+  scene: Omit<Scene, "arrows" | "docked" | "headHeight">,
+  past: Past,
+): PlacedArrow[] {
   const { labels, chips, now, left, width } = scene;
   const texts = [...labels, ...chips].map(({ box }) => box);
   const nowText = { x: 0, y: now - 7, width: nowWidth - 12, height: 14 };

@@ -35,12 +35,11 @@ export class TimeLine {
     this.element.setAttribute("aria-valuetext", description);
   }
 
-  /** Moves the line below the clicked row. */
-  moveToClick({ clientY, target }: MouseEvent): void {
-    if (this.element.contains(target as Node)) return;
+  /** The number of rows up to and including the one that was clicked; 0 for a click on the line or the nodes' names. */
+  countRowsTo({ clientY, target }: MouseEvent): number {
+    if (this.element.contains(target as Node)) return 0;
     const y = clientY - this.board.getBoundingClientRect().top;
-    const rows = this.stops.filter((top) => top < y).length;
-    if (rows > 0) this.moveTo(rows);
+    return Math.min(this.stops.length - 1, this.stops.filter((top) => top < y).length);
   }
 
   private onKeyDown(event: KeyboardEvent): void {
@@ -51,7 +50,7 @@ export class TimeLine {
     this.moveTo(this.rows + step);
   }
 
-  private moveTo(rows: number): void {
+  moveTo(rows: number): void {
     const clampedRows = Math.min(this.stops.length - 1, Math.max(1, rows));
     if (clampedRows !== this.rows) this.onTime(clampedRows);
   }

@@ -36,8 +36,10 @@ export function inspectBoard(run: NarratedRun, width: number): string[] {
   const inspect = (rows: number, moves: readonly Move[], where: string) => {
     board.show({ run, rows, moves });
     const drawing = host.shadowRoot!.querySelector(".board")!;
-    const labels = expectedLabels(run, rows);
-    return findDefects(drawing, labels).map((defect) => `${width} px, row ${rows}${where}: ${defect}`);
+    const defects = drawing.matches(".compact")
+      ? findCompactDefects(drawing, run)
+      : findDefects(drawing, expectedLabels(run, rows));
+    return defects.map((defect) => `${width} px, row ${rows}${where}: ${defect}`);
   };
   const defects = run.rows.flatMap((_, row) => inspect(row + 1, [], ""));
   const middle = Math.ceil(run.rows.length / 2);
@@ -46,6 +48,24 @@ export function inspectBoard(run: NarratedRun, width: number): string[] {
   defects.push(...inspect(middle, inventMoves(run), " in a game"));
   board.close();
   return defects;
+}
+
+/**
+ * The compact form has a line for each event, and may end a long one with an ellipsis. Its names must be whole and apart, and its
+ * arrows must stay out of the text.
+ */
+function findCompactDefects(drawing: Element, { lanes, rows }: NarratedRun): string[] {
+  const events = [...drawing.querySelectorAll(".line .event")];
+  const textLeft = events[0]!.getBoundingClientRect().left;
+  const strays = [...drawing.querySelectorAll(".message")].filter(
+    (arrow) => arrow.getBoundingClientRect().right > textLeft,
+  );
+  const titles = lanes.map(({ title }) => title);
+  return [
+    ...findDefects(drawing.querySelector(".heads")!, titles),
+    ...strays.map(() => "an arrow reaches into the text"),
+    ...rows.flatMap(({ summary }, row) => (events[row]?.textContent === summary!.event ? [] : `row ${row} is missing`)),
+  ];
 }
 
 /** What a board must show in full. */

@@ -13,8 +13,8 @@ import type * as Inspector from "./diagram-defects.ts";
 
 declare const inspector: typeof Inspector;
 
-/** A phone, the column beside the editor, and a board with captions. */
-const widths = [340, 480, 760];
+/** A phone, the pane beside the editor, and a wide board. */
+const widths = [340, 624, 760];
 const exercises = join(import.meta.dirname, "../../../../exercises");
 const lessons = readdirSync(exercises).filter((id) => existsSync(join(exercises, id, "pictures")));
 

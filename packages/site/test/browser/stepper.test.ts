@@ -199,16 +199,20 @@ describe("the player of a long run", () => {
     expect(await where(page)).toBe("Event 30 of 30");
   });
 
-  it("folds the opening events, until the reader asks for them or goes there", async () => {
+  it("folds what matters little, until the reader asks for it or goes there", async () => {
+    const listNumbers = (page: Page) => page.locator("div.row b").allTextContents();
     const page = await show(1280);
-    const unfold = page.getByRole("button", { name: "Show events 1 to 16" });
-    expect(await page.locator("div.row b").allTextContents()).not.toContain("16");
-    await unfold.click();
-    expect(await page.locator("div.row b").allTextContents()).toContain("16");
+    const unfold = page.getByRole("button", { name: /^Show events/ });
+    const [first] = /\d+/.exec((await unfold.first().textContent())!)!;
+    expect(await listNumbers(page)).not.toContain(first);
+    await unfold.first().click();
     expect([await where(page), await unfold.count()]).toEqual(["Event 30 of 30", 0]);
+    expect(await listNumbers(page)).toHaveLength(31);
+
     const other = await show(1280);
     await other.keyboard.press("Home");
-    expect([await where(other), await other.locator("div.row").count()]).toEqual(["Start", 31]);
+    for (let event = 0; event < Number(first); event++) await other.keyboard.press("ArrowRight");
+    expect(await listNumbers(other)).toContain(first);
   });
 
   it("has tables that follow the current event, mark what changed, and never move", async () => {
@@ -227,9 +231,9 @@ describe("the player of a long run", () => {
     expect(await measure()).toEqual(boxes);
   });
 
-  it("has captions and a legend on a narrow board", async () => {
+  it("has a line of text for each event, and a legend, on a narrow board", async () => {
     const page = await show(360);
-    expect((await page.locator("svg .caption").allTextContents()).join(" ")).toContain("29. The counter sends “pong”.");
+    expect(await page.locator("div.row.bad > *").allTextContents()).toEqual(["29", "ping", "count: 14 → 15"]);
     expect(await page.getByRole("list", { name: "Legend" }).textContent()).toContain("stuck");
   });
 });

@@ -1,0 +1,90 @@
+/** The player's window on its board. It fits the run into the room that the page gives it, and scrolls only if that fails. */
+import { type BoardOptions, RunBoard } from "./board.ts";
+import { html } from "./drawings.ts";
+import type { Room } from "./folding.ts";
+import type { Position } from "./scene-types.ts";
+
+export interface WindowOptions extends Pick<BoardOptions, "onTime" | "onMove" | "onSelect" | "height"> {
+  /** The share of the room that the run takes, unless it needs more. */
+  readonly share: number;
+}
+
+export class BoardWindow {
+  private readonly stage: HTMLElement;
+  private readonly viewport: HTMLElement;
+  /** It is as high as the room, which only the style sheet knows. */
+  private readonly gauge: HTMLElement;
+  private readonly board: RunBoard;
+  private readonly share: number;
+  private readonly observer = new ResizeObserver(() => this.refit());
+  private position: Position | undefined;
+  private fittedHeight = 0;
+  /** True once the reader has asked for the folded rows. */
+  private isUnfolded = false;
+
+  /** @param stage the element whose room the board shares with the children that are added later */
+  constructor(stage: HTMLElement, { share, ...options }: WindowOptions) {
+    this.stage = stage;
+    this.share = share;
+    this.gauge = html("div", { class: "gauge" }, stage);
+    const label = "The run. Use the arrow keys to go through its events.";
+    const attributes = { class: "window", theme: "outer", tabindex: "0", role: "group", "aria-label": label };
+    this.viewport = html("div", attributes, stage);
+    this.board = new RunBoard(this.viewport, {
+      ...options,
+      keepsCaptions: true,
+      room: () => this.measureRoom(),
+      onUnfold: () => this.unfold(),
+    });
+    // A hidden window can't scroll. This observer runs after the board's, which lays the rows out for the new width.
+    this.observer.observe(this.viewport);
+    this.observer.observe(this.gauge);
+  }
+
+  show(position: Position): void {
+    if (position.run !== this.position?.run) this.isUnfolded = false;
+    this.position = position;
+    this.board.show(position);
+    this.scrollToRow(position);
+  }
+
+  /** Draws the run again if its room has changed. */
+  refit(): void {
+    if (!this.position) return;
+    if (this.measureHeight() === this.fittedHeight) this.scrollToRow(this.position);
+    else this.show(this.position);
+  }
+
+  close(): void {
+    this.observer.disconnect();
+    this.board.close();
+  }
+
+  private unfold(): void {
+    this.isUnfolded = true;
+    this.viewport.focus({ preventScroll: true });
+    this.board.show(this.position!);
+  }
+
+  private measureHeight(): number {
+    const others = [...this.stage.querySelectorAll<HTMLElement>(".window ~ :not(slot)")];
+    return others.reduce((height, { offsetHeight }) => height - offsetHeight, this.gauge.offsetHeight - 1);
+  }
+
+  private measureRoom(): Room {
+    this.fittedHeight = this.measureHeight();
+    return { height: this.isUnfolded ? Infinity : this.fittedHeight, preferred: this.fittedHeight * this.share };
+  }
+
+  /** Keeps the current row in view, below the nodes' names, with as much of what may follow as fits. */
+  private scrollToRow({ moves, rows, selected = rows - 1 }: Position): void {
+    const { viewport, board } = this;
+    const { scrollTop, clientHeight: height } = viewport;
+    const bottom = selected === rows - 1 ? board.now : board.rowTop + 30;
+    const below = moves.length > 0 ? height * 0.5 : Math.max(48, height * 0.15);
+    const highest = bottom + 14 - height;
+    const lowest = board.rowTop - board.headHeight;
+    if (scrollTop >= bottom - height + below - 8 && scrollTop <= lowest) return;
+    viewport.scrollTop = Math.max(highest, Math.min(lowest, bottom - height + below));
+  }
+}

@@ -1,0 +1,107 @@
+/** Lays out a compact board across: the events' numbers, bare lanes under their names, the event, and what the node does. */
+import type { Measure } from "./measure.ts";
+import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
+
+export interface Columns {
+  /** More than is available if the lanes leave no room for text. */
+  readonly width: number;
+  readonly gap: number;
+  laneX(lane: number): number;
+  /** The line of each lane's name. A name that would touch another goes on a lower line. */
+  readonly levels: readonly number[];
+  /** The right edge of the names on the lowest line. */
+  readonly namesRight: number;
+  readonly textLeft: number;
+  /** The width of the events' column. On a phone it is 0, so that each note follows its event. */
+  readonly eventWidth: number;
+}
+
+/** A phrase about what a node does. */
+export interface Note {
+  readonly text: string;
+  readonly isCode?: boolean;
+}
+
+/** A row's text. */
+export interface RowText {
+  readonly event: string;
+  /** The lane whose color the event has. */
+  readonly lane: number | undefined;
+  readonly isMessage: boolean;
+  /** The most significant first. */
+  readonly notes: readonly Note[];
+}
+
+/** Below this width, the two columns of text merge. */
+const phoneWidth = 480;
+const minTextWidth = 170;
+const columnGap = 12;
+const codeCharacterWidth = 7.3;
+
+export function layOutColumns(
+  run: RunOnBoard,
+  texts: readonly RowText[],
+  available: number,
+  measure: Measure,
+): Columns {
+  const isPhone = available < phoneWidth;
+  const gaps = Math.max(1, run.lanes.length - 1);
+  const minGap = gaps > 7 ? 16 : isPhone ? 22 : 28;
+  const maxGap = isPhone ? 28 : available / 9;
+  const gap = Math.round(Math.max(minGap, Math.min(maxGap, (available * 0.31) / gaps)));
+  const laneX = (lane: number) => (isPhone ? 44 : 58) + lane * gap;
+
+  const textLeft = laneX(run.lanes.length - 1) + (isPhone ? 16 : 26);
+  const width = Math.max(available, textLeft + minTextWidth);
+  const textWidth = width - textLeft;
+  // A few long events reach into the notes' column, so that they don't narrow it for all.
+  const eventWidths = texts.map(({ event }) => measure(event, 13) + columnGap).sort((left, right) => left - right);
+  const longCount = Math.floor(eventWidths.length * 0.1);
+  const usualWidth =
+    eventWidths.findLast((one, index) => one <= textWidth * 0.35 || index < texts.length - longCount) ?? 0;
+  const eventWidth = isPhone ? 0 : Math.round(Math.min(textWidth * 0.45, Math.max(64, usualWidth)));
+
+  const nameWidths = run.lanes.map(({ title, fault }) => measure(fault ? `${title} ✗` : title, 12));
+  return { width, gap, laneX, textLeft, eventWidth, ...stackNames(nameWidths, laneX) };
+}
+
+/** Puts each name on the highest line that has room for it. */
+function stackNames(widths: readonly number[], laneX: Columns["laneX"]): Pick<Columns, "levels" | "namesRight"> {
+  const rightEdges: number[] = [];
+  const levels = widths.map((width, lane) => {
+    const left = Math.max(4, laneX(lane) - width / 2);
+    const free = rightEdges.findIndex((edge) => edge + 6 <= left);
+    const level = free < 0 ? rightEdges.length : free;
+    rightEdges[level] = left + width;
+    return level;
+  });
+  return { levels, namesRight: rightEdges.at(-1) ?? 0 };
+}
+
+/** @param sent the messages that the row sends. Those that never arrive have no row of their own to name them. */
+export function describeRow(row: RowOnBoard, sent: readonly ArrowOnBoard[]): RowText {
+  const { summary = { event: row.caption }, change, storesNothing, marks } = row;
+  const { event, sender, actions = [], records = [] } = summary;
+  const unnamed = new Set(sent.filter(({ end }) => end.kind !== "delivered").map(({ label }) => `sends ${label}`));
+  // A third line only counts the others.
+  const changes = change?.split("\n").slice(0, 2) ?? [];
+
+  const notes = [
+    ...actions.map((text) => ({ text })),
+    ...changes.map((text) => ({ text, isCode: true })),
+    ...[...records, ...(storesNothing ? ["stores nothing"] : []), ...unnamed].map((text) => ({ text })),
+  ];
+  const ownLane = row.number === undefined ? undefined : marks[0]?.lane;
+  return { event, lane: sender ?? ownLane, isMessage: sender !== undefined, notes };
+}
+
+/** The number of a row's notes that fit whole. The first is shown in any case. */
+export function countFittingNotes({ event, notes }: RowText, columns: Columns, measure: Measure): number {
+  const { width, textLeft, eventWidth } = columns;
+  let room = width - textLeft - Math.max(eventWidth, measure(event, 13) + columnGap) - 16;
+  const fitting = notes.filter(({ text, isCode }) => {
+    room -= (isCode ? text.length * codeCharacterWidth : measure(text, 12, 400)) + 8;
+    return room >= 0;
+  });
+  return Math.min(notes.length, Math.max(1, fitting.length));
+}

@@ -1,0 +1,100 @@
+/** Draws the texts of the board's compact form: the nodes' names, a line for each event, the folds, and the messages in flight. */
+import { footHeight, nameHeight } from "./compact-scene.ts";
+import { colourOf, html, positionedDrawing } from "./drawings.ts";
+import { foldHeight } from "./folding.ts";
+import type { Motion, Values } from "./motion.ts";
+import type { CompactParts, Position, Scene } from "./scene-types.ts";
+
+/** What the board draws with. */
+export interface Canvas {
+  readonly motion: Motion;
+  readonly board: HTMLElement;
+  readonly heads: HTMLElement;
+  readonly position: Position;
+  readonly scene: Scene;
+  /** Called when the reader asks for the folded rows. */
+  onUnfold(): void;
+}
+
+const toPoint = ({ x = 0, y = 0 }: Values) => `translate(${x}px, ${y}px)`;
+
+export function drawCompactTexts(canvas: Canvas, compact: CompactParts): void {
+  drawNames(canvas, compact);
+  drawColumnTitles(canvas, compact);
+  for (const row of compact.texts.keys()) drawRow(canvas, compact, row);
+  drawFolds(canvas, compact);
+  drawInFlight(canvas, compact);
+}
+
+function drawNames({ motion, heads, position }: Canvas, { laneX, levels }: CompactParts): void {
+  for (const [lane, { title, fault }] of position.run.lanes.entries()) {
+    const target = { x: laneX(lane), y: 5 + levels[lane]! * nameHeight };
+    motion.put(`name ${lane} ${title} ${fault}`, target, {}, () => {
+      const element = html("div", { class: "thing name", style: `color:${colourOf(lane)}` }, heads, title);
+      if (fault) html("span", { class: "bad", title: fault }, element, " ✗");
+      return positionedDrawing(element, ({ x, y }) => `translate(max(4px, ${x}px - 50%), ${y}px)`);
+    });
+  }
+}
+
+function drawColumnTitles({ motion, heads }: Canvas, { textLeft, eventWidth, namesRight, levels }: CompactParts): void {
+  if (eventWidth === 0) return;
+  const y = 5 + Math.max(...levels) * nameHeight;
+  const titles = { event: textLeft, "what the node does": textLeft + eventWidth };
+  for (const [title, x] of Object.entries(titles)) {
+    if (x < namesRight + 8) continue;
+    const create = () => positionedDrawing(html("div", { class: "thing name title" }, heads, title), toPoint);
+    motion.put(`title ${title}`, { x, y }, {}, create);
+  }
+}
+
+function drawRow({ motion, board, position, scene }: Canvas, compact: CompactParts, index: number): void {
+  const { number = "", caption, isKey = false, isAtFault = false } = position.run.rows[index]!;
+  const text = compact.texts.get(index)!;
+  const sprite = motion.put(`line ${index} ${number} ${JSON.stringify(text)}`, { y: scene.tops[index]! }, {}, () => {
+    const element = html("div", { class: "thing row line", title: caption }, board);
+    html("b", {}, element, String(number));
+    const colour = text.lane === undefined ? "var(--soft)" : colourOf(text.lane);
+    html(text.isMessage ? "span" : "i", { class: "event", style: `color:${colour}` }, element, text.event);
+    const notes = html("span", { class: text.hasMore ? "notes more" : "notes" }, element);
+    for (const { text: phrase, isCode } of text.notes) html(isCode ? "code" : "span", {}, notes, phrase);
+    return positionedDrawing(element, toPoint);
+  });
+
+  const { style, classList } = sprite.elements[0] as HTMLElement;
+  const isPast = index < position.rows;
+  style.height = `${scene.rowHeight}px`;
+  classList.toggle("later", !isPast);
+  classList.toggle("bad", isPast && isAtFault);
+  classList.toggle("key", isKey);
+}
+
+function drawFolds({ motion, board, position, scene, onUnfold }: Canvas, { folds }: CompactParts): void {
+  const { rows } = position.run;
+  for (const { from, to } of folds) {
+    const height = scene.tops[to]! - scene.tops[from]!;
+    const [first, last] = [from, to - 1].map((row) => rows[row]!.number);
+    const label = first === last ? `Show event ${first}` : `Show events ${first} to ${last}`;
+    motion.put(`fold ${label} ${height}`, { y: scene.tops[from]! }, {}, () => {
+      const attributes = { class: "thing fold", title: label, style: `height:${height}px` };
+      // A thin fold is too small a target, and the arrow keys reach its events.
+      const element = height < foldHeight ? html("div", attributes, board) : html("button", attributes, board, label);
+      element.onclick = (event) => {
+        // The board would take it for a click on a row.
+        event.stopPropagation();
+        onUnfold();
+      };
+      return positionedDrawing(element, toPoint);
+    });
+  }
+}
+
+function drawInFlight({ motion, board, scene }: Canvas, { inFlight }: CompactParts): void {
+  if (inFlight.length === 0) return;
+  const labels = inFlight.map(({ label }) => label).join(", ");
+  motion.put(`in flight ${labels}`, { y: scene.height - footHeight }, {}, () => {
+    const element = html("div", { class: "thing foot", title: labels }, board, "In flight: ");
+    for (const { label, sender } of inFlight) html("span", { style: `color:${colourOf(sender)}` }, element, label);
+    return positionedDrawing(element, toPoint);
+  });
+}

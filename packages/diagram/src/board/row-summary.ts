@@ -1,0 +1,47 @@
+/** Sums up a row for the board's compact form, in phrases that are short enough to stand whole in a column. */
+import { duplicateNote, type Layout } from "../layout.ts";
+import { shortenNames } from "../printable.ts";
+import type { MarkKind, PlacedMark } from "../rows.ts";
+import type { RowSummary } from "./run.ts";
+
+/** What a node can be seen to do, the most significant first. */
+const actionKinds: readonly MarkKind[] = ["failure", "crash", "commit", "abort", "emit"];
+const recordKinds: readonly MarkKind[] = ["force", "write"];
+const triggerKinds: readonly MarkKind[] = ["arrival", "timer", "start", "restart", "pause", "resume", "crash"];
+
+export function summarizeRow(layout: Layout, row: number): RowSummary {
+  const { marks, number } = layout.rows[row]!;
+  const trigger = number === undefined ? undefined : marks.slice(0, 1).find(({ kind }) => triggerKinds.includes(kind));
+  const effects = marks.filter((mark) => mark !== trigger);
+  const listTexts = (kinds: readonly MarkKind[]) => {
+    const ranked = kinds.flatMap((kind) => effects.filter((mark) => mark.kind === kind));
+    return [...new Set(ranked.map(({ text, shortText }) => shortenNames(shortText ?? text)))];
+  };
+
+  const actions = listTexts(actionKinds);
+  const records = listTexts(recordKinds);
+  return {
+    ...describeEvent(layout, row, trigger),
+    ...(actions.length > 0 && { actions }),
+    ...(records.length > 0 && { records }),
+  };
+}
+
+function describeEvent({ rows, arrows }: Layout, row: number, trigger: PlacedMark | undefined): RowSummary {
+  const { number, banner, marks } = rows[row]!;
+  if (number === undefined) return { event: "start" };
+  if (banner !== undefined) return { event: banner };
+  if (trigger && trigger.kind !== "arrival") return { event: shortenNames(trigger.text) };
+  // A timer that the exercise's labels hide leaves no mark of its own.
+  if (!trigger && marks.length > 0) return { event: "timer" };
+
+  const duplicate = arrows.find(({ copiedInRow }) => copiedInRow === row);
+  const kind = trigger ? "delivered" : "lost";
+  const arrow = duplicate ?? arrows.find(({ end }) => end.kind === kind && end.row === row);
+  if (!arrow) return { event: "nothing happens" };
+
+  const label = shortenNames(arrow.label);
+  const sender = arrow.from.lane;
+  if (trigger) return { event: duplicateNote(arrow) === "" ? label : `${label} again`, sender };
+  return { event: label, sender, actions: [duplicate ? "duplicated by the network" : "lost by the network"] };
+}

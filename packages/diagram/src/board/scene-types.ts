@@ -1,0 +1,70 @@
+/** What goes into the board's layout, and what comes out, in either of its forms. */
+import type { Point } from "../sizes.ts";
+import type { Columns, RowText } from "./compact-columns.ts";
+import type { Fold, Room } from "./folding.ts";
+import type { ChipStyle, MessageChip, Move, MoveAnchor, MoveGroup } from "./future.ts";
+import type { Lanes } from "./lanes.ts";
+import type { Measure } from "./measure.ts";
+import type { NodeAt } from "./moment.ts";
+import type { Past } from "./past.ts";
+import type { ArrowOnBoard, RunOnBoard } from "./run.ts";
+
+/** What a board shows. It is plain data, so that a worker can send it. */
+export interface Position {
+  readonly run: RunOnBoard;
+  /** The number of rows above the line. The plain starts at the beginning share one row. */
+  readonly rows: number;
+  /** The moves that can follow. A board without moves only shows the run. */
+  readonly moves: readonly Move[];
+  /** The length of a shortest solution, which the board marks. */
+  readonly par?: number;
+  /** The index of a row to highlight. @internal */
+  readonly selected?: number | undefined;
+}
+
+/** What the page provides. With a height of 0, the board is as tall as its run, wherever the line is. */
+export interface Stage {
+  readonly width: number;
+  readonly height: number;
+  readonly measure: Measure;
+  readonly noteOf?: ((node: NodeAt) => string | undefined) | undefined;
+  readonly keepsCaptions?: boolean | undefined;
+  /** What the whole run must fit into, if it keeps its captions. */
+  readonly room?: Room | undefined;
+}
+
+/** An arrow with its points. A message in flight points to its chip. */
+export interface PlacedArrow extends ArrowOnBoard {
+  readonly route: readonly Point[];
+  /** True if it leads to an event that matters little. */
+  readonly isFaint?: boolean;
+}
+
+export interface Scene extends Lanes, Omit<Past, "tipOf"> {
+  readonly height: number;
+  readonly nodes: readonly NodeAt[];
+  /** True if the lanes are so close together that the moves without a button on a chip are listed below the board. */
+  readonly narrow: boolean;
+  readonly now: number;
+  /** The height of a row that its texts don't stretch. */
+  readonly rowHeight: number;
+  readonly arrows: readonly PlacedArrow[];
+  readonly chipStyle: ChipStyle;
+  readonly chips: readonly MessageChip[];
+  readonly anchors: readonly MoveAnchor[];
+  /** The moves that are listed below the board. */
+  readonly docked: readonly MoveGroup[];
+  readonly headHeight: number;
+  /** Present in the compact form. */
+  readonly compact?: CompactParts;
+}
+
+/** What a compact scene has that another doesn't. */
+export interface CompactParts extends Columns {
+  /** The rows that aren't folded, with the notes that fit. */
+  readonly texts: ReadonlyMap<number, RowText & { readonly hasMore: boolean }>;
+  readonly folds: readonly Fold[];
+  readonly inFlight: readonly ArrowOnBoard[];
+  /** The height for the list of moves. */
+  readonly dockHeight: number;
+}
