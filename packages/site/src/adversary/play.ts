@@ -13,7 +13,7 @@ import { Supervisor, toHandle } from "../supervision/supervisor.ts";
 import { prefersReducedMotion, sleep } from "../util.ts";
 import { readDraft } from "../workbench/drafts.ts";
 import { connectToOwnProtocol } from "./own-protocol.ts";
-import type { GameClient, GameQuery, GameRequest, GameResponse } from "./rpc.ts";
+import type { GameClient, GameRequest, GameResponse } from "./rpc.ts";
 import GameWorker from "./worker.ts?worker";
 
 /** Runs the game's worker for as long as the component is mounted. */
@@ -63,7 +63,6 @@ class Play {
   private readonly tables: string;
   /** Incremented to cancel autoplay. */
   private generation = 0;
-  private lastRequestId = 0;
 
   constructor(tables: string) {
     this.tables = tables;
@@ -185,13 +184,12 @@ class Play {
   }
 
   /** Sends a query to whichever worker runs the current protocol. */
-  private async send(query: GameQuery): Promise<GameResponse | undefined> {
-    const id = ++this.lastRequestId;
+  private async send(query: GameRequest): Promise<GameResponse | undefined> {
     try {
       const client = this.isOwnProtocol.value ? await this.connectOwnClient() : this.client;
-      return await client?.request({ ...query, id });
+      return await client?.request(query);
     } catch (error) {
-      return { id, failed: describeProblem(error, "try again") };
+      return { failed: describeProblem(error, "try again") };
     }
   }
 

@@ -3,7 +3,7 @@ import type { Look, Solution, Withstood } from "@workbook/adversary";
 import type { Choice } from "@workbook/harness";
 
 /** Asks for the run as it is after the first `above` choices, or for a shortest solution. */
-export type GameQuery = {
+export type GameRequest = {
   readonly game: string;
   /** The base URL of the games' tables, with a trailing slash. */
   readonly tables: string;
@@ -12,17 +12,14 @@ export type GameQuery = {
   | { readonly kind: "solve" }
 );
 
-export type GameRequest = GameQuery & { readonly id: number };
-
-export type GameResponse = { readonly id: number } & (
+export type GameResponse =
   | {
       readonly look: Look;
       /** The length of a shortest solution, if it is known. */
       readonly shortest?: number;
     }
   | { readonly solution: Solution | Withstood }
-  | { readonly failed: string }
-);
+  | { readonly failed: string };
 
 /** The page's end of a worker that plays games. */
 export interface GameClient {

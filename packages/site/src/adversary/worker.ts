@@ -10,19 +10,19 @@ const tables = new Map<string, GameTable>();
 addEventListener("message", ({ data }: MessageEvent<GameRequest>) => {
   handle(data).then(postMessage, (error: Error) => {
     const failed = error instanceof SiteError ? describeProblem(error, "reload the page") : error.message;
-    postMessage({ id: data.id, failed } satisfies GameResponse);
+    postMessage({ failed } satisfies GameResponse);
   });
 });
 
 async function handle(request: GameRequest): Promise<GameResponse> {
-  const { id, game: name, tables: url } = request;
+  const { game: name, tables: url } = request;
   const game = games.find((candidate) => candidate.id === name);
   if (!game) throw new Error(`unknown game: ${name}`);
   const table = await loadTable(`${url}${name}.json`);
   const board = boardOf(game, table);
-  if (request.kind === "solve") return { id, solution: await solve(board) };
+  if (request.kind === "solve") return { solution: await solve(board) };
   const look = await inspectRun(board, table, request.choices, request.above);
-  return { id, look, shortest: table.shortest.steps };
+  return { look, shortest: table.shortest.steps };
 }
 
 async function loadTable(url: string): Promise<GameTable> {
