@@ -61,6 +61,8 @@ export interface PlayedCode {
   readonly bundle: Bundle;
   readonly surroundings: HostEnvironment;
   judge(run: RecordedRun): Promise<JudgedRun>;
+  /** The nodes that crash and restart in the exercise's searches. Default: all. */
+  readonly crashBudgets?: Pick<Faults, "crashes" | "restarts">;
 }
 
 /** Fault budgets that a reader won't exhaust. */
@@ -105,7 +107,7 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
     moves:
       finalViolation && request.faults
         ? []
-        : await listMovesAfter(choicesAboveLine, recordedRun, request.faults ?? anyFault, code),
+        : await listMovesAfter(choicesAboveLine, recordedRun, request.faults ?? offerFaults(code, recordedRun), code),
     departure: isComplete ? undefined : departure,
     holds: verdict === "holds",
     broken: failingTrace?.violation?.sentence,
@@ -114,6 +116,19 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
       request.faults ? (await replayRun(code.bundle, recordedRun, code.surroundings)).trace : trace,
     ),
   };
+}
+
+/** A reader may crash only what the exercise crashes. A run from a script or a simulation can show that this is more than its searches do. */
+function offerFaults({ crashBudgets }: PlayedCode, { choices }: Pick<Token, "choices">): Faults {
+  const { crashes, restarts } = crashBudgets ?? anyFault;
+  const extend = (budget: Faults["crashes"], name: "crashes" | "restarts") => {
+    if (typeof budget === "number") return budget;
+    const nodes = choices.flatMap((choice) =>
+      "node" in choice && budgetsOf(choice).includes(name) ? choice.node : [],
+    );
+    return { ...budget, ...Object.fromEntries(nodes.map((node) => [node, Infinity])) };
+  };
+  return { ...anyFault, crashes: extend(crashes, "crashes"), restarts: extend(restarts, "restarts") };
 }
 
 /** Adds the loop that was recorded for the same run and property. A verdict may know of none, or of a longer one. */

@@ -3,6 +3,7 @@
 import { attack, type Board, type Game, games, inspectRun } from "@workbook/adversary";
 import { type PlayedRun, playRun } from "@workbook/adversary/play";
 import { judgeRun, type RecordedRun } from "@workbook/grading-core";
+import { type CrashBudgets, findCrashBudgets } from "@workbook/grading-core/internal";
 import type { GameResponse } from "../../adversary/rpc.ts";
 import { errorMessage } from "../../util.ts";
 import type { BundleResult, ToGrader } from "../messages.ts";
@@ -13,14 +14,17 @@ import { retrySchedule } from "./retry.ts";
 
 type PlayRequest = Extract<ToGrader, { kind: "play" }>;
 
+/** A worker serves one exercise, so these are found once. */
+let crashBudgets: CrashBudgets | undefined;
+
 export async function play({ request, submission, version, inFlightCap }: PlayRequest): Promise<GameResponse> {
   try {
     const game = games.find(({ id }) => id === request.game)!;
     const board = createBoard(game, submission, inFlightCap);
-    if (request.kind === "solve") return { id: request.id, solution: await attack(board) };
-    return { id: request.id, look: await inspectRun(board, { version }, request.choices, request.above) };
+    if (request.kind === "solve") return { solution: await attack(board) };
+    return { look: await inspectRun(board, { version }, request.choices, request.above) };
   } catch (error) {
-    return { id: request.id, failed: errorMessage(error) };
+    return { failed: errorMessage(error) };
   }
 }
 
@@ -35,7 +39,8 @@ export async function replay(
   if (submission.kind !== "bundle") throw new Error("your files couldn't be loaded");
   installPlatform(submission, () => {});
   const judge = (run: RecordedRun) => judgeRun(requirements, run);
-  const code = { bundle: submission.bundle, surroundings: chooseHost(submission), judge };
+  crashBudgets ??= await findCrashBudgets(requirements.map(({ body }) => body));
+  const code = { bundle: submission.bundle, surroundings: chooseHost(submission), judge, crashBudgets };
   const { messages, choices } = request;
   return messages && !choices ? retrySchedule(code, { ...request, messages }) : playRun(code, request);
 }

@@ -1,0 +1,39 @@
+/** Finds out which nodes may crash in an exercise. Each requirement's body runs with stub tools, which only note what its searches allow. */
+import type { Budget, Faults } from "@workbook/harness";
+import { acceptOneLineProperties, type EngineTools } from "./one-line-properties.ts";
+import { emptyExploration, emptySimulation } from "./search-target.ts";
+import type { RequirementBody } from "./test-case.ts";
+
+export type CrashBudgets = Pick<Faults, "crashes" | "restarts">;
+
+/** Budgets without a limit for the nodes that some search crashes or restarts, and of 0 for the others. */
+export async function findCrashBudgets(bodies: readonly RequirementBody[]): Promise<CrashBudgets> {
+  const searches: Faults[] = [];
+  const note = async (_: unknown, { faults }: { readonly faults?: Faults | undefined }) => {
+    if (faults) searches.push(faults);
+    return emptyExploration("");
+  };
+  const tools: EngineTools = {
+    explore: note,
+    survey: note,
+    examine: async () => emptyExploration(""),
+    play: async () => ({ ...emptyExploration(""), outcome: "held" }),
+    simulate: async () => emptySimulation(""),
+    fuzz: async () => emptySimulation(""),
+  };
+
+  // A body may throw when it inspects a stub result. Its remaining searches are then skipped.
+  for (const body of bodies) await body(acceptOneLineProperties(tools)).catch(() => {});
+  return {
+    crashes: merge(searches.map(({ crashes }) => crashes)),
+    restarts: merge(searches.map(({ restarts }) => restarts)),
+  };
+}
+
+function merge(budgets: readonly Budget[]): Budget {
+  const isForAllNodes = budgets.some((budget) => typeof budget === "number" && budget > 0);
+  if (isForAllNodes) return Infinity;
+
+  const named = budgets.flatMap((budget) => Object.entries(budget)).filter(([, count]) => count > 0);
+  return Object.fromEntries(named.map(([node]) => [node, Infinity]));
+}
