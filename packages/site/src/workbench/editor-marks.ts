@@ -1,8 +1,10 @@
-/** Editor decorations: error marks, and the highlight on the line that the board's current step runs. */
+/** Editor decorations: error marks, and the events of a run on the handlers that they ran. */
+import { ensureSyntaxTree } from "@codemirror/language";
 import { type Diagnostic, forEachDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { type EditorState, StateEffect, StateField, type Text, type TransactionSpec } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
-import { type RunningLine, type SourceLocation, splitAtLocations } from "./source-locations.ts";
+import type { Handler } from "./selected-event.ts";
+import { type SourceLocation, splitAtLocations } from "./source-locations.ts";
 
 export interface Mark {
   readonly location: SourceLocation;
@@ -37,25 +39,48 @@ export function replaceDiagnostics(
   return setDiagnostics(state, [...others, ...diagnostics]);
 }
 
-const setRunningLine = StateEffect.define<{ readonly from: number; readonly note: string } | undefined>();
+const setHandlers = StateEffect.define<DecorationSet>();
 
-/** The running line's highlight. It follows its line through edits. */
-export const runningLine = StateField.define<DecorationSet>({
+/** The marks on the handlers. They follow their lines through edits. */
+export const handlerMarks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
-  update: (decorations, { changes, effects }) => {
-    const lineEffect = effects.find((effect) => effect.is(setRunningLine));
-    if (!lineEffect) return decorations.map(changes);
-    if (lineEffect.value === undefined) return Decoration.none;
-    const { from, note } = lineEffect.value;
-    return Decoration.set(Decoration.line({ class: "cm-running", attributes: { "data-note": note } }).range(from));
-  },
+  update: (decorations, { changes, effects }) =>
+    effects.find((effect) => effect.is(setHandlers))?.value ?? decorations.map(changes),
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** A transaction that moves the highlight to this line, or clears it. */
-export function showRunning({ doc }: EditorState, line: RunningLine | undefined): TransactionSpec {
-  const exists = line && line.line <= doc.lines;
-  return { effects: setRunningLine.of(exists ? { from: doc.line(line.line).from, note: line.note } : undefined) };
+/** A transaction that numbers each handler with its events, and highlights the selected one. */
+export function showHandlers(state: EditorState, handlers: readonly Handler[]): TransactionSpec {
+  const { doc } = state;
+  const decorations = handlers
+    .filter(({ line }) => line <= doc.lines)
+    .flatMap(({ line, note, isSelected }) => {
+      const head = Decoration.line({
+        class: isSelected ? "cm-running" : "cm-handler",
+        attributes: { "data-note": note },
+      });
+      const bodyLength = isSelected ? findLastLine(state, line) - line : 0;
+      const body = Array.from({ length: bodyLength }, (_, index) => doc.line(line + 1 + index).from);
+      return [head.range(doc.line(line).from), ...body.map((from) => handlerBody.range(from))];
+    });
+  return { effects: setHandlers.of(Decoration.set(decorations, true)) };
+}
+
+const handlerBody = Decoration.line({ class: "cm-running-body" });
+const functionNodes = new Set(["MethodDeclaration", "FunctionDeclaration", "ArrowFunction"]);
+
+/** The last line of the function that begins on a line. A handler that resumes after an `await` has only that line. */
+function findLastLine(state: EditorState, line: number): number {
+  const { from, to } = state.doc.line(line);
+  let end = to;
+  ensureSyntaxTree(state, state.doc.length)?.iterate({
+    from,
+    to,
+    enter: (node) => {
+      if (node.from >= from && functionNodes.has(node.name)) end = Math.max(end, node.to);
+    },
+  });
+  return state.doc.lineAt(end).number;
 }
 
 /** The offset of a location, clamped to the text. */

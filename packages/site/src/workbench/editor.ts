@@ -9,8 +9,9 @@ import { Compartment, EditorState, type Extension, Prec, StateField } from "@cod
 import { Decoration, EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
-import { type Mark, runningLine, showMarks, showRunning, toOffset } from "./editor-marks.ts";
-import type { RunningLine, SourceLocation } from "./source-locations.ts";
+import { handlerMarks, type Mark, showHandlers, showMarks, toOffset } from "./editor-marks.ts";
+import type { Handler } from "./selected-event.ts";
+import type { SourceLocation } from "./source-locations.ts";
 
 /** Colours are CSS variables, so the editor follows the site's light and dark themes. */
 const highlighting = HighlightStyle.define([
@@ -94,6 +95,19 @@ const cursorKeeper = ViewPlugin.define((view) => {
   return { destroy: () => observer.disconnect() };
 });
 
+/**
+ * Takes over the requests to scroll to the `start`. It shows the line with some of what follows, and scrolls only the editor. By now,
+ * CodeMirror has measured the lines around it, whose heights it otherwise only estimates.
+ */
+const editorOnlyScrolling = EditorView.scrollHandler.of((view, { head }, { y }) => {
+  if (y !== "start") return false;
+  const { top, bottom } = view.lineBlockAt(head);
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  const isInView = top >= scrollTop && bottom <= scrollTop + clientHeight * 0.8;
+  if (!isInView) view.scrollDOM.scrollTop = top - clientHeight / 3;
+  return true;
+});
+
 /** True while the learner's last action in the file was to type. */
 const isTyping = StateField.define({
   create: () => false,
@@ -127,7 +141,7 @@ export class Editor {
   private readonly states = new Map<string, EditorState>();
   private path = "";
   private marks: readonly Mark[] = [];
-  private currentLine: RunningLine | undefined;
+  private handlers: readonly Handler[] = [];
   private readonly language = new Compartment();
   private languageFor: (path: string) => Extension = () => [];
 
@@ -138,18 +152,21 @@ export class Editor {
 
   /** Switches to a file, or updates the text of the current one. */
   show(file: EditorFile): void {
-    if (file.path !== this.path) {
+    const isNewFile = file.path !== this.path;
+    if (isNewFile) {
       if (this.path !== "") this.states.set(this.path, this.view.state);
       this.path = file.path;
       this.view.setState(this.states.get(file.path) ?? this.createState(file));
       this.setLanguage(this.languageFor);
-      this.scrollTo(this.view.state.selection.main.head);
+      const selected = this.handlers.find(({ path, isSelected }) => isSelected && path === file.path);
+      if (selected) this.reveal(selected);
+      else this.scrollTo(this.view.state.selection.main.head);
     }
     const { doc } = this.view.state;
     // The text was replaced, or changed in another tab. This is undoable like any edit.
     if (doc.toString() !== file.text) this.view.dispatch({ changes: { from: 0, to: doc.length, insert: file.text } });
     this.mark(this.marks);
-    this.highlightLine(this.currentLine);
+    if (isNewFile) this.markHandlers(this.handlers);
   }
 
   /** Adds the extensions of a language service, now and whenever a file is shown. */
@@ -170,13 +187,16 @@ export class Editor {
     return this.view.hasFocus;
   }
 
-  /** Highlights the line that the board's current step runs. */
-  highlightLine(line: RunningLine | undefined): void {
-    this.currentLine = line;
-    const lineInFile = line?.path === this.path ? line : undefined;
-    this.view.dispatch(showRunning(this.view.state, lineInFile));
-    if (!lineInFile || this.hasFocus) return;
-    this.scrollTo(toOffset(this.view.state.doc, lineInFile));
+  /** Replaces the marks on the handlers of all files. */
+  markHandlers(handlers: readonly Handler[]): void {
+    this.handlers = handlers;
+    const handlersInFile = handlers.filter(({ path }) => path === this.path);
+    this.view.dispatch(showHandlers(this.view.state, handlersInFile));
+  }
+
+  /** Scrolls to a location in the current file, and leaves the cursor where it is. */
+  reveal(location: SourceLocation): void {
+    this.scrollTo(toOffset(this.view.state.doc, location));
   }
 
   /** Replaces the error marks of all files. */
@@ -206,15 +226,7 @@ export class Editor {
 
   /** Scrolls an offset into view without scrolling the page. */
   private scrollTo(offset: number): void {
-    const { scrollDOM } = this.view;
-    this.view.requestMeasure({
-      read: () => {
-        const { top, bottom } = this.view.lineBlockAt(offset);
-        const { scrollTop, clientHeight } = scrollDOM;
-        return top >= scrollTop && bottom <= scrollTop + clientHeight ? scrollTop : top - clientHeight / 2;
-      },
-      write: (top) => scrollDOM.scrollTo({ top }),
-    });
+    this.view.dispatch({ effects: EditorView.scrollIntoView(offset, { y: "start" }) });
   }
 
   private createState({ path, text, readOnly }: EditorFile): EditorState {
@@ -231,7 +243,7 @@ export class Editor {
     const language = javascript({ typescript: true });
     const appearance = [
       lintGutter(),
-      runningLine,
+      handlerMarks,
       basicSetup,
       language,
       theme,
@@ -245,6 +257,7 @@ export class Editor {
       this.createKeymap(),
       multilineInput,
       cursorKeeper,
+      editorOnlyScrolling,
       isTyping,
       appearance,
       listener,

@@ -113,15 +113,14 @@ function add(): void {
 </script>
 
 <template>
-  <details class="file-menu">
-    <summary>Your files</summary>
+  <div class="file-menu">
     <slot />
     <p>
       <button type="button" @click="downloadExercise()">Download</button>
       <button type="button" @click="downloadAll()">Download all exercises</button>
       <label class="button">Open…<input type="file" multiple accept=".zip,.ts,.mts,.js,.mjs,.json" class="visually-hidden" @change="open" /></label>
       <button type="button" @click="startAgain()">Start over</button>
-      <button v-if="tests?.files.isStarter.value" type="button" @click="$emit('tests')">Write tests</button>
+      <button v-if="tests?.files.isStarter.value" type="button" data-closes @click="$emit('tests')">Write tests</button>
     </p>
     <form @submit.prevent="add()">
       <label>New file <input v-model="name" type="text" size="16" autocapitalize="off" spellcheck="false" placeholder="votes.ts" /></label>
@@ -139,5 +138,5 @@ function add(): void {
         </li>
       </ul>
     </template>
-  </details>
+  </div>
 </template>

@@ -4,7 +4,6 @@ import {
   createFeedback,
   explain,
   extendHistory,
-  type Feedback,
   findCurrentStep,
   findFailureToShow,
   findReachedStep,
@@ -17,7 +16,7 @@ import { computed, shallowReactive, shallowRef } from "vue";
 import { areFilesEqual, type Files, fingerprint, isStringRecord, withoutLabels } from "./drafts.ts";
 import type { RequirementInfo, RequirementResult, WorkbenchExercise } from "./messages.ts";
 import { type Schedule, toSchedule } from "./schedules.ts";
-import { readStored, writeStored } from "./storage.ts";
+import { readStored, watchOtherTabs, writeStored } from "./storage.ts";
 
 /** A grade in the browser's storage. Earlier versions of the site also stored stopped grades, which haven't `ended`. */
 export interface StoredGrade {
@@ -112,14 +111,19 @@ export class GradeState {
       .filter(({ record }) => record.status !== "passed")
       .sort((one, other) => findStage(steps, one.record) - findStage(steps, other.record) || rank(one) - rank(other));
   });
+  /** The result that the feedback asks the learner to work on. */
+  readonly subject = computed(() => {
+    const { next, failure, todo } = this.feedback.value ?? {};
+    const subject = next === "fix" ? failure?.record : todo;
+    return subject && this.byId.get(subject.id);
+  });
   /** The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the reader has open. */
   readonly failure = computed(() => {
     const selectedFailure = this.failures.value.find(({ record }) => record.id === this.selectedId.value);
     if (selectedFailure || this.viewedStep.value?.isPassed) return selectedFailure;
 
-    const feedback = this.feedback.value;
     const isAtOwnStep = [-1, this.currentStep.value, this.openIndex.value].includes(this.viewedIndex.value);
-    return feedback && isAtOwnStep ? this.findSubject(feedback) : this.findInViewedStep();
+    return this.feedback.value && isAtOwnStep ? this.subject.value : this.findInViewedStep();
   });
   /** The rule, the hint and the slips for that failure. */
   readonly explanation = computed(() => this.failure.value && explain(this.exercise, toGraded(this.failure.value)));
@@ -158,6 +162,14 @@ export class GradeState {
     const records = this.lastGrade?.ended ? this.lastGrade.judged.map(([, { record }]) => record) : undefined;
     const reached = this.lastGrade?.reached ?? (records && findReachedStep(this.exercise.steps, records));
     this.history.value = reached === undefined ? undefined : { reached, horizon: this.lastGrade?.horizon };
+  }
+
+  /** Shows the grades of other tabs, unless this one is grading too, until the signal aborts. */
+  followOtherTabs(signal: AbortSignal): void {
+    const follow = () => {
+      if (this.stage.value !== "grading") this.load();
+    };
+    watchOtherTabs(this.storageName, follow, signal);
   }
 
   /** Forgets the reached step, because all files were replaced. The next grade finds it again. */
@@ -208,7 +220,7 @@ export class GradeState {
     // A step that passes must not hide that an earlier one has broken, or that a requirement outside the steps fails.
     const firstUnpassed = this.steps.value.findIndex(({ isPassed }) => !isPassed);
     if (this.viewedStep.value?.isPassed && firstUnpassed < this.viewedIndex.value)
-      this.selectedId.value ??= this.findSubject(this.feedback.value!)?.record.id;
+      this.selectedId.value ??= this.subject.value?.record.id;
     this.save();
   }
 
@@ -221,12 +233,6 @@ export class GradeState {
   /** In the order of their files, which breaks ties. */
   private listRecords(): Graded[] {
     return this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []).map(toGraded);
-  }
-
-  /** The result that the feedback asks the learner to work on. */
-  private findSubject({ next, failure, todo }: Feedback): RequirementResult | undefined {
-    const subject = next === "fix" ? failure?.record : todo;
-    return subject && this.byId.get(subject.id);
   }
 
   /** The first failure or `todo` of the open step, as soon as no other can take its place. */

@@ -1,13 +1,14 @@
 /** Cuts a rendered lesson into parts, so that the split view can show one at a time. Every block of the lesson is in one of them. */
 import { foldCommands } from "./fold-commands.ts";
 
-/** The opening, the task, a step, or one of the sections that follow the steps. */
+/** The opening, the task, a step, the rules, or another section. */
 export interface LessonPart {
-  readonly kind: "opening" | "task" | "step" | "section";
+  readonly kind: "opening" | "task" | "step" | "rules" | "section";
   readonly title: string;
   /** The anchors that lead to it: its heading's first, then those within it, and those that it had under earlier titles. */
   readonly anchors: readonly string[];
-  /** Its HTML, without the picture below. */
+  /** Its HTML before the picture below, and after it. */
+  readonly lead: string;
   readonly text: string;
   /** The picture of the run that the opening or a step is about. The board shows it. */
   readonly picture?: { readonly src: string; readonly alt: string } | undefined;
@@ -15,8 +16,6 @@ export interface LessonPart {
   readonly caption: string;
   /** The HTML of the opening's prerequisites and time. */
   readonly facts: string;
-  /** True if it has a table, a code block or a picture that a narrow column would squeeze. */
-  readonly isWide: boolean;
 }
 
 interface Section {
@@ -26,8 +25,6 @@ interface Section {
 }
 
 const stepPrefix = /^Step \d+: /;
-const wideContent = 'table, [class*="language-"], .picture';
-const wideBlock = `${wideContent}, details:not(.commands):has(${wideContent})`;
 
 /** One part for each heading of the first or second level. */
 export function splitLesson(article: Element): readonly LessonPart[] {
@@ -57,24 +54,28 @@ function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
   const picture = figure[0]?.querySelector("img");
   const facts = blocks.find(({ textContent }) => textContent.startsWith("Before this:"));
   const prose = blocks.filter((block) => !figure.includes(block) && block !== facts && !block.matches(".opens-task"));
-  const text = foldCommands(prose);
-  for (const block of text) if (/^Turns (green|red)/.test(block.textContent)) block.classList.add("tip");
+  const isLead = (block: Element) => blocks.indexOf(block) < blocks.indexOf(figure[0]!);
+  for (const block of prose) {
+    if (/^Turns (green|red)/.test(block.textContent)) block.classList.add("tip");
+    if (kind === "step" && block.textContent.startsWith("Turns green")) block.classList.add("turns-green");
+  }
   return {
     kind,
     title: title.replace(stepPrefix, ""),
     anchors,
-    text: toHtml(text),
+    lead: toHtml(foldCommands(prose.filter(isLead))),
+    text: toHtml(foldCommands(prose.filter((block) => !isLead(block)))),
     picture: picture ? { src: picture.src, alt: picture.alt } : undefined,
     caption: toHtml(figure.slice(1)),
     // The rest of that line says how to start, which the split view's own button does.
     facts: facts?.innerHTML.split(" · <strong>Start:")[0] ?? "",
-    isWide: kind === "section" || text.some((block) => block.matches(wideBlock)),
   };
 }
 
 function classify(heading: Element, title: string): LessonPart["kind"] {
   if (heading.matches("h1")) return "opening";
   if (title === "Your task") return "task";
+  if (title === "The rules") return "rules";
   return stepPrefix.test(title) ? "step" : "section";
 }
 

@@ -14,11 +14,6 @@ export class LessonPosition {
     return this.parts.value.find(({ anchors }) => anchors.includes(anchor));
   }
 
-  /** The part that is this many after the one that is shown. */
-  neighbor(offset: number): LessonPart | undefined {
-    return this.parts.value[this.parts.value.indexOf(this.part.value!) + offset];
-  }
-
   /** Follows the URL, after Back or Forward. */
   read(): void {
     this.anchor.value = toAnchor(location.hash);

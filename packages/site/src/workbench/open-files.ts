@@ -4,7 +4,8 @@ import { withoutLabels } from "./drafts.ts";
 import { Editor, type EditorFile, type EditorSettings } from "./editor.ts";
 import { createMarks } from "./editor-marks.ts";
 import { addLanguageService } from "./language/start.ts";
-import type { RunningLine, SourceLocation } from "./source-locations.ts";
+import { listHandlers, locateEvent, type SelectedEvent } from "./selected-event.ts";
+import type { SourceLocation } from "./source-locations.ts";
 import { listTodos } from "./todos.ts";
 import type { Workbench } from "./workbench.ts";
 
@@ -28,13 +29,9 @@ export class OpenFiles {
     this.path = ref(pickInitialFile(this.allFiles.value, bench));
   }
 
-  open(parent: HTMLElement, settings: Pick<EditorSettings, "onSave" | "helpId">): void {
+  open(parent: HTMLElement, settings: Omit<EditorSettings, "onChange">): void {
     const { bench } = this;
-    this.editor = new Editor(parent, {
-      ...settings,
-      onChange: (path, text) => this.write(path, text),
-      onGrade: () => void (this.atTests.value ? bench.tests?.grade() : bench.grade()),
-    });
+    this.editor = new Editor(parent, { ...settings, onChange: (path, text) => this.write(path, text) });
     watch([this.allFiles, this.path], () => this.show(), { immediate: true });
     watch(this.stepNumber, (step) => this.showTodo(step), { immediate: true });
     watch(this.marks, (marks) => this.editor?.mark(marks), { immediate: true });
@@ -66,13 +63,18 @@ export class OpenFiles {
     this.editor?.goTo(location);
   }
 
-  /** Highlights the running line, and switches to its file unless the learner is typing. */
-  highlightLine(line: RunningLine | undefined): void {
-    if (line && !this.editor?.hasFocus && this.allFiles.value.some(({ path }) => path === line.path)) {
-      this.path.value = line.path;
+  /** Marks the handlers of an event's run. Only an event that the learner has chosen switches files, and none moves the cursor. */
+  showEvent(event: SelectedEvent | undefined): void {
+    const location = event && locateEvent(event);
+    const isKnown = this.allFiles.value.some(({ path }) => path === location?.path);
+    const isTyping = this.editor?.hasFocus;
+    if (location && isKnown && event.isChosen && !isTyping) {
+      this.path.value = location.path;
       this.show();
     }
-    this.editor?.highlightLine(line);
+
+    this.editor?.markHandlers(event ? listHandlers(event) : []);
+    if (location?.path === this.path.value && !isTyping) this.editor?.reveal(location);
   }
 
   close(): void {

@@ -1,43 +1,41 @@
 <script setup lang="ts">
-/** A divider that resizes the pane beside it, by dragging or with the arrow keys. The width is remembered, and a double click resets it. */
-import { onBeforeUnmount, onMounted, ref, watch } from "vue";
+/** The divider that resizes the left pane, by dragging or with the arrow keys. The width is remembered, and a double click resets it. */
+import { onBeforeUnmount, onMounted, ref } from "vue";
 import { readStored, removeStored, writeStored } from "./storage.ts";
 
-/** `name` is the pane's: its width goes into the CSS variable `--NAME-width`. `side` is where the pane is, seen from the divider. */
-const { name, label, side } = defineProps<{ name: string; label: string; side: "left" | "right" }>();
+const storageName = "reading-width";
 /** Widths are in percent of the window's, so that they suit a window of another size. */
-const min = 15;
-const max = 60;
+const min = 25;
+const max = 70;
 const keyStep = 2;
 const divider = ref<HTMLElement>();
 const width = ref(min);
-const storageName = () => `${name}-width`;
 /** Where in the divider the pointer holds it, as the difference from the pane's width. */
 let grip: number | undefined;
 
-const toPercent = (x: number) => (100 * (side === "left" ? x : innerWidth - x)) / innerWidth;
+const toPercent = (x: number) => (100 * x) / innerWidth;
 
 /** The style sheet has the default and the limits in pixels, so the real width can only be measured. */
 function measure(): void {
   const box = divider.value?.getBoundingClientRect();
-  if (box && box.width > 0) width.value = toPercent(box[side]);
+  if (box && box.width > 0) width.value = toPercent(box.left + Math.floor(box.width / 2));
 }
 
 function apply(percent: unknown): void {
   const { style } = document.documentElement;
-  style.setProperty(`--${storageName()}`, typeof percent === "number" ? `${percent}vw` : null);
+  style.setProperty(`--${storageName}`, typeof percent === "number" ? `${percent}vw` : null);
   measure();
 }
 
 function resize(percent: number): void {
   const limited = Math.min(max, Math.max(min, percent));
   apply(limited);
-  writeStored(storageName(), limited);
+  writeStored(storageName, limited);
 }
 
 function reset(): void {
   apply(undefined);
-  removeStored(storageName());
+  removeStored(storageName);
 }
 
 function grab({ pointerId, clientX }: PointerEvent): void {
@@ -58,8 +56,9 @@ function onKeyDown(event: KeyboardEvent): void {
   // Alt+Left is the browser's Back.
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   measure();
-  const step = side === "left" ? keyStep : -keyStep;
-  const target = { ArrowLeft: width.value - step, ArrowRight: width.value + step, Home: min, End: max }[event.key];
+  const target = { ArrowLeft: width.value - keyStep, ArrowRight: width.value + keyStep, Home: min, End: max }[
+    event.key
+  ];
   if (target !== undefined) resize(target);
   else if (event.key === "Enter") reset();
   else return;
@@ -67,7 +66,7 @@ function onKeyDown(event: KeyboardEvent): void {
 }
 
 onMounted(() => {
-  watch(storageName, () => apply(readStored(storageName())), { immediate: true, flush: "post" });
+  apply(readStored(storageName));
   addEventListener("resize", measure);
 });
 onBeforeUnmount(() => removeEventListener("resize", measure));
@@ -80,7 +79,7 @@ onBeforeUnmount(() => removeEventListener("resize", measure));
     role="separator"
     tabindex="0"
     aria-orientation="vertical"
-    :aria-label="label"
+    aria-label="Width of the lesson"
     :aria-valuenow="Math.round(width)"
     :aria-valuemin="min"
     :aria-valuemax="max"

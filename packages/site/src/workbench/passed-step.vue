@@ -1,119 +1,51 @@
 <script setup lang="ts">
-/** The board of a step that passes: the schedule that used to break it, replayed on the learner's code. */
-import { computed, onBeforeUnmount, onMounted, shallowRef, watch } from "vue";
+/** A step that passes: what holds now, and then the next step or the end of the exercise. */
+import { computed, ref } from "vue";
 import type { StepResult } from "./grade-state.ts";
-import { LiveRun } from "./live-run.ts";
+import { summarizeGrade } from "./grade-summary.ts";
+import type { LessonPanes } from "./lesson-panes.ts";
 import MessageText from "./message-text.vue";
-import type { ReplayedRun, ReplayRequest } from "./messages.ts";
-import RunBoard from "./run-board.vue";
-import { fetchMetadata } from "./run-in-picture.ts";
-import { isSameStory, type Schedule, showsFaultsOf, toSchedule } from "./schedules.ts";
-import type { RunningLine } from "./source-locations.ts";
+import NextStep from "./next-step.vue";
+import SolvedExercise from "./solved-exercise.vue";
+import StepReplay from "./step-replay.vue";
 import type { Workbench } from "./workbench.ts";
 
-const { bench, step, picture } = defineProps<{ bench: Workbench; step: StepResult; picture: string | undefined }>();
-defineEmits<{ line: [line: RunningLine | undefined] }>();
-const { isOutdated } = bench;
-const origins = {
-  own: "the schedule that broke your earlier version",
-  lesson: "the schedule that broke the lesson's buggy code",
-  script: "the schedule that the checker played",
-};
-type Origin = keyof typeof origins;
-
-/** `null` if no schedule applies to this code. */
-const shown = shallowRef<{ readonly origin: Origin; readonly run: LiveRun } | null>();
-const played = computed<ReplayedRun | undefined>(() => shown.value?.run.playedRun.value);
-const title = computed(() => {
-  if (!isOutdated.value) return "This step passes";
-  return played.value?.broken ? "Your edit breaks this run" : "You've edited your code since this step passed";
-});
+const { bench, step } = defineProps<{ bench: Workbench; panes: LessonPanes; step: StepResult }>();
+defineEmits<{ tests: [] }>();
+const { isOutdated, isGrading, results, files } = bench;
+const { byId, isSolved, openIndex } = results;
+const number = computed(() => results.steps.value.findIndex(({ title }) => title === step.title) + 1);
+const passed = computed(() => step.requirements.filter(({ id }) => byId.get(id)?.record.status === "passed"));
 const openCount = computed(() => step.requirements.length - step.passedCount);
-/** The editor follows the run only once the learner steps through it. Until then, it stays at the code that they wrote. */
-const isFollowed = shallowRef(false);
-/** Only the latest search for a run may show its result. */
-let latestSearch = 0;
-
-/** The schedule in the step's picture. */
-async function fetchLessonSchedule(): Promise<Schedule | undefined> {
-  const metadata = picture === undefined ? undefined : await fetchMetadata(picture);
-  return metadata?.token ? toSchedule(metadata.token, metadata.run) : undefined;
-}
-
-function listCandidates(lesson: Schedule | undefined): (readonly [Origin, ReplayRequest])[] {
-  // An earlier step's bug can break this step's requirements too, in a run that has nothing to do with this step.
-  const own = bench.results.listFailingSchedules(step).find((schedule) => !lesson || isSameStory(schedule, lesson));
-  const script = step.requirements.map(({ id }) => bench.results.byId.get(id)?.record).find((one) => one?.trace);
-  return [
-    ...(own ? [["own", own] as const] : []),
-    ...(lesson ? [["lesson", lesson] as const] : []),
-    ...(script?.status === "passed" ? [["script", { token: script.trace }] as const] : []),
-  ];
-}
-
-/** A replay proves something only if the step's faults happen in it, the learner's code took part, and a requirement could check it. */
-function isEvidence(origin: Origin, replayed: ReplayedRun, lesson: Schedule | undefined): boolean {
-  const { run, holds, broken } = replayed;
-  const runsOwnCode = origin === "script" || run.told.some(({ code }) => code.length > 0);
-  if (!runsOwnCode) return false;
-  return holds ? !lesson || showsFaultsOf(replayed, lesson) : isOutdated.value && broken !== undefined;
-}
-
-/** Shows the first candidate that applies to the current code. */
-async function findRun(): Promise<void> {
-  const search = ++latestSearch;
-  // Until the search ends, the page mustn't claim that there is no schedule.
-  if (!isOutdated.value) shown.value = undefined;
-  const lesson = await fetchLessonSchedule();
-  for (const [origin, request] of listCandidates(lesson)) {
-    if (search !== latestSearch) return;
-    const run = new LiveRun((latest) => bench.replay(latest));
-    await run.begin(request);
-    if (search === latestSearch && run.playedRun.value && isEvidence(origin, run.playedRun.value, lesson))
-      return void (shown.value = { origin, run });
-  }
-  if (search === latestSearch) shown.value = null;
-}
-
-onMounted(findRun);
-watch(bench.compiledFiles, () => (shown.value ? shown.value.run.rerun() : findRun()));
-onBeforeUnmount(() => latestSearch++);
-
-function describe(origin: Origin, { departsAt, addedSteps, holds, isOwn }: ReplayedRun): string {
-  if (isOwn) return `You're now exploring your own run${holds ? ", and nothing goes wrong in it" : ""}.`;
-  if (origin === "script") return `This is ${origins.script}${isOutdated.value ? " before your edit" : ""}.`;
-  const outcome = holds ? " The property that was violated now holds." : "";
-  if (departsAt !== undefined)
-    return `Your code takes a different path, so from event ${departsAt} on, ${origins[origin]} no longer applies as it was. This is what happens instead.${outcome}`;
-  const rest = addedSteps
-    ? `, then ${addedSteps} more ${addedSteps === 1 ? "event" : "events"} without new faults`
-    : "";
-  return `Replayed on your code: ${origins[origin]}${rest}.${outcome}`;
-}
+const wantsReplay = ref(false);
+const usesConsole = computed(() =>
+  [...files.texts.value.values()].some((text) => /^(?!\s*(\/\/|\/?\*)).*\bconsole\.\w+\(/m.test(text)),
+);
 </script>
 
 <template>
-  <div class="passed-step" :class="{ holds: !isOutdated && !played?.broken }">
-    <div class="outcome" role="status">
-      <h2>{{ title }}</h2>
-      <p v-if="shown === undefined">Replaying the failing schedule on your code…</p>
-      <p v-else-if="shown && played">
-        {{ describe(shown.origin, played) }}
-        <button v-if="played.isOwn" type="button" class="place" @click="shown.run.restore()">Back to the replay</button>
-      </p>
-      <template v-else-if="!isOutdated">
-        <p>There is no single schedule to replay on your code for this step. The checker confirmed that:</p>
-        <ul>
-          <template v-for="{ id, title } in step.requirements" :key="id">
-            <li v-if="bench.results.byId.get(id)?.record.status === 'passed'"><MessageText :text="title" /></li>
-          </template>
-        </ul>
-      </template>
-      <p v-if="isOutdated">Grade again to check every schedule.</p>
-      <p v-else-if="openCount > 0 && !bench.isGrading.value">
+  <div class="report outcome" :class="{ holds: !isOutdated }">
+    <h2 v-if="isOutdated">You've edited your code since this step passed</h2>
+    <h2 v-else-if="isSolved" class="solved-title">{{ summarizeGrade(bench) }}</h2>
+    <h2 v-else>Step {{ number }} passes</h2>
+    <p v-if="isOutdated" class="aside">Grade again to check every schedule.</p>
+    <template v-else>
+      <ul v-if="!isSolved && !wantsReplay">
+        <li v-for="{ id, title } in passed" :key="id"><MessageText :text="title" /></li>
+      </ul>
+      <p v-if="openCount > 0 && !isGrading" class="aside">
         {{ openCount === 1 ? "One stricter requirement of this step doesn't" : `${openCount} stricter requirements of this step don't` }} pass yet, and may need the later steps.
       </p>
-    </div>
-    <RunBoard v-if="shown" :run="shown.run" @pointerdown.capture="isFollowed = true" @focusin="isFollowed = true" @line="isFollowed && $emit('line', $event)"><span /></RunBoard>
+      <p v-if="isSolved && usesConsole" class="aside">
+        <code>console.log</code> prints nothing during a grade, which runs each handler many times. In the replay, each event shows what it printed.
+      </p>
+      <button type="button" class="place" :aria-expanded="wantsReplay" @click="wantsReplay = !wantsReplay">
+        {{ wantsReplay ? "Hide the replay" : "Replay the run that used to fail" }}
+      </button>
+    </template>
   </div>
+  <StepReplay v-if="isOutdated || wantsReplay" :bench="bench" :step="step" :picture="panes.step.value?.picture?.src" />
+  <SolvedExercise v-else-if="isSolved" :bench="bench" @tests="$emit('tests')" />
+  <p v-else-if="isGrading" class="report waiting">Checking the other steps…</p>
+  <NextStep v-else-if="openIndex >= 0" :key="openIndex" :bench="bench" :panes="panes" :index="openIndex" />
 </template>

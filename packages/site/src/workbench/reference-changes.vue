@@ -2,7 +2,7 @@
 /** A diff of the learner's files against the reference solution, which is loaded on demand. */
 
 import { ref, shallowRef } from "vue";
-import { errorMessage } from "../util.ts";
+import { describeProblem } from "../supervision/problem.ts";
 import { loadReference } from "./assets.ts";
 import type { Files } from "./drafts.ts";
 import FileChanges from "./file-changes.vue";
@@ -13,10 +13,11 @@ const reference = shallowRef<Files>();
 const problem = ref("");
 
 async function load({ target }: Event): Promise<void> {
+  problem.value = "";
   try {
     reference.value ??= new Map(Object.entries(await loadReference(exercise)));
   } catch (error) {
-    problem.value = `${errorMessage(error)}; reload the page`;
+    problem.value = describeProblem(error, "open this again");
   }
   await revealOpened(target);
 }

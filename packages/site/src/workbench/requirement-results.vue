@@ -1,11 +1,14 @@
 <script setup lang="ts">
-/** The list of all requirements. Clicking a failed one shows its failure. */
+/** A list of requirements with their results. Clicking a failed one shows its failure. */
 import MessageText from "./message-text.vue";
+import type { RequirementInfo } from "./messages.ts";
 import type { Workbench } from "./workbench.ts";
 
-const { bench } = defineProps<{ bench: Workbench }>();
-const { requirements, byId, failure, selectedId } = bench.results;
-const icons = { passed: "✓", failed: "✗", "not-started": "○", error: "!", pending: "·" };
+/** With `isBrief`, it leaves out the ids and the points. */
+const { bench } = defineProps<{ bench: Workbench; requirements: readonly RequirementInfo[]; isBrief?: boolean }>();
+const emit = defineEmits<{ select: [] }>();
+const { byId, failure, selectedId } = bench.results;
+const icons = { passed: "✓", failed: "✗", "not-started": "○", error: "!", pending: "○" };
 const labels = {
   passed: "passed",
   failed: "failed",
@@ -14,17 +17,24 @@ const labels = {
   pending: "not checked yet",
 };
 const statusOf = (id: string) => byId.get(id)?.record.status ?? "pending";
+
+function select(id: string): void {
+  selectedId.value = id;
+  emit("select");
+}
 </script>
 
 <template>
-  <ol class="requirements">
+  <ol class="checks" :class="{ requirements: !isBrief }">
     <li v-for="{ id, title, points } in requirements" :key="id" :class="byId.get(id)?.record.status">
       <span class="mark" aria-hidden="true">{{ icons[statusOf(id)] }}</span>
       <span class="visually-hidden">{{ labels[statusOf(id)] }}: </span>
-      <button v-if="byId.has(id) && byId.get(id)?.record.status !== 'passed'" type="button" class="title" :aria-pressed="failure?.record.id === id" @click="selectedId = id"><MessageText :text="title" /></button>
+      <button v-if="byId.has(id) && statusOf(id) !== 'passed'" type="button" class="title" data-closes :aria-pressed="failure?.record.id === id" @click="select(id)"><MessageText :text="title" /></button>
       <span v-else class="title"><MessageText :text="title" /></span>
-      <code class="id">{{ id }}</code>
-      <span class="points">{{ byId.get(id)?.record.points ?? 0 }} of {{ points }}</span>
+      <template v-if="!isBrief">
+        <code class="id">{{ id }}</code>
+        <span class="points">{{ byId.get(id)?.record.points ?? 0 }} of {{ points }}</span>
+      </template>
     </li>
   </ol>
 </template>

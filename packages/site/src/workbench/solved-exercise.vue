@@ -1,24 +1,18 @@
 <script setup lang="ts">
 /** What the learner sees when every requirement passes: what was proved, what was only tested, and where to go next. */
-import { findTrackEnding } from "@workbook/course/internal/track-ending";
-import { type DefaultTheme, useData, withBase } from "vitepress";
+import { withBase } from "vitepress";
 import { computed } from "vue";
-import { findNextUnsolved } from "../theme/next-exercise.ts";
-import { listExercises, progressById } from "../theme/progress.ts";
 import { hasReference } from "./assets.ts";
 import MessageText from "./message-text.vue";
 import { summarizeProof } from "./proof.ts";
 import ReferenceChanges from "./reference-changes.vue";
+import { useWaysOn } from "./way-on.ts";
 import type { Workbench } from "./workbench.ts";
 
 const { bench } = defineProps<{ bench: Workbench }>();
 defineEmits<{ tests: [] }>();
-const { id, practice, tracks = [] } = bench.exercise;
-const exercises = listExercises(useData<DefaultTheme.Config>().theme.value);
-const next = computed(() => findNextUnsolved(exercises, id, progressById.value));
-const ending = computed(() => findTrackEnding(tracks, id, (other) => progressById.value.get(other)?.passed === true));
-const trackMates = tracks.flatMap((track) => (track.exercises.some((mate) => mate.id === id) ? track.exercises : []));
-const isNextOptional = computed(() => trackMates.some((mate) => mate.optional && mate.id === next.value?.id));
+const { id, practice } = bench.exercise;
+const { ending, ways } = useWaysOn(bench.exercise);
 const debriefs = computed(() => [...bench.results.byId.values()].flatMap(({ record }) => record.debrief ?? []));
 const proof = computed(() => summarizeProof([...bench.results.byId.values()].map(({ record }) => record)));
 const count = (number: number, one: string, several = `${one}s`) =>
@@ -26,16 +20,10 @@ const count = (number: number, one: string, several = `${one}s`) =>
 </script>
 
 <template>
-  <section class="solved" aria-label="What was proved">
+  <section class="report solved" aria-label="What was proved">
     <p v-if="ending"><strong>{{ ending.headline }}</strong> {{ ending.recap }}</p>
     <div class="acts">
-      <template v-if="ending">
-        <a v-for="track in ending.otherTracks" :key="track.name" class="go" :href="withBase(`/exercises/${track.next.id}/`)" :title="track.summary">Go on with {{ track.name }}</a>
-        <a v-if="ending.otherTracks.length === 0" class="go" :href="withBase('/rabbit-holes.html')">What to explore next</a>
-        <a v-if="next && isNextOptional" :href="withBase(next.link)">Optional: {{ next.text.replace(/^\d+ /, "") }}</a>
-      </template>
-      <a v-else-if="next" class="go" :href="withBase(next.link)">Next: {{ next.text.replace(/^\d+ /, "") }}</a>
-      <a v-else class="go" :href="withBase('/course.html')">Back to the course</a>
+      <a v-for="{ text, href, title } in ways" :key="href" :href="href" :title="title">{{ text }}</a>
       <a v-if="practice?.hasQuestions" href="#what-if">Answer “What if?”</a>
       <a v-if="practice?.hasHunts" :href="withBase(`/hunts.html#${id}`)">Hunt a bug</a>
       <button v-if="bench.tests" type="button" @click="$emit('tests')">Write your own schedule</button>

@@ -7,12 +7,6 @@ export interface SourceLocation {
   readonly column?: number | undefined;
 }
 
-/** The line that the board's current step runs. */
-export interface RunningLine extends SourceLocation {
-  /** A label such as `event 4`. */
-  readonly note: string;
-}
-
 interface Segment {
   readonly text: string;
   readonly location?: SourceLocation;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What follows the last hint: the change that a step asks for, and a button that takes its code. Both are loaded on demand. */
 import { computed, ref, shallowRef } from "vue";
-import { errorMessage } from "../util.ts";
+import { describeProblem } from "../supervision/problem.ts";
 import { loadCheckpoints } from "./assets.ts";
 import { areFilesEqual, type Files } from "./drafts.ts";
 import FileChanges from "./file-changes.vue";
@@ -16,10 +16,11 @@ const after = computed(() => checkpoints.value?.[step]);
 const isTaken = computed(() => after.value !== undefined && areFilesEqual(after.value, bench.files.texts.value));
 
 async function load({ target }: Event): Promise<void> {
+  problem.value = "";
   try {
     checkpoints.value ??= await loadCheckpoints(bench.exercise.id);
   } catch (error) {
-    problem.value = `${errorMessage(error)}; reload the page`;
+    problem.value = describeProblem(error, "open this again");
   }
   await revealOpened(target);
 }
@@ -34,7 +35,7 @@ async function load({ target }: Event): Promise<void> {
       <button type="button" :aria-disabled="isTaken" @click="bench.replaceFiles(after)">Take the code after step {{ step }}</button>
       <p role="status">
         {{ isTaken ? "Your files now have this code, so grade them again." : "That replaces your files." }}
-        You can restore your own version under “Your files”.
+        You can restore your own version under “Files”.
       </p>
     </template>
   </details>

@@ -1,43 +1,31 @@
 <script setup lang="ts">
-/** The run that a lesson's step is about: a static picture until its run has loaded, and then a player. */
-
-import { RunPlayer } from "@workbook/diagram/board";
-import { useData } from "vitepress";
-import { onMounted, onUnmounted, ref, watch } from "vue";
+/** The run that a part of a lesson is about: a board, or the static picture if it embeds no run. */
+import type { NarratedRun } from "@workbook/diagram/board";
+import { computed, shallowRef } from "vue";
 import { prefersReducedMotion } from "../util.ts";
 import type { LessonPart } from "./lesson-parts.ts";
 import { fetchEmbeddedRun } from "./run-in-picture.ts";
+import RunView from "./run-view.vue";
 
-const { part } = defineProps<{ part: LessonPart }>();
-const { isDark } = useData();
-const host = ref<HTMLElement>();
-const hasRun = ref(false);
-const isFailing = ref(false);
-
-onMounted(() => {
-  let player: RunPlayer | undefined;
-  const show = async ({ picture }: LessonPart) => {
-    const run = picture && (await fetchEmbeddedRun(picture.src));
-    // The reader may have moved on meanwhile.
-    if (part.picture !== picture || !host.value) return;
-    hasRun.value = run !== undefined;
-    isFailing.value = run?.rows.some(({ isBroken }) => isBroken) ?? false;
-    if (!run) return;
-    if (player) player.show(run);
-    else player = new RunPlayer(host.value, run, { isBrief: true });
-    // Autoplay a successful run. A failing one stays at its end, which is what matters.
-    if (!prefersReducedMotion() && !isFailing.value) player.play();
-  };
-  watch(() => part, show, { immediate: true });
-  onUnmounted(() => player?.close());
+const { part } = defineProps<{ part: LessonPart; share: number }>();
+/** `null` if the picture has no run. */
+const shown = shallowRef<{ readonly run: NarratedRun } | null>();
+const verdicts = computed(() => shown.value?.run.told.flatMap(({ broken }) => broken) ?? []);
+const caption = computed(() => {
+  if (verdicts.value.length === 0) return "How it should work";
+  return part.kind === "step" ? "What goes wrong without this step" : "What goes wrong";
 });
+
+void fetchEmbeddedRun(part.picture!.src).then((run) => (shown.value = run ? { run } : null));
 </script>
 
 <template>
-  <div class="run" :data-picture="part.picture?.src">
-    <p v-if="part.picture" class="verdict">{{ part.kind === "step" ? "What goes wrong without this step" : isFailing ? "What goes wrong" : "How it should work" }}</p>
-    <p v-if="part.picture && !hasRun" class="picture" tabindex="0"><img :src="part.picture.src" :alt="part.picture.alt" /></p>
-    <div v-show="hasRun" ref="host" :theme="isDark ? 'dark' : 'light'" />
-    <div class="vp-doc caption" v-html="part.caption" />
+  <div class="step-run" :class="{ loading: shown === undefined }" :data-picture="part.picture!.src">
+    <!-- Only an opening's run plays by itself: a step's is there to be studied. -->
+    <RunView v-if="shown" :shown="shown" :share="share" :autoplays="part.kind === 'opening' && verdicts.length === 0 && !prefersReducedMotion()">
+      <p>{{ caption }}</p>
+      <template #verdict><p v-if="verdicts.length > 0" class="verdict">{{ verdicts[0] }}</p></template>
+    </RunView>
+    <p v-else-if="shown === null" class="picture" tabindex="0"><img :src="part.picture!.src" :alt="part.picture!.alt" /></p>
   </div>
 </template>

@@ -26,9 +26,9 @@ const summary = computed(() => {
   <p v-if="problem" class="compile-error" role="alert"><LinkedMessage :message="problem" @go="$emit('go', $event)" /></p>
   <p v-if="isOutdated && (verdict || problem)" class="progress">You've changed your tests since they were graded.</p>
   <div v-if="verdict?.fault" class="failure">
-    <h3><MessageText :text="verdict.fault.heading" /></h3>
-    <p class="message"><MessageText :text="verdict.fault.message" /></p>
-    <p class="message"><MessageText :text="verdict.fault.advice" /></p>
+    <h2 class="message"><MessageText :text="verdict.fault.heading" /></h2>
+    <p><MessageText :text="verdict.fault.message" /></p>
+    <p><MessageText :text="verdict.fault.advice" /></p>
   </div>
   <p class="keys"><a class="place" :href="withBase('/own-schedules.html')" target="_blank">How to write tests</a></p>
 </template>

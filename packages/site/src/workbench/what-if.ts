@@ -1,13 +1,18 @@
 /** Makes a lesson's "What if?" questions clickable. Without scripts, they remain the folds that GitHub shows. */
 import { RunPlayer } from "@workbook/diagram/board";
 import { prefersReducedMotion } from "../util.ts";
+import { fingerprint, isStringRecord } from "./drafts.ts";
 import { fetchEmbeddedRun } from "./run-in-picture.ts";
+import { readStored, writeStored } from "./storage.ts";
 
 /** The players in answers, by their host elements. */
 const players = new Map<HTMLElement, RunPlayer>();
 
-/** Turns the options into buttons. The listeners are on the document, so they also serve the split view's copy of the article. */
-export function activateQuestions(article: Element, signal: AbortSignal): void {
+/** The name under which the open lesson's answers are stored. */
+let storageName = "";
+
+/** Turns the options into buttons. */
+export function activateQuestions(article: Element): void {
   for (const option of article.querySelectorAll(".what-if > ol > li")) {
     // The site links the names of the API, and a button can't hold a link.
     for (const link of option.querySelectorAll("a")) link.replaceWith(...link.childNodes);
@@ -16,7 +21,12 @@ export function activateQuestions(article: Element, signal: AbortSignal): void {
     button.append(...option.childNodes);
     option.append(button);
   }
+}
 
+/** Shows the stored answers, and takes new ones. The listener is on the document, so it also serves the split view's copy of the article. */
+export function watchAnswers(article: Element, exercise: string, signal: AbortSignal): void {
+  storageName = `${exercise}:what-if`;
+  restoreAnswers(article);
   document.addEventListener("click", onClick, { signal });
   signal.addEventListener("abort", () => {
     for (const player of players.values()) player.close();
@@ -30,35 +40,68 @@ export function updatePlayerThemes(): void {
   for (const host of players.keys()) host.setAttribute("theme", theme);
 }
 
+/** Answers the questions in an element as the reader did before. */
+export function restoreAnswers(root: ParentNode): void {
+  const answers = readAnswers();
+  for (const question of root.querySelectorAll(".what-if:not(.answered)")) {
+    const choice = listOptions(question).find((option) => identify(option) === answers[identifyQuestion(question)]);
+    if (choice) showAnswer(question, choice);
+  }
+}
+
+/** The chosen option of each question. Both are stored as fingerprints of their texts, so a question that has changed is asked again. */
+function readAnswers(): Readonly<Record<string, string>> {
+  const stored = readStored(storageName);
+  return isStringRecord(stored) ? stored : {};
+}
+
+function identify({ textContent }: Element): string {
+  return fingerprint(textContent.trim());
+}
+
+function identifyQuestion(question: Element): string {
+  return identify(question.querySelector("summary")!);
+}
+
+function listOptions(question: Element): Element[] {
+  return [...question.querySelectorAll(":scope > ol button")];
+}
+
 function onClick({ target }: MouseEvent): void {
   if (!(target instanceof Element)) return;
   const control = target.closest(".what-if > ol button, .what-if-answer > summary");
   const question = control?.closest(".what-if:not(.answered)");
-  const answer = question?.querySelector<HTMLDetailsElement>(".what-if-answer");
-  if (!control || !question || !answer) return;
+  if (!control || !question?.querySelector(".what-if-answer")) return;
 
-  question.classList.add("answered");
-  const options = [...question.querySelectorAll(":scope > ol button")];
-  const rightOption = options[Number(answer.dataset["option"]) - 1];
-  for (const option of options) option.setAttribute("aria-disabled", "true");
-  rightOption?.classList.add("right");
+  const choice = listOptions(question).includes(control) ? control : undefined;
+  showAnswer(question, choice, !prefersReducedMotion());
+  if (!choice) return;
 
-  if (options.includes(control)) showVerdict(answer, control, control === rightOption);
-  void playRun(answer);
+  // The verdict gets the focus, so that a screen reader says it.
+  question.querySelector<HTMLElement>(".what-if-answer > summary")!.focus();
+  writeStored(storageName, { ...readAnswers(), [identifyQuestion(question)]: identify(choice) });
+  restoreAnswers(document);
 }
 
-/** The verdict gets the focus, so that a screen reader says it. */
-function showVerdict(answer: HTMLDetailsElement, choice: Element, isRight: boolean): void {
+/** @param choice absent if the reader has opened the answer without choosing */
+function showAnswer(question: Element, choice: Element | undefined, autoplays = false): void {
+  const answer = question.querySelector<HTMLDetailsElement>(".what-if-answer")!;
+  const options = listOptions(question);
+  const rightOption = options[Number(answer.dataset["option"]) - 1];
+  question.classList.add("answered");
+  for (const option of options) option.setAttribute("aria-disabled", "true");
+  rightOption?.classList.add("right");
+  void playRun(answer, autoplays);
+  if (!choice) return;
+
+  const isRight = choice === rightOption;
   choice.classList.toggle("wrong", !isRight);
   answer.open = true;
-
-  const summary = answer.querySelector("summary")!;
-  summary.textContent = isRight ? "That's right" : "Not quite";
-  summary.focus();
+  answer.querySelector("summary")!.textContent = isRight ? "That's right" : "Not quite";
 }
 
 /** Replaces the picture of a broken change with a player. If its run can't be loaded, the picture stays. */
-async function playRun(answer: Element): Promise<void> {
+async function playRun(answer: Element, autoplays: boolean): Promise<void> {
   const picture = answer.querySelector<HTMLImageElement>(".picture > img");
   const run = picture && (await fetchEmbeddedRun(picture.src));
   if (!run || !picture.isConnected) return;
@@ -69,5 +112,5 @@ async function playRun(answer: Element): Promise<void> {
   players.set(host, player);
   updatePlayerThemes();
 
-  if (!prefersReducedMotion()) player.play();
+  if (autoplays) player.play();
 }

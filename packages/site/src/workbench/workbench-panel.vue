@@ -1,223 +1,134 @@
 <script setup lang="ts">
-/** The workbench: the editor, the Grade button, the first failure, and its run on the board. */
-import { computed, onBeforeUnmount, onMounted, ref, useId, watch } from "vue";
-import { downloadBackup } from "./backup.ts";
-import BenchBoard from "./bench-board.vue";
-import { describeCourseChanges } from "./course-changes.ts";
-import FileChanges from "./file-changes.vue";
-import FileMenu from "./file-menu.vue";
-import { summarizeGrade } from "./grade-summary.ts";
-import HintLevels from "./hint-levels.vue";
-import type { LessonPart } from "./lesson-parts.ts";
-import LinkedMessage from "./linked-message.vue";
+/** The workbench: the editor, the result of the last grade, and the bar with the next thing to do. */
+import { computed, nextTick, onBeforeUnmount, onMounted, provide, ref, shallowRef, useId, watch } from "vue";
+import ActionBar from "./action-bar.vue";
+import { addStyle } from "./add-style.ts";
+import BenchNotices from "./bench-notices.vue";
+import EventStrip from "./event-strip.vue";
+import FileTabs from "./file-tabs.vue";
+import HintDrawer from "./hint-drawer.vue";
+import type { LessonPanes } from "./lesson-panes.ts";
 import MessageText from "./message-text.vue";
+import { type Action, findNextAction } from "./next-action.ts";
 import { OpenFiles } from "./open-files.ts";
 import RequirementResults from "./requirement-results.vue";
-import { revealOpened } from "./reveal.ts";
-import SolvedExercise from "./solved-exercise.vue";
-import StepCheckpoint from "./step-checkpoint.vue";
-import { findDashboard, requestPersistence } from "./storage.ts";
-import TestsVerdict from "./tests-verdict.vue";
+import ResultPane from "./result-pane.vue";
+import runStyle from "./run-view.css?inline";
+import { eventListener, locateEvent, type SelectedEvent } from "./selected-event.ts";
+import type { SourceLocation } from "./source-locations.ts";
+import { requestPersistence } from "./storage.ts";
+import { useWaysOn } from "./way-on.ts";
+import style from "./workbench.css?inline";
 import type { Workbench } from "./workbench.ts";
 
-/** In the split view, `part` is the part of the lesson that is open, and `boardHost` holds the board while it is away from the code. */
-const { bench } = defineProps<{
-  bench: Workbench;
-  part?: LessonPart;
-  boardHost?: HTMLElement;
-  isBoardAway?: boolean;
-}>();
-const { files, results, isGrading, progress, problem, compileError, isOutdated } = bench;
-const { texts, courseChanges, starter, isStarter, otherCoursesDrafts } = files;
-const { requirements, byId, stage, isSolved, failure, explanation, feedback, stepsAhead, reached, brokenSteps } =
-  results;
-const { exercise, experiment, tests } = bench;
-const saveError = computed(() => files.saveError.value ?? tests?.files.saveError.value);
-const { hints } = exercise;
+/** An experiment has no `panes`: its parts follow each other on the single page. */
+const { bench, panes } = defineProps<{ bench: Workbench; panes?: LessonPanes }>();
+const { files, results, experiment, tests } = bench;
 const openFiles = new OpenFiles(bench);
-const { allFiles, path, atTests } = openFiles;
-/** True once the learner has asked for the rarely needed given files. */
-const showsAll = ref(false);
-const tabs = computed(() =>
-  allFiles.value.filter(
-    (file) =>
-      showsAll.value || !file.readOnly || (/messages/.test(file.path) && !atTests.value) || file.path === path.value,
-  ),
-);
+const { atTests } = openFiles;
+const codePane = ref<HTMLElement>();
 const editorHost = ref<HTMLElement>();
-const resultsPane = ref<HTMLElement>();
-const section = ref<HTMLElement>();
-const summary = computed(() => summarizeGrade(bench));
-/** Says why the failure of a later step is shown. */
-const aside = computed(() => {
-  const { next, failure: own, aside } = feedback.value ?? {};
-  return next === "fix" && own?.record.id === failure.value?.record.id ? aside : undefined;
-});
-/** The step that the reader has open, if it has a checkpoint to offer after the last hint. */
-const checkpointStep = computed(() => {
-  const viewed = results.steps.value.indexOf(results.viewedStep.value!) + 1;
-  // The code of an earlier step would undo the learner's work since.
-  const step = brokenSteps.value.includes(viewed) ? reached.value : viewed;
-  return !experiment && step > 0 && step <= (exercise.checkpointCount ?? 0) ? step : undefined;
-});
-const isSuccess = computed(() => isSolved.value && !isOutdated.value && !experiment);
-const usesConsole = computed(() =>
-  [...texts.value.values()].some((text) => /^(?!\s*(\/\/|\/?\*)).*\bconsole\.\w+\(/m.test(text)),
-);
 const helpId = useId();
+const showsHints = ref(false);
 /** The confirmation after Ctrl+S. */
 const saveNotice = ref("");
 /** True once the browser has granted persistent storage. */
 const isPersistent = ref(false);
-const dashboard = findDashboard();
-/** The dashboard's usual port, if it was taken. Storage is per origin, so the learner's files are still there. */
-const preferredPort = dashboard?.port === location.port ? undefined : dashboard?.port;
+const listeners = new AbortController();
 
-function save(): void {
-  saveNotice.value = saveError.value ? "" : `Saved at ${new Date().toLocaleTimeString()}, in this browser only.`;
-}
+/** The event that is selected in the result's run. */
+const resultEvent = shallowRef<SelectedEvent>();
+const isResultShown = computed(() => !panes || ["result", "code"].includes(panes.tab.value));
+const shownEvent = computed(() => {
+  if (isResultShown.value) return resultEvent.value;
+  return panes?.tab.value === "lesson" ? panes.lessonEvent.value : undefined;
+});
+const stepNumber = computed(() => results.steps.value.indexOf(results.viewedStep.value!) + 1);
+const stepRequirements = computed(() => {
+  const isAtStep = panes?.lessonPart.value?.kind === "step" && !isResultShown.value && !atTests.value;
+  const requirements = (isAtStep && results.viewedStep.value?.requirements) || [];
+  return requirements.filter(({ visibility }) => visibility !== "hidden");
+});
 
-// A new verdict starts at the top, wherever the learner had scrolled to.
-watch([summary, () => failure.value?.record.id, compileError, saveError, atTests], () =>
-  resultsPane.value?.scrollTo(0, 0),
+const { ways } = useWaysOn(bench.exercise);
+const action = computed(() => {
+  const { text, brief = text, href } = ways.value[0]!;
+  const wayOn: Action = { kind: "go", label: brief, run: () => location.assign(href) };
+  return findNextAction(bench, { panes, atTests: atTests.value, wayOn });
+});
+
+for (const css of [runStyle, style]) addStyle(css);
+provide(eventListener, { select: (event) => (resultEvent.value = event), goToCode: goToHandler });
+watch(resultEvent, (event) => openFiles.showEvent(event));
+watch(stepNumber, () => (showsHints.value = false));
+watch(
+  () => results.viewedStep.value?.isPassed,
+  (isPassed) => (showsHints.value &&= !isPassed),
 );
 
 // Request persistent storage on the first edit, when there is something to lose.
-const hasNothing = () => isStarter.value && tests?.files.isStarter.value !== false;
-watch(hasNothing, async (isEmpty) => (isPersistent.value ||= !isEmpty && (await requestPersistence())), {
+const hasWork = computed(() => !files.isStarter.value || tests?.files.isStarter.value === false);
+watch(hasWork, async (isWorthIt) => (isPersistent.value ||= isWorthIt && (await requestPersistence())), {
   immediate: true,
 });
 
 onMounted(() => {
-  openFiles.open(editorHost.value!, { onSave: save, helpId });
+  openFiles.open(editorHost.value!, { onSave: save, onGrade: () => action.value.run(), helpId });
   bench.start();
+  results.followOtherTabs(listeners.signal);
   // The button that opened the workbench is gone, so move the focus here.
-  section.value?.focus({ preventScroll: true });
+  codePane.value?.focus({ preventScroll: true });
   // Start with the counterexample that the lesson shows.
-  if (experiment?.requirementId && stage.value === "none") void bench.grade();
+  if (experiment?.requirementId && results.stage.value === "none") void bench.grade();
 });
 onBeforeUnmount(() => {
+  listeners.abort();
   openFiles.close();
   void bench.close();
 });
+
+function save(): void {
+  const isSaved = !files.saveError.value && !tests?.files.saveError.value;
+  saveNotice.value = isSaved ? `Saved at ${new Date().toLocaleTimeString()}, in this browser only.` : "";
+}
+
+/** An editor that is hidden can take neither the focus nor a scroll position. */
+async function showCode(then: () => unknown): Promise<void> {
+  panes?.showCode();
+  await nextTick();
+  then();
+}
+
+function goTo(place: SourceLocation): void {
+  void showCode(() => openFiles.goTo(place));
+}
+
+function goToHandler(): void {
+  const place = resultEvent.value && locateEvent(resultEvent.value);
+  if (place) goTo(place);
+}
 </script>
 
 <template>
-  <section ref="section" tabindex="-1" class="workbench" :aria-label="experiment ? 'An experiment' : 'Your protocol'">
-    <div class="writing">
-      <p v-if="experiment"><MessageText :text="experiment.introduction" /></p>
-      <div class="tools">
-        <div class="files" role="group" aria-label="Files">
-          <button v-for="file in tabs" :key="file.path" type="button" :aria-pressed="file.path === path" @click="path = file.path">
-            {{ file.path.replace(/^(given|test)\//, "") }}<span v-if="file.readOnly" class="visually-hidden"> (read-only)</span>
-          </button>
-          <button v-if="tabs.length < allFiles.length" type="button" @click="showsAll = true">more<span class="visually-hidden"> provided files</span></button>
-        </div>
-        <button v-if="atTests && tests?.isGrading.value" type="button" @click="tests.stop()">Stop</button>
-        <button v-else-if="atTests" type="button" class="grade" @click="tests?.grade()">Grade tests</button>
-        <button v-else-if="isGrading && !isOutdated" type="button" @click="bench.stop()">Stop</button>
-        <button v-else type="button" class="grade" @click="bench.grade()">Grade</button>
-      </div>
+  <section class="workbench" :class="{ experiment }" :aria-label="experiment ? 'An experiment' : 'Your protocol'">
+    <p v-if="experiment"><MessageText :text="experiment.introduction" /></p>
+    <ResultPane v-if="panes" id="result-pane" class="pane" role="tabpanel" aria-label="Result" tabindex="0" :bench="bench" :panes="panes" :at-tests="atTests" @go="goTo" @tests="showCode(() => openFiles.showTests())" />
+    <slot />
+    <div :id="panes && 'code-pane'" ref="codePane" class="writing" tabindex="-1">
+      <FileTabs :bench="bench" :open-files="openFiles" :event="resultEvent" :is-persistent="isPersistent" />
       <div ref="editorHost" class="editor" />
-      <div ref="resultsPane" class="results" @toggle.capture="revealOpened($event.target)">
-        <p v-if="compileError && isOutdated && !atTests" class="compile-error"><LinkedMessage :message="compileError" @go="openFiles.goTo($event)" /></p>
-        <p v-if="saveError === 'newer'" class="broken" role="alert">
-          Your files were saved by a newer version of this page, and this version can't read them. Reload the page. Until you do, your edits won't be saved.
-        </p>
-        <p v-else-if="saveError" class="broken" role="alert">
-          This browser can't save your files because its storage is {{ saveError === "full" ? "full" : "blocked" }}. Download them before you leave the page.
-        </p>
-        <TestsVerdict v-if="atTests && tests" :tests="tests" @go="openFiles.goTo($event)" />
-        <template v-else>
-          <p class="summary" :class="{ success: isSuccess }" role="status">{{ summary }}</p>
-          <template v-if="isGrading">
-            <progress :value="byId.size" :max="requirements.length || 1" aria-label="Requirements checked" />
-            <p class="progress"><button v-if="isOutdated" type="button" class="place" @click="bench.stop()">Stop</button> {{ progress }}</p>
-          </template>
-          <p v-if="problem" class="broken" role="alert">{{ problem }}</p>
-          <SolvedExercise v-if="isSuccess" :bench="bench" @tests="openFiles.showTests()" />
-          <p v-if="isSuccess && usesConsole" class="progress">
-            <code>console.log</code> prints nothing during a grade, which runs each handler many times. Step through the run on the board to see what each event printed.
-          </p>
-          <p v-for="(slip, index) in explanation?.slips" :key="index" class="news slip">
-            <strong>Likely slip:</strong> <LinkedMessage :message="slip" @go="openFiles.goTo($event)" />
-          </p>
-          <p v-if="!experiment && !isGrading && brokenSteps.length > 0">You're at step {{ reached }}. {{ feedback?.position?.warning }}</p>
-          <div v-if="failure" class="failure" :class="failure.record.status">
-            <h3><MessageText :text="failure.record.title" /></h3>
-            <p class="message"><LinkedMessage :message="failure.record.message" @go="openFiles.goTo($event)" /></p>
-            <p v-if="!experiment && stepsAhead">This belongs to step {{ stepsAhead.own }}, and step {{ stepsAhead.current }} doesn't pass yet. Start there.</p>
-            <p v-if="!experiment && aside">{{ aside }}</p>
-            <template v-if="failure.record.status !== 'not-started'">
-              <p v-for="({ number, text }, index) in explanation?.rules" :key="number" class="rule">
-                <a :href="`#rule-${number}`">{{ index === 0 ? "Rule" : "Or rule" }} {{ number }}.</a> <MessageText :text="text" />
-              </p>
-            </template>
-            <p v-if="explanation?.guarantee" class="guarantee">The broken guarantee: <MessageText :text="explanation.guarantee" /></p>
-            <p v-if="failure.laterStep">The fix for this run comes later in the lesson, so read ahead to step {{ failure.laterStep }}.</p>
-            <HintLevels v-for="(hint, index) in explanation?.hints" :key="hint.name" :hint="hint" :label="index === 0 ? 'Hint' : 'Hint for the other rule'">
-              <StepCheckpoint v-if="checkpointStep" :bench="bench" :step="checkpointStep" />
-            </HintLevels>
-          </div>
-        </template>
-        <div v-if="courseChanges && !experiment" class="news">
-          <p v-for="text in describeCourseChanges(courseChanges)" :key="text">{{ text }}</p>
-          <button type="button" @click="files.acknowledge()">Got it</button>
-        </div>
-        <p v-if="preferredPort" class="news">
-          Port {{ preferredPort }} was in use when the dashboard started, so this site has a different URL. Your earlier work is still saved under the
-          usual one. To get back to it, stop the program that's using the port and restart the dashboard.
-        </p>
-        <div v-if="isStarter && otherCoursesDrafts.size > 0" class="news">
-          <p>You've already worked on this exercise in another course on this host.</p>
-          <button v-for="[course, draft] in otherCoursesDrafts" :key="course" type="button" @click="files.adopt(draft)">
-            Copy my files from {{ decodeURIComponent(course) }}
-          </button>
-        </div>
-        <div class="drawers">
-          <template v-if="!atTests">
-            <details v-if="!experiment?.requirementId && requirements.length > 0">
-              <summary>All requirements</summary>
-              <RequirementResults :bench="bench" :class="{ outdated: isOutdated && byId.size > 0 }" />
-            </details>
-            <details v-if="!experiment && hints.length > 0">
-              <summary>Hints</summary>
-              <HintLevels v-for="one in hints" :key="one.name" :hint="one" :label="one.name.replaceAll('-', ' ')">
-                <StepCheckpoint v-if="checkpointStep" :bench="bench" :step="checkpointStep" />
-              </HintLevels>
-            </details>
-            <details>
-              <summary>Changes</summary>
-              <FileChanges :before="starter" :after="texts" />
-            </details>
-          </template>
-          <FileMenu v-if="!experiment" :bench="bench" :at-tests="atTests" @tests="openFiles.showTests()">
-            <p v-if="!saveError && !isPersistent">
-              A browser may delete your files if you don't visit for a week, or when you close a private window.
-            </p>
-          </FileMenu>
-          <details>
-            <summary>Shortcuts</summary>
-            <p>
-              Press Ctrl+Enter to grade, Ctrl+Space to complete, Ctrl+I to describe a name, and F8 for the next error.
-              <span :id="helpId">To leave the editor with the keyboard, press Escape and then Tab.</span>
-            </p>
-          </details>
-          <button v-if="experiment" type="button" @click="bench.replaceFiles(starter)">Start over</button>
-          <span class="keys" role="status">{{ saveNotice }}</span>
-        </div>
-      </div>
-      <p v-if="!experiment && !hasNothing()" class="backup">
-        <template v-if="saveError">Your work isn't saved.</template>
-        <template v-else>Saved only in this browser{{ isPersistent ? "" : ", which may delete it" }}.</template>
-        {{ " " }}<button type="button" class="place" @click="downloadBackup(bench)">Download a backup</button>
-      </p>
+      <span :id="helpId" hidden>To leave the editor with the keyboard, press Escape and then Tab.</span>
     </div>
-    <slot name="divider" />
-    <Teleport :to="boardHost" :disabled="!isBoardAway">
-      <BenchBoard :bench="bench" :part="part" :at-tests="atTests" @line="openFiles.highlightLine($event)"><slot /></BenchBoard>
-    </Teleport>
+    <div class="results">
+      <HintDrawer v-if="showsHints && !atTests" :bench="bench" />
+      <EventStrip v-else-if="shownEvent" :event="shownEvent" @go="goToHandler()" />
+      <section v-else-if="stepRequirements.length > 0" class="strip goals" aria-label="This step's requirements" tabindex="0">
+        <p>Step {{ stepNumber }} passes when</p>
+        <RequirementResults :bench="bench" :requirements="stepRequirements" is-brief @select="panes!.showTab('result')" />
+      </section>
+      <BenchNotices :bench="bench" :at-tests="atTests" @go="goTo" />
+      <ActionBar v-model:shows-hints="showsHints" :bench="bench" :panes="panes" :action="action" :at-tests="atTests" :has-work="hasWork" :save-notice="saveNotice" />
+    </div>
+    <ResultPane v-if="!panes" :bench="bench" :at-tests="false" @go="goTo" />
   </section>
 </template>
-
-<style src="./workbench.css"></style>

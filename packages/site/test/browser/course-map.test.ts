@@ -53,6 +53,7 @@ describe("a reader's progress", () => {
     await replaceLine(bench, "todo(", "      this.shipped.add(id);");
     await page.keyboard.press("Control+Enter");
     await page.locator('.VPSidebar [data-progress="solved"]').waitFor({ state: "attached" });
+    await page.locator(".lesson-header summary", { hasText: "Menu" }).click();
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await page.locator(".course-map").getByRole("link", { name: "Continue with 01" }).waitFor();
     await page.close();

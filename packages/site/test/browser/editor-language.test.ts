@@ -2,7 +2,7 @@
 import type { Locator, Page, Route } from "playwright-core";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
-import { openWorkbench, replaceLine, type Visit, visitLesson } from "./one-lesson.ts";
+import { openWorkbench, replaceLine, showCode, type Visit, visitLesson } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { type Look, watchedPage } from "./watched-page.ts";
 
@@ -88,6 +88,8 @@ it("grades despite a type error, reports a syntax error once, and lets the keybo
   await replaceLine(bench, 'todo("1b', misspelledVote);
   await page.keyboard.press("Control+Enter");
   await shown(bench.locator(".failure"));
+  await showCode(page);
+  await bench.locator(".cm-content").focus();
   await shown(problems.getByText("have no overlap"));
   // The top of the file isn't rendered here, and has kept all its lines.
   expect(await problems.getByRole("button").textContent()).toBe("coordinator.ts:26");
@@ -122,6 +124,7 @@ it("completes what was typed while the language service was loading", async () =
 
 it.each([1280, 390])("keeps the cursor's line in view when a type error appears, at %i px", async (width) => {
   const { page, bench } = await openLesson01({ width, height: 600 });
+  await showCode(page);
   await bench.locator(".cm-content").press("Control+End");
   await page.keyboard.insertText('\nexport const count: number = "one";');
   await shown(bench.locator(".cm-problems").getByText("not assignable"));

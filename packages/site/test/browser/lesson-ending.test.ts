@@ -18,7 +18,7 @@ visitSite((begun) => {
 it("a step's old URL shows its goal, and its recipe only on request", async () => {
   const { page } = await watchedPage(visit.browser);
   await page.goto(visit.site.at(`${lesson}#step-5-a-read-raises-the-fence-too`));
-  const step = page.locator(".split .step");
+  const step = page.getByRole("tabpanel", { name: "Lesson" });
   await step.getByText("once a worker has seen the list").waitFor();
 
   const recipe = step.getByText("check and raise the fence");
@@ -55,11 +55,17 @@ it.each([
   await keep(page, `what-if-safe-${width}`);
 
   expect([...complaints, ...(await findA11yViolations(page))]).toEqual([]);
+
+  await page.reload();
+  await broken.locator("summary").first().click();
+  await broken.getByText("Not quite").waitFor();
+  expect(await broken.locator("ol .wrong").textContent()).toContain("It's safe");
+  expect(await page.locator(`${view} .what-if.answered`).count()).toBe(2);
   await page.close();
 });
 
 it("the last exercise of a track names the track, and offers the others and a hunt", async () => {
-  const { page, bench, complaints } = await openLesson(visit.browser, visit.site);
+  const { page, bench, complaints } = await openLesson(visit.browser, visit.site, { width: 1280, height: 720 });
   await replaceLine(bench, "todo(", "this.shipped.add(id);");
   await page.keyboard.press("Control+Enter");
   await bench.getByRole("link", { name: "Hunt a bug" }).waitFor();
@@ -73,6 +79,8 @@ it("the last exercise of a track names the track, and offers the others and a hu
   await page.reload();
   await headline.waitFor();
   expect(await bench.getByRole("link", { name: "Theory" }).getAttribute("href")).toContain("/03-three-phase-commit/");
+  expect(await page.locator("#result-pane").evaluate((pane) => pane.scrollHeight - pane.clientHeight)).toBe(0);
+  expect(await page.locator("button.next").textContent()).toMatch(/^Go on with /);
   await keep(page, "track-ending");
 
   await bench.getByRole("link", { name: "Hunt a bug" }).click();

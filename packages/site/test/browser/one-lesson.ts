@@ -67,9 +67,27 @@ export async function reloadClosed(page: Page): Promise<void> {
   await page.reload();
 }
 
+/** On a phone, the editor has a tab of its own. */
+export async function showCode(page: Page): Promise<void> {
+  const tab = page.getByRole("tab", { name: "Code" });
+  if (await tab.isVisible()) await tab.click();
+}
+
 /** Replaces the line that has this text, as a reader does it. */
 export async function replaceLine(bench: Locator, text: string, line: string): Promise<void> {
+  await showCode(bench.page());
   // Three clicks mark the line with its end, also where the window breaks it.
   await bench.locator(".cm-line", { hasText: text }).last().click({ clickCount: 3 });
   await bench.page().keyboard.insertText(`${line}\n`);
+}
+
+/** Opens the menu with the downloads, the uploads and the earlier versions. */
+export async function openFileMenu(bench: Locator): Promise<void> {
+  await bench.locator(".file-tabs summary", { hasText: "Files" }).click();
+}
+
+/** Opens a part of the lesson from the header's contents. */
+export async function openPart(page: Page, title: string): Promise<void> {
+  await page.locator(".contents > summary").click();
+  await page.getByRole("list", { name: "This lesson" }).getByRole("link", { name: title }).click();
 }

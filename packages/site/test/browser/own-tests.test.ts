@@ -4,7 +4,7 @@ import { readBlackBoxes } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
 import { extractSources, extractTests } from "../../src/workbench/archive.ts";
-import { openLesson, replaceLine, type Visit, visitLesson } from "./one-lesson.ts";
+import { openFileMenu, openLesson, replaceLine, type Visit, visitLesson } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 
 const exercise = "00-warm-up";
@@ -17,7 +17,7 @@ it("a reader's tests catch more mistakes with more faults, and go into the archi
   const { page, bench, summary, complaints } = await openLesson(visit.browser, visit.site, { width: 1440 });
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   expect((await loaded()).filter((name) => name.includes("tests"))).toEqual([]);
-  await bench.getByText("Your files", { exact: true }).click();
+  await openFileMenu(bench);
   await bench.getByRole("button", { name: "Write tests" }).click();
   const right = readBlackBoxes(root, exercise).filter(({ isRight }) => isRight).length;
   const wrong = readBlackBoxes(root, exercise).length - right;
@@ -36,6 +36,7 @@ it("a reader's tests catch more mistakes with more faults, and go into the archi
   await bench.getByRole("slider", { name: "Time" }).waitFor();
   await keep(page, "own-tests");
   expect(await caughtWith("{ ...none, duplicates: 1 }")).toBeGreaterThan(few);
+  await openFileMenu(bench);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     bench.getByRole("button", { name: "Download", exact: true }).click(),

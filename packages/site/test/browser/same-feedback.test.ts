@@ -93,16 +93,16 @@ async function askSite(id: string, files: Files): Promise<Said> {
   }
   await bench.getByRole("button", { name: "Grade", exact: true }).click();
   await summary.getByText("Your score").waitFor();
-  while ((await bench.locator(".failure").count()) === 0)
-    await page.getByRole("link", { name: "Next step" }).first().click();
+  if ((await bench.locator(".failure").count()) === 0) await bench.getByRole("button", { name: "Go to step" }).click();
+  await bench.getByRole("button", { name: "Hint", exact: true }).click();
 
   const read = async (selector: string) =>
-    (await bench.locator(`.failure ${selector}`).allTextContents()).map((text) => text.trim());
+    (await bench.locator(`:is(.failure, .hint.own) ${selector}`).allTextContents()).map((text) => text.trim());
   const said = {
     verdict: (await read(".message"))[0],
     rules: (await read(".rule")).map((text) => text.replace(/^(Rule|Or rule) /, "")),
     guarantee: (await read(".guarantee"))[0]?.replace("The broken guarantee: ", ""),
-    hints: await read(".hint p"),
+    hints: await read("[aria-live] p"),
   };
   await page.close();
   return said;

@@ -17,7 +17,7 @@ it("every block of every lesson can be reached with Next, wide enough to read, a
   const { page, complaints } = await watchedPage(browser, { width: 1440 });
   for (const id of exerciseIds(root)) {
     await page.goto(site.at(`/exercises/${id}/#step-1`));
-    await page.locator(".split .step").waitFor();
+    await page.locator("#lesson-pane .step").waitFor();
     const parts = await page.evaluate(readParts);
     const blocks = await page.evaluate(readBlocks);
     const everything = parts.map(({ text }) => text).join("\n");
@@ -49,17 +49,18 @@ it("every block of every lesson can be reached with Next, wide enough to read, a
 /** Runs in the page: follows Next from the opening to the end, and reads each part. */
 async function readParts() {
   const parts = [];
-  const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(`.split ${selector}`)];
+  const all = (selector: string) => [
+    ...document.querySelectorAll<HTMLElement>(`.at-lesson #lesson-pane ${selector}, .at-rules #rules-pane ${selector}`),
+  ];
   for (;;) {
     const step = all(".step")[0]!;
-    const run = all("> .run")[0];
     parts.push({
       title: all("h1")[0]!.textContent,
-      text: `${step.textContent}\n${run?.textContent}`,
+      text: step.textContent,
       // biome-ignore lint/performance/useDomNodeTextContent: it leaves out what is folded away
       visibleText: step.innerText,
       foldedText: all(".commands > *").reduce((text, { textContent }) => `${text}\n${textContent}`, ""),
-      pictures: [...all("img").map((img) => (img as HTMLImageElement).src), run?.dataset["picture"]],
+      pictures: [...all("img").map((img) => (img as HTMLImageElement).src), all(".step-run")[0]?.dataset["picture"]],
       widths: all('.step .vp-doc :is(table, [class*="language-"])').map((one) => one.closest(".vp-doc")!.clientWidth),
     });
     const next = all(".acts a").find(({ textContent }) => textContent.trim().startsWith("Next"));

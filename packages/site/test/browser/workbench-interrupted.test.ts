@@ -28,11 +28,11 @@ describe("the workbench", () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", slow);
     await bench.getByRole("button", { name: "Grade" }).click();
-    await bench.locator("li.passed").first().waitFor({ state: "attached" });
+    await bench.locator(".requirements .passed").first().waitFor({ state: "attached" });
     await page.reload();
     await openedWorkbench(page);
     expect(await summary.textContent()).toMatch(/^Click Grade to check your code\./);
-    expect(await bench.locator("li.passed").count()).toBe(0);
+    expect(await bench.locator(".requirements .passed").count()).toBe(0);
     await replaceLine(bench, "id === 3", answer);
     await bench.getByRole("button", { name: "Grade" }).click();
     await summary.getByText("All requirements pass").waitFor();

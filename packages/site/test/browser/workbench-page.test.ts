@@ -5,7 +5,15 @@ import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { extractSources } from "../../src/workbench/archive.ts";
 import { findA11yViolations } from "./accessibility.ts";
-import { openedWorkbench, openLesson, openWorkbench, replaceLine, visitLesson } from "./one-lesson.ts";
+import {
+  openedWorkbench,
+  openFileMenu,
+  openLesson,
+  openPart,
+  openWorkbench,
+  replaceLine,
+  visitLesson,
+} from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 
 const answer = "      this.shipped.add(id);";
@@ -22,16 +30,15 @@ describe("the workbench on a lesson's page", () => {
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
     await summary.getByText("All requirements pass: 100 of 100 points.").waitFor();
-    expect(await bench.locator("li.passed").count()).toBe(4);
+    expect(await bench.locator(".requirements .passed").count()).toBe(4);
     expect(await bench.getByText("Next: Two-phase commit").count()).toBe(1);
     await page.reload();
     await openedWorkbench(page);
     expect(await summary.textContent()).toContain("All requirements pass");
-    expect(await bench.locator("li.passed").count()).toBe(4);
-    expect(await page.locator(".you > .path .state").allTextContents()).toEqual(["passes"]);
-    const counts = page.locator(".split").getByText(/\d+ of \d+/);
-    const scores = counts.filter({ visible: true, hasNotText: /^\s*(Step|Event) \d/ });
-    expect(await scores.allTextContents()).toEqual(["All requirements pass: 100 of 100 points."]);
+    expect(await bench.locator(".requirements .passed").count()).toBe(4);
+    const steps = page.getByRole("navigation", { name: "Steps" }).getByRole("link");
+    expect(await steps.allTextContents()).toEqual(["Step 1: A message can arrive twice, passes"]);
+    expect(await page.locator(".score").textContent()).toBe("100 of 100 points");
     expect(await page.evaluate(() => localStorage.getItem("workbook:/:00-warm-up"))).toContain(answer.trim());
     await keep(page, "workbench-1280-light");
     expect([...complaints, ...departures]).toEqual([]);
@@ -47,12 +54,16 @@ describe("the workbench on a lesson's page", () => {
     expect(await bench.locator(".failure").textContent()).toContain('shop did the same thing twice: {"shipped":1}');
     const time = bench.getByRole("slider", { name: "Time" });
     await time.press("End");
-    await bench.locator(".showing .code").getByText("shop.ts:15").waitFor();
+    await bench.getByRole("button", { name: "shop.ts:15" }).waitFor();
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
     expect(await findA11yViolations(page)).toEqual([]);
     await time.press("Home");
-    expect(await bench.locator(".where").textContent()).toBe("Start");
+    expect(await bench.locator(".strip .where").textContent()).toBe("Start");
     await keep(page, "failed-run-390-dark");
+
+    await time.press("End");
+    await bench.getByRole("button", { name: "shop.ts:15" }).click();
+    await bench.locator(".cm-running.cm-activeLine").waitFor();
     await page.close();
   });
 
@@ -104,16 +115,16 @@ describe("the workbench on a lesson's page", () => {
   });
 
   it("offers a backup once there is work to lose, and another browser restores all of it", async () => {
-    const { page, bench } = await openLesson(browser, site);
+    const { page, bench, summary } = await openLesson(browser, site);
     await page.evaluate(() => {
       const draft = { files: { "coordinator.ts": "mine" }, basis: {} };
       localStorage.setItem("workbook:01-two-phase-commit", JSON.stringify(draft));
     });
-    const backup = bench.getByRole("button", { name: "Download a backup" });
+    const backup = bench.getByRole("button", { name: "Back up" });
     expect(await backup.count()).toBe(0);
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
-    await bench.getByText("All requirements pass").waitFor();
+    await summary.getByText("All requirements pass").waitFor();
     const [archive] = await Promise.all([page.waitForEvent("download"), backup.click()]);
     const file = { name: archive.suggestedFilename(), content: readFileSync(await archive.path()) };
     expect(extractSources("00-warm-up", [file]).get("shop.ts")).toContain(answer);
@@ -125,7 +136,7 @@ describe("the workbench on a lesson's page", () => {
       const draft = { files: { "coordinator.ts": "newer" }, basis: {} };
       localStorage.setItem("workbook:/:01-two-phase-commit", JSON.stringify(draft));
     });
-    await other.bench.locator("summary", { hasText: "Your files" }).click();
+    await openFileMenu(other.bench);
     await other.bench.getByLabel("Open…").setInputFiles({ name: file.name, mimeType: "", buffer: file.content });
     await other.bench.getByText("Opened: 00-warm-up, 01-two-phase-commit.").waitFor();
     await keep(other.page, "backup-restored");
@@ -151,7 +162,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("has the same files in two tabs", async () => {
+  it("has the same files and the same score in two tabs", async () => {
     const context = await browser.newContext();
     const one = await openLesson(context, site);
     const other = await openLesson(context, site);
@@ -159,6 +170,8 @@ describe("the workbench on a lesson's page", () => {
     await other.bench.locator(".cm-line", { hasText: answer }).waitFor();
     await replaceLine(other.bench, answer, `${answer} // twice`);
     await one.bench.locator(".cm-line", { hasText: "// twice" }).waitFor();
+    await other.page.keyboard.press("Control+Enter");
+    await one.page.locator(".score").getByText("100 of 100").waitFor();
     await context.close();
   });
 
@@ -199,7 +212,7 @@ describe("the workbench on a lesson's page", () => {
   it("begins again with a way back", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
-    await bench.locator("summary", { hasText: "Your files" }).click();
+    await openFileMenu(bench);
     await bench.getByRole("button", { name: "Start over" }).click();
     await bench.locator(".cm-line", { hasText: "todo(" }).last().waitFor();
     await bench.getByRole("button", { name: "Restore the version" }).click();
@@ -207,53 +220,57 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("has the step, the code and the run side by side, and the run follows what the reader writes", async () => {
+  it("has the run beside the code, and the run follows what the reader writes", async () => {
     const { page, bench } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
-    const run = bench.locator(".showing");
-    await run.locator(".details .broken").waitFor();
+    const result = page.getByRole("tabpanel", { name: "Result" });
+    await result.locator(".row.bad").waitFor();
     await bench.locator(".cm-running").waitFor();
-    const lesson = page.getByRole("region", { name: "The lesson" });
-    const [step, code, board] = await Promise.all(
-      [lesson, bench.locator(".editor"), run].map(async (part) => (await part.boundingBox())!),
-    );
-    expect(step!.x + step!.width).toBeLessThanOrEqual(code!.x);
-    expect(code!.x + code!.width).toBeLessThanOrEqual(board!.x);
+    const [run, code] = [(await result.boundingBox())!, (await bench.locator(".editor").boundingBox())!];
+    expect(run.x + run.width).toBeLessThanOrEqual(code.x);
+
     await replaceLine(bench, "clear()", answer);
-    await run.getByText("With your change, this run passes").waitFor();
-    expect(await run.locator(".details .broken").count()).toBe(0);
+    await result.getByText("With your change, this run passes").waitFor();
+    await result.locator(".row.bad").waitFor({ state: "detached" });
     await page.close();
   });
 
-  it("has a run that goes on as the reader chooses", async () => {
+  it("has a run that goes on as the reader chooses, without crashes where no node crashes", async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
     await summary.getByText("Your score").waitFor();
-    const time = bench.getByRole("slider", { name: "Time" });
-    await time.press("Home");
-    await bench
-      .getByRole("button", { name: /^lose / })
-      .first()
-      .click();
+    const lose = bench.getByRole("button", { name: /^lose / }).first();
+    await bench.getByRole("group", { name: "Use the arrow keys" }).press("Home");
+    expect(await lose.count()).toBe(0);
+
+    await bench.getByRole("button", { name: "Play on from here" }).click();
+    await lose.waitFor();
+    expect(await bench.getByRole("button", { name: /crash/ }).count()).toBe(0);
+    await keep(page, "playing-on");
+    await lose.click();
     await bench.getByText("You're now exploring your own run").waitFor();
+    await bench.locator(".row.bad").waitFor({ state: "detached" });
     await bench.getByRole("button", { name: "Back to the failing run" }).click();
-    await bench.locator(".showing").locator(".details .broken").waitFor();
+    await bench.locator(".row.bad").waitFor();
     await page.close();
   });
 
   it("shows no empty paragraph for a retitled heading's old anchor, and a link to it opens that section", async () => {
     const { page } = await openLesson(browser, site);
-    const lesson = page.getByRole("region", { name: "The lesson" });
+    const lesson = page.getByRole("tabpanel", { name: "Lesson" });
     await page.goto(site.at("/exercises/01-two-phase-commit/"));
     await openWorkbench(page);
     // Step 3 is followed by the old anchor of step 4.
-    await lesson.getByRole("link", { name: "Silence is a No" }).click();
+    await openPart(page, "Silence is a No");
     expect(await lesson.locator(".step .vp-doc > p").allTextContents()).not.toContain("");
-    await lesson.locator(".step .vp-doc").evaluate((step) => {
-      step.insertAdjacentHTML("beforeend", '<a href="#what-the-checker-does-to-your-code">an old link</a>');
-    });
+    await lesson
+      .locator(".step .vp-doc")
+      .first()
+      .evaluate((step) => {
+        step.insertAdjacentHTML("beforeend", '<a href="#what-the-checker-does-to-your-code">an old link</a>');
+      });
     await lesson.getByRole("link", { name: "an old link" }).click();
     expect(await lesson.locator("h1").allTextContents()).toEqual(["How your code is checked"]);
     await page.close();

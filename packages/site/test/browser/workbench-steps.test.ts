@@ -3,7 +3,7 @@ import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
-import { openedWorkbench, openLesson, openWorkbench, replaceLine, visitLesson } from "./one-lesson.ts";
+import { openedWorkbench, openFileMenu, openLesson, openWorkbench, replaceLine, visitLesson } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { watchedPage } from "./watched-page.ts";
 
@@ -16,54 +16,46 @@ visitLesson((visit) => {
 });
 
 const heading = (page: Page, name: string) => page.getByRole("heading", { level: 1, name }).waitFor();
-const countViolated = (page: Page) =>
-  page.locator(".split").locator(".details .broken").filter({ visible: true }).count();
+const countViolated = (page: Page) => page.locator("#result-pane .row.bad:not([inert])").count();
+const button = (page: Page) => page.locator("button.next");
+const openTab = (page: Page) => page.getByRole("tab", { selected: true }).textContent();
 
-/** Opens everything below the editor that can be opened, and closes it again. Meanwhile, the code, the score and the run must stay in view. */
+/** Whatever is open below the editor, the code and the marigold button must stay in view. */
 async function expectRoomForCode(page: Page): Promise<void> {
-  const results = page.locator(".split .results");
-  const toggleAll = (open: boolean) =>
-    results.locator("details").evaluateAll((all, open) => all.map((one) => one.toggleAttribute("open", open)), open);
-  for (const open of [true, false]) {
-    await toggleAll(open);
-    await results.evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
-    const lines = await page.locator(".split .cm-scroller").evaluate((code) => {
-      code.scrollTo(0, 0);
-      const { bottom } = code.getBoundingClientRect();
-      return [...code.querySelectorAll(".cm-line")].filter((line) => line.getBoundingClientRect().bottom <= bottom)
-        .length;
-    });
-    expect(lines).toBeGreaterThanOrEqual(20);
-    const pane = (await results.boundingBox())!;
-    const score = (await results.locator(".summary").boundingBox())!;
-    expect(score.y).toBeGreaterThanOrEqual(pane.y);
-    expect(pane.y + pane.height).toBeLessThanOrEqual(720);
-  }
-  // The current event's caption comes after the board, its tables and the verdict.
-  const caption = (await page.locator(".split .showing .sentence").boundingBox())!;
-  expect(caption.y + caption.height).toBeLessThanOrEqual(720);
+  const lines = await page.locator(".split .cm-scroller").evaluate((code) => {
+    code.scrollTo(0, 0);
+    const { bottom } = code.getBoundingClientRect();
+    return [...code.querySelectorAll(".cm-line")].filter((line) => line.getBoundingClientRect().bottom <= bottom)
+      .length;
+  });
+  expect(lines).toBeGreaterThanOrEqual(20);
+  const { y, height } = (await button(page).boundingBox())!;
+  expect(y + height).toBeLessThanOrEqual(720);
 }
 
 describe("a step that passes", () => {
   it("replays the schedule that broke it, also after a reload, and is no pass for edited code", async () => {
     const { page, bench, summary, complaints } = await openLesson(browser, site, { width: 1280, height: 720 });
-    const outcome = bench.locator(".outcome");
+    const outcome = page.getByRole("tabpanel", { name: "Result" });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
     await summary.getByText("Your score: 30 of 100 points.").waitFor();
-    expect(await countViolated(page)).toBe(1);
-    await bench.locator(".failure summary").click();
+    await expect.poll(() => countViolated(page)).toBe(1);
+    await expectRoomForCode(page);
+    await bench.getByRole("button", { name: "Hint", exact: true }).click();
     await bench.getByRole("button", { name: "Give me a bigger hint" }).click();
-    expect(await bench.locator(".failure .hint code").count()).toBeGreaterThan(0);
-    expect(await bench.locator(".results").textContent()).not.toContain("`");
+    expect(await bench.locator(".hint.own code").count()).toBeGreaterThan(0);
+    expect((await bench.locator(".hints, .failure").allTextContents()).join()).not.toContain("`");
+    await bench.getByText("Other hints").click();
     await expectRoomForCode(page);
 
     await replaceLine(bench, "clear()", answer);
     await page.keyboard.press("Control+Enter");
     for (const colorScheme of ["light", "dark"] as const) {
       await summary.getByText("All requirements pass").waitFor();
+      await outcome.getByRole("button", { name: "Replay the run" }).click();
       await outcome.getByText(/Replayed on your code: the schedule that broke your earlier.* holds/).waitFor();
-      await bench.locator(".holds").getByRole("slider", { name: "Time" }).waitFor();
+      await outcome.getByRole("slider", { name: "Time" }).waitFor();
       expect(await countViolated(page)).toBe(0);
       expect(await findA11yViolations(page)).toEqual([]);
       await keep(page, `solved-1280-${colorScheme}`);
@@ -75,7 +67,7 @@ describe("a step that passes", () => {
     await replaceLine(bench, answer, "      this.shipped.clear();");
     await outcome.getByText("Your edit breaks this run").waitFor();
     expect(await summary.textContent()).toContain("You've changed your files since they got 100 of 100 points.");
-    expect(await page.locator(".solved, .holds, .path > .passed").count()).toBe(0);
+    expect(await page.locator(".solved, .holds, .steps ol:not(.outdated) .passed").count()).toBe(0);
     const entry = page.locator('.VPSidebar a[href="/exercises/00-warm-up/"]');
     await expect.poll(() => entry.getAttribute("data-progress")).toBe("changed since");
 
@@ -85,7 +77,7 @@ describe("a step that passes", () => {
     await openedWorkbench(page);
     await outcome.getByText("You've edited your code since this step passed").waitFor();
     await outcome.getByText("Replaying the failing schedule").waitFor({ state: "detached" });
-    await replaceLine(bench, "add(id;", answer);
+    await replaceLine(bench, "add(id;", `${answer} // again`);
     await outcome.getByText(/Replayed on your code|Your code takes a different path/).waitFor();
     expect(complaints).toEqual([]);
     await page.close();
@@ -96,15 +88,15 @@ describe("a step that passes", () => {
     await replaceLine(bench, "todo(", '      throw new Error("not yet");');
     await page.keyboard.press("Control+Enter");
     await summary.getByText("Your score").waitFor();
-    await bench.locator(".details .broken").waitFor();
-    // Once below the editor, and once on the board.
+    await bench.locator(".row.bad").waitFor();
     const verdicts = bench.getByText("threw Error: not yet").filter({ visible: true });
-    expect(await verdicts.count()).toBe(2);
+    expect(await verdicts.count()).toBe(1);
     await keep(page, "thrown-error");
     await replaceLine(bench, "not yet", answer);
     await page.keyboard.press("Control+Enter");
     await summary.getByText("All requirements pass").waitFor();
-    const outcome = bench.locator(".outcome");
+    const outcome = page.getByRole("tabpanel", { name: "Result" });
+    await outcome.getByRole("button", { name: "Replay the run" }).click();
     await outcome.getByText("the schedule that broke").waitFor();
     expect(await outcome.textContent()).toContain("the lesson's buggy code");
     await page.close();
@@ -112,11 +104,13 @@ describe("a step that passes", () => {
 
   it("replays the lesson's schedule if the code never failed, and the exercise says what was proved", async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390 });
-    const outcome = bench.locator(".outcome");
+    const outcome = page.getByRole("tabpanel", { name: "Result" });
     await replaceLine(bench, "todo(", answer);
     await page.keyboard.press("Control+Enter");
     await summary.getByText("All requirements pass").waitFor();
+    await outcome.getByRole("button", { name: "Replay the run" }).click();
     await outcome.getByText("Replayed on your code: the schedule that broke the lesson's").waitFor();
+    await outcome.getByRole("button", { name: "Hide the replay" }).click();
     const solved = bench.getByRole("region", { name: "What was proved" });
     const states = await page.evaluate(() => {
       const { judged } = JSON.parse(localStorage.getItem("workbook:/:00-warm-up:grade")!);
@@ -155,7 +149,7 @@ describe("a reader who is stuck", () => {
     const { bench, summary } = await openWorkbench(page);
     await page.getByRole("link", { name: "Next: Step 1" }).click();
     await replaceLine(bench, "1a:", "    // my own attempt");
-    await bench.getByText("Hints", { exact: true }).click();
+    await bench.getByRole("button", { name: "Hint", exact: true }).click();
     await bench.getByText("the first phase", { exact: true }).click();
     await bench.getByRole("button", { name: "Give me a bigger hint" }).click();
     expect(await bench.getByText("Still stuck?").count()).toBe(0);
@@ -170,14 +164,28 @@ describe("a reader who is stuck", () => {
 
     await bench.getByRole("button", { name: "Grade", exact: true }).click();
     await summary.getByText("Your score: 25 of 100 points.").waitFor();
-    // The lesson's run needs a timer that this participant doesn't set, so the page lists what was checked instead.
-    await bench.locator(".outcome").getByText("There is no single schedule to replay").waitFor();
-    expect(await countViolated(page)).toBe(0);
+    const outcome = page.getByRole("tabpanel", { name: "Result" });
+    await outcome.getByRole("heading", { name: "Step 1 passes" }).waitFor();
+    await outcome.getByRole("heading", { name: "Commit only if everyone votes Yes" }).waitFor();
+    await outcome.getByRole("slider", { name: "Time" }).waitFor();
+    expect(await button(page).textContent()).toBe("Go to step 2");
+    expect(await bench.getByRole("region", { name: "Hints" }).count()).toBe(0);
+    expect(await findA11yViolations(page)).toEqual([]);
+    await keep(page, "passed-step");
+
+    // The lesson's run needs a timer that this participant doesn't set.
+    await outcome.getByRole("button", { name: "Replay the run" }).click();
+    await outcome.getByText("There is no single schedule to replay").waitFor();
+    await page.keyboard.press("Control+Enter");
+    await heading(page, "Commit only if everyone votes Yes");
+    expect([await openTab(page), await button(page).textContent()]).toEqual(["Lesson", "Grade"]);
+
     await page.getByRole("link", { name: "Silence is a No" }).click();
+    await page.keyboard.press("Control+.");
     await bench.getByText("This belongs to step 3, and step 2 doesn't pass yet.").waitFor();
     await keep(page, "later-step");
 
-    await bench.getByText("Your files", { exact: true }).click();
+    await openFileMenu(bench);
     await bench.getByRole("button", { name: "Restore the version" }).click();
     await bench.locator(".cm-line", { hasText: "my own attempt" }).waitFor();
     expect(complaints).toEqual([]);
@@ -192,11 +200,47 @@ describe("a grade that fails", () => {
     await page.keyboard.press("Control+Enter");
     await summary.getByText("Your score").waitFor();
     expect(await bench.locator(".slip").textContent()).toMatch(/shop\.ts:\d+: sleep\(\) returns a promise/);
-    await page.getByText("Click a message to deliver").waitFor();
+    await bench.locator(".cm-running").waitFor();
     await keep(page, "slip");
 
     await replaceLine(bench, "sleep(1)", "      this.shipped.clear();");
     await page.getByText("This run still fails.").waitFor();
+    await page.close();
+  });
+
+  it("leaves the cursor and the file alone, until the reader selects an event or presses Enter on it", async () => {
+    const { page, bench } = await openLesson(browser, site, { width: 1280, height: 720 });
+    const openFile = () => bench.locator(".files [aria-pressed=true]").textContent();
+    const strip = bench.getByRole("region", { name: "The selected event" });
+    await replaceLine(bench, "todo(", "      this.shipped.clear();");
+    await bench.getByRole("button", { name: "customer.ts" }).click();
+    await button(page).click();
+    await strip.getByRole("button", { name: "shop.ts:15" }).waitFor();
+    expect([await openTab(page), await openFile()]).toEqual(["Result: fails", "customer.ts"]);
+
+    const board = bench.getByRole("group", { name: "Use the arrow keys" });
+    await board.press("Home");
+    await board.press("ArrowDown");
+    await board.press("End");
+    expect(await openFile()).toBe("shop.ts");
+    expect(await bench.locator(".cm-running").getAttribute("data-note")).toMatch(/^events \d, \d$/);
+    expect(await bench.locator(".cm-running.cm-activeLine").count()).toBe(0);
+
+    // Selecting hides none of the later events.
+    await board.press("ArrowUp");
+    expect(await bench.locator(".row.later").count()).toBe(0);
+    await board.press("t");
+    await bench.getByRole("list", { name: "Legend" }).waitFor();
+    await board.press("f");
+    await expect.poll(async () => (await bench.locator(".run-view").boundingBox())!.width).toBe(1280);
+    await board.press("Escape");
+    await bench.getByRole("button", { name: "Enlarge" }).waitFor();
+
+    await board.press("End");
+    await board.press("Enter");
+    await bench.locator(".cm-content:focus .cm-running.cm-activeLine").waitFor();
+    await bench.getByRole("link", { name: /^Rule \d/ }).click();
+    expect(await openTab(page)).toBe("Rules");
     await page.close();
   });
 });
@@ -207,8 +251,9 @@ describe("a grade that passes", () => {
     await replaceLine(bench, "todo(", `${answer} console.log("shipping", id);`);
     await page.keyboard.press("Control+Enter");
     await summary.getByText("All requirements pass").waitFor();
-    expect(await bench.locator(".results").textContent()).toContain("console.log prints nothing during a grade");
-    await bench.locator(".holds").getByRole("slider", { name: "Time" }).press("Home");
+    expect(await bench.locator(".outcome").textContent()).toContain("console.log prints nothing during a grade");
+    await bench.getByRole("button", { name: "Replay the run" }).click();
+    await bench.getByRole("slider", { name: "Time" }).press("Home");
     const stepOn = async () => {
       await page.keyboard.press("ArrowDown");
       return bench.locator("ul.printed").filter({ visible: true }).allTextContents();
@@ -278,13 +323,13 @@ describe("the editor", () => {
     const readLine = () => bench.locator(".cm-activeLine").textContent();
     expect(await readLine()).toContain('todo("2a');
 
-    await page.locator('.you > .path a[href*="#step-1-"]').first().click();
+    await page.getByRole("link", { name: "Step 1:" }).click();
     await expect.poll(readLine).toContain('todo("1a');
     await page.close();
   });
 
-  it("has 80 columns and the window's height, and dividers that are remembered until a double click", async () => {
-    const { page, bench } = await openLesson(browser, site, { width: 1440 });
+  it("has 80 columns and the window's height, and a divider that is remembered until a double click", async () => {
+    const { page, bench } = await openLesson(browser, site, { width: 1280 });
     const size = async () => (await bench.locator(".editor").boundingBox())!;
     await replaceLine(bench, "todo(", `// ${"eighty ".repeat(10)}columns`);
     const lines = await bench
@@ -301,13 +346,13 @@ describe("the editor", () => {
     await page.mouse.move(x + 105, y + 100);
     await page.mouse.up();
     expect((await size()).width).toBeCloseTo(width - 100, 0);
-    await page.getByRole("separator", { name: "Width of the run" }).press("ArrowRight");
+    await divider.press("ArrowLeft");
     const resized = (await size()).width;
-    expect(resized).toBeCloseTo(width - 100 + 0.02 * 1440, 0);
+    expect(resized).toBeCloseTo(width - 100 + 0.02 * 1280, 0);
     await page.reload();
     await openedWorkbench(page);
     expect((await size()).width).toBeCloseTo(resized, 0);
-    for (const separator of await page.getByRole("separator").all()) await separator.dblclick();
+    await divider.dblclick();
     expect((await size()).width).toBe(width);
     await page.close();
   });

@@ -37,14 +37,14 @@ export class LessonPage {
 
   /** Goes through a hint to the step's answer, and counts its lines that are in view. */
   async openAnswer(): Promise<number> {
-    await this.click(".failure .hint > summary", "Hint");
-    await this.click(".failure .hint button", "Give me a bigger hint");
-    await this.click(".failure .hint button", "Show me the code");
-    await this.click(".failure .checkpoint > summary", "See what step");
-    await this.waitForText(".failure .checkpoint .changes", "+");
+    await this.click(".bar button", "Hint");
+    await this.click(".hint.own button", "Give me a bigger hint");
+    await this.click(".hint.own button", "Show me the code");
+    await this.click(".hint.own .checkpoint > summary", "See what step");
+    await this.waitForText(".hint.own .checkpoint .changes", "+");
 
     return this.tab.evaluate(() => {
-      const pane = document.querySelector(".split .results")!.getBoundingClientRect();
+      const pane = document.querySelector(".split .hints")!.getBoundingClientRect();
       const lines = Array.from(document.querySelectorAll(".checkpoint pre span"), (line) =>
         line.getBoundingClientRect(),
       );

@@ -1,0 +1,146 @@
+<script setup lang="ts">
+/** A run on a board that fits its pane, below a line with the slot and the board's controls. */
+import { type Move, type NarratedRun, RunPlayer } from "@workbook/diagram/board";
+import type { Choice } from "@workbook/harness";
+import { useData } from "vitepress";
+import { inject, onBeforeUnmount, onMounted, ref, watch } from "vue";
+import { eventListener, findOpeningRow } from "./selected-event.ts";
+
+/** `moves` can follow the first `rows` rows. Without them, the reader can't play on. */
+const props = defineProps<{
+  shown: { readonly run: NarratedRun; readonly moves?: readonly Move[]; readonly rows?: number | undefined };
+  /** The share of its room that the run takes, unless it needs more. */
+  share?: number;
+  autoplays?: boolean;
+}>();
+const emit = defineEmits<{ seek: [rows: number]; move: [choice: Choice, rows: number] }>();
+const isPlayingOn = defineModel<boolean>("isPlayingOn", { default: false });
+const listener = inject(eventListener, undefined);
+const { isDark } = useData();
+const root = ref<HTMLElement>();
+const host = ref<HTMLElement>();
+const isPlaying = ref(false);
+const showsTables = ref(false);
+const isEnlarged = ref(false);
+
+let player: RunPlayer | undefined;
+/** The run on the board as JSON, and the number of rows up to the selected one. */
+let drawnRun = "";
+let cursor = 0;
+/** True while the selection changes only because a run is being shown. */
+let isDrawing = false;
+/** True once the reader has selected an event, which then stays selected. */
+let hasChosen = false;
+
+onMounted(() => {
+  watch(() => props.shown, draw, { immediate: true });
+  if (props.autoplays) player!.play();
+});
+onBeforeUnmount(() => {
+  player?.close();
+  listener?.select(undefined);
+});
+watch(isPlayingOn, () => player!.select(cursor));
+watch([showsTables, isEnlarged], () => player!.showDetails(showsTables.value || isEnlarged.value));
+
+function draw({ run, moves = [], rows = run.rows.length }: typeof props.shown): void {
+  const json = JSON.stringify(run);
+  const target = isPlayingOn.value ? rows : hasChosen ? cursor : findOpeningRow(run) + 1;
+
+  isDrawing = true;
+  player ??= createPlayer(run);
+  if (json !== drawnRun || target !== cursor) player.show(run, target);
+  if (isPlayingOn.value) player.offer(moves);
+  isDrawing = false;
+  drawnRun = json;
+}
+
+function createPlayer(run: NarratedRun): RunPlayer {
+  return new RunPlayer(host.value!, run, {
+    isBrief: true,
+    pane: {
+      share: props.share ?? 1,
+      isPlayingOn: () => isPlayingOn.value,
+      onPlayback: (value) => (isPlaying.value = value),
+    },
+    onMove: (choice, rows) => emit("move", choice, rows),
+    onRow: (_, rows) => onRow(rows),
+  });
+}
+
+function onRow(rows: number): void {
+  cursor = rows;
+  hasChosen ||= !isDrawing;
+  listener?.select({ run: props.shown.run, row: rows - 1, isChosen: !isDrawing || isPlayingOn.value });
+  if (!isDrawing && isPlayingOn.value) emit("seek", rows);
+}
+
+/** The button goes away, so the board gets the focus. */
+function playOn(): void {
+  focusBoard();
+  isPlayingOn.value = true;
+}
+
+/** A popover covers the whole window, and Escape closes it. */
+function toggleEnlarged(): void {
+  const element = root.value!;
+  if (isEnlarged.value) return element.hidePopover();
+
+  element.popover = "auto";
+  element.showPopover();
+  focusBoard();
+}
+
+function focusBoard(): void {
+  host.value!.shadowRoot!.querySelector<HTMLElement>(".window")!.focus({ preventScroll: true });
+}
+
+function onToggle({ target, newState }: ToggleEvent): void {
+  if (target !== root.value) return;
+  isEnlarged.value = newState === "open";
+  if (isEnlarged.value) return;
+  root.value!.popover = null;
+  focusBoard();
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const target = event.composedPath()[0] as Element;
+  const hasOwnUse = [" ", "Enter"].includes(event.key) && target.matches("button, a, summary");
+  if (hasOwnUse || event.altKey || event.ctrlKey || event.metaKey) return;
+
+  const actions: Record<string, () => void> = {
+    " ": () => player!.togglePlayback(),
+    t: () => (showsTables.value = !showsTables.value),
+    f: toggleEnlarged,
+    enter: () => {
+      if (isEnlarged.value) toggleEnlarged();
+      // The board takes the focus back as it shrinks.
+      setTimeout(() => listener?.goToCode?.());
+    },
+  };
+  const action = actions[event.key.toLowerCase()];
+  if (!action) return;
+  event.preventDefault();
+  action();
+}
+</script>
+
+<template>
+  <div ref="root" class="run-view" :class="{ 'offers-moves': shown.moves && !isPlayingOn }" @keydown="onKeyDown" @toggle="onToggle">
+    <div class="above">
+      <div class="caption"><slot /></div>
+      <div class="controls" role="group" aria-label="The board">
+        <button type="button" :class="isPlaying ? 'pauses' : 'plays'" @click="player!.togglePlayback()">{{ isPlaying ? "Pause" : "Play" }}</button>
+        <button v-if="!isEnlarged" type="button" aria-keyshortcuts="T" :aria-pressed="showsTables" @click="showsTables = !showsTables">Tables</button>
+        <button type="button" aria-keyshortcuts="F" @click="toggleEnlarged()">{{ isEnlarged ? "Close" : "Enlarge" }}</button>
+      </div>
+    </div>
+    <slot name="verdict" />
+    <p v-if="shown.run.remarks?.length" class="remarks">{{ shown.run.remarks.join(" ") }}</p>
+    <div class="room">
+      <div ref="host" :theme="isDark ? 'dark' : 'light'">
+        <button v-if="shown.moves && !isPlayingOn" type="button" :slot="'corner'" class="play-on" @click="playOn()">Play on from here</button>
+      </div>
+    </div>
+  </div>
+</template>
