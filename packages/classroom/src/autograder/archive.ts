@@ -53,7 +53,7 @@ const excludedPaths = [
   /\.(md|d\.ts)$/,
   /^packages\/classroom\/src\/(?!autograder\/run\/|grade\/|exports\/results-files\.ts)/,
   /^packages\/classroom\/src\/grade\/(grade-class|queue)\.ts/,
-  /^packages\/diagram\/src\/board\/(?!(narrated-run|run|style|table-history)\.ts)/,
+  /^packages\/diagram\/src\/board\/(?!(narrated-run|row-summary|run|style|table-history)\.ts)/,
   /^packages\/diagram\/src\/compact\//,
   /^packages\/compiler\/src\/standalone\//,
   /^packages\/grading\/src\/checkpoints\.ts/,
