@@ -9,7 +9,7 @@ export async function captureEditor(path: string): Promise<void> {
   const browser = await launch();
 
   try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 810 }, reducedMotion: "reduce" });
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
     page.setDefaultTimeout(600_000);
     await page.goto(site.at("/exercises/00-warm-up/"));
     await page.getByRole("button", { name: "Write it here" }).click();
@@ -19,6 +19,7 @@ export async function captureEditor(path: string): Promise<void> {
     await page.keyboard.insertText("      this.shipped.has(id);\n");
     await page.keyboard.press("Control+Enter");
     await page.locator(".summary").getByText("Your score:").waitFor();
+    await page.locator(".cm-running").waitFor();
 
     await page.screenshot({ path });
   } finally {
