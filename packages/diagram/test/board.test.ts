@@ -92,6 +92,12 @@ describe("a board", () => {
 });
 
 describe("a row of a board", () => {
+  it("has its caption in the compact form, if an earlier version drew the run without summaries", () => {
+    const stage = { width: 390, height: 0, measure, keepsCaptions: true };
+    const { compact } = layOutScene({ run: runs[0]!, rows: 1, moves: [] }, stage);
+    expect(compact!.texts.get(0)!.event).toBe("The coordinator sends “prepare”.");
+  });
+
   it("says in few words who did what, and which field changed", () => {
     expect(runs[0]!.rows.slice(0, 2).map(({ caption }) => caption)).toEqual([
       "The coordinator sends “prepare”.",
