@@ -73,7 +73,8 @@ function drawFolds({ motion, board, position, scene, onUnfold }: Canvas, { folds
   const { rows } = position.run;
   for (const { from, to } of folds) {
     const height = scene.tops[to]! - scene.tops[from]!;
-    const [first, last] = [from, to - 1].map((row) => rows[row]!.number);
+    const first = rows[from]!.number;
+    const last = rows[to - 1]!.number;
     const label = first === last ? `Show event ${first}` : `Show events ${first} to ${last}`;
     motion.put(`fold ${label} ${height}`, { y: scene.tops[from]! }, {}, () => {
       const attributes = { class: "thing fold", title: label, style: `height:${height}px` };

@@ -227,7 +227,8 @@ describe("the workbench on a lesson's page", () => {
     const result = page.getByRole("tabpanel", { name: "Result" });
     await result.locator(".row.bad").waitFor();
     await bench.locator(".cm-running").waitFor();
-    const [run, code] = [(await result.boundingBox())!, (await bench.locator(".editor").boundingBox())!];
+    const run = (await result.boundingBox())!;
+    const code = (await bench.locator(".editor").boundingBox())!;
     expect(run.x + run.width).toBeLessThanOrEqual(code.x);
 
     await replaceLine(bench, "clear()", answer);
