@@ -9,7 +9,7 @@ function limitsOf(body: string, before = "", given = "") {
   const code = `(() => { ${before}; class Node { ${body} } ${given} return Node; })()`;
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  const { fields, inRecords, unusedTimes, pausesAtRandom, stillClock, variables, capacities } = findLimits(
+  const { fields, inRecords, unusedTimes, pausesAtRandom, stillClock, variables } = findLimits(
     program,
     scopes,
     ({ start }) => start < code.lastIndexOf(`${given} return`),
@@ -23,7 +23,6 @@ function limitsOf(body: string, before = "", given = "") {
     pausesAtRandom,
     stillClock,
     variables: named,
-    capacities,
   };
 }
 
@@ -230,21 +229,6 @@ describe("a counter in the entries of a Map", () => {
     const { inRecords = {} } = limitsOf(`${others} onTimer() { this.others.get('p1').count++; ${code} }`);
     expect(inRecords).not.toHaveProperty("count");
   });
-});
-
-it.each([
-  ["onOrder() { if (this.ended.size > 500) this.forget(); }", "", [500]],
-  ["onStart() { this.ctx.log.records.slice(-most); }", "const most = 2 ** 8", [256]],
-  ["most = 64; onStart() { this.slots[this.next++ % this.most] = 1; this.list.length = 20; }", "", [20, 64]],
-  ["onStart() { Math.min(this.list.length, options.batch); }", "const options = { batch: 32 }", [32]],
-  ["lease = 1000; onRead(at) { if (at > this.lease) this.lease = at + 1000; }", "", []],
-  ["onTimer() { if (this.n < 3) this.ctx.setTimer('again', Math.min(50 * 2 ** this.n, 800)); }", "", []],
-  ["onAck(from) { this.owed &= ~(1 << this.all.indexOf(from)); }", "", []],
-  ["open = new Uint8Array(1); onStart() { this.ticket = (this.ticket + 1) & 0x3f; }", "", [63]],
-  ["onAck() { this.go(this.missing.size <= this.all.length * 0.01, 0.95 * this.all.length); }", "", []],
-  ["onVote() { this.go(this.yes.size > this.all.length / 2, 1 << 4, this.sum / this.all.length); }", "", []],
-])("exactly the constants that may be capacity limits are found in %s", (body, before, numbers) => {
-  expect(limitsOf(body, before, "const given = [].length > 99;").capacities).toEqual(numbers);
 });
 
 it.each([

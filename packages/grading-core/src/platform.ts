@@ -1,6 +1,6 @@
 /** What the grader needs from its host, which is Node.js or a browser. */
 
-import type { NodePart, Slip } from "@workbook/compiler";
+import type { Bundle, NodePart, Slip } from "@workbook/compiler";
 import type { Cluster, HostEnvironment, LabelTable, LiveExecutor } from "@workbook/harness";
 import type { GradedTarget, GradeSettings } from "./settings.ts";
 
@@ -11,8 +11,12 @@ export type TargetExecutor = Required<LiveExecutor>;
 export interface TargetCode {
   /** The hash of its sources. */
   readonly hash: string;
-  /** The numbers in its sources that may be capacity limits, in ascending order. */
+  /** The counts in its sources that may limit a size or a number of attempts, in ascending order. */
   readonly capacities?: readonly number[] | undefined;
+  /** The times and delays in its sources, in milliseconds and in ascending order. */
+  readonly durations?: readonly number[] | undefined;
+  /** Where its sources compare a growing value with a limit. */
+  readonly limitChecks?: Bundle["limitChecks"];
   /** Likely oversights in its sources. */
   readonly slips?: readonly Slip[] | undefined;
   /** The label table of its exercise. */

@@ -54,8 +54,17 @@ async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCo
   const open: TargetCode["open"] = (cluster) =>
     openExecutor(executor, { ...options, cluster, bundle, level, patienceMs });
   const changes: TargetCode["changes"] = (part) => findWriteSite(bundle, part);
-  const { hash, limits, labels, slips } = bundle;
-  return { hash, capacities: limits?.capacities, labels, slips, changes, open };
+  const { hash, limits, limitChecks, labels, slips } = bundle;
+  return {
+    hash,
+    capacities: limits?.capacities,
+    durations: limits?.durations,
+    limitChecks,
+    labels,
+    slips,
+    changes,
+    open,
+  };
 }
 
 provideFrameLocator(locateFrame);

@@ -8,7 +8,7 @@ import type { FieldLimits } from "@workbook/harness";
 import type { AnyNode, Class, MemberExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";
 import type { ScopeManager, Variable } from "eslint-scope";
-import { findCapacities } from "./capacity-constants.ts";
+import { type CodeConstants, findConstants, type LimitCheck } from "./capacity-constants.ts";
 import { ClassHierarchy, className, plainObjects } from "./class-hierarchy.ts";
 import { ClockReads } from "./clock-reads.ts";
 import {
@@ -29,10 +29,8 @@ interface Limits extends FieldLimits {
   readonly unusedTimes: ReadonlySet<Node>;
 }
 
-/** The saturation limits of fields, and the constants that may be capacity limits. */
-export interface CodeLimits extends FieldLimits {
-  readonly capacities: readonly number[];
-}
+/** The saturation limits of fields, and the constants that may be limits of another kind. */
+export interface CodeLimits extends FieldLimits, CodeConstants {}
 
 interface Usage {
   readonly dependences: Dependence[];
@@ -69,11 +67,11 @@ export function findLimits(
   scopes: ScopeManager,
   isOwn: (node: Node) => boolean,
   hasUnseenReaders = false,
-): Limits & CodeLimits {
+): Limits & CodeLimits & { readonly limitChecks: readonly LimitCheck<Node>[] } {
   const syntax = new SyntaxIndex(program, scopes);
   return {
     ...new SaturationAnalysis(program, syntax, isOwn).run(program, hasUnseenReaders),
-    capacities: findCapacities(program, syntax, isOwn),
+    ...findConstants(program, syntax, isOwn),
   };
 }
 

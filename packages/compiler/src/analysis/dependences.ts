@@ -234,7 +234,7 @@ export class DependenceAnalysis {
     if (!parameter || this.activeParameters.has(parameter)) return [];
 
     const id = parameter.type === "AssignmentPattern" ? parameter.left : parameter;
-    const variable = this.variableDeclaredBy(id);
+    const variable = this.syntax.variableDeclaredBy(id);
     if (!variable) return [{ limit }];
 
     this.activeParameters.add(parameter);
@@ -245,14 +245,10 @@ export class DependenceAnalysis {
 
   /** A constant is just an alias of its initializer, so its reads are traced directly. */
   private traceDeclaration(id: Node, transfer: Transfer | undefined, limit: number): Dependence[] {
-    const variable = this.variableDeclaredBy(id);
+    const variable = this.syntax.variableDeclaredBy(id);
     if (!variable) return [{ limit }];
     if (this.syntax.initializerOf(variable) === undefined) return [{ on: variable, limit }];
     return this.traceReads(variable, transfer, limit);
-  }
-
-  private variableDeclaredBy(id: Node): Variable | undefined {
-    return this.syntax.variables.find(({ identifiers }) => (identifiers as unknown[]).includes(id));
   }
 
   private traceReads(variable: Variable, transfer: Transfer | undefined, limit: number): Dependence[] {

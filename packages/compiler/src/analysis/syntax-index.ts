@@ -7,12 +7,17 @@ export class SyntaxIndex {
   readonly variables: readonly Variable[];
   private readonly parents = new Map<Node, AnyNode>();
   private readonly bindings = new Map<Node, Variable>();
+  private readonly declarations = new Map<Node, Variable>();
 
   constructor(program: Program, { scopes }: ScopeManager) {
     this.linkParents(program);
     this.variables = scopes.flatMap(({ variables }) => variables);
-    for (const variable of this.variables)
+    for (const variable of this.variables) {
       for (const { identifier } of variable.references) this.bindings.set(identifier as unknown as Node, variable);
+      // A class declares its name twice, and the outer variable comes first.
+      for (const id of variable.identifiers as unknown as Node[])
+        if (!this.declarations.has(id)) this.declarations.set(id, variable);
+    }
   }
 
   parentOf(node: Node): AnyNode | undefined {
@@ -28,6 +33,10 @@ export class SyntaxIndex {
 
   variableOf(node: Node): Variable | undefined {
     return this.bindings.get(node);
+  }
+
+  variableDeclaredBy(id: Node): Variable | undefined {
+    return this.declarations.get(id);
   }
 
   /** A variable's initializer, if it is never reassigned. */

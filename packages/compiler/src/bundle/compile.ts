@@ -4,6 +4,7 @@ import type { LabelTable } from "@workbook/harness";
 import { parseLabelTable, parseTablesFile, selectTables } from "@workbook/harness/internal";
 import { type Program, parse } from "acorn";
 import type { BuildFailure } from "esbuild";
+import type { LimitCheck } from "../analysis/capacity-constants.ts";
 import type { CodeLimits } from "../analysis/counter-saturation.ts";
 import { findModuleBindings } from "../analysis/module-purity.ts";
 import { findSlips, type Slip } from "../analysis/slips.ts";
@@ -32,6 +33,8 @@ export interface Bundle {
   readonly tick: string;
   /** The saturation limits of the fields in the target's own classes. */
   readonly limits?: CodeLimits;
+  /** Where the target's own code compares a growing value with a limit. */
+  readonly limitChecks?: readonly LimitCheck[];
   /** True if the target's own code has no syntactic way to modify a built-in object. */
   readonly sparesBuiltIns?: boolean;
   /** Likely oversights in the target's own code; absent if there are none. */

@@ -41,7 +41,7 @@ export function instrument({ code, others = [], program, map, tick, top, pausabl
 
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
   const captures = exposeCaptures(program, { hook: tick + hookSuffix.captures, scopes, locate: locateOwn, strict });
-  const { variables, unusedTimes, ...limits } = findLimits(program, scopes, isOwn, strict);
+  const { variables, unusedTimes, limitChecks, ...limits } = findLimits(program, scopes, isOwn, strict);
   const awaits = exposeAwaits(program, { hook: awaitsHook, scopes, limits: variables, locate, strict });
 
   const insertions = [...others];
@@ -66,7 +66,14 @@ export function instrument({ code, others = [], program, map, tick, top, pausabl
   const result = applyInsertions(code, insertions, map);
   // Declared last, so that it shifts no line.
   const epilogue = pausable ? `\nfunction ${resumeHook}(value){if(${tick}(true))debugger;return value}` : "";
-  return { ...result, code: result.code + epilogue, limits, sparesBuiltIns: sparesBuiltIns(program, isOwn) };
+  const locatedChecks = limitChecks.map((check) => ({ ...check, location: locate(check.location) ?? "" }));
+  return {
+    ...result,
+    code: result.code + epilogue,
+    limits,
+    limitChecks: locatedChecks,
+    sparesBuiltIns: sparesBuiltIns(program, isOwn),
+  };
 }
 
 /** Returns the code with the insertions, its adjusted source map, and the insertions in order. */

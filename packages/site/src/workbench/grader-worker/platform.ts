@@ -37,6 +37,8 @@ function toTargetCode(submission: BundleResult): TargetCode {
   return {
     hash: bundle.hash,
     capacities: bundle.limits?.capacities,
+    durations: bundle.limits?.durations,
+    limitChecks: bundle.limitChecks,
     labels: bundle.labels,
     slips: bundle.slips,
     changes: (part) => findWriteSite(bundle, part),
