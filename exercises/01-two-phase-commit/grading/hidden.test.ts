@@ -4,7 +4,7 @@ import { none } from "@workbook/harness";
 import { allYes, assignmentsUpTo } from "@workbook/properties";
 import { expect } from "vitest";
 import { twoPhaseCommit } from "#given/cluster.ts";
-import { alike, anyLosses, everyRule, pairsOfFaults, promises } from "../test/promises.ts";
+import { alike, anyLosses, everyRule, hasEveryAck, pairsOfFaults, promises } from "../test/promises.ts";
 import { scenarios, unreliable } from "./scenarios.ts";
 
 /** Searches all votes of up to three participants, with this number of early timers. */
@@ -33,7 +33,7 @@ requirement(
 requirement(
   "participants acknowledge every decision message, and then the coordinator stops sending",
   { id: "silent", points: 5, concept: "2PC", mutant: "never-falls-silent", hint: "until-they-have-heard" },
-  async ({ explore }) => {
+  async ({ explore, outlast }) => {
     const searches = [
       ...assignmentsUpTo(3).flatMap((votes) => [[votes, none] as const, [votes, { ...none, drops: 1 }] as const]),
       ...assignmentsUpTo(2).flatMap((votes) => pairsOfFaults.map((faults) => [votes, faults] as const)),
@@ -42,6 +42,13 @@ requirement(
     for (const [votes, faults] of searches) {
       const asked = { network: "multiset", faults, ...promises(votes), ...everyRule(votes) } as const;
       expect(await explore(twoPhaseCommit({ votes }), asked)).toHold();
+    }
+
+    for (const votes of [allYes(2), ["yes", "no"] as const]) {
+      const { always, eventually } = everyRule(votes);
+      const properties = { always, eventually: [...eventually, hasEveryAck] };
+      const exempt = { crashes: "Crashes are the subject of the next exercise." };
+      expect(await outlast(twoPhaseCommit({ votes }), { ...properties, exempt })).toHold();
     }
   },
 );

@@ -1,4 +1,5 @@
 /** Crashes of every node, after every effect; what a node must remember, what it may forget, and when it may wait. */
+
 import { requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
@@ -12,6 +13,7 @@ import {
 import { expect } from "vitest";
 import { coordinatorRecovery } from "#given/cluster.ts";
 import { anyLosses, crash, crashAndLoss, names, oneOrTwo, promises, toldByAPeer, twoCrashes } from "../test/demands.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { scenarios } from "./scenarios.ts";
 
 requirement(
@@ -79,7 +81,8 @@ requirement(
 requirement(
   "once every node is up again and no more messages are lost, every node decides",
   { id: "AC5", points: 5, concept: "safety vs liveness", mutant: "assumes-it-told-everybody", hint: "whom-to-ask" },
-  async ({ explore, fuzz }) => {
+  async (tools) => {
+    const { explore, fuzz } = tools;
     for (const [votes, faults] of [
       ...oneOrTwo.flatMap((mixture) => [crashAndLoss, twoCrashes].map((some) => [mixture, some] as const)),
       ...[1, 2].map((participants) => [allYes(participants), anyLosses] as const),
@@ -87,6 +90,7 @@ requirement(
       const asked = { faults, ...promises(votes), eventually: [everybodyDecides(eventually)] };
       expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", ...asked })).toHold();
     }
+    await checkLongFaults(tools);
     expect(await fuzz({ clusters: 18, scenarios })).toHold();
   },
 );

@@ -1,8 +1,10 @@
 /** Further anomalies, lost messages, and a busy store. */
+
 import { requirement } from "@workbook/grading";
 import type { Rng } from "@workbook/simulator";
 import { expect } from "vitest";
 import { learnsTheDecision } from "../test/decisions.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
 import * as store from "../test/weather.ts";
 
@@ -68,6 +70,8 @@ requirement(
     // Faults last only seconds in a simulation, so it takes a search to outlast every limit on retries.
     const faults = { drops: { "manager->A": Infinity } };
     await serializable(tools, { transactions: "w x 1, w y 1", faults, goals: [learnsTheDecision("A")] });
+
+    await checkLongFaults(tools);
 
     const { cluster, ...conditions } = store.orphanedLocks();
     expect(await tools.simulate(cluster, conditions)).toHold();

@@ -1,4 +1,5 @@
 /** The visible requirements, in step order. The hidden ones ask for more sides, quorums and participants. */
+
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { type Budget, eventually, none, sometimes } from "@workbook/harness";
 import {
@@ -18,6 +19,7 @@ import type { Quorums } from "#given/quorums.ts";
 import { abortsAtItsNo } from "./every-rule.ts";
 import { classifyOf } from "./judge-classify.ts";
 import { blockedOf, splitBrainOf } from "./judge-witnesses.ts";
+import { checkLongFaults } from "./outlast.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
 
 const quorums = { commit: 2, abort: 2 };
@@ -187,7 +189,8 @@ requirement(
 requirement(
   "once all participants are up and connected, every running node decides",
   { id: "AC5", points: 5, concept: "safety vs liveness", mutant: "gives-up", hint: "ask-again" },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     // The smallest cluster comes first: code that counts its retries and eventually gives up has the fewest states
     // here.
     for (const [participants, commit, abort] of [
@@ -207,6 +210,7 @@ requirement(
     }
 
     await finishWithoutTheCoordinator(explore);
+    await checkLongFaults(tools);
   },
 );
 

@@ -1,4 +1,5 @@
 /** The hidden requirements: crashes of every node, permanent failures, and fuzzing with all faults. */
+
 import { requirement } from "@workbook/grading";
 import { always, eventually, type Faults, none, sometimes } from "@workbook/harness";
 import { everybody, everybodyDecides } from "@workbook/properties";
@@ -7,6 +8,7 @@ import { expect } from "vitest";
 import { gone, paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/demands.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { faults, scenarios } from "./scenarios.ts";
 
 interface Loss {
@@ -89,7 +91,8 @@ requirement(
     mutant: "waits-for-every-acceptor",
     hint: "a-new-leader",
   },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     for (const { votes = ["prepared"] as const, f = 1, active = f + 1, ballots, faults } of losses) {
       const result = await explore(paxosCommit({ votes, f, ballots, active }), {
         network: "multiset",
@@ -100,6 +103,7 @@ requirement(
       });
       expect(result).toHold();
     }
+    await checkLongFaults(tools);
   },
 );
 

@@ -3,7 +3,7 @@ import { requirement } from "@workbook/grading";
 import { logHoldsAtMost } from "@workbook/properties";
 import { expect } from "vitest";
 import type { Environment } from "#given/cluster.ts";
-import { askOf, askTheBusy, askThroughLosses, coordinatorFaults } from "../test/demands.ts";
+import { askOf, askTheBusy, askThroughLosses, checkLongFaults, coordinatorFaults } from "../test/demands.ts";
 import { environments } from "../test/order-properties.ts";
 import { recordsOf, scenarios } from "./scenarios.ts";
 
@@ -31,6 +31,7 @@ requirement(
   async (tools) => {
     await askOf(tools, environments(["ship-decides", "two-items"], 2), coordinatorFaults(1, 1));
     await askTheBusy(tools);
+    await checkLongFaults(tools);
   },
 );
 

@@ -61,6 +61,22 @@ export async function askThroughLosses({ explore }: RequirementTools, ask: Ask =
   }
 }
 
+/** Checks the guarantee through losses and outages that outlast every limit in your code. */
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const given = "Only the coordinator crashes.";
+  const exempt = {
+    crashes: { client: given, inventory: given, payment: given, shipping: given },
+    duplicates: "The network of this exercise duplicates nothing.",
+  };
+
+  for (const some of insisting) {
+    const environment = { ...some, busy: 0 };
+    const { guarantee, truthful, named, ends } = guaranteeOf(environment);
+    const properties = { always: [guarantee, truthful, named], eventually: [ends] };
+    expect(await outlast(order(environment), { ...properties, exempt })).toHold();
+  }
+}
+
 /** Checks that the coordinator never gives up on a busy service, before or after a restart. */
 export async function askTheBusy({ explore }: RequirementTools, ask: Ask = () => []): Promise<void> {
   for (const some of insisting) {

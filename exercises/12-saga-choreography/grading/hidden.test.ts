@@ -1,4 +1,5 @@
 /** The hidden requirements: crashes at every effect, events that arrive twice or late, and canceled orders. */
+
 import { requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
 import { uniform } from "@workbook/simulator";
@@ -7,6 +8,7 @@ import { fates } from "#given/shop.ts";
 import { comesToRest } from "../test/conversations.ts";
 import { askOf, oneCrash, weather } from "../test/demands.ts";
 import { truthfulNews } from "../test/news.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { endOf } from "../test/saga-effects.ts";
 import { scenarios } from "./scenarios.ts";
 
@@ -41,6 +43,7 @@ requirement(
     const pair = ["well", "no money"] as const;
     for (const crashes of oneCrash)
       await askOf(tools, { fates: pair, cancels: false }, weather(crashes, 1), pair.map(endOf), truthfulNews);
+    await checkLongFaults(tools);
     expect(await tools.fuzz({ clusters: 30, latency: uniform(1, 400), scenarios })).toHold();
   },
 );

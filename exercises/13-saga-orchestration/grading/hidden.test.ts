@@ -1,4 +1,5 @@
 /** The hidden requirements: dead letters, and many concurrent sagas. */
+
 import { requirement } from "@workbook/grading";
 import { type Faults, type Goal, none, sometimes } from "@workbook/harness";
 import { expect } from "vitest";
@@ -8,6 +9,7 @@ import { maxAttempts } from "#given/retry.ts";
 import { everyChance, triesAll } from "../test/chances.ts";
 import { deadLetters, everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
 import { calmDay, crashes, early, hardTimes, healingMs, poisoned, stuck } from "../test/demands.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { safety } from "../test/safety.ts";
 import { completes, endsAsFated } from "../test/saga-effects.ts";
 import { scenarios } from "./scenarios.ts";
@@ -34,10 +36,12 @@ requirement(
 requirement(
   "fifty concurrent sagas all finish despite crashes, and the client learns each outcome",
   { id: "rush", points: 10, concept: "saga orchestration", mutant: "shares-a-counter", hint: "many-sagas" },
-  async ({ fuzz, simulate }) => {
+  async (tools) => {
+    const { fuzz, simulate } = tools;
     expect(await fuzz({ clusters: 40, healingMs, scenarios })).toHold();
     const ends = { always: [everyChance], eventually: [everyPoisonedSagaIsLeft(stuck)] };
     for (const times of hardTimes) expect(await simulate(orders({ fates: stuck }), { ...times, ...ends })).toHold();
     expect(await simulate(rush({ sagas: 1, fates: stuck, tireless: true }), { ...calmDay, ...ends })).toHold();
+    await checkLongFaults(tools);
   },
 );

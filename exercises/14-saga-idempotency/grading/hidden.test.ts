@@ -1,4 +1,5 @@
 /** The same with this exercise's faults: lost, duplicated and late messages, and crashes. */
+
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import { conserved } from "@workbook/properties";
@@ -11,6 +12,7 @@ import { isAnswered } from "../test/answers.ts";
 import { duplicates, receiverCrashes } from "../test/demands.ts";
 import { money } from "../test/ledger.ts";
 import { allComeOut, comesOut } from "../test/outcomes.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { allIsSettled, bothAreRight, receiverIsRight, senderIsRight } from "../test/promises.ts";
 import { type Drawn, day, faultsOfOrders, obstacles, orders, rush, sending, talk } from "../test/settings.ts";
 
@@ -49,7 +51,8 @@ requirement(
     mutant: "stores-the-key-after-the-effect",
     hint: "one-step",
   },
-  async ({ explore, fuzz }) => {
+  async (tools) => {
+    const { explore, fuzz } = tools;
     const weathers = crashes.flatMap((crashes) => losses.map((link) => ({ crashes, drops: { [link]: 1 } })));
     for (const { crashes, drops } of weathers) {
       const result = await explore(order({ payments: 1, bank: "idempotent", declines: 0 }), {
@@ -69,6 +72,7 @@ requirement(
       ...sending({ sender: orderOf(2) }),
     });
     expect(lateRefunded).toHold();
+    await checkLongFaults(tools);
     expect(await fuzz({ clusters: 40, faults: faultsOfOrders, scenarios })).toHold();
   },
 );

@@ -1,4 +1,5 @@
 /** The same with this exercise's faults: crashes, lost and duplicated messages, early timeouts. Also races, and a busy day. */
+
 import { requirement } from "@workbook/grading";
 import { lookalike } from "@workbook/harness";
 import { calm, constant, type Rng } from "@workbook/simulator";
@@ -8,6 +9,7 @@ import { type Market, shopOf } from "#given/market.ts";
 import { largeShop, smallShop } from "#given/shop.ts";
 import { allPromises, keeps, kinds } from "../test/demands.ts";
 import { allAreSatisfied, allAreTold, allOrNothing, anOrderEnds, begunOrdersEnd } from "../test/orders.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { weatherOfTheDay, weatherOfTheMarket } from "../test/weather.ts";
 
 /** A market with this many orders. By default, one node places them all, and asks until it has heard how each ended. */
@@ -79,7 +81,9 @@ requirement(
 requirement(
   "500 orders on a busy day all finish, each all or nothing, despite crashes and lost messages",
   { id: "busy-day", points: 15, concept: "real-world saga", mutant: "counts-in-memory", hint: "who-counts" },
-  async ({ fuzz, simulate }) => {
+  async (tools) => {
+    const { fuzz, simulate } = tools;
+    await checkLongFaults(tools);
     expect(await fuzz({ clusters: 24, ...weatherOfTheDay, scenarios })).toHold();
     // Binary fractions cannot hold a tenth, so an account in euros comes up one cent short.
     const lastCent = checkout({ orders: "kim pen home, kim pen home, kim pen home", books: 0, pens: 3 });

@@ -1,4 +1,5 @@
 /** The same guarantees under unlimited losses, very late duplicates, and all faults together. */
+
 import { requirement } from "@workbook/grading";
 import { eventually, type Monitor, sometimes } from "@workbook/harness";
 import { calm, constant, exponential, type Rng } from "@workbook/simulator";
@@ -6,6 +7,7 @@ import { expect } from "vitest";
 import { dayMs, outbox, replay } from "#given/cluster.ts";
 import type { Publish } from "#given/messages.ts";
 import { historyOf } from "#given/scripts.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { allTakeEffect, promisesOf } from "../test/promises.ts";
 import { check, links } from "../test/search.ts";
 
@@ -92,6 +94,8 @@ requirement(
       await check(tools, { scenario: "twins", firstId: 9 }, { crashes, timeouts: { relay: 1 } });
       await check(tools, { scenario: "one" }, { crashes: { [node]: 2 }, drops: { "consumer->relay": 1 } });
     }
+    await checkLongFaults(tools);
+
     const result = await tools.fuzz({
       clusters: 9,
       faultsMs: 4_000,

@@ -1,9 +1,11 @@
 /** The hidden requirements: all guarantees together, across two deployments, and under fuzzing. */
+
 import { requirement } from "@workbook/grading";
 import { calm, type Rng, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type Shop, shop } from "#given/cluster.ts";
 import { type ReleaseName, releases } from "#given/releases.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { check, propertiesOf } from "../test/properties.ts";
 
 requirement(
@@ -49,6 +51,7 @@ requirement(
     await check(tools, { releases: ["first", "check-at-once", "first"], reaches: "stuck" });
     await check(tools, { releases: ["survey", "first", "survey"], items: [], reaches: "stuck" });
     await check(tools, { releases: ["at-once"], items: [], orders: 2, crashes: 1 });
+    await checkLongFaults(tools);
     // An execution may perform its steps one after another, which takes long on a slow link.
     const result = await tools.fuzz({ clusters: 45, healingMs: 3_600_000, scenarios });
     expect(result).toHold();

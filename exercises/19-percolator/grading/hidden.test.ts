@@ -1,8 +1,10 @@
 /** Several transactions on one primary key, and busy stores under random faults. */
+
 import { requirement } from "@workbook/grading";
 import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type BusyStore, busyStore } from "#given/cluster.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { allFinish, canCommit, safety } from "../test/properties.ts";
 import { check } from "../test/search.ts";
 
@@ -64,7 +66,10 @@ const scenarios = {
 requirement(
   "many clients on several shards get snapshot isolation under random faults",
   { id: "everything", points: 8, concept: "snapshot isolation", mutant: "keeps-four-versions", hint: "duplicates" },
-  async ({ fuzz }) => {
+  async (tools) => {
+    const { fuzz } = tools;
+    await checkLongFaults(tools);
+
     const network = { latency: logNormal(8, 120), faultsMs, healingMs: 600_000 };
     expect(await fuzz({ clusters: 10, ...network, scenarios })).toHold();
   },

@@ -1,9 +1,11 @@
 /** Many workers and jobs under random faults. */
+
 import { requirement } from "@workbook/grading";
 import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { assignJobs, workers } from "#given/cluster.ts";
 import { leasesEndOnTime } from "../test/lease-model.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { allFinish } from "../test/properties.ts";
 import { outage, sampledSafety } from "../test/search.ts";
 
@@ -45,7 +47,9 @@ requirement(
     mutant: "reuses-a-token-for-the-same-worker",
     hint: "fence",
   },
-  async ({ fuzz }) => {
+  async (tools) => {
+    const { fuzz } = tools;
+    await checkLongFaults(tools);
     expect(await fuzz({ clusters: 8, latency: logNormal(10, 200), faultsMs, healingMs, scenarios })).toHold();
   },
 );

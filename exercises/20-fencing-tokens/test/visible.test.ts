@@ -1,6 +1,8 @@
 /** The visible requirements, in the order of the steps. */
+
 import { requirement } from "@workbook/grading";
 import { uniform } from "@workbook/simulator";
+import { checkScatteredLosses } from "./outlast.ts";
 import {
   doneMeansWritten,
   noLostUpdate,
@@ -90,6 +92,7 @@ requirement(
     await checkRenewals(tools, longJobs, { seeds: 20, faults: { pause: { w1: 0.2, w2: 0.05, storage: 0.3 } } });
     // These jobs end while a renewal is in flight, so its reply can arrive during the next lease.
     await checkRenewals(tools, { jobs: [4], workMs: 3_830 }, { seeds: 100, faults: lossy });
+    await checkScatteredLosses(tools);
   },
 );
 

@@ -1,7 +1,9 @@
 /** The visible requirements, in the order of the steps. `given/script.ts` explains the notation. A replica that crashes never comes back. */
+
 import { requirement } from "@workbook/grading";
 import { announcesToAll, resolvesDoubts } from "./announcements.ts";
 import { grantsFreeKeys } from "./free-keys.ts";
+import { checkLongFaults, checkLongFaultsOfParticipant } from "./outlast.ts";
 import { abortsOnlyIfSlow, neverAborts } from "./properties.ts";
 import { fuzzParticipant, fuzzStore, fuzzTimeouts } from "./random-runs.ts";
 import { confirmedReads, replicatedDecision, replicatedYes } from "./replication.ts";
@@ -113,6 +115,7 @@ requirement(
     // If T1's append times out and T2 gets the key, a successor can find both records, in either order.
     const rivals = "prepare T1 ann=1; prepare T2 ann=2; decide T1; pause; prepare T3 ann=3";
     await checkParticipant(tools, { script: rivals, replicas: 2 }, { timeouts: { A1: 1 } });
+    await checkLongFaultsOfParticipant(tools);
     await fuzzTimeouts(tools);
   },
 );
@@ -155,6 +158,7 @@ requirement(
     // A vote never arrives, and no client comes back.
     const forgotten = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 B1" };
     await checkStore(tools, forgotten, { drops: { "C1->B1": 1 } }, [resolvesDoubts]);
+    await checkLongFaults(tools);
     await fuzzStore(tools);
   },
 );

@@ -1,8 +1,10 @@
 /** Several kinds of faults at once, and larger markets. */
+
 import { requirement } from "@workbook/grading";
 import { exponential, type Rng, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import type { Market } from "#given/cluster.ts";
+import { checkLongFaults } from "../test/outlast.ts";
 import { restarting, sample, search, single, withLaterCustomer } from "../test/search.ts";
 
 const network = { drop: 0.3, duplicate: 0.6, delayedDuplicate: 0.5, slow: 0.3 };
@@ -45,7 +47,10 @@ const scenarios = {
 requirement(
   "the rules hold for many trips, and through long outages",
   { id: "everything", points: 8, concept: "commit point", mutant: "recovers-only-recent-trips", hint: "late" },
-  async ({ fuzz, simulate }) => {
+  async (tools) => {
+    const { fuzz, simulate } = tools;
+    await checkLongFaults(tools);
+
     const outages = { crash: { agency: 0.3, airline: 0.6, hotel: 0.6 }, outage: uniform(60_000, 120_000) };
     const { cluster, ...options } = withLaterCustomer(single, outages, 120_000);
     expect(await simulate(cluster, { ...options, seeds: 60, waitsForGoals: true })).toHold();

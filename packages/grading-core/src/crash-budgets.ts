@@ -19,6 +19,7 @@ export async function findCrashBudgets(bodies: readonly RequirementBody[]): Prom
     examine: async () => emptyExploration(""),
     play: async () => ({ ...emptyExploration(""), outcome: "held" }),
     simulate: async () => emptySimulation(""),
+    outlast: async () => emptySimulation(""),
     fuzz: async () => emptySimulation(""),
   };
 

@@ -2,7 +2,14 @@
 import { type Always, type Cluster, clusterMonitor, type Faults, type Goal, none } from "@workbook/harness";
 import { budgetNames } from "@workbook/harness/internal";
 import { Observer, type Property } from "./observer.ts";
-import type { FuzzCase, FuzzOptions, PlayOptions, SearchOptions, SimulationOptions } from "./search-options.ts";
+import type {
+  FuzzCase,
+  FuzzOptions,
+  OutlastOptions,
+  PlayOptions,
+  SearchOptions,
+  SimulationOptions,
+} from "./search-options.ts";
 import type { RequirementTools, StatedProperties } from "./test-case.ts";
 
 /** A requirement's tools as the engine provides them: each property has a monitor, and no option has a default. */
@@ -10,6 +17,7 @@ export interface EngineTools extends Pick<RequirementTools, "survey" | "examine"
   explore(cluster: Cluster, options: SearchOptions): ReturnType<RequirementTools["explore"]>;
   simulate(cluster: Cluster, options: SimulationOptions): ReturnType<RequirementTools["simulate"]>;
   fuzz(options: FuzzOptions): ReturnType<RequirementTools["fuzz"]>;
+  outlast(cluster: Cluster, options: OutlastOptions): ReturnType<RequirementTools["outlast"]>;
   play(
     cluster: Cluster,
     script: Parameters<RequirementTools["play"]>[1],
@@ -46,6 +54,7 @@ export function acceptOneLineProperties(tools: EngineTools): RequirementTools {
         faults: completeFaults(faults),
       }),
     simulate: async (cluster, options) => tools.simulate(cluster, addMonitors(cluster, options)),
+    outlast: async (cluster, options) => tools.outlast(cluster, addMonitors(cluster, options)),
     play: async (cluster, script, options) => tools.play(cluster, script, options && addMonitors(cluster, options)),
     fuzz,
     storm: fuzz,

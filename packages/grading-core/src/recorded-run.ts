@@ -27,6 +27,7 @@ import type { Token } from "@workbook/token";
 import { findAliases } from "./compat.ts";
 import { findTrials } from "./fuzz.ts";
 import { acceptOneLineProperties, type EngineTools } from "./one-line-properties.ts";
+import { toSimulation } from "./outlast-target.ts";
 import type { TargetExecutor } from "./platform.ts";
 import { openTarget } from "./run-search.ts";
 import { emptyExploration, emptySimulation } from "./search-target.ts";
@@ -137,6 +138,7 @@ class RunChecker {
       },
       simulate,
       fuzz,
+      outlast: (cluster, options) => simulate(...toSimulation(cluster, options)),
       play: async (cluster, _, options) => {
         const scriptOptions = { network: "multiset", faults: unlimitedFaults, ...options } as const;
         if (!isTimed)

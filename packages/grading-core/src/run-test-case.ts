@@ -8,6 +8,7 @@ import { UnfinishedError } from "./matchers.ts";
 import { formatCount, sum } from "./numbers.ts";
 import { CapacityError } from "./observer.ts";
 import { acceptOneLineProperties } from "./one-line-properties.ts";
+import { outlastTarget } from "./outlast-target.ts";
 import { platform } from "./platform.ts";
 import { playTarget } from "./play-target.ts";
 import { type RequirementRecord, recordOf, type Verdict } from "./record.ts";
@@ -39,6 +40,7 @@ export async function runTestCase(
     examine: (cluster, options) => examineTarget(context, cluster, options),
     simulate: (cluster, options) => simulateTarget(context, cluster, options),
     fuzz: (options) => fuzzTarget(context, options),
+    outlast: (cluster, options) => outlastTarget(context, cluster, options),
     play: (cluster, script, options) => playTarget(context, cluster, script, options),
   });
 

@@ -69,6 +69,7 @@ function createTools(testCase: TestCase, samples: SampleRun[]): EngineTools {
       walk(cluster, network === "multiset" ? faults : { ...faults, duplicates: 1 }).then(() => emptyExploration("")),
     survey: ([cluster]) => walk(cluster).then(() => emptyExploration("")),
     simulate: (cluster) => walk(cluster).then(() => emptySimulation("")),
+    outlast: (cluster) => walk(cluster).then(() => emptySimulation("")),
     fuzz,
     play: (cluster) => walk(cluster).then(() => ({ ...emptyExploration(""), outcome: "held" })),
     examine: (cluster, options) =>

@@ -1,6 +1,6 @@
 /** The search options that a requirement sets. The grader adds the others, such as the executor. */
 import type { ExploreOptions, SurveyOptions } from "@workbook/explorer";
-import type { Always, Cluster } from "@workbook/harness";
+import type { Always, Cluster, NodeId } from "@workbook/harness";
 import type { Rng, SimulateOptions, SimulationConfig } from "@workbook/simulator";
 
 type GraderOptions = "executor" | "onProgress" | "onFailedAudit" | "pause" | "signal";
@@ -38,6 +38,28 @@ export interface FuzzOptions extends Partial<SimulationConfig> {
    * @deprecated Use {@link scenarios}.
    */
   readonly draw?: (rng: Rng) => FuzzCase;
+}
+
+/** Why a fault doesn't apply: one reason for the whole cluster, or one for each node or link (`a->b`). `*` stands for any node. */
+export type Exemption = string | Readonly<Record<string, string>>;
+
+/** What must hold however long a fault lasts, and the faults that the exercise's rules don't allow. */
+export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventually"> {
+  /** Every fault is tried everywhere, except for these. */
+  readonly exempt?: {
+    /** The links that lose no messages. */
+    readonly drops?: Exemption;
+    /** The links that lose only every other message, and never two in a row. */
+    readonly bursts?: Exemption;
+    /** The links that deliver no message twice. */
+    readonly duplicates?: Exemption;
+    /** The nodes that never crash. */
+    readonly crashes?: Exemption;
+    /** The nodes that never pause. */
+    readonly pauses?: Exemption;
+  };
+  /** The nodes that never restart after a crash. At most one of them crashes in a run. */
+  readonly staysDown?: readonly NodeId[];
 }
 
 /** Options for playing a script. */

@@ -16,6 +16,7 @@ interface FaultLimit {
 export type SearchScope = { readonly description: string } & (
   | { readonly kind: "exploration"; readonly network: Network; readonly limits: readonly FaultLimit[] }
   | { readonly kind: "simulation"; readonly runs: number; readonly hasFaults: boolean }
+  | { readonly kind: "outlast" }
   | { readonly kind: "example" }
 );
 

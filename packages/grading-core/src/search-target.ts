@@ -148,7 +148,7 @@ function sampleSeeds(seeds: SimulationOptions["seeds"], depth: Depth): Simulatio
   return depth === "sampled" ? allSeeds.slice(0, Math.ceil(allSeeds.length / 4)) : seeds;
 }
 
-function createProgressLine({ exercise, options, settings }: TestCase): (text: string) => void {
+export function createProgressLine({ exercise, options, settings }: TestCase): (text: string) => void {
   return platform().progress(`${exercise} ${options.id}`, settings);
 }
 

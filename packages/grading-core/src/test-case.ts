@@ -5,7 +5,14 @@ import type { Always, Cluster, Faults, Goal, Message, Plain, SearchResult, Viola
 import type { Rng, Simulation } from "@workbook/simulator";
 import type { Property } from "./observer.ts";
 import type { NodeCommand } from "./script-run.ts";
-import type { FuzzCase, FuzzOptions, SearchOptions, SimulationOptions, SurveyTargetOptions } from "./search-options.ts";
+import type {
+  FuzzCase,
+  FuzzOptions,
+  OutlastOptions,
+  SearchOptions,
+  SimulationOptions,
+  SurveyTargetOptions,
+} from "./search-options.ts";
 import { describeTarget, type GradedTarget, type GradeSettings } from "./settings.ts";
 import type { OwnSearches } from "./trusted-searches.ts";
 
@@ -121,6 +128,28 @@ export interface RequirementTools {
   fuzz(options: StatedFuzzOptions): Promise<Simulation>;
   /** @deprecated Use `fuzz`. @hidden */
   storm(options: StatedFuzzOptions): Promise<Simulation>;
+  /**
+   * Checks that the learner's nodes never give up, and never rely on time. It loses messages on each link, and crashes and pauses each
+   * node, for longer than any number or duration in their code. Then the `eventually` goals must be reached.
+   *
+   * @param cluster a small one, because each of its messages and steps is the start of several runs
+   * @param options the properties, and the faults that the rules don't allow, each with its reason
+   * @example
+   * ```ts
+   * import { eventually } from "@workbook/checker";
+   * import { requirement } from "@workbook/grading";
+   * import { expect } from "vitest";
+   * import { warmUp } from "#given/cluster.ts";
+   *
+   * const receipt = eventually("the receipt arrives", ({ emittedBy }) => emittedBy("customer").length > 0);
+   * const exempt = { crashes: "These nodes have no log." };
+   *
+   * requirement("the customer never gives up", { id: "persistent", points: 10 }, async ({ outlast }) => {
+   *   expect(await outlast(warmUp({ orders: 1 }), { properties: [receipt], exempt })).toHold();
+   * });
+   * ```
+   */
+  outlast(cluster: Cluster, options: Stated<OutlastOptions>): Promise<Simulation>;
   /**
    * Plays one schedule on a cluster of the learner's nodes, and keeps the run for a diagram. Only the script drops or duplicates messages.
    *

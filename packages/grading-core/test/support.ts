@@ -16,6 +16,7 @@ export const expectResult = expect as unknown as (result: object) => Exploration
 interface Options extends Partial<Pick<TestCase, "visibility">> {
   /** The numbers that the graded code is said to contain. */
   readonly capacities?: readonly number[];
+  readonly durations?: readonly number[];
   readonly points?: number;
   readonly setting?: string;
   readonly target?: Target;
@@ -28,7 +29,7 @@ export function createGrader(build: (params: never) => Cluster) {
     const open = async ({ params }: Cluster) => ({ ...ownNodes(build(params as never)), close: async () => {} });
     const restore = providePlatform({
       surroundings: nodeHostEnvironment,
-      load: async () => ({ hash: "", capacities, changes: () => "client.ts:7", open }),
+      load: async () => ({ hash: "", capacities, durations: options.durations, changes: () => "client.ts:7", open }),
       turn: () => new Promise((resolve) => setImmediate(resolve)),
       progress: () => () => {},
     } as unknown as Platform);

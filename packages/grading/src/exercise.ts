@@ -61,6 +61,8 @@ export const exerciseSchema = z.strictObject({
   strict: z.boolean().optional(),
   /** The default of its searches' option `deliverAfterRestart`: whether a message can outlast its receiver's crash. */
   deliverAfterRestart: z.boolean().optional(),
+  /** Why no requirement calls `outlast`: the rules promise neither any number of losses nor any length of delay. */
+  exemptFromOutlast: z.string().min(1).optional(),
   /** Marks an exercise whose learners invent the protocol. Its messages need no labels, and only these mutants are offered as hunts. */
   openDesign: z.strictObject({ hunts: z.array(z.string()) }).optional(),
   /** What the hidden requirements are worth. `handout` adds it to a learner's edition, which doesn't have them. */

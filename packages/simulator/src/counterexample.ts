@@ -18,8 +18,9 @@ export async function buildCounterexample(
   options: SimulateOptions,
   runner: SeedRunner,
   failedRun: SeedResult,
+  createRun?: Parameters<SeedRunner["record"]>[1],
 ): Promise<SampledViolation | undefined> {
-  const original = await runner.record(failedRun.seed);
+  const original = await runner.record(failedRun.seed, createRun);
   if (original.result.ending === "stopped") return undefined;
 
   const { digest, violation, wasFoundLate } = original.result;

@@ -75,8 +75,8 @@ export class SeedRunner {
     return this.runChecked(seed, seedOptions, (setup) => this.allowOvertime(createRun(setup)));
   }
 
-  record(seed: number): Promise<Recording> {
-    return this.runRecorded(seed, (setup) => this.allowOvertime(new SimulatedRun(setup)));
+  record(seed: number, createRun = (setup: RunSetup) => new SimulatedRun(setup)): Promise<Recording> {
+    return this.runRecorded(seed, (setup) => this.allowOvertime(createRun(setup)));
   }
 
   /** Runs a script, and records the moves that were enabled. */

@@ -48,7 +48,7 @@ export async function simulateWith(
     unreached: (options.sometimes ?? []).map(({ name }) => name).filter((name) => !reachedGoals.has(name)),
     todos: [...new Set(samples.flatMap(({ todo }) => todo ?? []))],
     notes: violation ? describeShrinking(violation) : [],
-    coverage: summarizeCoverage(outcome, options, samples),
+    coverage: summarizeCoverage(outcome, describeSampling(options), samples),
     runs: samples.map(({ seed, events, virtualMs, digest }) => ({ seed, events, virtualMs, digest })),
   };
 }
@@ -154,9 +154,10 @@ class SeedBatch {
   }
 }
 
-function summarizeCoverage(
+/** @param description what was sampled, for the summary */
+export function summarizeCoverage(
   outcome: Simulation["outcome"],
-  options: SimulateOptions,
+  description: string,
   samples: readonly SeedResult[],
 ): SampledCoverage {
   const sum = (count: (sample: SeedResult) => number) => samples.reduce((total, sample) => total + count(sample), 0);
@@ -179,7 +180,7 @@ function summarizeCoverage(
     events,
     virtualMs: sum(({ virtualMs }) => virtualMs),
     faults,
-    summary: `${label}: ${describeSampling(options)}; ${totals}`,
+    summary: `${label}: ${description}; ${totals}`,
   };
 }
 

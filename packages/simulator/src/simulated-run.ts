@@ -244,6 +244,15 @@ export class SimulatedRun implements Driver {
     }
   }
 
+  /** The next event that isn't obsolete. */
+  protected peekValid(): ScheduledEvent | undefined {
+    for (let next = this.queue.peek(); next; next = this.queue.peek()) {
+      if (isStillValid(next, this.cluster)) return next;
+      this.discardNext();
+    }
+    return undefined;
+  }
+
   /** Removes an obsolete event. If it's the arrival of a held message, the receiver is still down, so the message is lost for good. */
   private discardNext(): void {
     const entry = this.queue.pop();

@@ -152,7 +152,7 @@ const faultNames: Record<FaultLimit["fault"], readonly [singular: string, plural
 
 /** Describes the fault configuration of a search. */
 function describeScope(scope: SearchScope): string {
-  if (scope.kind === "example") return scope.description;
+  if (scope.kind === "example" || scope.kind === "outlast") return scope.description;
   if (scope.kind === "simulation") {
     const runs = scope.runs === 1 ? "1 simulated run" : `${scope.runs} simulated runs`;
     return `${runs} ${scope.hasFaults ? "with" : "without"} faults`;

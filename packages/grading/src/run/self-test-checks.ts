@@ -74,14 +74,17 @@ function describeSubject({ kind, name }: Target): string {
 
 function listChecks(root: string, id: string): Check[] {
   const fullPoints = { name: "gets full points", findProblem: checkPassesExhaustively };
-  const { strict } = readExercise(root, id);
+  const { strict, exemptFromOutlast } = readExercise(root, id);
   const maxSteps = strict ? defaultMaxSteps : Infinity;
   const starterCheck = strict
     ? { name: "is not started", findProblem: checkNotStarted }
     : { name: "doesn't get full points", findProblem: checkLeavesWork };
+  const mustOutlast = strict && exemptFromOutlast === undefined;
+  const outlastCheck = { name: "is tested with long losses and outages", findProblem: checkCallsOutlast };
+  // A handout has no solutions.
+  const solutionChecks = isFolder(solutionFolder(root, id)) ? [fullPoints, ...(mustOutlast ? [outlastCheck] : [])] : [];
   return [
-    // A handout has no solutions.
-    ...(isFolder(solutionFolder(root, id)) ? [{ target: { kind: "solution" }, ...fullPoints } as const] : []),
+    ...solutionChecks.map((check) => ({ target: { kind: "solution" } as const, ...check })),
     { target: { kind: "starter" }, ...starterCheck },
     ...readMutants(root, id).map((mutant) => ({
       target: { kind: "mutant", name: mutant.name } as const,
@@ -106,6 +109,13 @@ function listChecks(root: string, id: string): Check[] {
 function checkPassesExhaustively(records: readonly RequirementRecord[]): string | undefined {
   const incomplete = records.find(({ complete, target }) => !complete && target === "solution");
   return checkAllPass(records) ?? (incomplete && `${incomplete.id} ${incomplete.status}: ${incomplete.coverage}`);
+}
+
+/** `outlast` itself covers every link and node, and demands a reason for each one that it leaves out. */
+function checkCallsOutlast(records: readonly RequirementRecord[]): string | undefined {
+  const isCalled = records.some(({ scopes = [] }) => scopes.some(({ kind }) => kind === "outlast"));
+  if (isCalled) return undefined;
+  return 'no requirement calls outlast(), so code that gives up could pass; call it, or give the reason as "exemptFromOutlast" in exercise.json';
 }
 
 function checkAllPass(records: readonly RequirementRecord[]): string | undefined {

@@ -31,7 +31,7 @@ export function summarizeProof(records: readonly PassedRecord[]): Proof {
     searches: exhausted.length,
     states: sumSeen(exhausted),
     faults: listFaults(exhausted),
-    sampledEvents: sumSeen(searches.filter(({ kind }) => kind === "simulation")),
+    sampledEvents: sumSeen(searches.filter(({ kind }) => kind === "simulation" || kind === "outlast")),
     examples: searches.filter(({ kind }) => kind === "example").length,
     unproved: records.flatMap(({ title, complete, unproved }) =>
       complete ? [] : { title, reason: unproved ?? "the search did not finish." },

@@ -1,0 +1,18 @@
+/** Losses and outages that outlast every limit in your code. */
+import type { RequirementTools } from "@workbook/grading";
+import { eventually } from "@workbook/harness";
+import { everybodyDecides } from "@workbook/properties";
+import { expect } from "vitest";
+import { paxosCommit } from "#given/cluster.ts";
+import { consistent, namesOf } from "./demands.ts";
+
+/** Each run ends with one leader that nobody interrupts, so every resource manager must decide. */
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const votes = ["prepared"] as const;
+  const properties = { always: consistent(votes, 1), eventually: [everybodyDecides(eventually, namesOf(votes))] };
+  expect(await outlast(paxosCommit({ votes, f: 0, ballots: ["l0"] }), properties)).toHold();
+
+  const exempt = { crashes: "A leader that restarts needs another ballot, and l1 has only one." };
+  const takeover = paxosCommit({ votes, f: 0, ballots: ["l0", "l1"], lost: ["l0"] });
+  expect(await outlast(takeover, { ...properties, exempt })).toHold();
+}

@@ -1,0 +1,23 @@
+/** Losses and outages that outlast every limit in your code. */
+import type { RequirementTools } from "@workbook/grading";
+import { expect } from "vitest";
+import { shop } from "#given/cluster.ts";
+import { safety } from "./demands.ts";
+import { truthfulNews } from "./news.ts";
+import { allEnd } from "./saga-effects.ts";
+
+const exempt = {
+  drops: "The bus delivers every event at least once.",
+  crashes: { bus: "The bus never crashes.", customer: "The customer never crashes." },
+};
+
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  for (const [fate, cancels] of [
+    ["well", false],
+    ["undeliverable", false],
+    ["well", true],
+  ] as const) {
+    const properties = { always: [...safety([fate], cancels), truthfulNews], eventually: [allEnd([fate], cancels)] };
+    expect(await outlast(shop({ fates: [fate], cancels }), { ...properties, exempt })).toHold();
+  }
+}

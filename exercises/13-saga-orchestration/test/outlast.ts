@@ -1,0 +1,23 @@
+/** Losses and outages that outlast every limit in your code. */
+import type { RequirementTools } from "@workbook/grading";
+import { eventually } from "@workbook/harness";
+import { expect } from "vitest";
+import { rush } from "#given/cluster.ts";
+import { maxAttempts } from "#given/retry.ts";
+import { crashes, early } from "./demands.ts";
+import { safety } from "./safety.ts";
+import { allAreTold } from "./statuses.ts";
+
+const reliable = "Only the services' replies get lost.";
+const exempt = {
+  drops: { "orchestrator->*": reliable, "crowd->*": reliable },
+  crashes: { crowd: "The client never crashes.", operator: "The operator never crashes." },
+};
+
+/** The orchestrator has to give up on a command here, so a saga may end as a dead letter. But it must end. */
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const fates = ["ship refused"] as const;
+  const always = safety(fates, { ...crashes(1), ...early(maxAttempts) });
+  const cluster = rush({ sagas: 1, fates, tireless: true });
+  expect(await outlast(cluster, { always, eventually: [allAreTold(eventually, 1)], exempt })).toHold();
+}

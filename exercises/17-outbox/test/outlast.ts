@@ -1,0 +1,14 @@
+/** Losses and outages that outlast every limit in your code. */
+import type { RequirementTools } from "@workbook/grading";
+import { expect } from "vitest";
+import { outbox } from "#given/cluster.ts";
+import { promisesOf } from "./promises.ts";
+
+const reliable = "The database never fails, and neither does the connection to it.";
+const toAndFromDatabase = { "*->database": reliable, "database->*": reliable };
+const exempt = { drops: toAndFromDatabase, duplicates: toAndFromDatabase, crashes: { database: reliable } };
+
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const shop = { scenario: "late-pair" } as const;
+  expect(await outlast(outbox(shop), { ...promisesOf(shop), exempt })).toHold();
+}

@@ -1,0 +1,14 @@
+/** Losses and outages that outlast every limit in your code. */
+import type { RequirementTools } from "@workbook/grading";
+import { expect } from "vitest";
+import { travel } from "#given/cluster.ts";
+import { createProperties } from "./properties.ts";
+import { single } from "./search.ts";
+
+const exempt = { crashes: { ann: "Customers never crash." } };
+
+export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const { safety, liveness } = createProperties(single);
+  const properties = { always: safety, eventually: liveness };
+  expect(await outlast(travel(single), { ...properties, staysDown: ["agency"], exempt })).toHold();
+}

@@ -1,0 +1,135 @@
+/** Runs a target's nodes through losses and outages that outlast the limits in its code, and explains the run that fails. */
+import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
+import { formatDuration } from "@workbook/harness/internal";
+import type { SimulateOptions, Simulation } from "@workbook/simulator";
+import { type LongFault, type Outlasted, type OutlastSpec, outlast, outlastConfig } from "@workbook/simulator/internal";
+import { formatCount } from "./numbers.ts";
+import { platform, type TargetExecutor } from "./platform.ts";
+import { runSearch, type SearchContext } from "./run-search.ts";
+import type { Exemption, OutlastOptions, SimulationOptions } from "./search-options.ts";
+import { createProgressLine, emptySimulation, shrinksFailures } from "./search-target.ts";
+import type { Depth } from "./settings.ts";
+
+const description = "losses and outages that outlast every limit in the code";
+
+/** The word by which `mutants.diff` selects all of a requirement's searches of this kind. */
+const settingWord = "outlast";
+
+/** Messages pile up in front of a paused node. */
+const inFlightCap = 10_000;
+
+/** The checker's own limits assume short runs. Correct code may exceed them in a long one. */
+const checkerLimits = ["endless-loop", "too-large", "never stops sending"];
+
+const faultsByDepth: Record<Depth, OutlastSpec["faults"]> = {
+  full: "all",
+  found: "all",
+  sampled: "single",
+  glance: "none",
+};
+
+/** The simulation that could produce any of these runs, and so can judge a recorded one. */
+export function toSimulation(cluster: Cluster, options: OutlastOptions): [Cluster, SimulationOptions] {
+  const { always = [], eventually = [], staysDown } = options;
+  return [
+    { ...cluster, inFlightCap: Math.max(cluster.inFlightCap, inFlightCap) },
+    { ...outlastConfig(staysDown), seeds: 1, always, eventually, excuses: checkerLimits },
+  ];
+}
+
+export async function outlastTarget(
+  context: SearchContext,
+  statedCluster: Cluster,
+  options: OutlastOptions,
+): Promise<Simulation> {
+  const { testCase, signal } = context;
+  const { depth = "full", setting: selectedSetting } = testCase.graded;
+  validate(statedCluster, options);
+
+  const [cluster, simulation] = toSimulation(statedCluster, options);
+  const setting = selectedSetting === settingWord ? settingWord : `${describeCluster(cluster)}; ${settingWord}`;
+  const showProgress = createProgressLine(testCase);
+  const onProgress: SimulateOptions["onProgress"] = ({ runs, events }) =>
+    showProgress(`${formatCount(runs)} runs with long faults, ${formatCount(events)} events`);
+  const controls = { shrinks: shrinksFailures(testCase), onProgress, pause: platform().turn, signal };
+
+  const search = async ([executor]: readonly TargetExecutor[]): Promise<Simulation> => {
+    const { capacities: counts = [], durations: durationsMs = [] } = await platform().load(testCase);
+    const spec = { description, ...readExemptions(options), counts, durationsMs, faults: faultsByDepth[depth] };
+
+    const { failure, ...result } = await outlast(cluster, { ...simulation, ...controls, executor: executor! }, spec);
+    return { ...result, setting, notes: failure ? explainFailure(failure) : [] };
+  };
+
+  const conditions = { ...simulation, network: "multiset" } as const;
+  const scope = { kind: "outlast", description } as const;
+  const ifSkipped = emptySimulation(setting);
+  return runSearch(context, { clusters: [cluster], setting, conditions, scope, ifSkipped, search });
+}
+
+function readExemptions({ exempt = {} }: OutlastOptions): Pick<OutlastSpec, "allows" | "mayDuplicate"> {
+  const allows = (fault: LongFault) => {
+    if ("node" in fault) return !isExempt(fault.kind === "crash" ? exempt.crashes : exempt.pauses, [fault.node]);
+
+    const link = [fault.from, fault.to];
+    return !isExempt(exempt.drops, link) && (fault.kind === "scatter" || !isExempt(exempt.bursts, link));
+  };
+  return { allows, mayDuplicate: ({ from, to }) => !isExempt(exempt.duplicates, [from, to]) };
+}
+
+/** @param place a node, or the two ends of a link */
+function isExempt(exemption: Exemption | undefined, place: readonly NodeId[]): boolean {
+  if (typeof exemption === "string") return true;
+  const matches = (pattern: string) =>
+    pattern.split("->").every((name, index) => name === "*" || name === place[index]);
+  return Object.keys(exemption ?? {}).some(matches);
+}
+
+const placesOfFaults = { drops: "link", bursts: "link", duplicates: "link", crashes: "node", pauses: "node" } as const;
+
+/** Grading doesn't check types, and a misspelled exemption would fail correct code. */
+function validate(cluster: Cluster, { eventually = [], exempt = {}, staysDown = [] }: OutlastOptions): void {
+  if (eventually.length === 0)
+    throw new Error("outlast() needs an eventually goal, or it couldn't tell that a node has given up");
+
+  const nodes = Object.keys(cluster.nodes);
+  const requireNode = (name: string) => {
+    if (!nodes.includes(name)) throw new Error(`this cluster has no node "${name}"; it has ${nodes.join(", ")}`);
+  };
+  for (const name of staysDown) requireNode(name);
+
+  for (const [fault, exemption] of Object.entries(exempt)) {
+    const place = placesOfFaults[fault as keyof typeof placesOfFaults];
+    if (!place) throw new Error(`exempt has no fault "${fault}"; available: ${Object.keys(placesOfFaults).join(", ")}`);
+
+    const example = place === "link" ? `${nodes[0]}->*` : nodes[0];
+    const advice = `write a reason, as in ${fault}: "…", or one for each ${place}, as in ${fault}: { "${example}": "…" }`;
+    const isTable = typeof exemption === "object" && exemption !== null;
+    const reasons = isTable ? Object.values(exemption) : [exemption];
+    const patterns = isTable ? Object.keys(exemption).map((pattern) => pattern.split("->")) : [];
+
+    const hasReasons = reasons.every((reason) => typeof reason === "string" && reason.trim() !== "");
+    const namesPlaces = patterns.every((names) => names.length === (place === "link" ? 2 : 1));
+    if (!hasReasons || !namesPlaces) throw new Error(`exempt.${fault} isn't valid; ${advice}`);
+    for (const name of patterns.flat()) if (name !== "*") requireNode(name);
+  }
+}
+
+/** A diagram doesn't show how much time passes, or that the fault would have gone on for as long as it took. */
+function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullable<Outlasted["failure"]>): string[] {
+  const { fault, isSlow, rounds } = plan;
+  if (!fault || rounds === 0) return [];
+
+  const lost = lostMessages === 1 ? "1 message" : `${formatCount(lostMessages)} messages`;
+  if (fault.kind === "scatter")
+    return [`this run loses ${lost} from ${fault.from} to ${fault.to}, but never two of a kind in a row`];
+
+  const duration = formatDuration(faultMs);
+  const event =
+    "node" in fault
+      ? `${fault.node} is ${fault.kind === "crash" ? "down" : "paused"} for ${duration}`
+      : `nothing gets from ${fault.from} to ${fault.to} for ${duration}`;
+  const arrival = oldMessages === 1 ? "an old message arrives" : "old messages arrive";
+  const suspect = isSlow ? "a deadline, or for something that expires" : "a limit on retries, or for a timeout";
+  return [`in this run, ${event}${oldMessages > 0 ? `, and then ${arrival}` : ""}: look for ${suspect}`];
+}

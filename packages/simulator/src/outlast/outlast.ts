@@ -1,0 +1,296 @@
+/**
+ * Systematic fault injection, for protocols that must survive any number of losses and any delay. A run without faults shows the cluster's
+ * messages and steps, and each kind of them becomes the start of a fault (see `planned-run.ts`). So does each message after a crash.
+ *
+ * These runs are short. Those in which some node is still retrying at the end are then stretched past each number in the code.
+ */
+import type { Cluster, NodeId } from "@workbook/harness";
+import { buildCounterexample } from "../counterexample.ts";
+import { calm } from "../fault-injector.ts";
+import { constant, uniform } from "../random-numbers.ts";
+import { type SeedResult, SeedRunner } from "../seed-runner.ts";
+import { summarizeCoverage } from "../simulate.ts";
+import type { RunSetup } from "../simulated-run.ts";
+import type { SimulateOptions, Simulation, SimulationConfig } from "../simulation.ts";
+import type { FaultPlan, Link, LongFault, Outage } from "./fault-plan.ts";
+import { type Opening, PlannedRun, type RunLimits } from "./planned-run.ts";
+
+/** The faults that may happen, and the limits that they have to outlast. */
+export interface OutlastSpec {
+  /** What the summary calls the runs. */
+  readonly description: string;
+  allows(fault: LongFault): boolean;
+  mayDuplicate(link: Link): boolean;
+  /** The numbers in the code that may limit retries. */
+  readonly counts: readonly number[];
+  readonly durationsMs: readonly number[];
+  /** `none`: only the run without faults. `single`: also each fault by itself, for a few rounds. */
+  readonly faults: "none" | "single" | "all";
+}
+
+/** The result, with the faults of its counterexample. */
+export interface Outlasted extends Omit<Simulation, "setting"> {
+  readonly failure?: {
+    readonly plan: FaultPlan;
+    readonly lostMessages: number;
+    readonly oldMessages: number;
+    readonly faultMs: number;
+  };
+}
+
+/** The network of a planned run. A replay may delay and lose any message. A round trip is faster than any timer. */
+export function outlastConfig(staysDown: readonly NodeId[] = []): SimulationConfig {
+  const faults = { ...calm, drop: 1, delayedDuplicate: 1, outage: constant(0), staysDown };
+  return { latency: uniform(0.1, 0.4), faults, healingMs: 600_000 };
+}
+
+/** One timer may start another, so even a short run outlasts every duration several times. */
+const shortRounds = 4;
+/** The counts of a spec start here, because all code has smaller numbers. */
+const smallCount = 8;
+/** For limits that the code doesn't spell out as a number. */
+const unspelledCount = 32;
+const minDurationMs = 120_000;
+/** A retry may take two rounds, and a limit should be passed by more than one. */
+const roundsPerCount = 2.3;
+/** A longer duration is meant as "never", and a few rounds of it would use up the clock's precision. */
+const maxDurationMs = 10 * 365 * 86_400_000;
+/** The budgets of the short runs, of the long runs for the code's counts and for those that it doesn't spell out, and of shrinking. */
+const maxEvents = { short: 100_000, long: 100_000, unspelled: 4_000, shrinking: 100_000 };
+/** The run without faults is the measure of the others, so it can't be measured itself. */
+const baselineEvents = 5_000;
+const minCalmEvents = 200;
+
+interface Trial {
+  readonly plan: FaultPlan;
+  readonly run: PlannedRun;
+  readonly result: SeedResult;
+}
+
+/** @param options has the configuration of {@link outlastConfig}. Its `excuses` apply to long runs */
+export async function outlast(cluster: Cluster, options: SimulateOptions, spec: OutlastSpec): Promise<Outlasted> {
+  const search = new Search(cluster, options, spec);
+  const failed = await search.findFailure();
+  const shrunk = failed && options.shrinks !== false ? await search.shrink(failed) : failed;
+  const violation = shrunk && (await search.buildViolation(shrunk));
+
+  const outcomeWithoutViolation = options.signal?.aborted ? "bounded" : "held";
+  const outcome = violation ? "violated" : outcomeWithoutViolation;
+  const { results } = search;
+  return {
+    outcome,
+    ...(violation && { violation, failure: describeFailure(shrunk) }),
+    unreached: [],
+    todos: [...new Set(results.flatMap(({ todo }) => todo ?? []))],
+    notes: [],
+    coverage: summarizeCoverage(outcome, spec.description, results),
+    runs: results.map(({ seed, events, virtualMs, digest }) => ({ seed, events, virtualMs, digest })),
+  };
+}
+
+function describeFailure({ plan, run, result }: Trial): NonNullable<Outlasted["failure"]> {
+  return { plan, lostMessages: result.faults.drops, oldMessages: run.oldMessages.size, faultMs: run.faultMs };
+}
+
+class Search {
+  readonly results: SeedResult[] = [];
+  private readonly cluster: Cluster;
+  private readonly options: SimulateOptions;
+  private readonly spec: OutlastSpec;
+  private readonly runner: SeedRunner;
+  private limits: RunLimits;
+  private events = 0;
+  private failed: Trial | undefined;
+  /** One short run for each distinct way in which the cluster keeps retrying. */
+  private readonly stalls = new Map<string, Trial>();
+  private readonly scatteredLinks = new Set<string>();
+
+  constructor(cluster: Cluster, options: SimulateOptions, spec: OutlastSpec) {
+    const durations = spec.durationsMs.filter((ms) => ms <= maxDurationMs);
+    const durationMs = Math.max(minDurationMs, ...durations.map((ms) => 2 * ms));
+
+    this.cluster = cluster;
+    this.options = options;
+    this.spec = spec;
+    this.runner = new SeedRunner(cluster, options);
+    this.limits = { durationMs, calmEvents: baselineEvents, mayDuplicate: spec.mayDuplicate };
+  }
+
+  async findFailure(): Promise<Trial | undefined> {
+    const { run: baseline } = await this.test(createPlan());
+    if (this.spec.faults === "none" || this.isOver) return this.failed;
+    this.limits = { ...this.limits, calmEvents: minCalmEvents + 2 * baseline.events };
+
+    const isShortOver = this.startBudget(maxEvents.short);
+    await this.testEach(this.planSingleFaults(baseline), isShortOver);
+    if (this.spec.faults === "single") return this.failed;
+
+    for (const crash of this.listOutages(baseline, "crash")) {
+      if (isShortOver()) break;
+      const { run } = await this.test(createPlan({ crash }));
+      await this.testEach(this.planLossesAfter(crash, run, baseline), isShortOver);
+    }
+
+    await this.testLongRuns();
+    return this.failed;
+  }
+
+  /** Finds the same failure with fewer old messages, without jumps that it doesn't need, and in the fewest rounds. */
+  async shrink(original: Trial): Promise<Trial> {
+    const isOverBudget = this.startBudget(maxEvents.shrinking, () => this.options.signal?.aborted === true);
+    let best = original;
+    const improves = async (change: Partial<FaultPlan>) => {
+      const trial = isOverBudget() ? undefined : await this.execute({ ...best.plan, ...change });
+      const isSameFailure = trial && trial.result.violation?.property === original.result.violation?.property;
+      if (isSameFailure) best = trial;
+      return isSameFailure;
+    };
+    if (!original.plan.fault) return original;
+
+    for (const number of original.run.oldMessages.keys())
+      await improves({ oldMessages: [...best.run.oldMessages.keys()].filter((other) => other !== number) });
+    await improves({ isSlow: false });
+
+    for (let tooFew = -1; best.plan.rounds - tooFew > 1; ) {
+      const rounds = Math.floor((tooFew + best.plan.rounds) / 2);
+      if (!(await improves({ rounds }))) tooFew = rounds;
+    }
+    return best;
+  }
+
+  buildViolation({ plan, result }: Trial) {
+    const createRun = (setup: RunSetup) => new PlannedRun(setup, plan, this.limits);
+    return buildCounterexample(this.cluster, { ...this.options, shrinks: false }, this.runner, result, createRun);
+  }
+
+  private *planSingleFaults(baseline: PlannedRun): Generator<FaultPlan> {
+    const sends = listDistinct(baseline.sends);
+    const { staysDown = [] } = this.options.faults;
+    const crashes = this.listOutages(baseline, "crash").filter(({ node }) => !staysDown.includes(node));
+    const faults = [...this.listBursts(sends), ...crashes, ...this.listOutages(baseline, "pause")];
+
+    // An old message can make up for a retry that never comes, so each fault is also tried without any.
+    for (const fault of faults) yield createPlan({ fault });
+    for (const fault of faults) yield createPlan({ fault, oldMessages: "any" });
+    yield* this.planScatteredLosses(sends);
+  }
+
+  /** A restarted node's retries are new code, and so is whatever only a crash causes. After a death, any message may be indispensable. */
+  private *planLossesAfter(crash: Outage, run: PlannedRun, baseline: PlannedRun): Generator<FaultPlan> {
+    const usualKeys = new Set(baseline.sends.map(({ key }) => key));
+    const isDeath = this.options.faults.staysDown?.includes(crash.node);
+    const isAffected = ({ key, fault }: PlannedRun["sends"][number]) =>
+      isDeath || !usualKeys.has(key) || fault.from === crash.node || fault.to === crash.node;
+
+    const sends = listDistinct(run.sends.filter((send) => send.followsCrash && isAffected(send)));
+    for (const fault of this.listBursts(sends)) yield createPlan({ crash, fault });
+    yield* this.planScatteredLosses(sends, crash);
+  }
+
+  private *planScatteredLosses(sends: PlannedRun["sends"], crash?: Outage): Generator<FaultPlan> {
+    const rounds = listRounds([unspelledCount, ...this.spec.counts]).at(-1)!;
+    for (const send of sends) {
+      const fault = { ...send.fault, kind: "scatter" } as const;
+      const link = `${fault.from}->${fault.to}`;
+      if (this.scatteredLinks.has(link) || !this.spec.allows(fault)) continue;
+
+      this.scatteredLinks.add(link);
+      yield createPlan({ crash, fault, rounds });
+    }
+  }
+
+  /** A budget may not be enough for all stalls, so those come first that block a kind of message which no earlier one does. */
+  private async testLongRuns(): Promise<void> {
+    const trials = [...this.stalls.values()];
+    const describeBlocked = ({ run }: Trial) => [...run.blocked].sort().join();
+    const firstOfKind = new Map(trials.toReversed().map((trial) => [describeBlocked(trial), trial]));
+    const novel = trials.filter((trial) => firstOfKind.get(describeBlocked(trial)) === trial);
+    const others = trials.filter((trial) => !novel.includes(trial));
+
+    const stretch = (group: readonly Trial[], counts: readonly number[]) =>
+      listRounds(counts).flatMap((rounds) => group.map(({ plan }) => ({ ...plan, rounds })));
+    const { counts } = this.spec;
+    const plans = [...stretch(trials, [smallCount]), ...stretch(novel, counts), ...stretch(others, counts)];
+    await this.testEach(plans, this.startBudget(maxEvents.long));
+    await this.testEach(stretch(novel, [unspelledCount]), this.startBudget(maxEvents.unspelled));
+  }
+
+  private listBursts(sends: PlannedRun["sends"]): LongFault[] {
+    return sends.map(({ fault }): LongFault => ({ ...fault, kind: "burst" })).filter(this.spec.allows);
+  }
+
+  private listOutages({ steps }: PlannedRun, kind: Outage["kind"]): Outage[] {
+    const outages = listDistinct(steps).map(({ fault }) => ({ ...fault, kind }));
+    return outages.filter((outage) => this.spec.allows(outage) && (kind === "crash" || !outage.afterEffects));
+  }
+
+  private async testEach(plans: Iterable<FaultPlan>, isOverBudget: () => boolean): Promise<void> {
+    for (const plan of plans) {
+      if (isOverBudget()) return;
+      await this.test(plan);
+    }
+  }
+
+  private async test(plan: FaultPlan): Promise<Trial> {
+    const trial = await this.execute(plan);
+    const { run, result } = trial;
+    const isShort = plan.rounds === shortRounds;
+    this.results.push(result);
+
+    const isExcused = !isShort && this.options.excuses?.includes(result.violation?.property ?? "");
+    if (result.violation && !isExcused) this.failed = trial;
+
+    const isStall = isShort && run.blocked.size > 0 && plan.oldMessages !== "any" && plan.fault?.kind !== "pause";
+    const signature = JSON.stringify([plan.crash?.node, [...run.blocked].sort(), [...run.recurring].sort()]);
+    if (isStall && !this.stalls.has(signature)) this.stalls.set(signature, trial);
+    return trial;
+  }
+
+  private async execute(plan: FaultPlan): Promise<Trial> {
+    let run: PlannedRun | undefined;
+    const result = await this.runner.run(1, {}, (setup) => {
+      run = new PlannedRun(setup, plan, this.limits);
+      return run;
+    });
+
+    const isYieldDue = Math.floor(this.events / 5_000) < Math.floor((this.events + result.events) / 5_000);
+    this.events += result.events;
+    if (isYieldDue) {
+      this.options.onProgress?.({ runs: this.results.length, of: this.results.length, events: this.events });
+      await this.options.pause?.();
+    }
+    return { plan, run: run!, result };
+  }
+
+  private get isOver(): boolean {
+    return (
+      this.failed !== undefined || this.results.at(-1)?.todo !== undefined || this.options.signal?.aborted === true
+    );
+  }
+
+  /** Returns a function that tells whether this many further events have been used, or there is another reason to stop. */
+  private startBudget(events: number, mustStop = () => this.isOver): () => boolean {
+    const limit = this.events + events;
+    return () => this.events > limit || mustStop();
+  }
+}
+
+function createPlan(faults: Partial<FaultPlan> = {}): FaultPlan {
+  return { rounds: shortRounds, isSlow: true, oldMessages: [], ...faults };
+}
+
+/** The lengths that outlast these counts, in ascending order. One is left out if the next isn't much longer, or the budget is too small. */
+function listRounds(counts: readonly number[]): number[] {
+  const lengths = counts
+    .map((count) => Math.ceil(roundsPerCount * count))
+    .filter((rounds) => rounds <= maxEvents.long / 2)
+    .sort((left, right) => left - right);
+  return lengths.filter((rounds, index) => (lengths[index + 1] ?? Infinity) > 3 * rounds);
+}
+
+/** The first opening of each kind. */
+function listDistinct<T extends Opening<unknown>>(openings: readonly T[]): T[] {
+  const firstByKey = new Map<string, T>();
+  for (const opening of openings) if (!firstByKey.has(opening.key)) firstByKey.set(opening.key, opening);
+  return [...firstByKey.values()];
+}
