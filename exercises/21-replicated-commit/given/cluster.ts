@@ -107,6 +107,8 @@ export type BusyStore = {
   /** The number of participant groups, up to four, and the keys in each. */
   readonly groups: number;
   readonly keys: number;
+  /** The number of different values. By default, each transaction writes its own. */
+  readonly values?: number;
   /** The number of replicas per group, and about how long each leads. */
   readonly replicas: number;
   readonly termMs: number;
@@ -115,7 +117,7 @@ export type BusyStore = {
 };
 
 /** A client's transactions. It abandons every fourth, and reads each key after its first write to it. */
-function writeScript(client: number, { each, groups, keys }: BusyStore): string {
+function writeScript(client: number, { each, groups, keys, values = Infinity }: BusyStore): string {
   const phases: string[] = [];
   const keysRead = new Set<string>();
 
@@ -123,7 +125,8 @@ function writeScript(client: number, { each, groups, keys }: BusyStore): string 
     const number = client * each + nth + 1;
     const letters = keyLetters.slice(0, groups).filter((_, index) => index === 0 || (number + index) % 3 > 0);
     const written = letters.map((letter, index) => `${letter}${(number + index * client) % keys}`);
-    const writes = written.map((key) => `${key}=${number - 1}`).join(" ");
+    const value = (number - 1) % values;
+    const writes = written.map((key) => `${key}=${value}`).join(" ");
     phases.push(`${number % 4 === 0 ? "abandon" : "begin"} T${number} ${writes}`);
 
     const unread = written.filter((key) => !keysRead.has(key));

@@ -66,8 +66,13 @@ const scenarios = {
 requirement(
   "many transactions stay atomic while all groups change their leaders under random faults",
   { id: "everything", points: 6, concept: "failover", mutant: "inquires-once", hint: "in-doubt" },
-  async ({ fuzz }) => {
+  async ({ fuzz, simulate }) => {
     const network = { latency: logNormal(8, 120), faultsMs, healingMs: 300_000 };
     expect(await fuzz({ clusters: 8, ...network, scenarios })).toHold();
+
+    // Writes often equal each other, or the value that their key already has.
+    const size = { clients: 2, each: 4, groups: 1, keys: 2, values: 3, replicas: 3, termMs: 300 };
+    const { cluster, ...options } = busy(size, 0.05, { drop: 0.05, duplicate: 0.1 });
+    expect(await simulate({ ...cluster, inFlightCap: 10_000 }, { ...network, ...options, seeds: 12, waitsForGoals: true })).toHold();
   },
 );

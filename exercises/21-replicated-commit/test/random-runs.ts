@@ -1,14 +1,14 @@
 /** Randomized simulations of the short workloads, which combine more faults than a search can. */
 import type { RequirementTools } from "@workbook/grading";
 import type { Always } from "@workbook/harness";
-import { calm, constant, logNormal, type Rng, type Swarm } from "@workbook/simulator";
+import { calm, constant, logNormal, type Rng, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type Workload, workload } from "#given/cluster.ts";
 import { resolvesDoubts } from "./announcements.ts";
 import { grantsFreeKeys } from "./free-keys.ts";
 import { allFinish, safety } from "./properties.ts";
 import { confirmedReads, replicatedDecision, replicatedYes } from "./replication.ts";
-import { faultsMs, generateForParticipant, generateForStore } from "./workloads.ts";
+import { createHandovers, faultsMs, generateForParticipant, generateForStore } from "./workloads.ts";
 
 /** The long tail makes appends time out, and lets whole transactions overtake a message. */
 const network = { latency: logNormal(15, 800), faultsMs };
@@ -39,6 +39,13 @@ export async function fuzzTimeouts({ fuzz }: RequirementTools): Promise<void> {
       createTrial(generateForParticipant(rng, false), { drop: { "A1->logA": 1, "logA->A1": 0.5 } }, []),
   };
   expect(await fuzz({ clusters: 4, ...network, faults: lossy, scenarios })).toHold();
+}
+
+/** Your participant, whose appends get lost while a key changes hands. A search of that has too many states. */
+export async function simulateHandovers({ simulate }: RequirementTools): Promise<void> {
+  const { cluster, ...options } = createTrial(createHandovers(), { drop: { "A1->logA": 0.8 }, duplicate: 0 }, []);
+  const runs = { seeds: 60, latency: uniform(1, 10), waitsForGoals: true, shrinkingEvents: 20_000 };
+  expect(await simulate(cluster, { ...options, ...runs })).toHold();
 }
 
 /** Your participant, with elections at any moment. */

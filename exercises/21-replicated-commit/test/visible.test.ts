@@ -5,7 +5,7 @@ import { announcesToAll, resolvesDoubts } from "./announcements.ts";
 import { grantsFreeKeys } from "./free-keys.ts";
 import { checkLongFaults, checkLongFaultsOfParticipant } from "./outlast.ts";
 import { abortsOnlyIfSlow, neverAborts } from "./properties.ts";
-import { fuzzParticipant, fuzzStore, fuzzTimeouts } from "./random-runs.ts";
+import { fuzzParticipant, fuzzStore, fuzzTimeouts, simulateHandovers } from "./random-runs.ts";
 import { confirmedReads, replicatedDecision, replicatedYes } from "./replication.ts";
 import { checkParticipant, checkStore, failover } from "./search.ts";
 import { listHistories } from "./workloads.ts";
@@ -34,6 +34,9 @@ requirement(
     await checkParticipant(tools, { script: loser, replicas: 1 });
     const inTurn = "prepare T1 ann=1; prepare T2 amy=2; decide T1; pause; prepare T3 ann=3; decide T2, decide T3";
     await checkParticipant(tools, { script: inTurn, replicas: 1 }, {}, [abortsOnlyIfSlow]);
+    // A write needs the lock even if its value is the key's current one, or the same as the holder's.
+    const sameValue = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=1; prepare T3 ann=1";
+    await checkParticipant(tools, { script: sameValue, replicas: 1 });
   },
 );
 
@@ -68,6 +71,10 @@ requirement(
     ];
     for (const script of histories)
       await checkParticipant(tools, { script, replicas: 2 }, lateRecord, [grantsFreeKeys]);
+    // T2 changes nothing, but a successor needs both of its records: one to reject T3, and one to keep T4's value.
+    const unchanged = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=1; pause; prepare T3 ann=3; pause; abort T3";
+    const overwritten = `${unchanged}; pause; decide T2; pause; prepare T4 ann=4; decide T4; pause; get ann`;
+    await checkParticipant(tools, { script: overwritten, replicas: 2 }, {}, [replicatedYes]);
     // The successor inherits two promises. It has to repeat one, and to defend the other.
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
     await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
@@ -90,6 +97,9 @@ requirement(
     // Neither a duplicate nor a transaction on another key is a reason to abort.
     for (const other of ["T1 ann=1", "T2 amy=2"])
       await checkStore(tools, { script: `begin T1 ann=1, begin ${other}`, replicas: "C1 A1" }, {}, [abortsOnlyIfSlow]);
+    // Equal writes don't make two transactions one, and a key can return to an earlier value.
+    const backAgain = "begin T1 ann=1; pause; begin T2 ann=2; pause; begin T3 ann=1; get ann";
+    await checkStore(tools, { script: backAgain, replicas: "C1 A1" });
   },
 );
 
@@ -111,10 +121,15 @@ requirement(
     await checkParticipant(tools, participant, { timeouts: { A1: 1 } }, [replicatedYes]);
     const asksTwice = { script: "begin T1 ann=1; begin T1 ann=1", replicas: "C1 A1" };
     await checkStore(tools, asksTwice, { timeouts: { C1: 1 } });
+    const asksSuccessor = { script: "begin T1 ann=1; pause; begin T1 ann=1", replicas: "C1 C2 A1" };
+    await checkStore(tools, asksSuccessor, { timeouts: { C1: 1 } });
     await checkStore(tools, { script: "begin T1 ann=1", replicas: "C1 A1" }, { drops: { "logC->C1": 1 } });
     // If T1's append times out and T2 gets the key, a successor can find both records, in either order.
-    const rivals = "prepare T1 ann=1; prepare T2 ann=2; decide T1; pause; prepare T3 ann=3";
-    await checkParticipant(tools, { script: rivals, replicas: 2 }, { timeouts: { A1: 1 } });
+    for (const rivals of ["prepare T1 ann=1; prepare T2 ann=2", "prepare T1 ann=1, prepare T2 ann=2"]) {
+      const script = `${rivals}; decide T1; pause; prepare T3 ann=3`;
+      await checkParticipant(tools, { script, replicas: 2 }, { timeouts: { A1: 1 } });
+    }
+    await simulateHandovers(tools);
     await checkLongFaultsOfParticipant(tools);
     await fuzzTimeouts(tools);
   },

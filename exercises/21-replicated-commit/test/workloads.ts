@@ -5,7 +5,7 @@
 import type { NodeId } from "@workbook/harness";
 import type { Rng } from "@workbook/simulator";
 import type { Workload } from "#given/cluster.ts";
-import type { Group, Tx } from "#given/messages.ts";
+import { appendTimeoutMs, type Group, type Tx } from "#given/messages.ts";
 import { lastTx } from "./free-keys.ts";
 
 /** What can become of a transaction at a participant before the audit. */
@@ -77,6 +77,14 @@ export function generateForParticipant(rng: Rng, hasElections: boolean): Workloa
     u2: `pause ${1 + rng.below(1_200)}; get ann, get amy`,
   };
   return { scripts, elections: { A: hasElections ? pickElections(rng) : [] }, calmAtMs: faultsMs };
+}
+
+/** Three writers of one key, each of which comes just after an append of the last one's outcome would time out. A successor is then audited. */
+export function createHandovers(): Workload {
+  const writers = [1, 2, 3].map((number) => fates.committed(`T${number}`, `ann=${number}`));
+  const history = writers.join(`; pause ${appendTimeoutMs + 20}; `);
+  const scripts = { coordinator: `${history}; pause ${2 * faultsMs}; get ann` };
+  return { scripts, elections: { A: [faultsMs + 1_000] }, calmAtMs: faultsMs };
 }
 
 /** A client for each transaction, and the client `last`, for the groups C, A and B. */
