@@ -13,7 +13,7 @@ import { leaseMs } from "#given/messages.ts";
 import { leasesEndOnTime } from "./lease-model.ts";
 import { allFinish, noLostUpdate, oneHolder, tokensGrow } from "./properties.ts";
 import { storageKeepsItsFence } from "./storage-model.ts";
-import { keepsRenewing, onlyGrantedTokens } from "./worker-model.ts";
+import { keepsRenewing, onlyGrantedTokens, survivesOneLoss } from "./worker-model.ts";
 
 /** The invariants that hold under all faults. */
 export const safety: readonly Always[] = [noLostUpdate, tokensGrow];
@@ -96,6 +96,20 @@ export async function checkNoTakeover({ simulate }: RequirementTools, workload: 
 export function checkTakeover(tools: RequirementTools, workMs = 0): Promise<void> {
   const faults = { crash: { w1: 0.5 }, outage: constant(Infinity) };
   return sample(tools, { ...pair, workMs, lastAtMs: 500 }, [tokensGrow], { seeds: 12, faults, survivors: ["w2"] });
+}
+
+/** Checks that w1 finishes its second job if w2 dies while it waits, since a service with a queue may keep the lease for w2. */
+export function checkDeadWaiter(tools: RequirementTools): Promise<void> {
+  const workload = { jobs: [2, 1], workMs: 1_000, lastAtMs: 300 };
+  const faults = { crash: { w2: 0.6 }, outage: constant(Infinity) };
+  return sample(tools, workload, [tokensGrow], { seeds: 10, faults, survivors: ["w1"] });
+}
+
+/** Checks that a worker keeps its lease if one of its renewals is lost, whether that's the first or a later one. */
+export function checkOneLoss(tools: RequirementTools): Promise<void> {
+  const workMs = 6_000;
+  const faults = { drop: { "w1->leases": 0.6 }, atMost: { drops: 1 } };
+  return sample(tools, { jobs: [1], workMs }, [survivesOneLoss(workMs)], { seeds: 24, faults });
 }
 
 /** Checks that workers keep renewing during long jobs, under these faults and after them. */

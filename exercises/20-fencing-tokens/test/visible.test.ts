@@ -13,7 +13,9 @@ import {
   tokensGrow,
 } from "./properties.ts";
 import {
+  checkDeadWaiter,
   checkNoTakeover,
+  checkOneLoss,
   checkRenewals,
   checkTakeover,
   pair,
@@ -42,6 +44,7 @@ requirement(
     await checkTakeover(tools);
     // Every job fits into its lease, but a timer that is left over from an earlier lease would cut it short.
     await checkNoTakeover(tools, { jobs: [1, 1, 1, 1], workMs: 2_000 });
+    await checkDeadWaiter(tools);
   },
 );
 
@@ -85,6 +88,7 @@ requirement(
     await checkTakeover(tools, 7_000);
     // w2 starts late, so the run goes on after w1 has finished.
     await sample(tools, { ...pair, lastAtMs: 10_000 }, [stopsRenewing], { seeds: 2 });
+    await checkOneLoss(tools);
 
     const longJobs = { jobs: [2, 1], workMs: 12_000 };
     const lossy = { drop: { "w1->leases": 0.5, "w2->leases": 0.5 } };

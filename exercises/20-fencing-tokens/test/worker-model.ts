@@ -122,6 +122,38 @@ export function keepsRenewing(workMs: number): Always {
   });
 }
 
+/** When the service last granted the lease or received a renewal, and the latest job. */
+type Coverage = Verdict & { readonly renewedMs: number; readonly job?: Attempt["job"] };
+
+/**
+ * A lease doesn't run out during its job. Use this only for a single worker, where the only fault is one lost request.
+ *
+ * @param workMs how long each job takes
+ */
+export function survivesOneLoss(workMs: number): Always {
+  return invariant<Coverage>("one lost renewal costs no lease", {
+    watches: ["send", "deliver", "emit"],
+    initial: () => ({ renewedMs: 0 }),
+    observe(state, event, clock) {
+      if (!clock) return state;
+      const { job, renewedMs } = state;
+      const gapMs = Math.min(clock.nowMs, job?.endMs ?? 0) - renewedMs;
+      if (job && gapMs > leaseMs) {
+        const gap = `no renewal reaches the lease service for ${formatMs(gapMs)} of job ${job.name}`;
+        const sentence = `${gap}, although at most one was lost, and a lease lasts ${formatMs(leaseMs)}`;
+        return { ...state, violation: { code: "renews-too-late", sentence, nodes: ["w1"] } };
+      }
+
+      const report = reportOf(event);
+      if (report?.type === "work") return { renewedMs, job: { name: report.job, endMs: clock.nowMs + workMs } };
+
+      const type = messageOf(event)?.type;
+      const beginsTerm = event.node === "leases" && (type === "granted" || type === "renew");
+      return beginsTerm ? { ...state, renewedMs: clock.nowMs } : state;
+    },
+  });
+}
+
 /**
  * A worker stops renewing a lease that it has released. A loop may send a last renewal before it notices, so it gets a lease's time for that.
  * Use this only without faults, where no renewal is retransmitted.
