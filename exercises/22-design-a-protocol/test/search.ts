@@ -6,7 +6,7 @@
  */
 import type { RequirementTools } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
-import { calm, type Swarm, uniform } from "@workbook/simulator";
+import { calm, logNormal, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type Market, travel } from "#given/cluster.ts";
 import { createProperties } from "./properties.ts";
@@ -79,6 +79,17 @@ export async function sample({ simulate }: RequirementTools, faults: Partial<Swa
     const { cluster, ...options } = withLaterCustomer(market, faults);
     const runs = market === single ? 2 * seeds : seeds;
     expect(await simulate(cluster, { ...options, seeds: runs, waitsForGoals: true })).toHold();
+  }
+}
+
+/** Checks that the duplicates of a refused trip's messages don't harm its rival, whose trip is still under way. */
+export async function sampleRivals({ simulate }: RequirementTools): Promise<void> {
+  // The long tail lets one trip overtake the other, and is still too short for a timeout.
+  const network = { latency: logNormal(0.5, 10), faults: { ...calm, duplicate: 1 } };
+  for (const market of [fewRooms, fewSeats]) {
+    const { safety, liveness } = createProperties(market);
+    const options = { seeds: 40, ...network, healingMs, always: safety, eventually: liveness };
+    expect(await simulate({ ...travel(market), inFlightCap: 10_000 }, { ...options, waitsForGoals: true })).toHold();
   }
 }
 

@@ -10,6 +10,7 @@ import {
   restarting,
   rivals,
   sample,
+  sampleRivals,
   search,
   single,
 } from "./search.ts";
@@ -43,6 +44,7 @@ requirement(
   { id: "duplicates", points: 12, concept: "idempotency", mutant: "sells-on-every-message", hint: "again" },
   async (tools) => {
     await search(tools, alone, { duplicates: 1 });
+    await sampleRivals(tools);
     await sample(tools, duplicating);
   },
 );
