@@ -119,6 +119,9 @@ requirement(
       "r ann, r bob | w ann 70, w bob 130",
       "r zoe, w kim 1 | r kim, w zoe 1",
       "r ann, w bob 1, w zoe 1; r bob, r zoe | w ann 2, w bob 2",
+      // Two writes of the same value, and a write of the value that ann already has.
+      "r ann, w ann 110 | r ann, w ann 110",
+      "w ann 100 | w ann 70; r ann",
     ]);
   },
 );
