@@ -3,6 +3,7 @@ import { requirement } from "@workbook/grading";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { store } from "#given/cluster.ts";
+import { checkEqualValues } from "./equal-values.ts";
 import { commitsInTheEnd, safety } from "./properties.ts";
 import { audit, auditAfter, check, primaries, restarts, transfer } from "./search.ts";
 
@@ -31,6 +32,7 @@ requirement(
   async (tools) => {
     await check(tools, { T1: "r x, pause, w x 1", T2: "r x, pause, w x 2" });
     await check(tools, { T1: "w x 1, w y 1; pause, r x, r y", T2: "w x 2, w y 2" });
+    await checkEqualValues(tools);
   },
 );
 
