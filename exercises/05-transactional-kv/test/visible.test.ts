@@ -6,6 +6,7 @@ import { expect } from "vitest";
 import { store } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { sparesTheReader } from "./decisions.ts";
+import { checkEqualValues } from "./equal-values.ts";
 import { commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
 import { crashes, inEach, oneOf, onOneShard, serializable } from "./serializable.ts";
 import { wishes } from "./waits.ts";
@@ -182,7 +183,10 @@ async function meetOnOneKey(tools: RequirementTools): Promise<void> {
 requirement(
   "no lost update: a transaction that reads and then writes a key overwrites only the value it read",
   { id: "lost-update", points: 5, concept: "lock upgrade", mutant: "no-lock-upgrade-check", hint: "tickets" },
-  meetOnOneKey,
+  async (tools) => {
+    await meetOnOneKey(tools);
+    await checkEqualValues(tools);
+  },
 );
 
 requirement(
