@@ -124,7 +124,7 @@ function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullabl
   if (fault.kind === "scatter")
     return [`this run loses ${lost} from ${fault.from} to ${fault.to}, but never two of a kind in a row`];
 
-  const duration = formatDuration(faultMs);
+  const duration = formatDuration(Math.round(faultMs));
   const event =
     "node" in fault
       ? `${fault.node} is ${fault.kind === "crash" ? "down" : "paused"} for ${duration}`
