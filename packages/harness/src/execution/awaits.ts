@@ -158,8 +158,10 @@ interface AwaitContext {
 export function serializeWaits(node: unknown, waits: Waits, context: AwaitContext): string | undefined {
   try {
     const frames = describeWaits(waits, context);
+    if (!frames) return undefined;
+
     const { text, complete } = context.write({ node, waits: frames });
-    return frames && complete ? text : undefined;
+    return complete ? text : undefined;
   } catch {
     return undefined;
   }
@@ -186,6 +188,9 @@ function describeWaits({ all }: Waits, { handlers, pending, write }: AwaitContex
   const hasUntrackedHandler = [...handlers.keys()].some((handler) => !groups.has(handler));
   if (hasUntrackedHandler) return undefined;
 
+  // Sorting serializes each group, which usually reaches the whole node through `this`.
+  if (groups.size === 1) return [...groups.values()];
+
   // The order in which the handlers began makes no difference.
   const keyedGroups = [...groups.values()].map((group) => ({ group, text: write(group).text }));
   keyedGroups.sort((left, right) => compareText(left.text, right.text));
@@ -205,6 +210,11 @@ function pendingLabels(label: PromiseLabel): readonly string[] {
 }
 
 function readLiveVariables({ names, read }: Captures): Record<string, unknown> {
+  // Reading a variable that isn't assigned yet throws, and most of the time for that goes into the stack trace.
+  const settings = Error as { stackTraceLimit?: number | undefined };
+  const { stackTraceLimit } = settings;
+  settings.stackTraceLimit = 0;
+
   const variables: Record<string, unknown> = {};
   for (const [index, name] of names.entries()) {
     try {
@@ -213,5 +223,7 @@ function readLiveVariables({ names, read }: Captures): Record<string, unknown> {
       // Not assigned yet.
     }
   }
+
+  settings.stackTraceLimit = stackTraceLimit;
   return variables;
 }
