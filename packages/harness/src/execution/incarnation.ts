@@ -13,7 +13,7 @@ import { isTimeUnused, serializeWaits, trackWaits, Waits } from "./awaits.ts";
 import { classNameOf, type FieldLimits, type Fields, hasLimits, ObjectIds, serializeFields } from "./fields.ts";
 import { describeHiddenState } from "./hidden-state.ts";
 import { type HostEnvironment, type PromiseWatch, whenSettled } from "./host-environment.ts";
-import { type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
+import { canAwait, type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
 import { assertMayAct, makeContext, namesOfPending, type PendingOperations, settlePending } from "./make-context.ts";
 import { Refusal } from "./rules.ts";
 import type { Evaluation } from "./source.ts";
@@ -97,7 +97,7 @@ export class Incarnation {
   }
 
   private async waitUntilSettled(): Promise<void> {
-    restoreAwaiting();
+    if (!canAwait()) restoreAwaiting();
     await this.host.settle();
     this.isRunning = false;
   }

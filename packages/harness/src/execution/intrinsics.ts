@@ -200,6 +200,16 @@ export function restoreAwaiting(): string | undefined {
   return restoreAll(promiseSnapshots);
 }
 
+const promiseClass = Promise;
+const { then } = Promise.prototype;
+
+/** Tests only what an `await` itself reads. That's enough in a replay, because the step got a full check when it first ran. */
+export function canAwait(): boolean {
+  const { prototype } = promiseClass;
+  const keepsClass = prototype.constructor === promiseClass && promiseClass[Symbol.species] === promiseClass;
+  return keepsClass && prototype.then === then;
+}
+
 function restoreAll(objects: readonly SavedObject[]): string | undefined {
   let changedPath: string | undefined;
   for (let index = 0; index < objects.length; index++) {
