@@ -76,6 +76,7 @@ export class Modules {
   private readonly byNode = new Map<NodeId, Evaluation>();
   /** The modules that all nodes and fresh requests share optimistically, until {@link Modules.areUnchanged} validates them. */
   private sharedModules: Renewal | undefined;
+  private hasEvaluated = false;
   private readonly source: Source;
   private readonly check: IntrinsicsCheck | undefined;
 
@@ -98,8 +99,11 @@ export class Modules {
     if (this.sharedModules) return this.sharedModules.renewed();
 
     try {
-      const evaluation = this.source.evaluate(this.isReusable);
-      if (this.isReusable) this.sharedModules = evaluation.renewal;
+      // Modules that can't be inspected once can't be inspected the next time either, and finding that out is slow.
+      const triesToShare = this.isReusable && !this.hasEvaluated;
+      const evaluation = this.source.evaluate(triesToShare);
+      this.hasEvaluated = true;
+      if (triesToShare) this.sharedModules = evaluation.renewal;
       return evaluation;
     } finally {
       assertUnchanged(this.check?.());
