@@ -46,11 +46,13 @@ export function addLateChoices(choices: readonly Choice[], model: ClusterModel, 
  * @param queueOf identifies a FIFO link, or else the copies of one message, which are interchangeable
  */
 export function listLateSets<M>(messages: readonly M[], queueOf: (message: M) => unknown): M[][] {
-  let sets: M[][] = [[]];
+  const sets: M[][] = [[]];
   for (const key of new Set(messages.map(queueOf))) {
     const queue = messages.filter((message) => queueOf(message) === key);
-    const tails = [[], ...queue.map((_, index) => queue.slice(-1 - index))];
-    sets = tails.flatMap((tail) => sets.map((set) => [...set, ...tail]));
+    const setsWithoutQueue = [...sets];
+    for (let lateCount = 1; lateCount <= queue.length; lateCount++) {
+      for (const set of setsWithoutQueue) sets.push([...set, ...queue.slice(-lateCount)]);
+    }
   }
   return sets;
 }
