@@ -51,18 +51,18 @@ export const mismatchIsEarned: Always = always("an earned mismatch", mismatches,
 
 interface Use {
   /** Counts each request under the key. A request is known by its account and cents. */
-  readonly come: Readonly<Record<string, number>>;
+  readonly come: PersistentRecord<number>;
   /** Account and cents of the charge for which the receiver has asked the bank. */
-  readonly begun?: string;
+  readonly begun: string | undefined;
   /** The number of the receiver's `charged` and `refused` answers. */
   readonly answered: number;
   /** The number of its `mismatch` answers. */
   readonly mismatched: number;
   /** True while the last request is another charge than the begun one; `put off` once it has got `conflict`. */
-  readonly other?: true | "put off";
+  readonly other: true | "put off" | undefined;
 }
 
-const unused: Use = { come: {}, answered: 0, mismatched: 0 };
+const unused: Use = { come: noFields, begun: undefined, answered: 0, mismatched: 0, other: undefined };
 
 interface Uses {
   readonly all: PersistentRecord<Use>;
@@ -100,14 +100,14 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       sentence: `a different request with key ${key} got conflict instead of mismatch`,
       subjects: [],
     };
-  const same = come[begun] ?? 0;
+  const same = fieldOf(come, begun) ?? 0;
   if (answered > same)
     return {
       code: "response-instead-of-mismatch",
       sentence: `a different request with key ${key} got the original request's response instead of mismatch`,
       subjects: [],
     };
-  const others = Object.values(come).reduce((sum, count) => sum + count, -same);
+  const others = fieldsOf(come).reduce((sum, [, count]) => sum + count, -same);
   return mismatched > others
     ? {
         code: "mismatch-for-a-retry",
@@ -123,16 +123,33 @@ function messageOf(event: Observed): Message | undefined {
   return event.kind === "deliver" || event.kind === "send" ? (event.message as unknown as Message) : undefined;
 }
 
-function used(use: Use, message: Message): Use {
-  if (message.type === "charged" || message.type === "refused") return { ...use, answered: use.answered + 1 };
-  if (message.type === "debit") return { ...use, begun: describeCharge(message) };
-  if (message.type === "conflict") return use.other ? { ...use, other: "put off" } : use;
-  const { other: _, ...rest } = use;
-  if (message.type === "mismatch") return { ...rest, mismatched: use.mismatched + 1 };
-  if (message.type !== "charge") return message.type === "refund" ? rest : use;
-  const what = describeCharge(message);
-  const come = { ...use.come, [what]: (use.come[what] ?? 0) + 1 };
-  return { ...rest, come, ...(use.begun !== undefined && use.begun !== what && { other: true }) };
+/** Builds the result without spreads, which are slow for objects whose fields come and go. */
+function used({ come, begun, answered, mismatched, other }: Use, message: Message): Use {
+  switch (message.type) {
+    case "charged":
+    case "refused":
+      answered++;
+      break;
+    case "debit":
+      begun = describeCharge(message);
+      break;
+    case "conflict":
+      if (other) other = "put off";
+      break;
+    case "mismatch":
+      mismatched++;
+      other = undefined;
+      break;
+    case "refund":
+      other = undefined;
+      break;
+    case "charge": {
+      const what = describeCharge(message);
+      come = withField(come, what, (fieldOf(come, what) ?? 0) + 1);
+      other = begun !== undefined && begun !== what ? true : undefined;
+    }
+  }
+  return { come, begun, answered, mismatched, other };
 }
 
 function describeCharge({ account, cents }: Charge | Debit): string {

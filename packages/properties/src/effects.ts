@@ -171,6 +171,8 @@ export interface HadEffects {
   readonly twice?: string;
 }
 
+type Compaction = Extract<Observed, { readonly kind: "compact" }>;
+
 /**
  * Tracks the effects on stable storage. After a compaction, only effects that are new in the log count.
  *
@@ -182,17 +184,27 @@ export function followEffects(effectOf: EffectOf): Monitor<HadEffects> {
     watches: ["stable", "compact"],
     initial: () => ({ had: noFields }),
     observe: (before, event) => {
-      const names = stableRecords(event).flatMap((record) => effectOf(event.node, record) ?? []);
-      if (event.kind !== "compact") return names.reduce(addEffect, before);
-      const newEffects = names.filter((name, index) => !fieldOf(before.had, name) || names.indexOf(name) < index);
-      return newEffects.reduce(addEffect, before);
+      if (event.kind === "compact") return addNewEffects(before, event, effectOf);
+
+      const name = event.kind === "stable" ? effectOf(event.node, event.record) : undefined;
+      return name === undefined ? before : addEffect(before, name);
     },
   };
 }
 
-function stableRecords(event: Observed): readonly Plain[] {
-  if (event.kind === "compact") return event.records;
-  return event.kind === "stable" ? [event.record] : [];
+/** A compacted log may keep one record of each earlier effect. */
+function addNewEffects(before: HadEffects, { node, records }: Compaction, effectOf: EffectOf): HadEffects {
+  const namesInLog = new Set<string>();
+  let after = before;
+  for (const record of records) {
+    const name = effectOf(node, record);
+    if (name === undefined) continue;
+
+    const isNew = namesInLog.has(name) || !fieldOf(before.had, name);
+    if (isNew) after = addEffect(after, name);
+    namesInLog.add(name);
+  }
+  return after;
 }
 
 function addEffect(before: HadEffects, name: string): HadEffects {
