@@ -44,19 +44,20 @@ function listEnabledEvents(
     return budgetsOf(choice).every((name) => budgets.has(name, location));
   };
 
-  const deliveries = messages
+  // Random runs call this for every step, and `flatMap` would take a third of their time.
+  const choices = messages
     .filter((message) => model.canArrive(message))
     .map(({ number }) => messageChoice("deliver", number));
-  const expiries = model.nodes.flatMap((node) => listEnabledExpiries(model, node, isQuiet, dueTimers));
-  const linkFaults = messages.flatMap(({ number }) => [
-    messageChoice("drop", number),
-    messageChoice("duplicate", number),
-  ]);
-  const lifecycleEvents = model.nodes.flatMap(({ id, status, local }) => eventsAt(id, status, local));
-  const networkChanges: Choice[] = model.split ? [{ kind: "heal" }] : listPartitions(model);
+  const offer = (candidates: readonly Choice[]) => {
+    for (const choice of candidates) if (isWithinBudget(choice)) choices.push(choice);
+  };
 
-  const budgetedChoices = [...expiries, ...linkFaults, ...lifecycleEvents, ...networkChanges];
-  return [...deliveries, ...budgetedChoices.filter(isWithinBudget)];
+  for (const node of model.nodes) offer(listEnabledExpiries(model, node, isQuiet, dueTimers));
+  for (const { number } of messages) offer([messageChoice("drop", number), messageChoice("duplicate", number)]);
+  for (const { id, status, local } of model.nodes) offer(eventsAt(id, status, local));
+  if (model.split) offer([{ kind: "heal" }]);
+  else if (budgets.has("partitions")) offer(listPartitions(model));
+  return choices;
 }
 
 /** The node that a choice concerns, and the link of its message. */

@@ -20,11 +20,12 @@ export function isNodeEvent(choice: Choice): choice is NodeEvent {
 
 /** The events that can happen to a node now. Any number of the records that it has not forced may survive a crash. */
 export function eventsAt(node: NodeId, status: NodeStatus, { unforced }: LocalState): NodeEvent[] {
-  const kinds = nodeEventNames.filter((kind) => canHappen(kind, status));
-  return kinds.flatMap((kind): NodeEvent[] => {
-    if (kind !== "crash") return [{ kind, node }];
-    return Array.from({ length: unforced + 1 }, (_, survivors) => ({ kind, node, survivors }));
-  });
+  const events: NodeEvent[] = [];
+  for (const kind of nodeEventNames.filter((name) => canHappen(name, status))) {
+    if (kind !== "crash") events.push({ kind, node });
+    else for (let survivors = 0; survivors <= unforced; survivors++) events.push({ kind, node, survivors });
+  }
+  return events;
 }
 
 /** The result of a silent event: the node's new state, and the observed events. */
