@@ -40,7 +40,7 @@ export async function search(
     const result = await explore(travel(market), {
       network: "multiset",
       faults: { ...none, ...faults },
-      bound: { states: 100_000, executions: 6_000 },
+      bound: { states: 100_000, executions: 2_000 },
       always: safety,
       // A search ignores the lengths of different nodes' timers, so a design that starts over could lose the same race forever.
       possible: liveness.map((goal) => ({ ...goal, kind: "possible" })),

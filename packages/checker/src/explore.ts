@@ -2,7 +2,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { LoadedCluster } from "@workbook/compiler/standalone";
 import * as engine from "@workbook/explorer";
-import { describeGrowth } from "@workbook/grading-core/growth";
+import { findGrowth } from "@workbook/grading-core/growth";
 import {
   type Budget,
   type Choice,
@@ -217,7 +217,7 @@ function toEngineOptions(settings: Settings, name: string): Omit<engine.ExploreO
     refundsStaleTimers: true,
     pause,
     maxTimeoutsPerPause,
-    // A bound on executions also turns off the reduction of spent messages, so the number of states is exact.
+    // A strict bound also turns off the reduction of spent messages, so the number of states is exact.
     bound: { states: maxStates, isStrict: true, executions: 200_000 },
     faults: { ...faults, restarts: faults.restarts ?? faults.crashes },
     onProgress: ({ states }) => log(`${states.toLocaleString("en-US")} states`),
@@ -286,10 +286,11 @@ function describeBound(result: engine.Exploration, loaded: LoadedCluster | undef
   const { coverage, longest } = result;
   // The successors of the last few states have been stored, but not searched.
   const opening = describeStop(Math.min(coverage.states, maxStates));
-  const growth = longest && loaded && describeGrowth(longest, loaded);
+  const growth = longest && loaded && findGrowth(longest, loaded);
   const advice = "Cap what grows, such as the number of retries or rounds, or use simulate.";
 
-  if (growth) return `${opening} ${growth} ${advice}`;
+  // Calls get an explanation of their own below.
+  if (growth && !growth.isOfCalls) return `${opening} ${growth.text} ${advice}`;
   if (!longest) return `${opening} The number of messages in flight kept growing, and reached maxInFlight.`;
   if (coverage.states >= maxStates)
     return `${opening} The number of states reached maxStates. Raise it, use fewer nodes or faults, or use simulate.`;

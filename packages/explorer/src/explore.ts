@@ -200,10 +200,11 @@ class Attempt {
     return search;
   }
 
-  /** Returns whether the spent-message reduction applies. It costs executions, so it's off if the caller has bounded those. */
+  /** Returns whether the spent-message reduction applies. It costs executions, so it's off if the caller allows only few, or wants an exact count of states. */
   private get mayOmitSpent(): boolean {
     const { network, bound, faults } = this.options;
-    return network === "forgetless" && !this.checksLiveness && !mayPause(faults) && bound?.executions === undefined;
+    const isAllowed = !bound?.isStrict && (bound?.executions ?? Infinity) >= 10_000;
+    return network === "forgetless" && !this.checksLiveness && !mayPause(faults) && isAllowed;
   }
 
   private createSearch(symmetry: SymmetryReduction | undefined, spentFilter?: SpentFilter): Search {

@@ -8,6 +8,8 @@ import { describeInput, inputsOf, type Local } from "./interning.ts";
 interface HistoryStep {
   /** The handler that took the input. */
   readonly handler: string;
+  /** True if the input ended a call. */
+  readonly endsCall?: boolean;
   readonly fields: string;
   readonly log: readonly Plain[];
   /** True if the time influences what the node does. */
@@ -42,6 +44,7 @@ export async function replayHistory(node: NodeId, inputs: readonly Input[], exec
     log = effects.reduce(applyToLog, log);
     return {
       handler: describeInput(inputs[index]!),
+      endsCall: ["reply", "expire"].includes(inputs[index]!.kind),
       fields,
       log,
       readsClock,

@@ -18,19 +18,26 @@ import {
   type Violation,
 } from "@workbook/harness";
 import { showStuckRun } from "@workbook/simulator/internal";
-import { describeGrowth } from "./growth.ts";
+import type { Growth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
 import { formatCount } from "./numbers.ts";
 import { platform, type TargetCode, type TargetExecutor } from "./platform.ts";
+import type { WorkBudget } from "./work-budget.ts";
 
-/** Short runs: how many (more if the code contains a possible limit), and the number of timeouts in each one's stall. */
-const shortRuns = { runs: 150, runsWithLimit: 600, rounds: 12 };
+/** Short runs: how many, the timeouts in each one's stall, the steps of a requirement's runs, and those that each search gets anyway. */
+const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
+/** Code with a possible limit gets this many times the runs and steps, to find the stall that reaches it. */
+const factorWithLimit = 4;
 /** A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have a limit. */
 const spotCheck = { runs: 24, stalls: 2 };
-/** Long stalls: the minimum and maximum number of timeouts in each, and the total budget for all stalls of one length. */
-const longStalls = { minRounds: 150, maxRounds: 250_000, budget: 60_000, minStalls: 8 };
-/** Code that reads the clock may have a time limit. A stall outlasts its largest number, or else a minute, within this many timeouts. */
-const clockStalls = { rounds: 2_500, defaultMs: 60_000 };
+/** Long stalls: the minimum and maximum number of timeouts in each, and the steps of a requirement's stalls of one length. */
+const longStalls = { minRounds: 150, maxRounds: 250_000, steps: 8_000 };
+/** The steps for the stalls that go past a limit in the code. They suffice for a dozen or more, except for the very longest. */
+const limitSteps = { min: 100_000, perRound: 60, max: 1_500_000 };
+/** Code that reads the clock may have a time limit. A stall outlasts its longest duration, or else a minute, within this many timeouts. */
+const clockStalls = { rounds: 2_500, defaultMs: 60_000, minLimitMs: 10_000 };
+/** Starting a run takes as long as this many steps. */
+const stepsPerRun = 25;
 /** A trace holds the log after each step, so a very long run is truncated to its first steps. */
 const traceLimits = { steps: 4_000, logRecords: 200_000, beginning: 400 };
 /** Reading a node's fields re-executes its history, so a trace has them only for histories up to this length. */
@@ -45,19 +52,20 @@ export interface UnfinishedSearch {
   readonly result: Exploration;
   /** A history of a node that shows what grows. */
   readonly history: LongHistory | undefined;
+  readonly growth: Growth | undefined;
   readonly executor: TargetExecutor;
   readonly code: TargetCode;
+  readonly budget: WorkBudget;
   readonly signal: AbortSignal;
 }
 
 /** Tests the code of a search that did not finish. The result is `violated`, or else keeps its outcome and is marked as tested. */
 export async function testRandomly(search: UnfinishedSearch): Promise<Exploration> {
-  const { result, history, code, signal } = search;
+  const { result, growth, code, signal } = search;
   const tester = new RandomTester(search);
   const failedRun = (await tester.runShort()) ?? (await tester.runLate()) ?? (await tester.runLong());
   if (signal.aborted) return { ...result, outcome: "stopped" };
 
-  const growth = history && describeGrowth(history, code);
   const { unreached, todos, runs } = tester;
   const summarize = (word: string) => {
     const summary = `${result.coverage.summary.replace(/^(bounded|exhausted)/, word)}, then ${runs} test runs`;
@@ -71,10 +79,22 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
     return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
   }
 
-  const cause = growth ?? "Your code has too many schedules to try them all.";
-  const unproved = `passed with full points, and you don't need to change anything. ${cause}`;
+  const unproved = describePass(growth, code);
   const notes = [...result.notes, `tested, not proved: ${unproved}`];
   return { ...result, tested: true, unproved, unreached, todos, notes, coverage: summarize("tested") };
+}
+
+/** The runs can miss a limit, so code that has one is never told that all is well. */
+function describePass(growth: Growth | undefined, { limitChecks = [] }: TargetCode): string {
+  const cause = growth?.text ?? "Your code has too many schedules to try them all.";
+  if (growth?.check) {
+    const { limit, location } = growth.check;
+    const comparison = `Your code compares a counter with ${limit ? formatCount(limit) : "a limit"} (${location})`;
+    return `passed with full points. ${cause} ${comparison}: if it gives up there, make sure that the rules allow that.`;
+  }
+
+  const hasLimit = limitChecks.some(({ limit }) => limit !== undefined);
+  return `passed with full points${hasLimit ? "" : ", and you don't need to change anything"}. ${cause}`;
 }
 
 class RandomTester {
@@ -99,13 +119,14 @@ class RandomTester {
   /** Returns the shortest run that fails. */
   async runShort(): Promise<LongRun | undefined> {
     const failedRuns: LongRun[] = [];
-    for (let seed = 0; seed < this.countShortRuns() && failedRuns.length < 5 && !this.search.signal.aborted; seed++) {
+    for (const seed of this.listSeeds("short")) {
       const skipsStall = seed % 4 === 3;
-      const run = await this.run({ seed, rounds: skipsStall ? 0 : shortRuns.rounds });
+      const run = await this.run("short", { seed, rounds: skipsStall ? 0 : shortRuns.rounds });
 
       const stall = [...run.stallSignature].sort().join();
       if (run.walk.checker.violation) failedRuns.push(run);
       else if (run.rounds === shortRuns.rounds && !this.stalls.has(stall)) this.stalls.set(stall, seed);
+      if (failedRuns.length === 5) break;
     }
 
     return failedRuns.sort((left, right) => countFailureSteps(left) - countFailureSteps(right))[0];
@@ -113,31 +134,56 @@ class RandomTester {
 
   /** Late messages get runs of their own, because they often end the stalls that the others look for. Returns the first that fails. */
   async runLate(): Promise<LongRun | undefined> {
-    const { spec, signal } = this.search;
-    if (!spec.deliverAfterRestart) return undefined;
+    if (!this.search.spec.deliverAfterRestart) return undefined;
 
-    const runs = Math.min(this.countShortRuns(), shortRuns.runs);
-    for (let seed = 0; seed < runs && !signal.aborted; seed++) {
-      const run = await this.run({ seed, rounds: 0, hasLateMessages: true });
+    for (const seed of this.listSeeds("late")) {
+      const run = await this.run("late", { seed, rounds: 0, hasLateMessages: true });
       if (run.walk.checker.violation) return run;
     }
     return undefined;
   }
 
-  private countShortRuns(): number {
-    if (isSpotCheck(this.search)) return spotCheck.runs;
-    // A limit can only hide from an exhausted search where some node keeps retrying.
-    const mayHideLimit = this.search.result.outcome === "bounded" || this.stalls.size > 0;
-    return mayHideLimit && findRetryLimits(this.search).length > 0 ? shortRuns.runsWithLimit : shortRuns.runs;
+  /** Yields seeds until there have been enough runs, or they have used up this search's share of the budget. */
+  private *listSeeds(kind: "short" | "late"): Generator<number> {
+    const { budget, result, signal } = this.search;
+    const factor = kind === "short" && findRetryLimits(this.search).length > 0 ? factorWithLimit : 1;
+    const steps = (kind === "short" ? factor : 0.5) * shortRuns.steps;
+    const share = Math.max(factor * shortRuns.minSteps, budget.allowSteps(kind, steps));
+    const startSteps = budget.countSteps(kind);
+    // Higher seeds make longer runs. Later searches get few runs, so they skip some.
+    const stride = startSteps === 0 || factor > 1 ? 1 : 5;
+
+    const countRuns = () => {
+      if (isSpotCheck(this.search)) return spotCheck.runs;
+      // A limit can only hide from an exhausted search where some node keeps retrying.
+      const mayHideLimit = result.outcome === "bounded" || this.stalls.size > 0;
+      return (mayHideLimit ? factor : 1) * shortRuns.runs;
+    };
+    const hasStepsLeft = () => budget.countSteps(kind) - startSteps < share;
+    for (let index = 0; index < countRuns() && hasStepsLeft() && !signal.aborted; index++) yield index * stride;
   }
 
-  /** Extends each stall past each number in the code, smallest first. Returns the first run that fails. */
+  /** Extends the stalls past each number in the code, smallest first. Returns the first run that fails. */
   async runLong(): Promise<LongRun | undefined> {
-    for (const plan of planLongStalls(this.search)) {
-      const stalls = isSpotCheck(this.search) ? spotCheck.stalls : plan.stalls;
-      for (const seed of [...this.stalls.values()].slice(0, stalls)) {
-        if (this.search.signal.aborted) return undefined;
-        const run = await this.run({ ...plan, seed });
+    const { budget, spec, signal } = this.search;
+    const goals = [...(spec.always ?? []), ...(spec.eventually ?? []), ...(spec.possible ?? [])].map(
+      ({ name }) => name,
+    );
+    const stalls = [...this.stalls].slice(0, isSpotCheck(this.search) ? spotCheck.stalls : undefined);
+
+    for (const { steps, ...plan } of planLongStalls(this.search)) {
+      const kind = `${plan.rounds} ${plan.untilMs}`;
+      const lastStep = budget.countSteps(kind) + budget.allowSteps(kind, steps);
+
+      for (const [stall, seed] of stalls) {
+        if (signal.aborted || budget.countSteps(kind) >= lastStep) break;
+
+        // The searches of a requirement share most of their stalls.
+        const key = `${kind} ${goals} ${spec.nonBlocking} ${spec.network} ${stall}`;
+        if (budget.extendedStalls.has(key)) continue;
+        budget.extendedStalls.add(key);
+
+        const run = await this.run(kind, { ...plan, seed });
         if (run.walk.checker.violation) return run;
       }
     }
@@ -159,13 +205,15 @@ class RandomTester {
     return showRun(options, run).finally(() => liveRun.close());
   }
 
-  private async run(plan: RunPlan): Promise<LongRun> {
-    const { cluster, spec, executor } = this.search;
+  /** @param kind the part of the budget that pays for it */
+  private async run(kind: string, plan: RunPlan): Promise<LongRun> {
+    const { cluster, spec, executor, budget } = this.search;
     const liveRun = executor.begin();
     const run = new LongRun(cluster, spec, plan, liveRun);
     await run.run().finally(() => liveRun.close());
 
-    const { checker, todo } = run.walk;
+    const { checker, todo, choices } = run.walk;
+    budget.spendSteps(kind, stepsPerRun + choices.length);
     this.runs++;
     for (const name of checker.reached) this.reachedGoals.add(name);
     if (todo !== undefined && !this.todos.includes(todo)) this.todos.push(todo);
@@ -188,11 +236,9 @@ async function showRun(options: RunOptions, run: LongRun): Promise<Violation> {
   return { property: failure.property, sentence: failure.sentence, choices, steps: stepsAfterStarts(choices), trace };
 }
 
-/** For each number in the code that may limit retries, the timeouts needed to exceed it. A retry may need two: call and backoff. */
-function findRetryLimits(search: UnfinishedSearch): number[] {
-  const roundCounts = (search.code.capacities ?? []).map((limit) => Math.ceil(2.3 * limit));
-  const maxRounds = readsClock(search) ? clockStalls.rounds : longStalls.maxRounds;
-  return roundCounts.filter((rounds) => rounds <= maxRounds);
+/** For each count in the code that may limit retries, the timeouts needed to exceed it. A retry may need two: call and backoff. */
+function findRetryLimits({ code: { capacities = [] } }: UnfinishedSearch): number[] {
+  return capacities.map((limit) => Math.ceil(2.3 * limit)).filter((rounds) => rounds <= longStalls.maxRounds);
 }
 
 function isSpotCheck(search: UnfinishedSearch): boolean {
@@ -201,25 +247,31 @@ function isSpotCheck(search: UnfinishedSearch): boolean {
   return result.outcome === "exhausted" && !losesForever && findRetryLimits(search).length === 0;
 }
 
-function readsClock({ result, history }: UnfinishedSearch): boolean {
-  return [result.longest, history].some((candidate) => candidate?.steps.some((step) => step.readsClock));
-}
+/** The lengths of the long stalls, each with the steps that a requirement may spend on it. */
+function planLongStalls(search: UnfinishedSearch): (Omit<RunPlan, "seed"> & { steps: number })[] {
+  const { result, history, code } = search;
+  const countSteps = (rounds: number, hasLimit: boolean) =>
+    hasLimit ? Math.min(limitSteps.min + limitSteps.perRound * rounds, limitSteps.max) : longStalls.steps;
 
-/** The lengths of the long stalls. */
-function planLongStalls(search: UnfinishedSearch): (Omit<RunPlan, "seed"> & { stalls: number })[] {
   const retryLimits = findRetryLimits(search);
   const lengths = [longStalls.minRounds, ...retryLimits].sort((left, right) => left - right);
   const isFarBelowNext = (rounds: number, index: number) => (lengths[index + 1] ?? Infinity) >= 1.5 * rounds;
+  // A stall goes past all smaller limits too.
+  const plans = lengths.filter(isFarBelowNext).map((rounds) => ({
+    rounds,
+    steps: countSteps(
+      rounds,
+      retryLimits.some((limit) => limit <= rounds),
+    ),
+  }));
 
-  // Without a suspicious number in the code, a few stalls are enough.
-  const budget = retryLimits.length > 0 ? longStalls.budget : 0;
-  const plans = lengths
-    .filter(isFarBelowNext)
-    .map((rounds) => ({ rounds, stalls: Math.max(longStalls.minStalls, budget / rounds) }));
-  if (!readsClock(search)) return plans;
+  const timeChecks = code.limitChecks?.filter(({ isTime }) => isTime) ?? [];
+  const readsClock = [result.longest, history].some((candidate) => candidate?.steps.some((step) => step.readsClock));
+  if (!readsClock && timeChecks.length === 0) return plans;
 
-  const untilMs = 1.15 * Math.max(clockStalls.defaultMs, ...(search.code.capacities ?? []));
-  return [...plans, { rounds: clockStalls.rounds, untilMs, stalls: longStalls.minStalls }];
+  const untilMs = 1.15 * Math.max(clockStalls.defaultMs, ...(code.durations ?? []));
+  const hasLongLimit = timeChecks.some(({ limit = 0 }) => limit >= clockStalls.minLimitMs);
+  return [...plans, { rounds: clockStalls.rounds, untilMs, steps: countSteps(0, hasLongLimit) }];
 }
 
 function countShownSteps(run: LongRun): number {
@@ -237,17 +289,20 @@ function countFailureSteps({ walk, stuckAt = Infinity }: LongRun): number {
 /** How the note on a long failing run begins. The self-test finds the note by it. */
 export const longFailureOpening = "this failure took a long run";
 
-function describeLongFailure(run: LongRun, growth: string | undefined, { capacities = [] }: TargetCode): string[] {
+function describeLongFailure(run: LongRun, growth: Growth | undefined, code: TargetCode): string[] {
+  const { capacities = [], durations = [], limitChecks = [] } = code;
   const elapsedMs = Math.max(...run.walk.model.nodes.map(({ local }) => local.clock));
-  const limit = capacities.findLast((number) => number <= (run.plan.untilMs ? elapsedMs : run.rounds));
-  const kind = run.plan.untilMs ? "time" : "retry";
-  const suspect =
-    limit === undefined ? "" : ` Your code compares a value with ${formatCount(limit)}: is that a ${kind} limit?`;
+  const isTime = run.plan.untilMs !== undefined;
+  const passed = isTime ? durations.filter((ms) => ms <= elapsedMs) : capacities.filter((count) => count <= run.rounds);
+  const check = limitChecks.findLast((check) => check.isTime === isTime && check.limit === passed.at(-1));
+  const comparison = `${formatCount(passed.at(-1) ?? 0)}${check ? ` (${check.location})` : ""}`;
+  const kind = isTime ? "time" : "retry";
+  const suspect = passed.length === 0 ? "" : ` Your code compares a value with ${comparison}: is that a ${kind} limit?`;
 
   const shownSteps = countShownSteps(run);
   const length = countFailureSteps(run);
   return [
-    `${longFailureOpening}, with ${formatCount(run.rounds)} timeouts in a row.${suspect}${growth ? ` ${growth}` : ""}`,
+    `${longFailureOpening}, with ${formatCount(run.rounds)} timeouts in a row.${suspect}${growth ? ` ${growth.text}` : ""}`,
     ...(shownSteps < length ? [`these are the first ${shownSteps} of its ${formatCount(length)} events`] : []),
   ];
 }

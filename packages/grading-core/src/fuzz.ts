@@ -43,13 +43,18 @@ const extremes = {
  * Stress trials run only if the code contains a large number, as in `slice(-500)`, so that other code doesn't pay for them. The sizes are
  * fixed, so that a recorded run can still find its cluster after the number is removed.
  */
-const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, events: 400_000, nodes: 320 };
+const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, nodes: 320 };
+/** The events of one stress size, and of all sizes together. */
+const stressEvents = { each: 400_000, total: 800_000 };
 
 /** The checker's own limits assume small clusters. Correct code may exceed them in a large one. */
 const checkerLimits = ["endless-loop", "too-large", "never stops sending"];
 
 /** On a slower network, a large cluster always has some late message, and no run succeeds. */
 const largeClusterNetwork = { latency: uniform(0, 0.01) };
+
+/** The trials end early once those that hit a limit of the checker have taken this many events. */
+const maxInconclusiveEvents = 2_000_000;
 
 /** Shrinking a failing run takes a few seconds at most. */
 const shrinkingEvents = 200_000;
@@ -90,7 +95,7 @@ function* generateStressTrials(options: FuzzOptions, size: number): Generator<Tr
   for (let nth = 1; nth <= stress.clusters; nth++) {
     const number = clusters + extremes.clusters + nth;
     const [cluster, simulation, scenario] = generateTrial(scaledOptions, number, new Rng(number, clusters, size));
-    const smallerBounds = { bound: { events: stress.events / 4 }, shrinkingEvents: shrinkingEvents / 4 };
+    const smallerBounds = { bound: { events: stressEvents.each / 4 }, shrinkingEvents: shrinkingEvents / 4 };
     yield [cluster, { ...simulation, ...smallerBounds }, scenario];
   }
 }
@@ -190,6 +195,7 @@ async function runRegularTrials(context: SearchContext, options: FuzzOptions): P
   const isSmokeRun = testCase.graded.depth === "glance";
   const goals = new Set<string>();
   const reachedGoals = new Set<string>();
+  let inconclusiveEvents = 0;
 
   for (const trial of generateRegularTrials(options)) {
     const result = await simulateTrial(context, trial);
@@ -203,8 +209,12 @@ async function runRegularTrials(context: SearchContext, options: FuzzOptions): P
     // A cluster that exceeds a limit of the checker is inconclusive. It is ignored if an earlier cluster has passed.
     const isInconclusive = result.outcome === "bounded" && !signal.aborted && log.searches.length > 1;
     const hasPassed = result.outcome === "held" && result.todos.length === 0;
-    if (isInconclusive) log.searches.pop();
-    else if (!hasPassed || isSmokeRun) break;
+    if (isInconclusive) {
+      log.searches.pop();
+      inconclusiveEvents += result.coverage.events;
+      // The trials that are left out might have reached any goal.
+      if (inconclusiveEvents >= maxInconclusiveEvents) return [];
+    } else if (!hasPassed || isSmokeRun) break;
   }
 
   return [...goals].filter((name) => !reachedGoals.has(name));
@@ -228,12 +238,13 @@ async function stressTest(context: SearchContext, options: FuzzOptions): Promise
   // A cluster that exceeds a limit by just one or two would hardly ever expose it.
   const sizeFor = (capacity: number) => stress.sizes.find((size) => size >= 1.15 * capacity);
 
-  for (const size of stress.sizes) {
-    const numbers = capacities.filter((capacity) => sizeFor(capacity) === size);
-    if (numbers.length === 0) continue;
+  const sizes = stress.sizes.filter((size) => capacities.some((capacity) => sizeFor(capacity) === size));
+  const maxEvents = Math.min(stressEvents.each, stressEvents.total / sizes.length);
 
+  for (const size of sizes) {
+    const numbers = capacities.filter((capacity) => sizeFor(capacity) === size);
     const note = `this cluster is this large because your code contains the number ${numbers.join(" and ")}: look for a limit that the rules do not allow`;
-    const hasPassed = await runStressTrials(context, generateStressTrials(options, size), note);
+    const hasPassed = await runStressTrials(context, generateStressTrials(options, size), maxEvents, note);
     if (!hasPassed) return;
   }
 }
@@ -243,13 +254,18 @@ async function stressTest(context: SearchContext, options: FuzzOptions): Promise
  *
  * @param note added to the result of a failing run
  */
-async function runStressTrials(context: SearchContext, trials: Iterable<Trial>, note: string): Promise<boolean> {
+async function runStressTrials(
+  context: SearchContext,
+  trials: Iterable<Trial>,
+  maxEvents: number,
+  note: string,
+): Promise<boolean> {
   const { log, signal } = context;
   let events = 0;
   let allHeld = true;
 
   for (const [cluster, simulation, scenario] of trials) {
-    if (events >= stress.events || signal.aborted) break;
+    if (events >= maxEvents || signal.aborted) break;
     if (Object.keys(cluster.nodes).length > stress.nodes) return false;
 
     const stressLog = new SearchLog();

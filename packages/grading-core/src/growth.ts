@@ -3,6 +3,7 @@
  * This is a heuristic, which reports what it saw and doesn't prove that the state is unbounded.
  */
 import type { LongHistory } from "@workbook/explorer";
+import { privateMark } from "@workbook/harness";
 import {
   listMembers,
   mapChildren,
@@ -43,25 +44,71 @@ interface Reading {
 /** The readings in which a part changed, each with the index of its input. */
 type Changes = (Reading & { readonly at: number })[];
 
-/** A message with three consecutive values and the line that changes them, or `undefined` if nothing seems to grow. */
-export function describeGrowth({ node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string | undefined {
+type Code = Pick<TargetCode, "changes" | "limitChecks">;
+type LimitCheck = NonNullable<Code["limitChecks"]>[number];
+
+/** What keeps a search from finishing. */
+export interface Growth {
+  /** A sentence with the line that causes it. */
+  readonly text: string;
+  /** Where the code compares a value that kept changing with a limit. */
+  readonly check: LimitCheck | undefined;
+  /** True if only the ids of calls grow. */
+  readonly isOfCalls: boolean;
+}
+
+/** Returns `undefined` if nothing seems to grow. */
+export function findGrowth(history: LongHistory, code: Code): Growth | undefined {
+  const { steps } = history;
   // If the node reads the clock, that may explain the long history, so ignore parts that rarely change.
   const readsClock = steps.at(-1)?.readsClock ?? false;
   const threshold = Math.max(minValues, readsClock ? steps.length / 10 : 0);
+  const changingParts = listChanges(steps).filter((changes) => countDistinct(changes) >= threshold);
   // A part that stopped changing in the first half of the history can't be what keeps the search going.
-  const suspects = listChanges(steps).filter(
-    (changes) => 2 * changes.at(-1)!.at >= steps.length && countDistinct(changes) >= threshold,
-  );
+  // Next to repeated calls, neither can one that has missed the last few, such as a capped backoff.
+  const callIndexes = steps.flatMap(({ endsCall }, at) => (endsCall ? at : []));
+  const repeatsCalls = callIndexes.length >= minValues;
+  const recent = Math.max(steps.length / 2, repeatsCalls ? callIndexes.at(-minValues)! : 0);
+  const suspects = changingParts.filter((changes) => changes.at(-1)!.at >= recent);
 
   const rank = (changes: Changes) => measures.indexOf(changes.at(-1)!.measure);
+  const rankCheck = (changes: Changes) => (findCheck(changes, code) ? 0 : 1);
   const [plainest] = suspects.sort(
     (left, right) =>
-      rank(left) - rank(right) || rankName(left) - rankName(right) || countDistinct(right) - countDistinct(left),
+      rankCheck(left) - rankCheck(right) ||
+      rank(left) - rank(right) ||
+      rankName(left) - rankName(right) ||
+      countDistinct(right) - countDistinct(left),
   );
-  if (!plainest) return readsClock ? `${node} reads ctx.now(), which makes the time part of its state.` : undefined;
 
-  const describe = plainest[0]!.name === "" ? describeLog : describeChanges;
-  return describe(plainest, { node, steps }, code);
+  if (!plainest && !readsClock && !repeatsCalls) return undefined;
+
+  const describe = plainest?.[0]?.name === "" ? describeLog : describeChanges;
+  const text = plainest ? describe(plainest, history, code) : describeHarnessState(history, readsClock, code);
+  const checks = [...suspects, ...changingParts].flatMap((changes) => findCheck(changes, code) ?? []);
+  return { text, check: checks[0], isOfCalls: !plainest && !readsClock };
+}
+
+/** Finds the comparison of a counter or a size with its largest limit. */
+function findCheck(changes: Changes, { limitChecks = [] }: Code): LimitCheck | undefined {
+  const { name, measure } = changes.at(-1)!;
+  if (measure === "text") return undefined;
+
+  // The innermost name on the path.
+  const ownName = name === "" ? "records" : name.replace(/\[.*/, "").split(/[ .]/).at(-1)!.replace("#", privateMark);
+  const checks = limitChecks.filter(({ names, isTime }) => !isTime && names.includes(ownName));
+  return checks.sort((left, right) => (right.limit ?? 0) - (left.limit ?? 0))[0];
+}
+
+/** The clock and the ids of calls are part of a node's state, although no field shows them. */
+function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): string {
+  const location = code.changes({
+    className: readClassName(steps.at(-1)!.fields),
+    method: readsClock ? "now" : "call",
+  });
+  const where = location === undefined ? "" : ` (${location})`;
+  if (readsClock) return `${node} reads ctx.now()${where}, which makes the time part of its state.`;
+  return `${node} repeats a ctx.call${where}, and the id of each call makes a new state.`;
 }
 
 function rankName(changes: Changes): number {
@@ -143,7 +190,7 @@ function sizeOf(tree: StateTree): number {
   return "items" in tree ? tree.items.length : 0;
 }
 
-function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string {
+function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Code): string {
   const { name, measure, field, place } = changes.at(-1)!;
   const className = readClassName(steps.at(-1)!.fields);
   const lastThree = changes.slice(-3).map(({ value }) => truncateStart(value));
@@ -151,7 +198,7 @@ function describeChanges(changes: Changes, { node, steps }: LongHistory, code: P
   return `The ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing: ${lastThree.join(", then ")} (${where}).`;
 }
 
-function describeLog(changes: Changes, { node, steps }: LongHistory, code: Pick<TargetCode, "changes">): string {
+function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code): string {
   const last = steps.at(-1)!;
   const className = readClassName(last.fields);
 

@@ -3,6 +3,7 @@ import type { Cluster, Conditions, Property, SearchResult } from "@workbook/harn
 import { sum } from "./numbers.ts";
 import type { SearchScope } from "./search-scope.ts";
 import { Widening } from "./widening.ts";
+import { WorkBudget } from "./work-budget.ts";
 
 /** A search with its cluster and conditions, which a token of its counterexample needs, and with its properties. */
 export interface Search {
@@ -18,8 +19,9 @@ export class SearchLog {
   readonly searches: Search[] = [];
   /** The settings of searches that the grade didn't select. */
   readonly skipped: string[] = [];
+  readonly budget = new WorkBudget();
   /** What the searches so far have learned about values that grow. */
-  readonly widening = new Widening();
+  readonly widening = new Widening(this.budget);
   /** The number of states that the current search has found so far. */
   currentStates = 0;
   /** The search on which a matcher failed. */

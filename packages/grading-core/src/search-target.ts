@@ -14,6 +14,7 @@ import { type SimulateOptions, type Simulation, seedsOf, simulate, simulationSet
 import { noFaults } from "@workbook/simulator/internal";
 import { renamedSuffix } from "./compat.ts";
 import { testRandomly } from "./fallback-testing.ts";
+import { findGrowth } from "./growth.ts";
 import { formatCount } from "./numbers.ts";
 import { platform, type TargetExecutor } from "./platform.ts";
 import { runSearch, type SearchContext, smokeLimits } from "./run-search.ts";
@@ -68,39 +69,28 @@ async function exploreOrTest(
   if (isOwnTest || testCase.graded.depth === "glance") return explore(cluster, options);
 
   const code = await platform().load(testCase);
-  const { exploration: result, isWidened } = await log.widening.explore(cluster, options, code.labels?.provided ?? []);
+  const { budget, widening } = log;
+  const startWork = budget.searched;
+  const { exploration: result, isWidened } = await widening.explore(cluster, options, code.labels?.provided ?? []);
   const isUnproved = result.outcome === "bounded" || isWidened;
   if (!isUnproved || result.todos.length > 0) return result;
 
+  if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
+  const history = widening.history ?? result.longest;
+  const growth = history && findGrowth(history, code);
+  if (growth) platform().reportSlowness?.(testCase, growth.text);
+
   showProgress("the search can't finish, so the checker is trying long random runs");
-  const history = log.widening.history ?? result.longest;
-  return testRandomly({ cluster, spec, result, history, executor, code, signal });
+  return testRandomly({ cluster, spec, result, history, growth, executor, code, budget, signal });
 }
 
 type BoundOptions = Pick<ExploreOptions, "bound">;
 
-/** Whatever kept one search of a requirement from finishing will most likely affect the next ones too, so they give up sooner. */
-const statesAfterUnfinished = 50_000;
-/**
- * An unfinished search with this many executions has met a node that remembers every input, such as one with a journal. Each further step
- * in depth then multiplies the executions, so the next searches lose little by making fewer.
- */
-const runawayExecutions = 100_000;
-const executionsAfterRunaway = 5_000;
-
-/** Lowers the bound in a smoke run, and after a search that didn't finish. */
-export function chooseBound({ testCase: { graded }, log }: SearchContext, { bound }: BoundOptions): BoundOptions {
-  const { executions, searches } = log;
-  const unfinishedSearches = searches.filter(({ result }) => result.tested && result.outcome !== "exhausted");
-  if (unfinishedSearches.length > 0) {
-    const hasRunAway = unfinishedSearches.some(({ result }) => result.coverage.executions >= runawayExecutions);
-    const states = Math.min(statesAfterUnfinished, bound?.states ?? Infinity);
-    return { bound: { ...bound, states, ...(hasRunAway && { executions: executionsAfterRunaway }) } };
-  }
-
+/** Lowers the bound in a smoke run. */
+function chooseBound({ testCase: { graded }, log }: SearchContext, { bound }: BoundOptions): BoundOptions {
   if (graded.depth !== "glance") return bound ? { bound } : {};
   const states = Math.min(smokeLimits.states, bound?.states ?? Infinity);
-  return { bound: { states, executions: smokeLimits.executions - executions } };
+  return { bound: { states, executions: smokeLimits.executions - log.executions } };
 }
 
 /** A smoke run treats the states beyond its bound as correct. */

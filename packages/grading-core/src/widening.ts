@@ -5,20 +5,21 @@
  * That's a guess, so a widened search proves nothing and convicts nobody. If it finds a violation, or an audit shows that a value does
  * matter, the exact search runs instead. If it finds nothing, random testing looks for what it may have hidden.
  */
-import { type Exploration, type ExploreOptions, explore, type LongHistory, type Progress } from "@workbook/explorer";
+import type { Exploration, ExploreOptions, LongHistory } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Effect, Executor, StepResult } from "@workbook/harness";
 import { blankMembers, parseState, printState, readClassName } from "@workbook/harness/internal";
 import { type Pump, pump, type Sample, StepSampler } from "./pumping.ts";
+import { exploreWithin, MeteredExecutor, type WorkBudget } from "./work-budget.ts";
 
-/** Effort is counted in states, and an execution of node code takes as long as this many. */
-const statesPerExecution = 50;
-/** The effort of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */
+/** The work of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */
 const firstCheck = 50_000;
-/** The effort from which a value is also left out if it stops growing, as the counter of a capped backoff does. */
-const effortForCappedValues = 500_000;
-/** A search with less effort of its own has taken too few kinds of steps to pump. */
-const minSearchEffort = 10_000;
+/** The work from which a value is also left out if it stops growing, as the counter of a capped backoff does. */
+const workForCappedValues = 500_000;
+/** A search with less work of its own has taken too few kinds of steps to pump. */
+const minWorkToPump = 10_000;
+/** What a widened search has found is probably a bug, so the exact search gets this much, whatever is left of the budget. */
+const workToConfirm = 1_000_000;
 
 /** What a widened search ignores in the nodes of one class. */
 interface Omissions {
@@ -39,14 +40,18 @@ export class Widening {
   /** The pumps that found something. */
   private readonly pumps: Pump[] = [];
   private omissions = new Map<string, Omissions>();
-  /** The effort of the requirement's earlier searches. */
-  private spent = 0;
+  private readonly budget: WorkBudget;
   private nextCheck = firstCheck;
   /** True once a widened search has turned out wrong. */
   private isRefuted = false;
 
+  constructor(budget: WorkBudget) {
+    this.budget = budget;
+  }
+
   /** @param provided the classes and names of the nodes that run only the course's code */
   async explore(cluster: Cluster, options: ExploreOptions, provided: readonly string[]): Promise<WidenedResult> {
+    let minWork = 0;
     while (!this.isRefuted) {
       const isWidened = this.omissions.size > 0;
       const exploration = await this.attempt(cluster, options, provided);
@@ -55,37 +60,34 @@ export class Widening {
       if (!isWidened || options.signal?.aborted) return { exploration, isWidened: false };
       if (isClean(exploration)) return { exploration, isWidened };
       this.isRefuted = true;
+      minWork = workToConfirm;
     }
 
-    return { exploration: await explore(cluster, options), isWidened: false };
+    const exploration = await exploreWithin(this.budget, cluster, options, { minWork });
+    return { exploration, isWidened: false };
   }
 
-  /** Searches with the current omissions. Returns `undefined` if it has found more of them, or a wrong pumped. */
+  /** Searches with the current omissions. Returns `undefined` if it has found more of them, or a wrong one. */
   private async attempt(cluster: Cluster, options: ExploreOptions, provided: readonly string[]) {
+    const { omissions, budget } = this;
     const sampler = new StepSampler(options.executor);
-    const { omissions } = this;
+    const startWork = budget.searched;
     const isObsolete = () => this.isRefuted || this.omissions !== omissions;
-    const learn = () => this.learn(sampler, options.executor, provided);
+    const learn = () => this.learn(sampler, new MeteredExecutor(options.executor, budget), provided);
 
-    let effort = 0;
-    const exploration = await explore(cluster, {
+    const widenedOptions: ExploreOptions = {
       ...options,
       executor: omissions.size === 0 ? sampler : widen(sampler, omissions),
-      signal: watchFlag(() => isObsolete() || options.signal?.aborted === true),
       onFailedAudit: () => {
         if (omissions.size > 0) this.isRefuted = true;
       },
-      onProgress: (progress) => {
-        this.spent += effortOf(progress) - effort;
-        effort = effortOf(progress);
-        options.onProgress?.(progress);
-      },
       pause: async () => {
-        const isCheckDue = effort >= minSearchEffort && this.spent >= this.nextCheck;
+        const isCheckDue = budget.searched - startWork >= minWorkToPump && budget.searched >= this.nextCheck;
         if (isCheckDue && !isObsolete()) await learn();
         await options.pause?.();
       },
-    });
+    };
+    const exploration = await exploreWithin(budget, cluster, widenedOptions, { isObsolete });
 
     if (exploration.outcome === "bounded" && !isObsolete()) await learn();
     return isObsolete() ? undefined : exploration;
@@ -103,9 +105,10 @@ export class Widening {
       return pumpAll(messages, executor, true);
     };
 
-    this.nextCheck = Math.max(this.nextCheck, Math.min(3 * this.spent, this.spent + effortForCappedValues));
+    const { searched } = this.budget;
+    this.nextCheck = Math.max(this.nextCheck, Math.min(3 * searched, searched + workForCappedValues));
     const plausible = [...(await pumpAll(ownSamples, executor, false)), ...(await pumpDuplicates(true))];
-    const mayBeCapped = this.omissions.size > 0 || this.spent >= effortForCappedValues;
+    const mayBeCapped = this.omissions.size > 0 || searched >= workForCappedValues;
     if (!plausible.some((pumped) => showsGrowth(pumped) && (pumped.isEndless || mayBeCapped))) return;
 
     const pumps = [...plausible, ...(await pumpDuplicates(false))];
@@ -123,18 +126,6 @@ async function pumpAll(samples: readonly Sample[], executor: Executor, repeatsMe
   const pumps: Pump[] = [];
   for (const sample of samples) pumps.push(await pump(sample, executor, repeatsMessage));
   return pumps;
-}
-
-function watchFlag(read: () => boolean): { readonly aborted: boolean } {
-  return {
-    get aborted() {
-      return read();
-    },
-  };
-}
-
-function effortOf({ states, executions }: Progress): number {
-  return states + statesPerExecution * executions;
 }
 
 /** True if a search found nothing that the learner would have to be shown. */

@@ -90,9 +90,29 @@ it.each([
 });
 
 it("a client that gives up after a minute and a half fails", async () => {
-  const { status, notes } = await grade(underAnyLosses({ maxMs: 90_000 }), { capacities: [90_000] });
+  const { status, notes } = await grade(underAnyLosses({ maxMs: 90_000 }), { durations: [90_000] });
   expect(status).toBe("failed");
   expect(notes[0]).toContain("compares a value with 90,000: is that a time limit?");
+});
+
+it.each([
+  ["beyond the longest run", "attempts", 1e9, "compares a counter with 1,000,000,000 (client.ts:9)"],
+  ["that is no constant", "attempts", undefined, "compares a counter with a limit (client.ts:9)"],
+  ["on a counter that the search didn't see grow", "other", 1e9, "The field attempts of client"],
+])("code with a limit %s isn't told that nothing needs to change", async (_, name, limit, text) => {
+  const limitChecks = [{ names: [name], limit, isTime: false, location: "client.ts:9" }];
+  const { status, unproved } = await grade(underAnyLosses({ maxAttempts: 1e9 }), { limitChecks });
+  expect({ status, unproved }).toEqual({ status: "passed", unproved: expect.stringContaining(text) });
+  expect(unproved).not.toContain("need to change");
+});
+
+it("the platform hears what makes a grade slow before the requirement ends", async () => {
+  const causes: string[] = [];
+  const body: RequirementBody = async (tools) => {
+    await underAnyLosses({ backoff: 2 })(tools);
+    expect(causes).toEqual([expect.stringContaining("client.ts:7")]);
+  };
+  expect(await grade(body, { reportSlowness: (_, cause) => causes.push(cause) })).toMatchObject({ status: "passed" });
 });
 
 it("a learner's own test is reported as unfinished if its search hits the bound", async () => {

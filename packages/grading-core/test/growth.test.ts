@@ -1,6 +1,7 @@
 import { findWriteSite } from "@workbook/compiler";
+import { privateMark } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
-import { describeGrowth } from "../src/growth.ts";
+import { findGrowth } from "../src/growth.ts";
 
 const code = `class Other {
   onAck() { this.attempts++; }
@@ -10,6 +11,8 @@ class _Coordinator {
   onAck() { this.attempts += 1; }
   end() { this.ctx.log.force({ type: "commit" }); }
   again() { this.ctx.log.force({ type: "end" }); }
+  stamp() { tick.unused(()=>this.ctx.now()); this.ctx.call("db", {}); }
+  poll() { this.ctx.call("db", { at: this.ctx.now() }, { timeoutMs: 5 }); }
 }`;
 const map = {
   sources: [{ name: "coordinator.ts", own: true }],
@@ -21,6 +24,8 @@ const step = (fields: string, ...types: string[]) => ({
   fields: `Coordinator { ${fields} }`,
   log: types.map((type) => ({ type })),
 });
+
+const describeGrowth = (...args: Parameters<typeof findGrowth>) => findGrowth(...args)?.text;
 
 describe("the note on a search that does not finish names", () => {
   it("the field that kept changing, and its line", () => {
@@ -76,7 +81,25 @@ describe("the note on a search that does not finish names", () => {
   ])("the clock, and not a log that %s", (_, length) => {
     const types = (count: number) => Array(length(count)).fill("end");
     const steps = Array.from({ length: 100 }, (_, count) => ({ ...step("n: 1", ...types(count)), readsClock: true }));
-    expect(describeGrowth({ node: "p1", steps }, bundle)).toMatch(/^p1 reads ctx\.now\(\)/);
+    expect(describeGrowth({ node: "p1", steps }, bundle)).toMatch(/^p1 reads ctx\.now\(\) \(coordinator\.ts:10\)/);
+  });
+
+  it("a call that keeps timing out, and not a backoff that has reached its cap", () => {
+    const steps = Array.from({ length: 50 }, (_, at) => ({ ...step(`delay: ${Math.min(at, 30)}`), endsCall: true }));
+    expect(describeGrowth({ node: "p1", steps }, bundle)).toMatch(/^p1 repeats a ctx\.call \(coordinator\.ts:10\)/);
+  });
+
+  it.each([
+    ["n", (count: number) => `n: ${count}`],
+    [`${privateMark}n`, (count: number) => `#n: ${count}`],
+    ["n", (count: number) => `budget: { n: ${50 - count} }`],
+    ["n", (count: number) => `n: Map {"p1" → ${count}}`],
+    ["n", (count: number) => `n: [${Array(count).fill(1).join(", ")}]`],
+  ])("the value that is compared with a limit, before any other (%#)", (name, describeField) => {
+    const check = { names: [name], limit: 50, isTime: false, location: "coordinator.ts:2" };
+    const steps = Array.from({ length: 20 }, (_, count) => step(`attempts: ${count}, ${describeField(count)}`));
+    const growth = findGrowth({ node: "p1", steps }, { ...bundle, limitChecks: [check] });
+    expect(growth).toMatchObject({ check, text: expect.not.stringContaining("attempts") });
   });
 
   it("the line in a class that the node's class extends", () => {

@@ -4,7 +4,7 @@ import type { Cluster } from "@workbook/harness";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { expect } from "../src/expect.ts";
 import type { ExplorationMatchers } from "../src/matchers.ts";
-import { type Platform, providePlatform } from "../src/platform.ts";
+import { type Platform, providePlatform, type TargetCode } from "../src/platform.ts";
 import type { RequirementRecord } from "../src/record.ts";
 import { runTestCase } from "../src/run-test-case.ts";
 import type { RequirementBody, TestCase } from "../src/test-case.ts";
@@ -13,10 +13,10 @@ import { ownNodes } from "../src/trusted-searches.ts";
 /** The `expect` that a requirement's body gets. */
 export const expectResult = expect as unknown as (result: object) => ExplorationMatchers<void>;
 
-interface Options extends Partial<Pick<TestCase, "visibility">> {
-  /** The numbers that the graded code is said to contain. */
-  readonly capacities?: readonly number[];
-  readonly durations?: readonly number[];
+/** The constants that the graded code is said to contain. */
+type Constants = Pick<TargetCode, "capacities" | "durations" | "limitChecks">;
+
+interface Options extends Partial<Pick<TestCase, "visibility">>, Constants, Pick<Platform, "reportSlowness"> {
   readonly points?: number;
   readonly setting?: string;
   readonly target?: Target;
@@ -25,13 +25,15 @@ interface Options extends Partial<Pick<TestCase, "visibility">> {
 /** Returns a function that grades the clusters that `build` makes by one requirement. */
 export function createGrader(build: (params: never) => Cluster) {
   return async (body: RequirementBody, options: Options = {}): Promise<RequirementRecord> => {
-    const { capacities = [], points = 1, setting, target = { kind: "submission" }, visibility = "public" } = options;
+    const { points = 1, setting, target = { kind: "submission" }, visibility = "public" } = options;
+    const { capacities, durations, limitChecks, reportSlowness } = options;
     const open = async ({ params }: Cluster) => ({ ...ownNodes(build(params as never)), close: async () => {} });
     const restore = providePlatform({
       surroundings: nodeHostEnvironment,
-      load: async () => ({ hash: "", capacities, durations: options.durations, changes: () => "client.ts:7", open }),
+      load: async () => ({ hash: "", capacities, durations, limitChecks, changes: () => "client.ts:7", open }),
       turn: () => new Promise((resolve) => setImmediate(resolve)),
       progress: () => () => {},
+      reportSlowness,
     } as unknown as Platform);
     const graded = { target, setting };
     const testCase = { exercise: "toy", visibility, title: "", options: { id: "a", points }, graded, settings: {} };

@@ -4,6 +4,7 @@ import { type Bundle, type BundleOptions, bundleSubmission, findWriteSite } from
 import {
   clearStepCache,
   type GradeSettings,
+  type Platform,
   providePlatform,
   type TargetCode,
   type TargetRef,
@@ -67,6 +68,13 @@ async function load({ exercise, graded, settings }: TargetRef): Promise<TargetCo
   };
 }
 
+let onSlowness: Platform["reportSlowness"];
+
+/** Sets the function that hears why a grade is slow. */
+export function receiveSlowness(listener: typeof onSlowness): void {
+  onSlowness = listener;
+}
+
 provideFrameLocator(locateFrame);
 providePlatform({
   load,
@@ -74,6 +82,7 @@ providePlatform({
   surroundings: nodeHostEnvironment,
   turn: () => new Promise<void>((resolve) => setImmediate(resolve)),
   progress: createProgressLine,
+  reportSlowness: (target, cause) => onSlowness?.(target, cause),
 });
 
 const throttleMs = 100;

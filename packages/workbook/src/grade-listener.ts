@@ -17,5 +17,7 @@ export interface GradeListener {
   retry(lastFailure: RequirementRecord, outcome: "fails" | "passes" | "departs"): void;
   /** Receives the failure to show while other requirements are still running. In a watch, a later one may take its place. */
   failure(feedback: Feedback): void;
+  /** Receives what in the code makes its grade slow, at most once per exercise and target. */
+  slow(slowness: Pick<RequirementRecord, "exercise" | "target"> & { readonly cause: string }): void;
   end(grade: FinishedGrade): void;
 }

@@ -49,7 +49,17 @@ export async function gradeOnce(
     listener.failure(readFeedback(records, target));
   };
 
-  const run = await runRequirements(settings, onRecord, signal, onFailure, preview?.plan(settings, listener));
+  const onSlow: GradeListener["slow"] = (slowness) => {
+    if (!signal.aborted) listener.slow(slowness);
+  };
+
+  const run = await runRequirements(
+    settings,
+    onRecord,
+    signal,
+    { onFailure, onSlow },
+    preview?.plan(settings, listener),
+  );
   const remarkLines = signal.aborted ? [] : await passingRemarks.describe(run.records, target);
   if (signal.aborted) return undefined;
 

@@ -17,6 +17,7 @@ import {
   requirementText,
   retryTexts,
   scoreText,
+  slownessText,
   summaryText,
 } from "./grade-text.ts";
 import { isHandout, root } from "./installation.ts";
@@ -125,6 +126,17 @@ export class GradePrinter implements GradeListener {
     this.redrawSummary();
   }
 
+  slow(slowness: Parameters<GradeListener["slow"]>[0]): void {
+    const { exercise, target, cause } = slowness;
+    if (this.heading === undefined) this.enterExercise(slowness);
+    // A worker may already be at the next exercise.
+    const prefix = this.heading === `${exercise} ${target}` ? "" : `${dim(`${exercise}:`)} `;
+
+    this.clearSummary();
+    this.host.write(`${indented(prefix + slownessText(cause), 2)}\n`);
+    if (!this.listsAll && this.group.length > 0) this.redrawSummary();
+  }
+
   /** Prints the points of the last exercise, the learner's own tests, the errors outside any requirement, and the remarks. */
   end({ run: { errors, ownTests = [] }, remarks }: FinishedGrade): void {
     this.endExercise(errors);
@@ -165,7 +177,7 @@ export class GradePrinter implements GradeListener {
   }
 
   /** Ends the previous exercise and prints a heading, unless the record belongs to the current one. */
-  private enterExercise({ exercise, target }: RequirementRecord): void {
+  private enterExercise({ exercise, target }: Pick<RequirementRecord, "exercise" | "target">): void {
     if (this.heading === `${exercise} ${target}`) return;
     this.endExercise();
     this.heading = `${exercise} ${target}`;

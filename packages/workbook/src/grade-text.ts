@@ -181,6 +181,11 @@ export function gradeText(
   return failureText(feedback) + closingText({ records, target, feedback, typeErrors, score: scoreText(records) });
 }
 
+/** Says why a grade that is still running takes longer than usual. */
+export function slownessText(cause: string): string {
+  return dim(`This grade takes longer than usual: ${cause}`);
+}
+
 /** Says once which requirements passed by testing, and why the first one's search did not finish. */
 function describeUnproved(records: readonly RequirementRecord[]): string | undefined {
   const unprovedRecords = records.filter(({ complete }) => !complete);

@@ -149,3 +149,16 @@ describe("grade", async () => {
     expect(out + err).not.toMatch(/\n\s+at /);
   });
 });
+
+it("grade says once what makes it slow, with the line, before its results", async () => {
+  const own = join(scratch, "backoff");
+  cpSync(join(root, "solutions", "00-warm-up", "src"), own, { recursive: true });
+  const customer = join(own, "customer.ts");
+  const source = readFileSync(customer, "utf8").replace("current = 0;", "current = 0; attempts = 0;");
+  writeFileSync(customer, source.replace(", patienceMs)", ", patienceMs * ++this.attempts)"));
+
+  const { out, report } = await graded("slow.json", "00", "--submission", own, "--requirement", "heard");
+  expect(report.exercises[0]?.requirements[0]?.status).toBe("passed");
+  expect(out.match(/takes longer than usual/g)).toHaveLength(1);
+  expect(out).toMatch(/takes longer than usual: .*attempts.*customer\.ts:\d+[\s\S]*✓/);
+});

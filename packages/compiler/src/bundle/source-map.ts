@@ -85,25 +85,27 @@ function readStackFrames(error: unknown): string[] {
   }
 }
 
-/** A mutable part of a node: a field of its class, or a record in its log. */
+/** A mutable part of a node: a field of its class, a record in its log, or what the harness keeps for it. */
 export interface NodePart {
   readonly className: string;
   /** The field's name; left out for the log. */
   readonly field?: string;
   /** The `type` of the record, if it has one. */
   readonly record?: string;
+  /** The method of the context that changes it, for the node's clock and the ids of its calls. */
+  readonly method?: "now" | "call";
 }
 
 /** Finds a line of the submission that writes to a part of a node, such as `coordinator.ts:31`, by text search. */
 export function findWriteSite(
   { code, map }: { readonly code: string; readonly map: BundleMap },
-  { className, field, record }: NodePart,
+  { className, field, record, method }: NodePart,
 ): string | undefined {
   const classPattern = new RegExp(`\\bclass _?${escapeRegExp(className)}\\b|\\b${escapeRegExp(className)} = class\\b`);
   const classOffset = Math.max(0, code.search(classPattern));
 
-  const patterns = field === undefined ? listLogWritePatterns(record) : listFieldWritePatterns(field);
-  for (const pattern of patterns) {
+  const writePatterns = field === undefined ? listLogWritePatterns(record) : listFieldWritePatterns(field);
+  for (const pattern of method ? methodPatterns[method] : writePatterns) {
     const offsets = [...code.matchAll(new RegExp(pattern, "g"))].map(({ index }) => index);
     // Base and helper classes precede the class in the bundle, so search backwards next.
     const earlierOffsets = offsets.filter((offset) => offset < classOffset).reverse();
@@ -117,6 +119,12 @@ export function findWriteSite(
   }
   return undefined;
 }
+
+/** The compiler wraps the clock reads that a search ignores. */
+const methodPatterns = {
+  now: ["\\.now\\((?<!\\.unused\\(\\(\\)=>[\\w.$]+\\()"],
+  call: ["\\.call\\([^;]*timeoutMs", "\\.call\\("],
+};
 
 /** A write of this type of record is the best match, and any write to the log is the next best. */
 function listLogWritePatterns(record = ""): string[] {

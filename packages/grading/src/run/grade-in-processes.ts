@@ -14,7 +14,14 @@ import type { RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
 import { type BuiltTest, buildTests } from "./builds.ts";
 import { FailureFinder } from "./failure-finder.ts";
-import { type GradeRun, inReportOrder, type OnFailure, type OnRecord, type Preview } from "./grade-run.ts";
+import {
+  type GradeRun,
+  inReportOrder,
+  type OnFailure,
+  type OnRecord,
+  type Preview,
+  type Slowness,
+} from "./grade-run.ts";
 import { buildPackages, cacheFolder } from "./package-builds.ts";
 import { RecordCache } from "./record-cache.ts";
 import { requirementFiles } from "./requirement-files.ts";
@@ -29,6 +36,8 @@ export interface Listener {
   /** With this, the requirements run in the order of the lesson's steps. */
   readonly onFailure?: OnFailure | undefined;
   readonly preview?: Preview | undefined;
+  /** Hears why a grade is slow as soon as a worker knows, once per exercise and target. */
+  readonly onSlow?: ((slowness: Slowness) => void) | undefined;
 }
 
 /** Grades the requirements in these files. */
@@ -58,6 +67,7 @@ export async function gradeInProcesses(
     errors: [],
     loadErrors: [],
     pendingRetry: listener.preview,
+    onSlow: passFirstOfEachTarget(listener),
   };
   const { records, cachedIds } = await runQueue(grade, workerCount, listener);
   if (!signal.aborted) saveTimes(root, records);
@@ -65,6 +75,15 @@ export async function gradeInProcesses(
   const loadErrors = (await building).flatMap(({ loadError }) => loadError ?? []);
   const errors = [...loadErrors, ...grade.loadErrors, ...grade.errors].map((error) => relativizePaths(error, root));
   return { records: inReportOrder(records), errors, remembered: cachedIds };
+}
+
+function passFirstOfEachTarget({ onSlow }: Listener): Listener["onSlow"] {
+  const reported = new Set<string>();
+  return (slowness) => {
+    const key = `${slowness.exercise} ${slowness.target}`;
+    if (!reported.has(key)) onSlow?.(slowness);
+    reported.add(key);
+  };
 }
 
 /** The state that the workers of one grade share. */
@@ -86,6 +105,7 @@ export interface GradeState {
   requirements?: readonly LoadedRequirement[];
   /** Present until a worker takes it, ahead of its first test case. */
   pendingRetry?: Preview | undefined;
+  readonly onSlow?: Listener["onSlow"];
 }
 
 /** The result of a test case whose worker died. */
@@ -177,6 +197,7 @@ export class RestartingWorker implements GradingWorker<Result> {
     const { packages, cache, settings, tests, bundles, startConfined } = this.grade;
     // A watch's workers have already loaded the tests. Otherwise, the worker starts while the tests are being built.
     this.child = startConfined?.() ?? takeWorker(packages, cache && (await tests));
+    this.child.onSlow = this.grade.onSlow;
     // There is only one progress line, so only the first worker writes to it.
     const workerSettings = this.isFirst ? settings : { ...settings, columns: undefined };
     const { testCases, requirements, loadErrors } = await this.child.load(workerSettings, await tests);

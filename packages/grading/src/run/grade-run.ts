@@ -17,6 +17,12 @@ export type OnRecord = (record: RequirementRecord) => void;
  */
 export type OnFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => void;
 
+/** Something in a target's code that makes its grade slow. */
+export interface Slowness extends Pick<RequirementRecord, "exercise" | "target"> {
+  /** A sentence with its file and line. */
+  readonly cause: string;
+}
+
 /** What a watch of one exercise tries first, to answer a save without waiting for the earlier steps. It never affects the records. */
 export interface Preview {
   /** The failure that the watch showed last, whose run is replayed before any search. */

@@ -10,18 +10,19 @@ import { isCourseFile, isPlainTest, needsVitest, requirementFiles } from "./requ
  *
  * @param onRecord receives each requirement's record as it finishes
  * @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements are skipped
- * @param onFailure receives the failure to show before the grade ends, unless a requirement has to run in Vitest
+ * @param early receives the failure to show before the grade ends, unless a requirement has to run in Vitest, and why a grade is slow
  * @param preview what a watch tries first
  */
 export async function runRequirements(
   settings: GradeSettings,
   onRecord?: OnRecord,
   signal?: AbortSignal,
-  onFailure?: OnFailure,
+  early?: OnFailure | Pick<Listener, "onFailure" | "onSlow">,
   preview?: Preview,
 ): Promise<GradeRun> {
   const files = [...requirementFiles(settings), ...selectSourceTests(settings)];
-  return runFiles(settings, files, onRecord, signal, { onFailure, preview });
+  const listener = typeof early === "function" ? { onFailure: early } : early;
+  return runFiles(settings, files, onRecord, signal, { ...listener, preview });
 }
 
 /** The tests in `src/` run outside any sandbox, so only a whole grade of the learner's own work includes them. */
@@ -44,14 +45,14 @@ export async function runFiles(
   files: readonly string[],
   onRecord: OnRecord = () => {},
   signal: AbortSignal = new AbortController().signal,
-  { onFailure, preview }: Omit<Listener, "onRecord"> = {},
+  { onFailure, preview, onSlow }: Omit<Listener, "onRecord"> = {},
 ): Promise<GradeRun> {
   const sourceTests = selectSourceTests(settings);
   const vitestFiles = files.filter((file) => sourceTests.includes(file) || needsVitest(file));
   const otherFiles = files.filter((file) => !vitestFiles.includes(file));
   // A requirement that runs afterwards could still change which failure is shown.
   const isFinal = vitestFiles.every((file) => sourceTests.includes(file) || isPlainTest(file));
-  const listener = isFinal ? { onRecord, onFailure, preview } : { onRecord };
+  const listener = isFinal ? { onRecord, onSlow, onFailure, preview } : { onRecord, onSlow };
   const run = await gradeInProcesses(settings, otherFiles, listener, signal);
   if (vitestFiles.length === 0 || signal.aborted) return run;
   const { gradeInVitest } = await import("../vitest/grade-in-vitest.ts");

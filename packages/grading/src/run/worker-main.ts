@@ -23,7 +23,8 @@ import {
 } from "@workbook/grading-core";
 import { locateError, RequirementIds } from "@workbook/grading-core/internal";
 import { endIdleChildren } from "@workbook/sandbox";
-import { provideBundles } from "../node-platform.ts";
+import { provideBundles, receiveSlowness } from "../node-platform.ts";
+import type { Slowness } from "./grade-run.ts";
 import { type Retry, retryFailure } from "./retry-failure.ts";
 import type { TargetBundle } from "./target-bundles.ts";
 
@@ -62,6 +63,7 @@ export type WorkerResponse =
       readonly loadErrors: readonly string[];
     }
   | ({ readonly kind: "judged" } & TestCaseResult)
+  | ({ readonly kind: "slow" } & Slowness)
   | { readonly kind: "retried"; readonly retry?: Retry | undefined }
   | { readonly kind: "sampled"; readonly sample?: SampleRun | undefined }
   | { readonly kind: "run judged"; readonly judged: JudgedRun };
@@ -93,6 +95,9 @@ process.on("message", (message: WorkerRequest) => {
 // Ctrl-C reaches every process in the terminal. The parent shuts the grade down gracefully, and this process exits with it.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => process.exit());
+receiveSlowness(({ exercise, graded }, cause) =>
+  send({ kind: "slow", exercise, target: describeTarget(graded.target), cause }),
+);
 
 async function handle(message: Exclude<WorkerRequest, { kind: "stop" | "end" }>): Promise<void> {
   if (message.kind === "load") return send(await load(message.settings, message.tests));

@@ -3,6 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { GradeSettings, JudgedRun, RecordedRun, RequirementRecord, SampleRun } from "@workbook/grading-core";
+import type { Slowness } from "./grade-run.ts";
 import type { Retry } from "./retry-failure.ts";
 import type { TargetBundle } from "./target-bundles.ts";
 import type { LoadedTest, TestCaseResult, WorkerRequest, WorkerResponse } from "./worker-main.ts";
@@ -71,6 +72,8 @@ export class WorkerProcess {
   /** The folder of the built packages that it runs. */
   readonly packages: string;
   hasEnded = false;
+  /** Hears why the current test case is slow. */
+  onSlow: ((slowness: Slowness) => void) | undefined;
   private tests = "[]";
   private readonly isConfined: boolean;
   private readonly process: ChildProcess;
@@ -90,7 +93,9 @@ export class WorkerProcess {
       confined ?? fork(join(packages, "worker-main.mjs"), [], { execArgv: v8Flags, env, stdio: [...stdio] });
     // A learner's own test may print. Sending that to stderr keeps it visible, and keeps the command's output clean.
     for (const output of this.outputs) output.setEncoding("utf8").on("data", (text) => process.stderr.write(text));
-    this.process.on("message", (message: WorkerResponse) => this.receive(message));
+    this.process.on("message", (message: WorkerResponse) =>
+      message?.kind === "slow" ? this.onSlow?.(message) : this.receive(message),
+    );
     this.process.once("exit", () => (this.hasEnded = true));
     this.exitCause = new Promise((resolve) => {
       this.process.on("error", ({ message }) => resolve(message));

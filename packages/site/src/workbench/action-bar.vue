@@ -66,7 +66,7 @@ const standing = computed((): { text: string; kind?: "passes" | "fails" } | unde
         <DropDown v-if="!atTests && !experiment?.requirementId && requirements.length > 0" class="upward" label="All requirements">
           <RequirementResults :bench="bench" :requirements="requirements" :class="{ outdated: isOutdated && byId.size > 0 }" @select="panes?.showTab('result')" />
         </DropDown>
-        <span v-if="isGrading && progress" class="progress">{{ progress }}</span>
+        <span v-if="isGrading && progress" class="progress" :title="progress">{{ progress }}</span>
         <span v-else-if="!experiment && hasWork" class="backup">
           <button type="button" class="place" @click="downloadBackup(bench)">Back up</button>
           <span role="status">{{ isSaved ? saveNotice || "Saved only in this browser." : "Your work isn't saved." }}</span>

@@ -11,7 +11,7 @@ import { bold, dim } from "../colours.ts";
 import type { FinishedGrade, GradeListener } from "../grade-listener.ts";
 import { listFeedback, type OnceOptions } from "../grade-once.ts";
 import { formatGrade } from "../grade-printer.ts";
-import { retryTexts, summaryText } from "../grade-text.ts";
+import { retryTexts, slownessText, summaryText } from "../grade-text.ts";
 import { root } from "../installation.ts";
 import { indented } from "../print.ts";
 import type { Size } from "../terminal/screen.ts";
@@ -31,6 +31,7 @@ export class GradeView implements GradeListener {
   /** True if the exercise is the only one, or the one that the learner has just edited. */
   private readonly isExerciseFixed: boolean;
   private retryText = "";
+  private slowText = "";
   private typeErrors: readonly string[] = [];
   private stderr = "";
   private failureScreen: FailureScreen | undefined;
@@ -65,6 +66,11 @@ export class GradeView implements GradeListener {
     this.exercise = exercise;
     this.feedback = feedback;
     this.update();
+  }
+
+  slow({ exercise, cause }: Parameters<GradeListener["slow"]>[0]): void {
+    if (exercise === this.exercise) this.slowText = slownessText(cause);
+    this.onChange();
   }
 
   end(grade: FinishedGrade): void {
@@ -121,7 +127,8 @@ export class GradeView implements GradeListener {
   private drawProgress(): string {
     const records = this.records.filter(({ exercise }) => exercise === this.exercise);
     const title = `${bold(this.exercise)}  ${readExercise(root, this.exercise).title}`;
-    return `${[title, indented(this.retryText, 2), summaryText(records)].filter(Boolean).join("\n")}\n`;
+    const remarks = [this.retryText, this.slowText].map((text) => indented(text, 2));
+    return `${[title, ...remarks, summaryText(records)].filter(Boolean).join("\n")}\n`;
   }
 
   private async checkTypes(): Promise<void> {

@@ -19,6 +19,7 @@ export const searchDefaults = { deliverAfterRestart: false };
 /** Makes this submission the one that gets graded. */
 export function installPlatform(submission: BundleResult, onProgress: (progress: string) => void): void {
   const load: Platform["load"] = async () => toTargetCode(submission);
+  let slowness: string | undefined;
   providePlatform({
     load,
     deliversAfterRestart: () => searchDefaults.deliverAfterRestart,
@@ -28,7 +29,12 @@ export function installPlatform(submission: BundleResult, onProgress: (progress:
       readClock();
       return turn();
     },
-    progress: () => throttle(onProgress),
+    // The page has one line for progress, and the cause says more than a count of states.
+    progress: () => throttle((text) => onProgress(slowness ?? text)),
+    reportSlowness(_, cause) {
+      slowness ??= `Slower than usual: ${cause}`;
+      onProgress(slowness);
+    },
   });
 }
 

@@ -1,0 +1,122 @@
+/**
+ * The work that one requirement may spend on searches, and on the random runs that replace them. It's counted and not timed, so a grade is
+ * the same on every machine. Running out of it fails nobody: the code is then tested and not proved.
+ */
+import { type Exploration, type ExploreOptions, explore } from "@workbook/explorer";
+import { replayHistory } from "@workbook/explorer/internal";
+import type { Cluster, Executor, StepRequest } from "@workbook/harness";
+
+/** Searches are measured in states. A step of a node costs as much as this many, plus one for each input that it has to replay. */
+const workPerStep = 20;
+
+/** For all searches, unless one of them sets a higher bound on its states. */
+const searchWork = 1_200_000;
+/** For the searches that don't finish. Whatever kept one from finishing will most likely affect the next ones too. */
+const unfinishedWork = 200_000;
+/** Every search gets this much, because most bugs show in the first few thousand states. */
+const minSearchWork = 20_000;
+/** With fewer executions, the explorer doesn't try to leave out spent messages. */
+const executionsForReduction = 10_000;
+
+/** One per requirement, so that the order of requirements doesn't matter. */
+export class WorkBudget {
+  /** The work of all searches so far. */
+  searched = 0;
+  /** The part of it that went into searches that didn't finish. */
+  wasted = 0;
+  /** The stalls that random runs have already extended. */
+  readonly extendedStalls = new Set<string>();
+  /** The steps of random runs so far, by kind of run. */
+  private readonly steps = new Map<string, number>();
+
+  /** The work that the next search may do. */
+  allowSearch(statedStates = 0): number {
+    const left = Math.max(searchWork, statedStates) - this.searched;
+    const share = this.wasted > 0 ? Math.min(left, (unfinishedWork - this.wasted) / 2) : left;
+    return Math.max(minSearchWork, share);
+  }
+
+  /** The steps that one search may spend on a kind of run: half of what is left, because nobody knows how many searches will follow. */
+  allowSteps(kind: string, total: number): number {
+    return (total - this.countSteps(kind)) / 2;
+  }
+
+  countSteps(kind: string): number {
+    return this.steps.get(kind) ?? 0;
+  }
+
+  spendSteps(kind: string, steps: number): void {
+    this.steps.set(kind, this.countSteps(kind) + steps);
+  }
+}
+
+/**
+ * Runs a search on a budget. One that uses up its share has the outcome `bounded`.
+ *
+ * @param minWork the least that its share is
+ * @param isObsolete stops it, if that returns true
+ */
+export async function exploreWithin(
+  budget: WorkBudget,
+  cluster: Cluster,
+  options: ExploreOptions,
+  { minWork = 0, isObsolete = (): boolean => false },
+): Promise<Exploration> {
+  const { bound, signal } = options;
+  const share = Math.max(minWork, budget.allowSearch(bound?.states));
+  const lastWork = budget.searched + share;
+  const isStopped = () => isObsolete() || signal?.aborted === true;
+  // The signal is only polled between batches of steps, and one batch can be larger than all before it. Each execution is two steps.
+  const executions = Math.max(Math.ceil(share / (2 * workPerStep)), budget.wasted > 0 ? 0 : executionsForReduction);
+
+  const executor = new MeteredExecutor(options.executor, budget);
+  let chargedStates = 0;
+  const chargeStates = (states: number) => {
+    // A search that has started over counts from zero again.
+    budget.searched += states < chargedStates ? states : states - chargedStates;
+    chargedStates = states;
+  };
+
+  const result = await explore(cluster, {
+    ...options,
+    executor,
+    bound: { ...bound, executions: Math.min(executions, bound?.executions ?? Infinity) },
+    signal: {
+      get aborted() {
+        return isStopped() || budget.searched > lastWork;
+      },
+    },
+    onProgress: (progress) => {
+      chargeStates(progress.states);
+      options.onProgress?.(progress);
+    },
+  });
+  chargeStates(result.coverage.states);
+  if (result.outcome !== "stopped" || isStopped()) return result;
+
+  const step = executor.longest;
+  const longest = step && (await replayHistory(step.node, [...step.history, step.input], options.executor));
+  const coverage = { ...result.coverage, summary: result.coverage.summary.replace(/^stopped/, "bounded") };
+  return { ...result, outcome: "bounded", coverage, ...(longest && { longest }) };
+}
+
+/** An executor that charges its steps to a budget, whether or not they are cached. */
+export class MeteredExecutor implements Executor {
+  /** The step with the longest history. */
+  longest: StepRequest | undefined;
+  private readonly executor: Executor;
+  private readonly budget: WorkBudget;
+
+  constructor(executor: Executor, budget: WorkBudget) {
+    this.executor = executor;
+    this.budget = budget;
+  }
+
+  execute(requests: readonly StepRequest[]): ReturnType<Executor["execute"]> {
+    for (const request of requests) {
+      this.budget.searched += workPerStep + request.history.length;
+      if (request.history.length > (this.longest?.history.length ?? 0)) this.longest = request;
+    }
+    return this.executor.execute(requests);
+  }
+}
