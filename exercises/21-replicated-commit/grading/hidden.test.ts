@@ -73,6 +73,8 @@ requirement(
     // Writes often equal each other, or the value that their key already has.
     const size = { clients: 2, each: 4, groups: 1, keys: 2, values: 3, replicas: 3, termMs: 300 };
     const { cluster, ...options } = busy(size, 0.05, { drop: 0.05, duplicate: 0.1 });
-    expect(await simulate({ ...cluster, inFlightCap: 10_000 }, { ...network, ...options, seeds: 12, waitsForGoals: true })).toHold();
+    expect(
+      await simulate({ ...cluster, inFlightCap: 10_000 }, { ...network, ...options, seeds: 12, waitsForGoals: true }),
+    ).toHold();
   },
 );

@@ -3,7 +3,7 @@
  * grades the task. It contains the hidden requirements, so students must not get it.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exerciseIds, readExercise } from "@workbook/grading";
 import { shortName } from "@workbook/grading/course";
@@ -47,7 +47,7 @@ const runtimeLibraries = ["zod"];
 const packageFiles = ["src", "setup", "tsconfig.json"];
 /**
  * These play no part in grading one submission: docs, type declarations, most of this package, the diagrams for a browser or a window, the
- * compiler for `@workbook/checker`, the checkpoints, and what installs a learner's course.
+ * compiler for `@workbook/checker`, the checkpoints, what collects a whole class's downloads, and what installs a learner's course.
  */
 const excludedPaths = [
   /\.(md|d\.ts)$/,
@@ -57,11 +57,14 @@ const excludedPaths = [
   /^packages\/diagram\/src\/compact\//,
   /^packages\/compiler\/src\/standalone\//,
   /^packages\/grading\/src\/checkpoints\.ts/,
+  /^packages\/intake\/src\/collect\/(attribution|collect|download|find-sources|platforms|upload-attempts)\.ts/,
   /^packages\/launcher\/setup\/(begin|install|missing-packages|nearest-course|prepare)\.cjs/,
 ];
 /** The diagrams' entry point imports the player's bundled script, but an autograder writes no page that would run it. */
 const pageScript = "packages/diagram/src/page-script.ts";
 const emptyPageScript = 'export const script = "";\nexport const scriptHash = "";\n';
+/** These entry points re-export some of the excluded files. */
+const intakeEntries = ["packages/intake/src/index.ts", "packages/intake/src/internal.ts"];
 const taskFiles = ["given", "starter", "test", "grading", "exercise.json", "tsconfig.json"];
 /** Other exercises' starters and titles are needed to tell their work from this task's. */
 const sharedFiles = ["starter", "exercise.json"];
@@ -95,12 +98,20 @@ export async function autograderFiles(options: AutograderOptions): Promise<Reado
       return names.map((name) => `exercises/${id}/${name}`);
     }),
   ];
-  const sources = parts
-    .flatMap((part) => filesBelow(root, part))
-    .filter((path) => !excludedPaths.some((pattern) => pattern.test(path)));
+  const sources = parts.flatMap((part) => filesBelow(root, part)).filter((path) => !isExcluded(path));
   for (const path of sources) files.set(`${folder}/${path}`, readSource(root, path, task));
   for (const [path, data] of buildManifests(workspaces, options)) files.set(`${folder}/${path}`, toJson(data));
   return files.set(`${folder}/${rulesFile}`, toJson({ ...rules, timeoutMinutes }));
+}
+
+function isExcluded(path: string): boolean {
+  return excludedPaths.some((pattern) => pattern.test(path));
+}
+
+function removeExcludedExports(path: string, source: string): string {
+  return source.replace(/^export \{[^}]*\} from "(\.[^"]+)";\n/gm, (statement, specifier: string) =>
+    isExcluded(posix.join(posix.dirname(path), specifier)) ? "" : statement,
+  );
 }
 
 /** Reads a file for the archive. Most of another exercise's description only words that exercise's failures. */
@@ -108,6 +119,8 @@ function readSource(root: string, path: string, task: string): string | Buffer {
   if (path === pageScript) return emptyPageScript;
 
   const content = readFileSync(join(root, path));
+  if (intakeEntries.includes(path)) return removeExcludedExports(path, `${content}`);
+
   const [, describedId] = /^exercises\/([^/]+)\/exercise\.json$/.exec(path) ?? [];
   if (describedId === undefined || describedId === task) return content;
 
