@@ -1,7 +1,7 @@
 /** The same properties, under every fault of this exercise. */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
-import { allYes, assignmentsUpTo } from "@workbook/properties";
+import { allYes, assignmentsUpTo, mixtures } from "@workbook/properties";
 import { expect } from "vitest";
 import { twoPhaseCommit } from "#given/cluster.ts";
 import { alike, anyLosses, everyRule, hasEveryAck, pairsOfFaults, promises } from "../test/promises.ts";
@@ -44,7 +44,7 @@ requirement(
       expect(await explore(twoPhaseCommit({ votes }), asked)).toHold();
     }
 
-    for (const votes of [allYes(2), ["yes", "no"] as const]) {
+    for (const votes of mixtures(2)) {
       const { always, eventually } = everyRule(votes);
       const properties = { always, eventually: [...eventually, hasEveryAck] };
       const exempt = { crashes: "Crashes are the subject of the next exercise." };
