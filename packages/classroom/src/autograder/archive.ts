@@ -57,7 +57,7 @@ const excludedPaths = [
   /^packages\/diagram\/src\/compact\//,
   /^packages\/compiler\/src\/standalone\//,
   /^packages\/grading\/src\/checkpoints\.ts/,
-  /^packages\/intake\/src\/collect\/(attribution|collect|download|find-sources|platforms|upload-attempts)\.ts/,
+  /^packages\/intake\/src\/collect\/(attribution|collect|download|find-sources|upload-attempts)\.ts/,
   /^packages\/launcher\/setup\/(begin|install|missing-packages|nearest-course|prepare)\.cjs/,
 ];
 /** The diagrams' entry point imports the player's bundled script, but an autograder writes no page that would run it. */
