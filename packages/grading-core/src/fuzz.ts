@@ -47,8 +47,8 @@ const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, nodes: 
 /** The events of one stress size, and of all sizes together. */
 const stressEvents = { each: 400_000, total: 800_000 };
 
-/** The checker's own limits assume small clusters. Correct code may exceed them in a large one. */
-const checkerLimits = ["endless-loop", "too-large", "never stops sending"];
+/** The checker's own limits assume small clusters and short runs. Correct code may exceed them in others. */
+export const checkerLimits = ["endless-loop", "too-large", "never stops sending"];
 
 /** On a slower network, a large cluster always has some late message, and no run succeeds. */
 const largeClusterNetwork = { latency: uniform(0, 0.01) };

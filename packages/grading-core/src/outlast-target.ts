@@ -3,6 +3,7 @@ import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
 import { formatDuration } from "@workbook/harness/internal";
 import type { SimulateOptions, Simulation } from "@workbook/simulator";
 import { type LongFault, type Outlasted, type OutlastSpec, outlast, outlastConfig } from "@workbook/simulator/internal";
+import { checkerLimits } from "./fuzz.ts";
 import { formatCount } from "./numbers.ts";
 import { platform, type TargetExecutor } from "./platform.ts";
 import { runSearch, type SearchContext } from "./run-search.ts";
@@ -17,9 +18,6 @@ const settingWord = "outlast";
 
 /** Messages pile up in front of a paused node. */
 const inFlightCap = 10_000;
-
-/** The checker's own limits assume short runs. Correct code may exceed them in a long one. */
-const checkerLimits = ["endless-loop", "too-large", "never stops sending"];
 
 const faultsByDepth: Record<Depth, OutlastSpec["faults"]> = {
   full: "all",

@@ -1,6 +1,6 @@
 /** Internal: for the other packages of this project. */
 export { hasFaults, noFaults } from "./fault-injector.ts";
-export type { FaultPlan, LongFault } from "./outlast/fault-plan.ts";
+export type { LongFault } from "./outlast/fault-plan.ts";
 export { type Outlasted, type OutlastSpec, outlast, outlastConfig } from "./outlast/outlast.ts";
 export { PropertyChecker } from "./property-checker.ts";
 export { simulateWith } from "./simulate.ts";
