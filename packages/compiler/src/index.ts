@@ -8,7 +8,8 @@ export type { Slip } from "./analysis/slips.ts";
 export type { Bundle } from "./bundle/compile.ts";
 export { sealed } from "./bundle/seal.ts";
 export { findWriteSite, type NodePart } from "./bundle/source-map.ts";
-export { type BundleOptions, bundleSubmission, lintSubmission, requireTarget } from "./course/bundle-submission.ts";
+export type { BundleOptions } from "./course/bundle-options.ts";
+export { bundleSubmission, lintSubmission, requireTarget } from "./course/bundle-submission.ts";
 export { resolveCourseImport } from "./course/course-imports.ts";
 export {
   asSubmission,

@@ -7,6 +7,7 @@ import { build } from "esbuild";
 import type { Slip } from "../analysis/slips.ts";
 import { type Bundle, compile, lint } from "../bundle/compile.ts";
 import type { FindFile, SourceFile, Sources, Toolchain } from "../bundle/sources.ts";
+import type { BundleOptions } from "./bundle-options.ts";
 import { findExactPath } from "./file-names.ts";
 import { Declarations } from "./mutants-and-variants.ts";
 import {
@@ -21,18 +22,7 @@ import {
   type Target,
   workFolder,
 } from "./target.ts";
-
-/** The target to bundle. */
-export interface BundleOptions {
-  /** The course's folder. */
-  readonly root: string;
-  readonly exerciseId: string;
-  readonly target: Target;
-  /** For a debugger: the bundle includes its sources, and each of the target's own functions can pause on entry. */
-  readonly debug?: boolean;
-  /** For watch mode: the bundle records which of its functions run. */
-  readonly notesRuns?: boolean;
-}
+import { shareAmongTests } from "./test-bundles.ts";
 
 const toolchain: Toolchain = {
   build,
@@ -47,7 +37,8 @@ const toolchain: Toolchain = {
  * @throws Error when there is no such exercise or target, or for a bug in the course's files
  */
 export async function bundleSubmission(options: BundleOptions): Promise<Bundle> {
-  return compile(openSources(options.root, options.exerciseId, options.target), toolchain, options);
+  const { root, exerciseId, target } = options;
+  return shareAmongTests(options, () => compile(openSources(root, exerciseId, target), toolchain, options));
 }
 
 /** The slips that a target's bundle would have. */

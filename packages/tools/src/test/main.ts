@@ -3,6 +3,8 @@
  * exercise number without `--full`, it runs that exercise's requirements against the learner's code instead.
  */
 import { spawnSync } from "node:child_process";
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findExercises } from "@workbook/grading";
 import { hasChromium, noChromium } from "@workbook/site/testing/chromium";
@@ -57,6 +59,8 @@ async function test(names: string[], { full, part }: Options): Promise<void> {
   if (exercises && !full) return testLearnersCode(exercises);
   print(`Testing the workbook itself, not your code in src/. ${ownCodeHint}\n`);
   process.once("exit", createTemporaryFolder());
+  if (full) shareCompiledCode();
+
   // Two runs side by side: within one, Vitest would leave all other processors idle during the serial browser tests.
   const runs = full ? planFullRuns(exercises, part) : planQuickRuns();
   await Promise.all(runs.map((run) => runVitest(root, run, (group) => tally.addGroup(group))));
@@ -64,6 +68,12 @@ async function test(names: string[], { full, part }: Options): Promise<void> {
   if (full) tally.printSlowest(20);
   tally.close();
   print(`That tested the workbook itself, not your code in src/. ${ownCodeHint}`);
+}
+
+/** A full run starts hundreds of processes, which compile the same mutants and, from Node.js 22 on, can reuse each other's bytecode. */
+function shareCompiledCode(): void {
+  process.env["WORKBOOK_TEST_BUNDLES"] = mkdtempSync(join(tmpdir(), "bundles-"));
+  process.env["NODE_COMPILE_CACHE"] ??= join(tmpdir(), "bytecode");
 }
 
 function testLearnersCode(ids: readonly string[]): void {
