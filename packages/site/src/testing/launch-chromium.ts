@@ -5,8 +5,11 @@ import { chromium } from "./chromium.ts";
 /** Only a hang takes this long, even on a slow and busy machine. It's below a test's timeout, so that the error names what was awaited. */
 const timeoutMs = 10 * 60_000;
 
-/** Background networking is off, so nothing leaves the machine. */
-export async function launch(): Promise<Browser> {
+/** Optimizing esbuild's WebAssembly takes half of the processor time of a page that lives for a few seconds. */
+const baselineWasmOnly = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering";
+
+/** Background networking is off, so nothing leaves the machine. A benchmark sets `optimizesWasm`, as a reader's browser does. */
+export async function launch({ optimizesWasm = false } = {}): Promise<Browser> {
   const browser = await driver.launch({
     executablePath: chromium,
     args: [
@@ -17,6 +20,7 @@ export async function launch(): Promise<Browser> {
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      ...(optimizesWasm ? [] : [baselineWasmOnly]),
     ],
   });
 

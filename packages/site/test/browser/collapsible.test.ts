@@ -5,12 +5,12 @@ import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
-import { visitLesson } from "./one-lesson.ts";
 import { watchedPage } from "./watched-page.ts";
+import { visitSite } from "./whole-site.ts";
 
 let browser: Browser;
 let site: ServedSite;
-visitLesson((visit) => {
+visitSite((visit) => {
   ({ browser, site } = visit);
 });
 

@@ -2,12 +2,13 @@
 import type { Locator, Page, Route } from "playwright-core";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
-import { openWorkbench, replaceLine, showCode, type Visit, visitLesson } from "./one-lesson.ts";
+import { openWorkbench, replaceLine, showCode } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { type Look, watchedPage } from "./watched-page.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 let visit: Visit;
-visitLesson((begun) => {
+visitSite((begun) => {
   visit = begun;
 });
 

@@ -3,10 +3,10 @@ import { readTracks } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
 import { findA11yViolations } from "./accessibility.ts";
-import { openLesson, replaceLine, type Visit } from "./one-lesson.ts";
+import { openLesson, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { watchedPage } from "./watched-page.ts";
-import { visitSite } from "./whole-site.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 const lesson = "/exercises/20-fencing-tokens/";
 

@@ -4,9 +4,8 @@ import { exerciseIds } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
-import type { Visit } from "./one-lesson.ts";
 import { measureScreen } from "./run-on-screen.ts";
-import { visitSite } from "./whole-site.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 let visit: Visit;
 visitSite((begun) => {

@@ -1,34 +1,9 @@
-/** The course site with the first lesson alone, for tests of a lesson's page. */
+/** What a reader does on a lesson's page. */
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll } from "vitest";
-import { buildLessons, type ServedSite, serveSite } from "../../src/testing/built-site.ts";
-import { launch } from "../../src/testing/launch-chromium.ts";
+import type { ServedSite } from "../../src/testing/built-site.ts";
 import { type Look, type WatchedPage, watchedPage } from "./watched-page.ts";
 
 const lesson = "/exercises/00-warm-up/";
-
-/** A browser, and the site that it visits. */
-export interface Visit {
-  readonly browser: Browser;
-  readonly site: ServedSite;
-}
-
-/** The folder of the built site. All files of tests share one process, so the first one builds for all. */
-let built: Promise<string> | undefined;
-
-/** Serves the lesson and starts a browser before the tests of a file, and ends both after them. */
-export function visitLesson(begin: (visit: Visit) => void): void {
-  let visit: Visit | undefined;
-  beforeAll(async () => {
-    built ??= buildLessons(["00-warm-up", "01-two-phase-commit"]);
-    visit = { site: await serveSite(await built), browser: await launch() };
-    begin(visit);
-  });
-  afterAll(async () => {
-    await visit?.browser.close();
-    visit?.site.close();
-  });
-}
 
 /** The workbench on an open page. */
 export interface OpenWorkbench extends WatchedPage {

@@ -4,12 +4,13 @@ import { readBlackBoxes } from "@workbook/grading";
 import { root } from "@workbook/workbook";
 import { expect, it } from "vitest";
 import { extractSources, extractTests } from "../../src/workbench/files/archive.ts";
-import { openFileMenu, openLesson, replaceLine, type Visit, visitLesson } from "./one-lesson.ts";
+import { openFileMenu, openLesson, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 const exercise = "00-warm-up";
 let visit: Visit;
-visitLesson((begun) => {
+visitSite((begun) => {
   visit = begun;
 });
 

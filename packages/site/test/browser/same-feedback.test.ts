@@ -12,9 +12,10 @@ import { readSources } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import { copyCourse, runNode } from "@workbook/workbook/internal/test/course-copy";
 import { afterEach, beforeAll, expect, it } from "vitest";
-import { openWorkbench, type Visit, visitLesson } from "./one-lesson.ts";
+import { openWorkbench } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { watchedPage } from "./watched-page.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 /** What a host says, in the words that all of them share. */
 interface Said {
@@ -31,7 +32,7 @@ let visit: Visit;
 let home: string;
 let ui: ChildProcess | undefined;
 
-visitLesson((begun) => {
+visitSite((begun) => {
   visit = begun;
 });
 beforeAll(() => {

@@ -1,9 +1,8 @@
 /** The site's search: a concept finds its lesson, and a name finds its API page. */
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Visit } from "./one-lesson.ts";
 import { watchedPage } from "./watched-page.ts";
-import { visitSite } from "./whole-site.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 let visit: Visit;
 let page: Page;

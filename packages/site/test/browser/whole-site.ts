@@ -1,9 +1,16 @@
-/** The whole course site, for tests that need more than a lesson's page. */
+/** Builds and serves the course site for the browser's tests. */
+
+import type { Browser } from "playwright-core";
 import { afterAll, beforeAll } from "vitest";
-import { buildSite, dist, serveSite } from "../../src/testing/built-site.ts";
+import { buildSite, dist, type ServedSite, serveSite } from "../../src/testing/built-site.ts";
 import { launch } from "../../src/testing/launch-chromium.ts";
-import type { Visit } from "./one-lesson.ts";
 import { withReviewPage } from "./secrets.ts";
+
+/** A browser, and the site that it visits. */
+export interface Visit {
+  readonly browser: Browser;
+  readonly site: ServedSite;
+}
 
 /** All test files share one process, so the first one builds for all. With `SKIP_BUILD=1`, they test what `npm run docs` last built. */
 let built = process.env["SKIP_BUILD"] ? Promise.resolve() : undefined;

@@ -5,13 +5,14 @@ import { root } from "@workbook/workbook";
 import type { Browser } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
-import { replaceLine, visitLesson } from "./one-lesson.ts";
+import { replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { watchedPage } from "./watched-page.ts";
+import { visitSite } from "./whole-site.ts";
 
 let browser: Browser;
 let site: ServedSite;
-visitLesson((visit) => {
+visitSite((visit) => {
   ({ browser, site } = visit);
 });
 

@@ -6,7 +6,8 @@
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
-import { openedWorkbench, openLesson, openWorkbench, reloadClosed, replaceLine, visitLesson } from "./one-lesson.ts";
+import { openedWorkbench, openLesson, openWorkbench, reloadClosed, replaceLine } from "./one-lesson.ts";
+import { visitSite } from "./whole-site.ts";
 
 const answer = "      this.shipped.add(id);";
 /** One requirement alone has a third order. A step of this handler then takes longer than a reader waits. */
@@ -14,7 +15,7 @@ const slow = `${answer} if (id === 3) for (let i = 0; i < 1e5; i++) "a".repeat(1
 
 let browser: Browser;
 let site: ServedSite;
-visitLesson((visit) => {
+visitSite((visit) => {
   ({ browser, site } = visit);
 });
 

@@ -5,22 +5,15 @@ import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { extractSources } from "../../src/workbench/files/archive.ts";
 import { findA11yViolations } from "./accessibility.ts";
-import {
-  openedWorkbench,
-  openFileMenu,
-  openLesson,
-  openPart,
-  openWorkbench,
-  replaceLine,
-  visitLesson,
-} from "./one-lesson.ts";
+import { openedWorkbench, openFileMenu, openLesson, openPart, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
+import { visitSite } from "./whole-site.ts";
 
 const answer = "      this.shipped.add(id);";
 
 let browser: Browser;
 let site: ServedSite;
-visitLesson((visit) => {
+visitSite((visit) => {
   ({ browser, site } = visit);
 });
 

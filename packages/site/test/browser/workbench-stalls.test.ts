@@ -9,14 +9,14 @@ import { gzipSync } from "node:zlib";
 import { root } from "@workbook/workbook";
 import type { Page, Route } from "playwright-core";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { type Visit, visitLesson } from "./one-lesson.ts";
+import { type Visit, visitSite } from "./whole-site.ts";
 
 const solution = readFileSync(join(root, "solutions", "00-warm-up", "src", "shop.ts"));
 const assets = { wasm: /\/assets\/esbuild.*\.bin$/, bundler: /\/assets\/bundler.*\.bin$/ };
 
 let visit: Visit;
 let page: Page;
-visitLesson((given) => {
+visitSite((given) => {
   visit = given;
 });
 beforeEach(async () => {

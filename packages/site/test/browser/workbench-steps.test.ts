@@ -3,15 +3,16 @@ import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";
 import { findA11yViolations } from "./accessibility.ts";
-import { openedWorkbench, openFileMenu, openLesson, openWorkbench, replaceLine, visitLesson } from "./one-lesson.ts";
+import { openedWorkbench, openFileMenu, openLesson, openWorkbench, replaceLine } from "./one-lesson.ts";
 import { keep } from "./screenshots.ts";
 import { watchedPage } from "./watched-page.ts";
+import { visitSite } from "./whole-site.ts";
 
 const answer = "      this.shipped.add(id);";
 
 let browser: Browser;
 let site: ServedSite;
-visitLesson((visit) => {
+visitSite((visit) => {
   ({ browser, site } = visit);
 });
 

@@ -29,7 +29,7 @@ export async function compareWithPage(numbers: readonly string[]): Promise<void>
   const ids = findExercises(root, numbers);
   showProgress("building the lessons");
   const site = await serveSite(await buildLessons(ids));
-  const browser = await launch();
+  const browser = await launch({ optimizesWasm: true });
   try {
     print(formatRow("seconds for the reference", "command line", "page", "ratio", "CPU ratio"));
     for (const id of ids) {

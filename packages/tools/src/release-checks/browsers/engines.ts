@@ -41,7 +41,7 @@ export async function waitFor<T>(what: string, read: () => Promise<T | false | n
 }
 
 async function startChromium(): Promise<Tab> {
-  const browser = await launch();
+  const browser = await launch({ optimizesWasm: true });
   const page = await browser.newPage({ viewport });
   page.setDefaultTimeout(timeoutMs);
 
