@@ -36,7 +36,7 @@ describe.each(forms)("the pages of %s", (_, files) => {
     const scriptsOf = (path: string) => Object.keys(JSON.parse(files.get(path)?.().toString() ?? "{}").scripts ?? {});
     const hasWorkspaces = files.get("package.json")!().includes('"workspaces"');
     // These two pages say how the references are measured.
-    const own = pages.filter(([page]) => !/^(docs\/engine|packages\/explorer\/README)\.md$/.test(page));
+    const own = pages.filter(([page]) => !/^(docs\/ARCHITECTURE|packages\/explorer\/README)\.md$/.test(page));
     const missing = own.flatMap(([page, text]) => {
       const there = [...scriptsOf("package.json"), ...scriptsOf(posix.join(posix.dirname(page), "package.json"))];
       const named = [...text.matchAll(/\bnpm (?:run )?(start|test|(?<=run )[\w:-]+(?: -w)?)/g)].map(

@@ -44,8 +44,7 @@ export default defineCourse();
 const exerciseFile = /^exercises\/[^/]+\/((README\.md|tsconfig\.json)$|(pictures|given|test|src)\/)/;
 
 /** The pages that lessons link to. The rest are for instructors and maintainers. */
-const pagePattern =
-  /^docs\/(?!(ARCHITECTURE|DEPENDENCIES|HACKING|README|TEACHING|engine|index|instructors)\.md$)[^/]+\.md$/;
+const pagePattern = /^docs\/(?!(ARCHITECTURE|DEPENDENCIES|HACKING|README|TEACHING|index|instructors)\.md$)[^/]+\.md$/;
 
 /** The pictures that those pages have from exercises that an edition leaves out. */
 const borrowedPicture = /^docs\/pictures\/\d\d-/;
