@@ -27,7 +27,7 @@ const toCanvas = (...grades: readonly Omit<Given, "task">[]) =>
 it("export warns of Canvas's own deduction when lateness has cost points in the table", async () => {
   const { out } = await toCanvas({ student: "ann", points: 80, ...late }, { student: "bob", points: 80 });
   expect(out).toContain(
-    "  the points of 1 student are already reduced for lateness; turn off Canvas's own deduction before you import: Grades, Settings, Late Policies\n",
+    "  the points of 1 student are already reduced for lateness;\n  turn off Canvas's own deduction before you import: Grades, Settings, Late Policies\n",
   );
 });
 

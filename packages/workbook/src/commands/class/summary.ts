@@ -45,7 +45,7 @@ export function canvasPenaltyText({ columns, absent }: ReturnedTable, { grades }
 
   const reduced = `the points of ${plural(count, "student")} are already reduced for lateness`;
   const advice = "turn off Canvas's own deduction before you import: Grades, Settings, Late Policies";
-  return yellow(`  ${reduced}; ${advice}\n`);
+  return yellow(`  ${reduced};\n  ${advice}\n`);
 }
 
 /** Reasons for empty grades that apply to a whole exercise. */
