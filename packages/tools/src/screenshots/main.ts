@@ -13,6 +13,7 @@ import { runCommand } from "../cli/run-command.ts";
 import { withTempDir } from "../cli/temp-dir.ts";
 import { print } from "../cli/terminal.ts";
 import { captureEditor } from "./editor.ts";
+import { writeSampleClass } from "./sample-class.ts";
 import { type Screen, type StyledText, TerminalRecording } from "./terminal-recording.ts";
 
 const manual = join(root, "docs", "pictures");
@@ -36,12 +37,9 @@ async function captureClass(): Promise<void> {
 /** Records how an instructor grades a class, and takes a screenshot of the report. */
 async function recordClass(scratch: string, clone: string): Promise<void> {
   print("a class, from its downloads to its report");
-  const downloads = join(scratch, "Downloads");
-  execFileSync("npm", ["run", "class-trial", "--", "--downloads", "canvas", "--tasks", "01", "--dir", downloads], {
-    cwd: clone,
-    stdio: "ignore",
-  });
   const due = new Date(Date.now() - 24 * 3_600_000).toISOString().slice(0, 10);
+  await writeSampleClass(root, join(scratch, "Downloads"), new Date(`${due}T23:59`));
+
   const command = `npm run class -- ../class ~/Downloads/* --task 01 --due "${due} 23:59" --worth 20 --late 10`;
   const terminalSize = { columns: 112, rows: 80 };
   const recording = new TerminalRecording(
@@ -56,8 +54,6 @@ async function recordClass(scratch: string, clone: string): Promise<void> {
     "The command grades a class, then lists the report, the file to upload and the students who need attention";
   writeAtomic(join(manual, "class-command.svg"), renderScreen(screen.slice(0, rows), terminalSize.columns, title));
 
-  // As in the manual, the instructor accepts the listed grades before reading the report.
-  execFileSync("npm", ["run", "class", "--", "../class", "--accept"], { cwd: clone, stdio: "ignore" });
   await captureReport(join(scratch, "class", "report", "index.html"));
 }
 

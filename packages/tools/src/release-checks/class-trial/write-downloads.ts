@@ -12,7 +12,7 @@ export const downloadPlatforms = ["canvas", "moodle"] as const;
 export interface Upload {
   /** The number of the student in the class, from 0. */
   readonly student: number;
-  readonly submission: KnownSubmission;
+  readonly submission: Pick<KnownSubmission, "files">;
   /** When the student packed the submission. */
   readonly at: Date;
   readonly isLate?: boolean;
@@ -107,7 +107,7 @@ async function zipSubmissions({ platform, students, task, uploads }: FictionalCo
 }
 
 /** The archive that `npm run pack` writes. */
-function pack(task: string, { files }: KnownSubmission, mtime: Date): Promise<Buffer> {
+function pack(task: string, { files }: Upload["submission"], mtime: Date): Promise<Buffer> {
   const zip = new ZipFile();
   for (const [path, text] of Object.entries(files)) zip.addBuffer(Buffer.from(text), `${task}/src/${path}`, { mtime });
   return toBuffer(zip);
