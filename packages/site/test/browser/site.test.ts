@@ -90,6 +90,14 @@ describe("a page of the course site", () => {
     await page.close();
   });
 
+  it("redirects the engine's page to the same section of the architecture", async () => {
+    const { page } = await watchedPage(browser);
+    await page.goto(site.at("/engine.html#widening"), { waitUntil: "networkidle" });
+    expect(page.url()).toBe(site.at("/architecture.html#widening"));
+    expect(await page.locator("#widening").count()).toBe(1);
+    await page.close();
+  });
+
   it("is seen in the list of pages, however long that is", async () => {
     const { page } = await watchedPage(browser);
     await page.goto(site.at("/exercises/15-checkout-saga/#your-task"), { waitUntil: "networkidle" });
