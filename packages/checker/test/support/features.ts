@@ -27,7 +27,7 @@ export const features: readonly Feature[] = [
     body: 'await sleep(10 * Math.random()); return crypto.randomUUID() !== randomBytes(16).toString("hex");',
   },
   {
-    uses: "a decision on the time or on chance",
+    uses: "a condition that depends on the time or on a random number",
     note: "",
     body: "const start = Date.now(); await sleep(5); return Date.now() > start;",
   },
