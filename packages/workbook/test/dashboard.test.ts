@@ -87,6 +87,16 @@ describe("the dashboard's main screen", () => {
     expect(await choice).toMatchObject({ exercise: { number: "03" }, grouping: "parts" });
   });
 
+  it("wraps a long verdict between words, and indents the rest", async () => {
+    const failure = { requirement: "once", message: "participant ".repeat(30).trim() };
+    const { choice, press, screen } = await sitDown({ state: "begun", failure });
+
+    expect(screen().match(/\bparticipant\b/g)).toHaveLength(30);
+    expect(screen()).toMatch(/^ {2}participant/m);
+    await press("q");
+    await choice;
+  });
+
   it("reports a server that fails to start, and still responds to keys", async () => {
     const { choice, servers, press, screen } = await sitDown();
     servers.fail("Vitest UI", "there is no room");

@@ -133,7 +133,7 @@ function findSavedToken(name: string, requirement: string | undefined): string {
 
   if (runs.length === 0)
     throw new Error(
-      `the last grade of ${id} has no failing run; grade it again, or add --sample to see a run that passes`,
+      `${id} has no failing run to replay; grade your code to find one, or add --sample to see a run that passes`,
     );
   const failedIds = runs.map(([requirementId]) => requirementId).join(", ");
   throw new Error(`the last grade of ${id} has no failing run for ${requirement}; choose one of ${failedIds}`);

@@ -28,6 +28,7 @@ import { isHandout, root } from "../installation.ts";
 import { countRows, openInBrowser, openUrl } from "../print.ts";
 import { createGradeSettings } from "../targets.ts";
 import { describeStep, hintLevels, runForPage, showPage } from "../terminal/pages.ts";
+import { wrapLines } from "../terminal/screen.ts";
 import { WatchSession } from "../watch/session.ts";
 import { type CourseLine, courseLines, failureText } from "./overview.ts";
 import type { Servers } from "./servers.ts";
@@ -208,7 +209,7 @@ export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((opti
 
   const question = pendingAction && confirmations[pendingAction]?.(exercise);
   const above = [bold(suggestKey(exercise)), serverStates, ""];
-  const failure = failureText(exercise);
+  const failure = wrapLines(failureText(exercise), useSize().columns).join("\n");
   const below = ["", ...(failure ? [failure, ""] : []), question ? yellow(question) : help];
   return [...above, useCourse(lines, [...above, ...below]), ...below].join("\n");
 });
