@@ -2,6 +2,7 @@
 import type { LabelTable, Plain, Trace, TraceStep } from "@workbook/harness";
 import { parseLabelTable } from "@workbook/harness/internal";
 import { describe, expect, it } from "vitest";
+import { describeSteps } from "../src/analysis/changes.ts";
 import { narrate, runOnBoard, toSvg, toText } from "../src/index.ts";
 
 type Effects = TraceStep["effects"];
@@ -82,6 +83,15 @@ describe("a message's label", () => {
   it("is generic for a type that the table lacks, whatever its name", () => {
     const effects = [send({ type: "toString" }), send({ type: "__proto__" })];
     expect(arrowLabels(buildRun({ messages: {} }, [start, effects]))).toEqual(["toString", "__proto__"]);
+  });
+
+  it("has no plumbing in the generic form, and neither has the list of timers", () => {
+    const timers: Effects = ["resend", "giveUp"].map((name) => ({ kind: "setTimer", name, ms: 1 }));
+    const effects = [send({ type: "seal", epoch: 2, askId: 7 }), ...timers];
+    const run = buildRun({ plumbing: ["askId", "resend"] }, [start, effects]);
+
+    expect(arrowLabels(run)).toEqual(["seal epoch=2"]);
+    expect(describeSteps(run)).toEqual([[{ text: "sets timer giveUp", topic: "timer" }]]);
   });
 
   it("has the fields of a sole nested object in the generic form", () => {

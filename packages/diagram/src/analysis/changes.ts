@@ -192,7 +192,7 @@ export function describeSteps(trace: Trace): ChangeLine[][] {
 }
 
 /** The timers that each step sets or cancels. Cancelling one that isn't running changes nothing. */
-function describeTimers({ steps }: Trace): string[][] {
+function describeTimers({ steps, labels }: Trace): string[][] {
   const runningByNode = new Map<NodeId | undefined, Set<string>>();
   return steps.map(({ node, choice, effects }) => {
     const running = (choice.kind !== "restart" && runningByNode.get(node)) || new Set<string>();
@@ -200,6 +200,7 @@ function describeTimers({ steps }: Trace): string[][] {
     if (choice.kind === "timer") running.delete(choice.name);
 
     return effects.flatMap((effect) => {
+      if ("name" in effect && labels?.plumbing?.includes(effect.name)) return [];
       if (effect.kind === "cancelTimer") {
         const wasRunning = running.delete(effect.name);
         return wasRunning ? `cancels timer ${printable(effect.name)}` : [];

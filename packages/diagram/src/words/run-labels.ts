@@ -193,7 +193,7 @@ export class RunLabels {
   }
 
   private wordGenerically({ section, value, kind = "message" }: Occurrence): Wording {
-    const body = this.fields.shorten(value) as TracedMessage["body"];
+    const body = omitFields(this.fields.shorten(value), this.trace.labels?.plumbing) as TracedMessage["body"];
     const label = section === "timers" ? `timer ${labelOf(value)}` : messageLabel({ kind, body });
     const article = kind === "message" ? "" : `the ${kind} `;
     return { label, noun: `${article}“${labelOf(body)}”`, verb: () => undefined, isGeneric: true };
@@ -257,6 +257,11 @@ export class RunLabels {
       subject: fill(rule.subject),
     };
   }
+}
+
+function omitFields(value: Plain, names: readonly string[] | undefined): Plain {
+  if (!names || !isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name)));
 }
 
 /** The key of a value in its section of the table. */

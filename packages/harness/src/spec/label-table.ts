@@ -42,6 +42,8 @@ export const labelTableSchema = z.strictObject({
   violations: section,
   /** The fields that are never used to tell two values apart. */
   ignore: z.array(z.string()).optional(),
+  /** The fields and timers that provided code adds to a learner's own. Generic labels and lists of changes leave them out. */
+  plumbing: z.array(z.string()).optional(),
   /** The tables that diagrams draw of each class of nodes. The compiler copies them from `given/tables.json`. */
   tables: z.json().optional(),
 });
