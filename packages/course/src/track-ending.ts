@@ -25,6 +25,7 @@ const milestones: Readonly<Record<string, string>> = {
   "02-coordinator-recovery": "an atomic commit that survives crashes",
   "05-transactional-kv": "a sharded store with serializable transactions",
   "23-clocks": "consistent snapshots from imperfect clocks",
+  "24-move-a-shard": "a live migration between shards",
   "21-replicated-commit": "transactions across replicated groups",
   "14-saga-idempotency": "services that are safe to retry",
   "17-outbox": "an outbox that loses no events",

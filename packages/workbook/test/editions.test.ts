@@ -33,7 +33,7 @@ describe("--only", () => {
     [["16, 1", "02-coordinator-recovery,"], "01 02 16"],
     [["outbox,fencing"], "17 20"],
     [["theory,00,03"], "00 03 06 07 08 09"],
-    [["Core,Databases"], "00 01 02 05 10 16 19 21 22 23"],
+    [["Core,Databases"], "00 01 02 05 10 16 19 21 22 23 24"],
   ])("reads %j as %s", (lists, numbers) => {
     expect(numbersOf(parseSelection(root, lists))).toBe(numbers);
   });

@@ -1,0 +1,69 @@
+/** Remote procedure calls with retransmission. Their state is in closures, which keeps it out of the diagrams. */
+import type { Context, NodeId } from "@workbook/harness";
+import { forceProvided, readProvided } from "./log.ts";
+import type { AnyMessage } from "./messages.ts";
+
+/** A message on the network. A reply's `answersAsk` is its request's `askId`, which stays the same in a retransmission. */
+export type Envelope = AnyMessage & { readonly askId?: string; readonly answersAsk?: string };
+
+/** How long a node waits for a reply. */
+export const retryMs = 300;
+
+/** The timer of a node's retransmissions. */
+export const retryTimer = "ask again";
+
+/** The calling side. */
+export interface Channel {
+  ask(to: NodeId, message: AnyMessage): Promise<never>;
+  receive(reply: Envelope): void;
+  retransmit(): void;
+}
+
+type Pending = { readonly to: NodeId; readonly request: Envelope; readonly resolve: (reply: never) => void };
+
+/** A reply can outlast a crash, so each incarnation needs ids of its own. */
+function countIncarnation({ log, restarted }: Context): number {
+  if (restarted) forceProvided(log, { type: "restarted" });
+  return readProvided(log, "restarted").length;
+}
+
+/** Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if handlers await. */
+export function createChannel(ctx: Context): Channel {
+  const pending = new Map<string, Pending>();
+  let incarnation: number | undefined;
+  let asked = 0;
+
+  return {
+    ask: async (to, message) => {
+      incarnation ??= countIncarnation(ctx);
+      asked += 1;
+      const request = { ...message, askId: `${incarnation}.${asked}` };
+      ctx.send(to, request);
+      if (pending.size === 0) ctx.setTimer(retryTimer, retryMs);
+
+      return await new Promise<never>((resolve) => pending.set(request.askId, { to, request, resolve }));
+    },
+    receive: ({ answersAsk = "", ...reply }) => {
+      const call = pending.get(answersAsk);
+      if (!call || reply.type === "busy") return;
+
+      pending.delete(answersAsk);
+      if (pending.size === 0) ctx.cancelTimer(retryTimer);
+      call.resolve((reply.type === "returns" ? reply.value : reply) as never);
+    },
+    retransmit: () => {
+      for (const { to, request } of pending.values()) ctx.send(to, request);
+      ctx.setTimer(retryTimer, retryMs);
+    },
+  };
+}
+
+/** Sends what a handler has returned, which needn't be a message. Without an `askId`, the harness does that for a `ctx.call`. */
+export function sendReply(ctx: Context<AnyMessage>, to: NodeId, askId: string | undefined, value: unknown): unknown {
+  if (askId === undefined) return value ?? null;
+
+  const isMessage = typeof (value as AnyMessage | undefined)?.type === "string";
+  const reply = isMessage ? (value as AnyMessage) : { type: "returns", ...(value !== undefined && { value }) };
+  ctx.send(to, { ...reply, answersAsk: askId });
+  return undefined;
+}

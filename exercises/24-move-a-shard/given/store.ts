@@ -1,0 +1,148 @@
+/** The storage engine of a shard. It deduplicates, prepares and commits, but it has no idea which ranges the shard owns. */
+import { canonical, type Log } from "@workbook/harness";
+import { forceProvided, readProvided } from "./log.ts";
+import type { Busy, Range, Request, Result } from "./messages.ts";
+
+/** An account. Each write gets a version above all others that the store has in its range. A delete leaves the balance `null`. */
+export type Row = { readonly key: string; readonly balance: number | null; readonly version: number };
+
+/** The result of an `add`, `delete` or `prepare`, which a retry gets again. */
+export type Receipt = { readonly id: string; readonly result: Result };
+
+/** A transfer that has prepared on this key, and is waiting for its decision. */
+export type Lock = { readonly id: string; readonly key: string; readonly amount: number };
+
+/** All that a store has of one range. */
+export type Contents = {
+  readonly rows: readonly Row[];
+  readonly receipts: readonly Receipt[];
+  readonly locks: readonly Lock[];
+};
+
+/** Each change is atomic and forced, so a crash loses nothing. */
+export interface Store {
+  /** Serves a client. A locked key is `busy`, and a `commit` or `abort` without a lock is taken for a duplicate. */
+  execute(request: Request): Result | Busy;
+  /** Sorted by key. Deleted rows are included. */
+  rows(range: Range): Row[];
+  receipts(range: Range): Receipt[];
+  locks(range: Range): Lock[];
+  /** Adds these entries. Each overwrites the one with the same key or id, whatever its version. */
+  put(range: Range, contents: Partial<Contents>): void;
+  /** Removes the range's rows, receipts and locks. */
+  drop(range: Range): void;
+}
+
+/** A record of the store's log. */
+export type Change = Partial<Contents> & {
+  readonly type: "executed" | "stored" | "dropped";
+  readonly range: Range;
+  readonly request?: Pick<Request, "id" | "kind" | "key">;
+  /** The id of the transfer that has ended. */
+  readonly unlocks?: string;
+};
+
+/** All that a store has. */
+export type Ranges = Readonly<Record<Range, Contents>>;
+
+const empty: Contents = { rows: [], receipts: [], locks: [] };
+
+function merge<F extends string, T extends Record<F, string>>(field: F, old: readonly T[], added: readonly T[] = []) {
+  if (added.length === 0) return old;
+
+  const entries = new Map([...old, ...added].map((entry) => [entry[field], entry]));
+  return [...entries.values()].sort((left, right) => (left[field] < right[field] ? -1 : 1));
+}
+
+/** A store's contents after one more record. */
+export function applyChange(ranges: Ranges, change: Change): Ranges {
+  const { [change.range]: old = empty, ...others } = ranges;
+  if (change.type === "dropped") return others;
+
+  const rows = merge("key", old.rows, change.rows);
+  const receipts = merge("id", old.receipts, change.receipts);
+  const locks = merge("id", old.locks, change.locks).filter(({ id }) => id !== change.unlocks);
+  return { ...ranges, [change.range]: { rows, receipts, locks } };
+}
+
+type Execution = { readonly result: Result | Busy; readonly writes?: Omit<Change, "type" | "range"> };
+
+function planExecution({ rows, receipts, locks }: Contents, { kind, id, key, amount }: Request): Execution {
+  const balance = rows.find((row) => row.key === key)?.balance ?? null;
+  const lock = locks.find((candidate) => candidate.key === key);
+  const version = Math.max(0, ...rows.map((row) => row.version)) + 1;
+
+  if (kind === "commit" || kind === "abort") {
+    if (lock?.id !== id) return { result: { type: "ok" } };
+
+    const written = kind === "commit" ? [{ key, balance: (balance ?? 0) + lock.amount, version }] : [];
+    return { result: { type: "ok" }, writes: { rows: written, unlocks: id } };
+  }
+
+  const receipt = receipts.find((candidate) => candidate.id === id);
+  if (receipt) return { result: receipt.result };
+  if (lock) return { result: { type: "busy" } };
+  if (kind === "read") return { result: { type: "balance", balance } };
+
+  const remember = (result: Result, writes = {}) => ({ result, writes: { ...writes, receipts: [{ id, result }] } });
+  if (kind === "prepare") return remember({ type: "prepared" }, { locks: [{ id, key, amount }] });
+  if (kind === "delete") return remember({ type: "ok" }, { rows: [{ key, balance: null, version }] });
+
+  const sum = (balance ?? 0) + amount;
+  if (amount < 0 && sum < 0) return remember({ type: "declined" });
+  return remember({ type: "balance", balance: sum }, { rows: [{ key, balance: sum, version }] });
+}
+
+/** Leaves out what's already stored, so that a duplicate doesn't grow the log. */
+function findNews(old: Contents, added: Partial<Contents>): Partial<Contents> {
+  if (!added || Array.isArray(added)) throw new Error("store.put needs an object, as in store.put(range, { rows })");
+
+  const news: Record<string, unknown[]> = {};
+  for (const part of ["rows", "receipts", "locks"] as const) {
+    const entries = added[part] ?? [];
+    if (!Array.isArray(entries)) throw new Error(`store.put got ${part} that aren't a list; pass an array`);
+    if (entries.length === 0) continue;
+
+    const known = new Set(old[part].map((entry) => canonical(entry)));
+    const unknown = entries.filter((entry) => !known.has(canonical(entry)));
+    if (unknown.length > 0) news[part] = JSON.parse(JSON.stringify(unknown));
+  }
+  return news;
+}
+
+/** Recovers a store from its log. Its state is in a closure, which keeps it out of the diagrams. */
+export function openStore(log: Log, opening: Ranges): Store {
+  let ranges = readProvided<Change>(log, "executed", "stored", "dropped").reduce(applyChange, opening);
+
+  const contentsOf = (range: Range) => {
+    if (typeof range !== "string")
+      throw new Error(`the store got the range ${JSON.stringify(range)}; pass a range's name, such as "x"`);
+    return ranges[range] ?? empty;
+  };
+  const save = (change: Change) => {
+    forceProvided(log, change);
+    ranges = applyChange(ranges, change);
+  };
+
+  const store: Store = {
+    execute: (request) => {
+      const { range, id, kind, key } = request;
+      const { result, writes } = planExecution(contentsOf(range), request);
+      if (writes) save({ type: "executed", range, request: { id, kind, key }, ...writes });
+      return { ...result };
+    },
+    rows: (range) => contentsOf(range).rows.map((row) => ({ ...row })),
+    receipts: (range) => contentsOf(range).receipts.map((receipt) => ({ ...receipt, result: { ...receipt.result } })),
+    locks: (range) => contentsOf(range).locks.map((lock) => ({ ...lock })),
+    put: (range, contents) => {
+      const news = findNews(contentsOf(range), contents);
+      if (Object.keys(news).length > 0) save({ type: "stored", range, ...news });
+    },
+    drop: (range) => {
+      if (contentsOf(range) !== empty) save({ type: "dropped", range });
+    },
+  };
+
+  // The checker already compares the log, and skips what an object inherits.
+  return Object.create(store);
+}

@@ -1,0 +1,157 @@
+/** What the clients do, and which ranges move, in each of the checker's clusters. */
+import type { NodeId } from "@workbook/harness";
+import type { Job } from "./client.ts";
+import { firstOwners, moveTimeoutMs } from "./messages.ts";
+import type { Itinerary } from "./operator.ts";
+import type { Ranges, Row } from "./store.ts";
+
+/** Everybody works concurrently. */
+export interface Plan {
+  readonly clients: Readonly<Record<NodeId, readonly Job[]>>;
+  readonly movers: Readonly<Record<NodeId, Itinerary>>;
+  readonly shards: readonly NodeId[];
+  /** How many rows with a balance of 100 the range x starts with. The other ranges have one. */
+  readonly rows: number;
+}
+
+/** Nobody writes this row. It stands for the bulk of the range x, and its balance is easy to spot in any message. */
+export const coldRow: Row = { key: "x0", balance: 7919, version: 1 };
+
+/** What a shard's store starts with. */
+export function createOpening({ rows: count }: Plan, shard: NodeId): Ranges {
+  const owned = Object.keys(firstOwners).filter((range) => firstOwners[range] === shard);
+  const entries = owned.map((range) => {
+    const createRow = (index: number) => ({ key: `${range}${index + 1}`, balance: 100, version: index + 2 });
+    const rows =
+      range === "x" ? [coldRow, ...Array.from({ length: count }, (_, index) => createRow(index))] : [createRow(0)];
+    rows.sort((left, right) => (left.key < right.key ? -1 : 1));
+    return [range, { rows, receipts: [], locks: [] }];
+  });
+  return Object.fromEntries(entries);
+}
+
+const deposit: Job = { kind: "add", key: "x1", amount: 10 };
+const overdraft: Job = { ...deposit, amount: -105 };
+const transfer: Job = { kind: "transfer", key: "x1", payer: "z1", amount: 10 };
+const read: Job = { kind: "read", key: "x1" };
+const freshRead: Job = { ...read, route: "fresh" };
+
+const stories = {
+  read: { ann: [read] },
+  deposit: { ann: [deposit] },
+  "deposit-and-read": { ann: [deposit, freshRead] },
+  "insert-and-delete": {
+    ann: [
+      { ...deposit, key: "x2" },
+      { kind: "delete", key: "x1" },
+    ],
+  },
+  delete: { ann: [{ kind: "delete", key: "x1" }] },
+  "other-ranges": {
+    ann: [
+      { ...deposit, key: "y1" },
+      { ...deposit, key: "z1" },
+    ],
+  },
+  "old-route": {
+    ann: [
+      { ...deposit, route: "fresh" },
+      { ...read, route: "old" },
+    ],
+  },
+  transfers: {
+    ann: [transfer, { ...transfer, route: "fresh" }],
+    bob: [{ ...transfer, key: "x2", payer: "y1", delayMs: 25 }],
+  },
+  "late-retry": { ann: [overdraft, deposit, { ...overdraft, repeats: 1, delayMs: 200 }] },
+  "transfer-and-read": { ann: [transfer, freshRead] },
+  "aborted-transfer": { ann: [{ ...transfer, aborts: true }] },
+  "deposit-afterwards": { ann: [{ ...deposit, delayMs: 200 }] },
+  "late-deposit": { ann: [deposit, { ...deposit, delayMs: 200 }] },
+} satisfies Record<string, Plan["clients"]>;
+
+/** A small plan, in which the range x moves to b, or else to each of `stops`. */
+export type Setup = {
+  readonly story: keyof typeof stories;
+  readonly stops?: readonly NodeId[];
+};
+
+/** Spells out a small plan. */
+export function planStory({ story, stops = ["b"] }: Setup): Plan {
+  const shards = [...new Set(["a", "b", ...stops])];
+  return { clients: stories[story], movers: { mover: { range: "x", stops } }, shards, rows: 1 };
+}
+
+/** A large plan on three shards. The range x moves `moves` times, and with a second mover, so does y or z. */
+export type Rush = {
+  readonly clients: number;
+  readonly jobs: number;
+  readonly rows: number;
+  readonly moves: number;
+  readonly movers: number;
+  /** The longest pause between two jobs. */
+  readonly pauseMs: number;
+  readonly seed: number;
+};
+
+type Picker = <T>(options: readonly T[]) => T;
+
+/** The Park-Miller generator. */
+function createPicker(seed: number): Picker {
+  let state = seed + 1;
+  return <T>(options: readonly T[]) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return options[state % options.length] as T;
+  };
+}
+
+function pickJob(pick: Picker, { rows, pauseMs }: Rush): Job {
+  // The last two are new keys, which sort before and after most others.
+  const keyOfX = pick(["x1", "x1", `x${Math.ceil(rows / 2)}`, `x${rows}`, "x01", "x9999"]);
+  const otherKey = pick(["y1", "z1"]);
+  const key = pick([keyOfX, keyOfX, keyOfX, otherKey]);
+  const amount = pick([1, 7, 20, 60]);
+
+  const job = pick<Job>([
+    { kind: "read", key },
+    { kind: "read", key },
+    { kind: "add", key, amount },
+    { kind: "add", key, amount },
+    { kind: "add", key, amount: pick([-100, -101]) },
+    { kind: "delete", key },
+    { kind: "transfer", key: keyOfX, payer: otherKey, amount, aborts: pick([false, false, true]) },
+  ]);
+  const routing = pick<Partial<Job>>([{}, {}, { route: "old" }, { route: "fresh" }]);
+  return { ...job, ...routing, delayMs: pick([0, 0, pauseMs / 10, pauseMs]) };
+}
+
+/** Late jobs that show whether a range has stayed frozen, or has lost receipts or rows. */
+function listLastJobs(ownJobs: readonly Job[], allJobs: readonly Job[], itineraries: readonly Itinerary[]): Job[] {
+  const writes = itineraries.map(({ range }) => ({ ...deposit, key: `${range}1`, delayMs: moveTimeoutMs }));
+  const retries = ownJobs.flatMap(({ route: _route, ...job }, index) =>
+    job.kind === "read" ? [] : { ...job, repeats: index + 1, delayMs: 0 },
+  );
+  const reads = [...new Set(allJobs.map(({ key }) => key))].map((key) => ({ ...read, key }));
+  return [...writes, ...retries.slice(0, 3), ...reads];
+}
+
+/** Picks the jobs and the moves. */
+export function planRush(rush: Rush): Plan {
+  const pick = createPicker(rush.seed);
+  const shards = ["a", "b", "c"];
+
+  const movers: Record<NodeId, Itinerary> = {};
+  for (const [index, range] of ["x", pick(["y", "y", "z"])].slice(0, rush.movers).entries()) {
+    const stops: NodeId[] = [];
+    while (stops.length < rush.moves)
+      stops.push(pick(shards.filter((shard) => shard !== (stops.at(-1) ?? firstOwners[range]))));
+    movers[index === 0 ? "mover" : "mover2"] = { range, stops, insists: true };
+  }
+
+  const clients: Record<NodeId, Job[]> = {};
+  for (let number = 1; number <= rush.clients; number++)
+    clients[`u${number}`] = Array.from({ length: rush.jobs }, () => pickJob(pick, rush));
+  clients.u1?.push(...listLastJobs(clients.u1, Object.values(clients).flat(), Object.values(movers)));
+
+  return { clients, movers, shards, rows: rush.rows };
+}

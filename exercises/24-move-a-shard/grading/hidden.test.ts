@@ -1,0 +1,96 @@
+/** Moves back, crashes of the shards, long faults, and many clients and moves under random faults. */
+
+import { type RequirementTools, requirement } from "@workbook/grading";
+import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
+import { expect } from "vitest";
+import { bank, rush } from "#given/cluster.ts";
+import { moveTimeoutMs } from "#given/messages.ts";
+import { planRush, planStory, type Rush } from "#given/stories.ts";
+import { servesOtherRanges } from "../test/availability.ts";
+import { listRules } from "../test/properties.ts";
+import { checkArrival, restartOf, search } from "../test/search.ts";
+
+requirement(
+  "a range can move back, while messages of its first move are still in flight",
+  { id: "move-back", points: 6, concept: "fencing token", mutant: "obeys-an-old-drop", hint: "duplicates" },
+  async (tools) => {
+    await search(tools, { story: "deposit-afterwards", stops: ["b", "a"] }, { duplicates: 1 });
+    await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
+  },
+);
+
+async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
+  const setup = { story: "deposit-afterwards" } as const;
+  const isProvided = "The client's retries are provided.";
+  const isLikeLoss = "It keeps all of its state, so an outage looks like the faults of its links.";
+  const exempt = {
+    crashes: { ann: "Clients don't crash.", directory: isLikeLoss },
+    pauses: { ann: isProvided, directory: isLikeLoss },
+    drops: { "ann->*": isProvided, "*->ann": isProvided },
+  };
+  expect(await outlast(bank(setup), { ...listRules(planStory(setup)), exempt, staysDown: ["mover"] })).toHold();
+}
+
+function busy(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
+  const { clients = 2, jobs = 5, rows = 2, moves = 2, movers = 1, pauseMs = 100 } = sizes;
+  // The serial orders grow exponentially with the clients, and each move carries all rows and receipts.
+  const capped = {
+    clients: Math.min(clients, 6),
+    jobs: Math.min(jobs, 150),
+    rows: Math.min(rows, 300),
+    moves: Math.min(moves, 12),
+  };
+  const size = { ...capped, movers, pauseMs, seed: rng.below(1_000) };
+  const plan = planRush(size);
+  const { always, eventually } = listRules(plan);
+
+  return {
+    cluster: rush(size),
+    faults: { ...calm, outage: exponential(100), ...faults },
+    always: [...always, servesOtherRanges(plan)],
+    eventually,
+  };
+}
+
+const longOutage = exponential(2 * moveTimeoutMs);
+
+const scenarios = {
+  "many clients and rows": (rng: Rng) =>
+    busy(rng, { clients: 1 + rng.size(3, 5), rows: rng.size(12, 40), movers: 2 }, { drop: 0.05 }),
+  "messages of earlier moves arrive late": (rng: Rng) =>
+    busy(rng, { moves: 1 + rng.size(2, 4) }, { drop: 0.05, duplicate: 0.6, delayedDuplicate: 0.5 }),
+  "the nodes restart many times": (rng: Rng) =>
+    busy(
+      rng,
+      { jobs: 1 + rng.size(6, 12), movers: 2, pauseMs: 500 },
+      { crash: { a: 0.1, b: 0.1, c: 0.1, mover: 0.1, directory: 0.03 } },
+    ),
+  "slow movers have their moves cancelled": (rng: Rng) =>
+    busy(
+      rng,
+      { jobs: 1 + rng.size(6, 8), moves: 3, pauseMs: moveTimeoutMs },
+      { pause: { mover: 0.2 }, crash: { mover: 0.1 }, duplicate: 0.2, outage: longOutage },
+    ),
+  "the movers die": (rng: Rng) =>
+    busy(
+      rng,
+      { jobs: rng.size(2, 3), moves: 1, movers: 2 },
+      { crash: { mover: 0.3, mover2: 0.2 }, staysDown: ["mover", "mover2"] },
+    ),
+};
+
+requirement(
+  "every rule holds through crashes, long faults and many moves",
+  { id: "everything", points: 10, concept: "resharding", mutant: "freezes-only-once", hint: "trace" },
+  async (tools) => {
+    await search(tools, { story: "deposit" }, restartOf("b"));
+    // The second attempt has work to do only if the first was cancelled.
+    await search(tools, { story: "deposit", stops: ["b", "b"] }, { timeouts: { a: 1 } });
+    await checkLongFaults(tools);
+
+    const { fuzz } = tools;
+    expect(
+      await fuzz({ clusters: 10, latency: logNormal(10, 100), faultsMs: 8_000, healingMs: 200_000, scenarios }),
+    ).toHold();
+  },
+);

@@ -1,0 +1,93 @@
+/** Rule 4. The bulk copy is recognized by the balance of a row that nobody writes, so its messages may have any shape. */
+import { type Always, always, type Diagnosis, type Monitor, type Observed, sometimes } from "@workbook/harness";
+import type { Envelope } from "#given/channel.ts";
+import { listRequests } from "#given/client.ts";
+import { coldRow, type Plan } from "#given/stories.ts";
+import { recordOf } from "./world.ts";
+
+/** The `askId` of the request that an event turns away. */
+function findRefusal(event: Observed, types = ["rejected", "busy"]): string | undefined {
+  const message = event.kind === "send" ? (event.message as Envelope | undefined) : undefined;
+  return message && types.includes(message.type) ? message.answersAsk : undefined;
+}
+
+interface BulkCopy {
+  /** The source's messages with the cold row, which it may retransmit. */
+  readonly sent: readonly string[];
+  readonly hasArrived?: boolean;
+  readonly hasWrittenSince?: boolean;
+  readonly isOver?: boolean;
+  readonly outage?: Diagnosis;
+}
+
+function observeCopy(state: BulkCopy, event: Observed): BulkCopy {
+  if (state.isOver) return state;
+  if (recordOf(event)?.type === "routed") return { sent: [], isOver: true };
+
+  const text = JSON.stringify(event);
+  const hasColdRow = new RegExp(`\\b${coldRow.balance}\\b`).test(text);
+  if (event.node === "b" && hasColdRow) return { ...state, hasArrived: true };
+  if (event.node !== "a") return state;
+  if (state.hasArrived && recordOf(event)?.type === "executed") return { ...state, hasWrittenSince: true };
+  if (event.kind !== "send") return state;
+
+  const fail = (code: string, sentence: string) => ({
+    sent: [],
+    isOver: true,
+    outage: { code, sentence, subjects: [] },
+  });
+  if (!state.hasArrived && event.to === "ann" && findRefusal(event))
+    return fail("freezes-early", "a turns ann away before the bulk copy has reached b");
+  if (!hasColdRow || state.sent.includes(text)) return state;
+  if (state.hasArrived)
+    return fail("copies-twice", `a sends ${coldRow.key} again, although it hasn't changed since the bulk copy`);
+  return { ...state, sent: [...state.sent, text] };
+}
+
+const bulkCopy: Monitor<BulkCopy> = {
+  name: "the bulk copy",
+  watches: ["send", "deliver", "stable"],
+  initial: () => ({ sent: [] }),
+  observe: observeCopy,
+};
+
+/** For a story without faults or transfers, in which x moves from a to b. */
+export const copiesOnline = always("the bulk copy stops nobody", bulkCopy, ({ outage }) => outage);
+
+/** Catches a source that holds requests back instead of rejecting them. */
+export const writesDuringCopy = sometimes(
+  "a write on the source after the bulk copy",
+  bulkCopy,
+  ({ hasWrittenSince }) => hasWrittenSince === true,
+);
+
+type Bystanders = { readonly hasCrashed?: boolean; readonly outage?: Diagnosis };
+
+/** Until a shard crashes, no request for a range that stays put is turned away, except by a transfer's lock. */
+export function servesOtherRanges({ clients, movers, shards }: Plan): Always {
+  const moving = Object.values(movers).map(({ range }) => range);
+  const requests = Object.entries(clients)
+    .flatMap(([client, jobs]) => jobs.flatMap((job, index) => listRequests(client, job, index)))
+    .filter(({ range }) => !moving.includes(range));
+  const refusals = requests.some(({ kind }) => kind === "prepare") ? ["rejected"] : ["rejected", "busy"];
+
+  const observe = (state: Bystanders, event: Observed): Bystanders => {
+    if (state.hasCrashed || state.outage) return state;
+    if (event.kind === "crash" && shards.includes(event.node)) return { hasCrashed: true };
+
+    const refusal = findRefusal(event, refusals);
+    const request = refusal && requests.find(({ askId }) => askId === refusal);
+    if (!request) return state;
+
+    const sentence = `${event.node} turns away a request for ${request.key}, although the range ${request.range} isn't moving`;
+    return { outage: { code: "stops-another-range", sentence, subjects: [] } };
+  };
+
+  const monitor: Monitor<Bystanders> = {
+    name: "the other ranges",
+    watches: ["send", "crash"],
+    initial: () => ({}),
+    observe,
+  };
+  return always("other ranges stay available", monitor, ({ outage }) => outage);
+}

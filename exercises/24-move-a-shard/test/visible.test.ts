@@ -1,0 +1,88 @@
+/** The visible requirements, in the order of the steps. */
+
+import { requirement } from "@workbook/grading";
+import { planStory } from "#given/stories.ts";
+import { copiesOnline, servesOtherRanges, writesDuringCopy } from "./availability.ts";
+import { checkArrival, restartOf, search } from "./search.ts";
+
+const beforeCleanUp = { allowsLeftovers: true };
+
+requirement(
+  "the range arrives with every write",
+  { id: "every-write", points: 12, concept: "resharding", mutant: "skips-the-catch-up", hint: "catch-up" },
+  async (tools) => {
+    await search(tools, { story: "deposit-and-read" }, {}, beforeCleanUp);
+    await search(tools, { story: "insert-and-delete" }, {}, beforeCleanUp);
+    await checkArrival(tools, { story: "deposit" }, beforeCleanUp);
+  },
+);
+
+requirement(
+  "clients keep working during the bulk copy",
+  { id: "online", points: 8, concept: "resharding", mutant: "stops-the-world", hint: "online" },
+  async (tools) => {
+    await search(
+      tools,
+      { story: "deposit" },
+      {},
+      { ...beforeCleanUp, always: [copiesOnline], sometimes: [writesDuringCopy] },
+    );
+
+    const setup = { story: "other-ranges" } as const;
+    await search(tools, setup, {}, { ...beforeCleanUp, always: [servesOtherRanges(planStory(setup))] });
+  },
+);
+
+requirement(
+  "the old owner gives up the range, even if it restarts",
+  { id: "old-route", points: 12, concept: "fencing token", mutant: "serves-old-reads", hint: "fence" },
+  async (tools) => {
+    await search(tools, { story: "old-route" });
+    await search(tools, { story: "read" }, restartOf("a"));
+  },
+);
+
+requirement(
+  "a retry takes effect once, whichever shard it reaches",
+  { id: "retry", points: 12, concept: "idempotency key", mutant: "leaves-the-receipts", hint: "receipts" },
+  async (tools) => {
+    await search(tools, { story: "deposit" }, { drops: { "a->ann": 1 } });
+    await checkArrival(tools, { story: "late-retry" });
+  },
+);
+
+requirement(
+  "a transfer that's in doubt survives the move",
+  { id: "in-doubt", points: 12, concept: "two-phase commit (2PC)", mutant: "ignores-the-locks", hint: "locks" },
+  async (tools) => {
+    await search(tools, { story: "transfer-and-read" });
+    await search(tools, { story: "aborted-transfer" }, { drops: { "a->ann": 1 } });
+    await checkArrival(tools, { story: "transfers" });
+  },
+);
+
+requirement(
+  "a duplicate of any message does no harm",
+  { id: "duplicates", points: 12, concept: "resharding", mutant: "last-load-wins", hint: "duplicates" },
+  async (tools) => {
+    await search(tools, { story: "deposit-and-read" }, { duplicates: { "mover->b": 1 } });
+    await search(tools, { story: "delete" }, { duplicates: 1 });
+  },
+);
+
+requirement(
+  "clients carry on if the mover dies or is slow",
+  { id: "dead-mover", points: 10, concept: "fencing token", mutant: "stays-frozen", hint: "cancel" },
+  async (tools) => {
+    await search(tools, { story: "deposit" }, { crashes: { a: 1, mover: 1 }, restarts: { a: 1 } });
+    await search(tools, { story: "deposit" }, { timeouts: { a: 1 } });
+  },
+);
+
+requirement(
+  "a mover that restarts finishes its work",
+  { id: "mover-restart", points: 6, concept: "crash recovery", mutant: "forgets-the-source", hint: "clean-up" },
+  async (tools) => {
+    await search(tools, { story: "delete" }, restartOf("mover"));
+  },
+);
