@@ -41,6 +41,7 @@ const lessons = {
   "17": ["CDC", "change data capture", "outbox", "transactional outbox", "dual write", "Debezium", "LSN"],
   "18": ["Temporal", "durable execution", "workflow", "determinism"],
   "19": ["Percolator"],
+  "24": ["resharding"],
 };
 
 const apiNames = {
