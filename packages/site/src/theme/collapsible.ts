@@ -1,6 +1,7 @@
 /** The accordion on long pages: a link opens its section, a filter searches the sections, and printing expands them all. */
 import { useData } from "vitepress";
 import { defineComponent, h, onBeforeUnmount, onMounted, ref, watch } from "vue";
+import { openFolds } from "./open-folds.ts";
 
 const query = ref("");
 
@@ -11,7 +12,7 @@ export function openLinkedSections(): void {
     const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
     const section = target?.closest<HTMLDetailsElement>("details.piece");
     if (section?.hidden) query.value = "";
-    if (section) section.open = true;
+    if (target) openFolds(target);
   };
 
   onMounted(() => {

@@ -19,7 +19,7 @@ const openTitles = (page: Page) => page.locator("details[open] > summary:visible
 describe("a term of the glossary", () => {
   it("opens beside its link, and closes with Escape or a click elsewhere", async () => {
     const { page, complaints, departures } = await watchedPage(browser, { width: 390 });
-    await page.goto(site.at("/exercises/01-two-phase-commit/#the-rules"), { waitUntil: "networkidle" });
+    await page.goto(site.at("/exercises/01-two-phase-commit/#rule-2"), { waitUntil: "networkidle" });
     const link = page.locator('main a[href="/glossary.html#in-doubt"]').first();
     const term = page.getByRole("dialog", { name: "in doubt" });
     await link.press("Enter");
@@ -38,6 +38,26 @@ describe("a term of the glossary", () => {
     await term.getByRole("link", { name: "All terms" }).click();
     await page.getByRole("heading", { level: 1, name: "Glossary" }).waitFor();
     expect([...complaints, ...departures]).toEqual([]);
+    await page.close();
+  });
+});
+
+describe("a folded rule", () => {
+  it.each([
+    ["the split view", "#step-1"],
+    ["the single page", "#rule-4"],
+  ])("opens when a link leads to it, in %s", async (_, entrance) => {
+    const { page, complaints } = await watchedPage(browser, { width: 1280 });
+    const countVisible = (text: string) => page.locator("p:visible", { hasText: text }).count();
+
+    await page.goto(site.at(`/exercises/01-two-phase-commit/${entrance}`), { waitUntil: "networkidle" });
+    await page.goto(site.at("/exercises/01-two-phase-commit/#rule-4"));
+    await expect.poll(() => countVisible("A vote may have been lost")).toBe(1);
+    expect(await countVisible("the coordinator never gives up")).toBe(0);
+
+    await page.goto(site.at("/exercises/01-two-phase-commit/#rule-6"));
+    await expect.poll(() => countVisible("the coordinator never gives up")).toBe(1);
+    expect(complaints).toEqual([]);
     await page.close();
   });
 });

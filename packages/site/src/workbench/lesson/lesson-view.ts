@@ -1,6 +1,7 @@
 /** Switches a lesson between the split view (one step at a time, beside the editor) and a single page. */
 import type { Router } from "vitepress";
 import { nextTick, ref, watch } from "vue";
+import { openFolds } from "../../theme/open-folds.ts";
 import { readStored, writeStored } from "../page/storage.ts";
 
 const preferenceName = "whole-lessons";
@@ -40,7 +41,10 @@ export async function showSinglePage(): Promise<void> {
   rememberOpenEditor("");
   isSplitView.value = false;
   await nextTick();
-  document.getElementById(location.hash.slice(1))?.scrollIntoView({ block: "center" });
+
+  const target = document.getElementById(location.hash.slice(1));
+  if (target) openFolds(target);
+  target?.scrollIntoView({ block: "center" });
 }
 
 /** Opens an experiment on the single page, which has room for a second editor. Back returns to the split view. */
@@ -49,6 +53,7 @@ export async function openExperiment(name: string): Promise<void> {
   isSplitView.value = false;
   await nextTick();
   const offer = document.querySelector(`main [data-experiment="${name}"]`);
+  if (offer) openFolds(offer);
   offer?.querySelector<HTMLElement>(".open-workbench button")?.click();
   offer?.scrollIntoView({ block: "center" });
 }

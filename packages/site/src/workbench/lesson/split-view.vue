@@ -2,6 +2,7 @@
 /** A lesson's split view: the tabs Lesson, Result and Rules on the left and, once the reader asks for it, the editor on the right. */
 import { useData, useRouter } from "vitepress";
 import { type Component, computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";
+import { openFolds } from "../../theme/open-folds.ts";
 import type { Action } from "../guidance/next-action.ts";
 import NextButton from "../guidance/next-button.vue";
 import { addStyle } from "../page/add-style.ts";
@@ -132,6 +133,7 @@ function reveal(): void {
   if (!pane || !isSplitView.value || anchor.value === "") return;
 
   const target = pane.querySelector(`[data-anchor="${CSS.escape(anchor.value)}"]`);
+  if (target) openFolds(target);
   target?.scrollIntoView();
   const keepsFocus = document.activeElement?.closest(".cm-editor, [role=tab]");
   if (!keepsFocus) pane.querySelector("h1")?.focus({ preventScroll: true });
