@@ -7,6 +7,8 @@ export interface GradedTarget {
   readonly target: Target;
   /** Only this requirement; all when left out. */
   readonly requirement?: string | undefined;
+  /** Plays this demonstration on the target, in place of any requirement. */
+  readonly demonstration?: string | undefined;
   /** Only the searches of this setting; all when left out. */
   readonly setting?: string | undefined;
   /** The depth of the grade; `full` when left out. */

@@ -68,7 +68,7 @@ function readTimedExercise(root: string, id: string): TimedExercise {
   return { ...exercise, totalMinutes: Math.max(1, Math.round(minutes / unit)) * unit };
 }
 
-/** Recipes and answers are optional reading. */
+/** Recipes, answers and the details of rules are optional reading. */
 function countUnfoldedWords(lesson: string): number {
   return lesson.replace(/<\/summary>.*?<\/details>/gs, "").match(/\S+/g)?.length ?? 0;
 }

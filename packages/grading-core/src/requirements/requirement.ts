@@ -8,7 +8,7 @@ export interface RequirementDefinition {
   readonly title: string;
   readonly options: RequirementOptions;
   readonly body: RequirementBody;
-  /** True for a demonstration, which runs only on the reference, and only when a target names it. */
+  /** True for a demonstration, which runs only when a target names it. */
   readonly demonstrates: boolean;
 }
 
@@ -92,7 +92,9 @@ export function createTestCases(
 
 /** A smoke run has only the visible requirements. */
 function isSelected({ visibility }: RequirementOrigin, { id }: RequirementOptions): (graded: GradedTarget) => boolean {
-  return ({ requirement, depth }) => {
+  return ({ requirement, demonstration, depth }) => {
+    if (demonstration !== undefined) return false;
+
     const matchesId = requirement === undefined || requirement === id;
     const runsAtDepth = depth !== "glance" || visibility === "public";
     return matchesId && runsAtDepth;
@@ -100,7 +102,7 @@ function isSelected({ visibility }: RequirementOrigin, { id }: RequirementOption
 }
 
 function isDemonstrated(name: string): (graded: GradedTarget) => boolean {
-  return ({ target }) => target.kind === "solution" && target.name === name;
+  return ({ target, demonstration }) => demonstration === name || (target.kind === "solution" && target.name === name);
 }
 
 /**

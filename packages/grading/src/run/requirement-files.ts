@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { demonstrationFolder, homeOf, isFile, outlineTest, sourcesIn, testOnlyMethods } from "@workbook/compiler";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { readSource } from "@workbook/compiler/target";
-import { type GradeSettings, locateRequirement } from "@workbook/grading-core";
+import { type GradedTarget, type GradeSettings, locateRequirement } from "@workbook/grading-core";
 import { exerciseIds, readExercise } from "../exercise.ts";
 
 /** The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the requested demonstrations. */
@@ -14,10 +14,16 @@ export function requirementFiles({ root, targets }: Pick<GradeSettings, "root" |
     const folder = join(root, "exercises", id);
     // Learners see the requirements in `test/`, and may add their own.
     const testFolder = join(homeOf(root), "exercises", id, "test");
-    const demonstrations = (targets[id] ?? []).flatMap(({ target: { kind, name } }) =>
-      kind === "solution" && name !== undefined ? [join(folder, demonstrationFolder, `${name}.test.ts`)] : [],
-    );
+    const demonstrations = listDemonstrationFiles(targets[id] ?? []).map((path) => join(folder, path));
     return [...listTests(testFolder), ...hiddenFiles(root, id), ...new Set(demonstrations)];
+  });
+}
+
+/** The files of the demonstrations that these targets name, relative to their exercise. */
+export function listDemonstrationFiles(targets: readonly GradedTarget[]): string[] {
+  return targets.flatMap(({ target, demonstration }) => {
+    const name = demonstration ?? (target.kind === "solution" ? target.name : undefined);
+    return name === undefined ? [] : [`${demonstrationFolder}/${name}.test.ts`];
   });
 }
 

@@ -2,12 +2,13 @@
 
 import { realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { demonstrationFolder, homeOf, submissionStubs, workFolder } from "@workbook/compiler";
+import { homeOf, submissionStubs, workFolder } from "@workbook/compiler";
 import { isFile, readSource } from "@workbook/compiler/target";
 import type { GradeSettings } from "@workbook/grading-core";
 import type { InlineConfig, TestSequencer, TestSpecification, VitestPluginContext } from "vitest/node";
 import { compare } from "../run/grade-run.ts";
 import { buildPackages, cacheFolder, createPackageResolver } from "../run/package-builds.ts";
+import { listDemonstrationFiles } from "../run/requirement-files.ts";
 import { v8Flags } from "../run/worker-pool.ts";
 
 /** The part of a Vitest configuration that every grade needs. */
@@ -51,11 +52,7 @@ function testPatterns({ root, targets }: GradeSettings): string[] {
 /** The demonstrations that the targets name. No others are run. */
 function demonstrationPatterns({ root, targets }: GradeSettings): string[] {
   return Object.entries(targets).flatMap(([id, graded]) =>
-    graded.flatMap(({ target: { kind, name } }) =>
-      kind === "solution" && name !== undefined
-        ? [`${coursePrefix(root)}exercises/${id}/${demonstrationFolder}/${name}.test.ts`]
-        : [],
-    ),
+    listDemonstrationFiles(graded).map((path) => `${coursePrefix(root)}exercises/${id}/${path}`),
   );
 }
 

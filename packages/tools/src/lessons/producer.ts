@@ -8,6 +8,8 @@ export interface GradeRequest {
   readonly target: Target;
   /** All requirements of the exercise when left out. */
   readonly requirement?: string | undefined;
+  /** The demonstration to play on a mutant. Its name is also the `requirement`. */
+  readonly demonstration?: string | undefined;
   /** The name of the one search to run; all if absent. */
   readonly setting?: string | undefined;
 }

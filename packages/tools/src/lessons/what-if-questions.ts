@@ -17,6 +17,8 @@ const questionSchema = z.strictObject({
   mutant: text.optional(),
   /** The requirement whose failing run the answer shows, if the mutant's own stops short of the harm. */
   requirement: text.optional(),
+  /** The demonstration that the answer plays on the mutant, if every requirement stops short of the harm. */
+  demonstration: text.optional(),
   /** The change, if it works. */
   variant: text.optional(),
   /** For a change that works, the visible requirement that a learner might expect it to fail. */
@@ -67,8 +69,10 @@ export function listOptions({ variant, right, wrong }: WhatIfQuestion): Option[]
 }
 
 function findBackingProblem(root: string, id: string, question: WhatIfQuestion): string | undefined {
-  const { mutant, requirement, variant, holds } = question;
+  const { mutant, requirement, demonstration, variant, holds } = question;
   if (requirement && !mutant) return '"requirement" chooses the run of a mutant; remove it, or give "mutant"';
+  if (demonstration && !mutant) return '"demonstration" chooses the run of a mutant; remove it, or give "mutant"';
+  if (demonstration && requirement) return 'an answer shows one run; remove "requirement" or "demonstration"';
 
   if (mutant && !variant && !holds) {
     const mutants = readMutants(root, id).map(({ name }) => name);

@@ -1,5 +1,5 @@
 /**
- * The report of `npm run postgres -- 02` on a buggy coordinator, for a lesson: the crash points of the first transfer. The
+ * The report of `npm run postgres -- 02` on a buggy coordinator, for its notes: the crash points of the first transfer. The
  * databases are in memory, so that every machine can make the report. A test compares it with the report for PostgreSQL.
  */
 

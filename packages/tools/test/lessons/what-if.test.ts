@@ -27,6 +27,7 @@ function createCourse(question: object, page = section): string {
     [whatIfFile(toy)]: JSON.stringify({ questions: [question] }, undefined, 2),
     [`exercises/${toy}/exercise.json`]: JSON.stringify({ id: toy, title: "A toy", strict: true }),
     [`exercises/${toy}/test/visible.test.ts`]: 'requirement("it counts once", { id: "R1" }, body);',
+    [`exercises/${toy}/grading/demonstrations/harm.test.ts`]: "",
     [`solutions/${toy}/variants.diff`]:
       "counts-down: counts down\n@@ counter.ts up\n-    this.count++;\n+    this.count--;\n",
   });
@@ -58,6 +59,8 @@ it.each([
   ['no variant "counts-twice"', { ...safe, variant: "counts-twice" }],
   ['no visible requirement "R2"', { ...safe, holds: "R2" }],
   ["chooses the run of a mutant", { ...safe, requirement: "R1" }],
+  ["chooses the run of a mutant", { ...safe, demonstration: "harm" }],
+  ["shows one run", { ...broken, requirement: "R1", demonstration: "harm" }],
   ["the same outcome", { ...broken, wrong: { breaks: ["it stalls."] } }],
   ["none stands out", { ...broken, right: "it counts, for a very good reason." }],
 ])("a wrong question is reported with its line: %s", async (message, question) => {
@@ -72,6 +75,15 @@ it("a question whose mutant passes isn't shown", async () => {
     text: section,
     problems: expect.stringContaining("counts-twice"),
   });
+});
+
+it("an answer shows a demonstration on its mutant, but only if the mutant fails it", async () => {
+  const question = { ...broken, demonstration: "harm" };
+  const played = records.map((record) => ({ ...record, id: "harm" }));
+  expect((await generate(question, played)).text).toContain("](pictures/counts-twice-harm.svg)");
+
+  const harmless = played.map((record) => ({ ...record, status: "passed" as const }));
+  expect((await generate(question, harmless)).problems).toContain("counts-twice does not fail harm");
 });
 
 it("the right option is in each position about equally often", () => {

@@ -10,7 +10,7 @@ import type { Marker } from "../marker.ts";
 import { expectArgs, type GradeRequest, type Producer, type ProducerContext } from "../producer.ts";
 
 /** The arguments that name a mutant or a demonstration. */
-export const failureUsage = "mutant=NAME [requirement=ID]|demonstration=NAME";
+export const failureUsage = "mutant=NAME [requirement=ID]|demonstration=NAME [mutant=NAME]";
 
 export const counterexample: Producer = {
   name: "counterexample",
@@ -24,8 +24,7 @@ export const counterexample: Producer = {
   produce(marker, context) {
     const { run, trace: token } = findFailure(marker, context);
     const { mutant, demonstration, requirement } = marker.options;
-    const runName = demonstration ?? mutant!;
-    const name = requirement === undefined ? runName : `${runName}-${requirement}`;
+    const name = [mutant, demonstration, requirement].filter((part) => part !== undefined).join("-");
     const picture = `exercises/${marker.args[0]}/pictures/${name}.svg`;
     const url = relativeUrl(context.page, picture);
     const svg = embedToken(toSvg(run, { playable: true }), token);
@@ -71,21 +70,29 @@ function escapeMarkdown(text: string): string {
 /** @throws Error if the marker's arguments name neither a mutant nor a demonstration */
 export function expectFailure(usage: string, marker: Marker): void {
   if (marker.options["demonstration"] === undefined) expectArgs({ usage }, marker, 1, ["mutant"], ["requirement"]);
-  else expectArgs({ usage }, marker, 1, ["demonstration"]);
+  else expectArgs({ usage }, marker, 1, ["demonstration"], ["mutant"]);
 }
 
 /** The grade that a marker needs. A mutant is graded in its declared setting, unless the marker names a different requirement. */
 export function toGradeRequest({ args: [exercise = ""], options }: Marker, root: string): GradeRequest {
   const name = options["demonstration"];
-  if (name !== undefined) {
-    const names = readDemonstrations(root, exercise);
-    if (names.includes(name)) return { exercise, target: { kind: "solution", name }, requirement: name };
-    throw new Error(`${exercise} has no demonstration "${name}"; available: ${names.join(", ") || "none"}`);
-  }
+  if (name !== undefined) return toDemonstrationRequest(root, exercise, name, options["mutant"]);
+
   const mutant = findMutant(root, exercise, options["mutant"] ?? "");
   const target = { kind: "mutant", name: mutant.name } as const;
   const requirement = options["requirement"] ?? mutant.fails;
   return { exercise, target, requirement, setting: requirement === mutant.fails ? mutant.setting : undefined };
+}
+
+/** A demonstration runs on the reference, unless the marker also names a mutant. */
+function toDemonstrationRequest(root: string, exercise: string, name: string, mutant?: string): GradeRequest {
+  const names = readDemonstrations(root, exercise);
+  if (!names.includes(name))
+    throw new Error(`${exercise} has no demonstration "${name}"; available: ${names.join(", ") || "none"}`);
+
+  if (mutant === undefined) return { exercise, target: { kind: "solution", name }, requirement: name };
+  const target = { kind: "mutant", name: findMutant(root, exercise, mutant).name } as const;
+  return { exercise, target, requirement: name, demonstration: name };
 }
 
 function findMutant(root: string, exercise: string, name: string): Declared<Mutant> {
@@ -109,8 +116,9 @@ export function findFailure(marker: Marker, context: ProducerContext): Failure {
   const hasRunToShow =
     record?.status === "failed" || (record?.status === "passed" && request.target.kind === "solution");
   if (hasRunToShow && record.run) return { ...record, run: record.run };
-  const { mutant: name, requirement } = marker.options;
-  const mutant = name !== undefined && requirement === undefined && findMutant(context.root, request.exercise, name);
+  const { mutant: name, requirement, demonstration } = marker.options;
+  const isDeclaredRun = requirement === undefined && demonstration === undefined;
+  const mutant = name !== undefined && isDeclaredRun && findMutant(context.root, request.exercise, name);
   const problem = mutant && findMutantProblem(context.root, request.exercise, mutant, record);
   if (problem) throw new Error(problem);
   const where = request.setting === undefined ? "" : ` in "${request.setting}"`;

@@ -38,8 +38,9 @@ function exerciseOf(page: string): string {
   return posix.basename(posix.dirname(page));
 }
 
-function toCounterexampleMarker(marker: Marker, page: string, { mutant = "", requirement }: WhatIfQuestion): Marker {
-  const options = requirement === undefined ? { mutant } : { mutant, requirement };
+function toCounterexampleMarker(marker: Marker, page: string, question: WhatIfQuestion): Marker {
+  const { mutant = "", requirement, demonstration } = question;
+  const options = { mutant, ...(requirement && { requirement }), ...(demonstration && { demonstration }) };
   return { ...marker, args: [exerciseOf(page)], options };
 }
 
