@@ -44,10 +44,10 @@ describe.skipIf(!canRun)("schedules on PostgreSQL", () => {
   const play = (level: Level, commands: string) =>
     runOnServer(servers.addresses[0]!, scheduleOf({ level, commands: commands.split(", ") }) as Schedule);
 
-  it("give the table of the lesson, and that of the comparison", async () => {
+  it("give the table of the notes, and that of the comparison", async () => {
     const { report, text, failed } = await trySchedules({ root, target: { kind: "solution" }, servers });
     expect(failed).toBe(0);
-    expect(page("exercises/16-isolation-levels/README.md")).toContain(text);
+    expect(page("solutions/16-isolation-levels/NOTES.md")).toContain(text);
     const rows = report.rows.slice(1).map(({ name, cells }) => {
       return `| **${name}** | ${cells.map(({ postgres }) => (postgres!.appears ? "possible" : "prevented")).join(" | ")} |`;
     });

@@ -151,7 +151,7 @@ function displayedResult({ postgres, model }: Cell): CellResult {
   return postgres ?? model;
 }
 
-/** The text report. Its table is Markdown, so that the lesson can show the same text. */
+/** The text report. Its table is Markdown, so that the exercise's notes can show the same text. */
 function formatReport({ servers, rows }: IsolationReport): string {
   const differs = ({ postgres, model }: Cell) => postgres !== undefined && postgres.text !== model.text;
   const rowsWithResults = rows.filter(({ cells }) => cells.length > 0);
