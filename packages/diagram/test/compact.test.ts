@@ -1,4 +1,8 @@
-/** A run that is fitted to a window. */
+/**
+ * A run that is fitted to a window.
+ *
+ * @module-tag thorough
+ */
 import type { Trace } from "@workbook/harness";
 import { expect, it } from "vitest";
 import { CompactRun } from "../src/compact/fit.ts";

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { createHash } from "node:crypto";
 import type { Context, Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";

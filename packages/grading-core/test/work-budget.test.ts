@@ -1,4 +1,8 @@
-/** A requirement's searches and random runs share a budget, and running out of it fails nobody. */
+/**
+ * A requirement's searches and random runs share a budget, and running out of it fails nobody.
+ *
+ * @module-tag thorough
+ */
 import { always, type Context, defineCluster, none } from "@workbook/harness";
 import { expect, it } from "vitest";
 import { currentLog } from "../src/searches/search-log.ts";

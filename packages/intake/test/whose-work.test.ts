@@ -1,4 +1,8 @@
-/** Identification of students by the names that platforms, systems and people give to their work. */
+/**
+ * Identification of students by the names that platforms, systems and people give to their work.
+ *
+ * @module-tag thorough
+ */
 
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -88,7 +88,7 @@ describe("the dashboard's main screen", () => {
   });
 
   it("wraps a long verdict between words, and indents the rest", async () => {
-    const failure = { requirement: "once", message: "participant ".repeat(30).trim() };
+    const failure = { requirement: "once", message: "participant ".repeat(30).trim(), trace: "" };
     const { choice, press, screen } = await sitDown({ state: "begun", failure });
 
     expect(screen().match(/\bparticipant\b/g)).toHaveLength(30);

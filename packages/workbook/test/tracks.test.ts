@@ -1,4 +1,8 @@
-/** The tracks in the overview, and the exercise that comes next. */
+/**
+ * The tracks in the overview, and the exercise that comes next.
+ *
+ * @module-tag thorough
+ */
 import { stripVTControlCharacters } from "node:util";
 import { type CourseStatus, findNext, readCourseStatus } from "@workbook/course/internal/course-status";
 import type { ExerciseProgress } from "@workbook/course/internal/progress";
