@@ -6,7 +6,13 @@ import { forceProvided, readProvided } from "./log.ts";
 import type { Move, NodeContext, Range } from "./messages.ts";
 
 /** The shards that a range goes to, in order. If it `insists`, a cancelled move to the last one is tried again. */
-export type Itinerary = { readonly range: Range; readonly stops: readonly NodeId[]; readonly insists?: boolean };
+export type Itinerary = {
+  readonly range: Range;
+  readonly stops: readonly NodeId[];
+  readonly insists?: boolean;
+  /** A pause before the first move. */
+  readonly delayMs?: number;
+};
 
 /** Records that a call of `move` has returned. */
 export type Returned = { readonly type: "returned"; readonly isLast: boolean };
@@ -61,10 +67,11 @@ export class Operator {
 
   /** Returns whether this attempt was the last. */
   private async attempt(id: number): Promise<boolean> {
-    const { range, stops, insists } = this.itinerary;
+    const { range, stops, insists, delayMs } = this.itinerary;
     const to = stops[id - 1] ?? stops.at(-1);
     if (to === undefined) return true;
 
+    if (id === 1 && delayMs) await this.ctx.sleep(delayMs);
     if (id > stops.length) await this.ctx.sleep(pauseMs);
     await this.mover.move({ id, range, to });
     if (id < stops.length) return false;

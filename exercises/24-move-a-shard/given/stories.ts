@@ -12,18 +12,30 @@ export interface Plan {
   readonly shards: readonly NodeId[];
   /** How many rows with a balance of 100 the range x starts with. The other ranges have one. */
   readonly rows: number;
+  /** How many more rows x has, so that a copy can take several pages. */
+  readonly extraRows?: number;
 }
 
 /** Nobody writes this row. It stands for the bulk of the range x, and its balance is easy to spot in any message. */
 export const coldRow: Row = { key: "x0", balance: 7919, version: 1 };
 
+/** Like the cold row, each has a balance of its own. */
+export function listExtraRows({ rows, extraRows = 0 }: Plan): (Row & { readonly balance: number })[] {
+  return Array.from({ length: extraRows }, (_, index) => {
+    const number = rows + 1 + index;
+    return { key: `x${number}`, balance: 8_000 + number, version: number + 1 };
+  });
+}
+
 /** What a shard's store starts with. */
-export function createOpening({ rows: count }: Plan, shard: NodeId): Ranges {
+export function createOpening(plan: Plan, shard: NodeId): Ranges {
   const owned = Object.keys(firstOwners).filter((range) => firstOwners[range] === shard);
   const entries = owned.map((range) => {
     const createRow = (index: number) => ({ key: `${range}${index + 1}`, balance: 100, version: index + 2 });
     const rows =
-      range === "x" ? [coldRow, ...Array.from({ length: count }, (_, index) => createRow(index))] : [createRow(0)];
+      range === "x"
+        ? [coldRow, ...Array.from({ length: plan.rows }, (_, index) => createRow(index)), ...listExtraRows(plan)]
+        : [createRow(0)];
     rows.sort((left, right) => (left.key < right.key ? -1 : 1));
     return [range, { rows, receipts: [], locks: [] }];
   });
@@ -35,6 +47,19 @@ const overdraft: Job = { ...deposit, amount: -105 };
 const transfer: Job = { kind: "transfer", key: "x1", payer: "z1", amount: 10 };
 const read: Job = { kind: "read", key: "x1" };
 const freshRead: Job = { ...read, route: "fresh" };
+
+function listJobs(length: number, createJob: (index: number) => Job): Job[] {
+  return Array.from({ length }, (_, index) => createJob(index));
+}
+
+function listReadsAndDeposits(key: string): Job[] {
+  return listJobs(40, (index) => ({ ...(index % 2 === 0 ? deposit : read), key, delayMs: 20 }));
+}
+
+function listWritesAndReadBack(createWrite: (index: number) => Job): Job[] {
+  const writes = listJobs(24, createWrite);
+  return [...writes, ...writes.map(({ key }, index) => ({ ...read, key, delayMs: index === 0 ? 500 : 0 }))];
+}
 
 const stories = {
   read: { ann: [read] },
@@ -68,18 +93,35 @@ const stories = {
   "aborted-transfer": { ann: [{ ...transfer, aborts: true }] },
   "deposit-afterwards": { ann: [{ ...deposit, delayMs: 200 }] },
   "late-deposit": { ann: [deposit, { ...deposit, delayMs: 200 }] },
+  "steady-deposits": { ann: listJobs(40, () => ({ ...deposit, delayMs: 35 })) },
+  "busy-other-ranges": { ann: listReadsAndDeposits("y1"), bob: listReadsAndDeposits("z1") },
+  // In the order of the keys, Ann and Bob work near the start of a large range, and Cat at its end.
+  "scattered-writes": {
+    ann: listWritesAndReadBack((index) => ({ ...deposit, key: index % 4 === 1 ? `x0${index}` : `x${130 + index}` })),
+    bob: listWritesAndReadBack((index) => ({ kind: "delete", key: `x${100 + index}` })),
+    cat: listWritesAndReadBack((index) => ({ ...deposit, key: `x${99 - index}` })),
+  },
+  "many-retries": {
+    ann: [
+      ...listJobs(140, () => deposit),
+      ...listJobs(140, (index) => ({ ...deposit, repeats: index + 1, delayMs: index === 0 ? 1_000 : 0 })),
+    ],
+  },
 } satisfies Record<string, Plan["clients"]>;
 
 /** A small plan, in which the range x moves to b, or else to each of `stops`. */
 export type Setup = {
   readonly story: keyof typeof stories;
   readonly stops?: readonly NodeId[];
+  readonly extraRows?: number;
+  readonly moveAtMs?: number;
 };
 
 /** Spells out a small plan. */
-export function planStory({ story, stops = ["b"] }: Setup): Plan {
+export function planStory({ story, stops = ["b"], extraRows = 0, moveAtMs }: Setup): Plan {
   const shards = [...new Set(["a", "b", ...stops])];
-  return { clients: stories[story], movers: { mover: { range: "x", stops } }, shards, rows: 1 };
+  const mover = { range: "x", stops, ...(moveAtMs !== undefined && { delayMs: moveAtMs }) };
+  return { clients: stories[story], movers: { mover }, shards, rows: 1, extraRows };
 }
 
 /** A large plan on three shards. The range x moves `moves` times, and with a second mover, so does y or z. */

@@ -1,14 +1,14 @@
 /** Moves back, crashes of the shards, long faults, and many clients and moves under random faults. */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
+import { calm, constant, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { bank, rush } from "#given/cluster.ts";
 import { moveTimeoutMs } from "#given/messages.ts";
 import { planRush, planStory, type Rush } from "#given/stories.ts";
 import { servesOtherRanges } from "../test/availability.ts";
 import { listRules } from "../test/properties.ts";
-import { checkArrival, restartOf, search } from "../test/search.ts";
+import { checkArrival, restartOf, search, slowMove } from "../test/search.ts";
 
 requirement(
   "a range can move back, while messages of its first move are still in flight",
@@ -16,6 +16,8 @@ requirement(
   async (tools) => {
     await search(tools, { story: "deposit-afterwards", stops: ["b", "a"] }, { duplicates: 1 });
     await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
+    // The client works through all moves, and afterwards at the first epoch that has two digits.
+    await checkArrival(tools, { story: "steady-deposits", stops: [..."bcabacbcab"] });
   },
 );
 
@@ -29,6 +31,22 @@ async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
     drops: { "ann->*": isProvided, "*->ann": isProvided },
   };
   expect(await outlast(bank(setup), { ...listRules(planStory(setup)), exempt, staysDown: ["mover"] })).toHold();
+}
+
+/** Rows change on both sides of a page's cursor, and leave a long catch-up. */
+async function checkLargeRange({ simulate }: RequirementTools): Promise<void> {
+  const setup = { story: "scattered-writes", extraRows: 250 } as const;
+  // Every write is part of the story, so shrinking would take long and remove little.
+  const options = { latency: constant(1), faultsMs: 500, healingMs: 200_000, shrinkingEvents: 1_000 };
+  expect(await simulate(bank(setup), { ...slowMove, ...options, ...listRules(planStory(setup)) })).toHold();
+}
+
+/** Losses and crashes fall between the pages of a copy. */
+async function checkInterruptedCopy({ simulate }: RequirementTools): Promise<void> {
+  const setup = { story: "deposit", extraRows: 120 } as const;
+  const faults = { ...calm, drop: 0.4, crash: { a: 0.2, b: 0.2, mover: 0.2 }, outage: exponential(100) };
+  const options = { latency: constant(1), faultsMs: 3_000, healingMs: 200_000, seeds: 12, audits: false };
+  expect(await simulate(bank(setup), { ...options, faults, ...listRules(planStory(setup)) })).toHold();
 }
 
 function busy(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
@@ -92,5 +110,10 @@ requirement(
     expect(
       await fuzz({ clusters: 10, latency: logNormal(10, 100), faultsMs: 8_000, healingMs: 200_000, scenarios }),
     ).toHold();
+
+    // These come last, because their failing runs are the longest.
+    await checkLargeRange(tools);
+    await checkInterruptedCopy(tools);
+    await checkArrival(tools, { story: "many-retries", moveAtMs: 1_300 });
   },
 );

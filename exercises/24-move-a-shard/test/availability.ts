@@ -6,7 +6,7 @@ import { coldRow, type Plan } from "#given/stories.ts";
 import { recordOf } from "./world.ts";
 
 /** The `askId` of the request that an event turns away. */
-function findRefusal(event: Observed, types = ["rejected", "busy"]): string | undefined {
+export function findRefusal(event: Observed, types = ["rejected", "busy"]): string | undefined {
   const message = event.kind === "send" ? (event.message as Envelope | undefined) : undefined;
   return message && types.includes(message.type) ? message.answersAsk : undefined;
 }

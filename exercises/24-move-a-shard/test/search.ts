@@ -1,4 +1,4 @@
-/** The search and the simulation that the requirements share. */
+/** The search and the simulations that the requirements share. */
 import type { RequirementTools } from "@workbook/grading";
 import { type Always, type Faults, type Goal, type NodeId, none } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
@@ -6,6 +6,7 @@ import { expect } from "vitest";
 import { bank } from "#given/cluster.ts";
 import { planStory, type Setup } from "#given/stories.ts";
 import { type Demands, listRules } from "./properties.ts";
+import { latencyMs } from "./waits.ts";
 
 type Options = Demands & {
   readonly always?: readonly Always[];
@@ -42,4 +43,25 @@ export async function checkArrival({ simulate }: RequirementTools, setup: Setup,
   const rules = listRules(planStory(setup), { ...demands, mustArrive: true });
   const timing = { latency: constant(5), faultsMs: 0, healingMs: 60_000 };
   expect(await simulate(bank(setup), { ...timing, ...rules, seeds: 1, faults: calm, audits: false })).toHold();
+}
+
+/** Slows down each step of a move, but neither the clients nor the directory. A seed picks among the links, and this one takes all four. */
+export const slowMove = {
+  faults: { ...calm, slow: { "a->mover": 1, "b->mover": 1, "a->b": 1, "b->a": 1 } },
+  seeds: [403],
+  audits: false,
+};
+
+/** Checks invariants during a slow move, or else a fast one. The run ends before anybody may cancel the move. */
+export async function checkDuringMove(
+  { simulate }: RequirementTools,
+  setup: Setup,
+  pace: "slow" | "fast",
+  always: readonly Always[],
+): Promise<void> {
+  const network =
+    pace === "slow"
+      ? { ...slowMove, latency: constant(latencyMs) }
+      : { faults: calm, seeds: 1, audits: false, latency: constant(1) };
+  expect(await simulate(bank(setup), { ...network, faultsMs: 2_000, healingMs: 0, always })).toHold();
 }

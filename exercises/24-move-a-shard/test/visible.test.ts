@@ -3,7 +3,9 @@
 import { requirement } from "@workbook/grading";
 import { planStory } from "#given/stories.ts";
 import { copiesOnline, servesOtherRanges, writesDuringCopy } from "./availability.ts";
-import { checkArrival, restartOf, search } from "./search.ts";
+import { copiesOnce, servesUntilLastPage } from "./large-copy.ts";
+import { checkArrival, checkDuringMove, restartOf, search } from "./search.ts";
+import { repliesPromptly } from "./waits.ts";
 
 const beforeCleanUp = { allowsLeftovers: true };
 
@@ -30,6 +32,17 @@ requirement(
 
     const setup = { story: "other-ranges" } as const;
     await search(tools, setup, {}, { ...beforeCleanUp, always: [servesOtherRanges(planStory(setup))] });
+
+    const busy = { story: "busy-other-ranges" } as const;
+    await checkDuringMove(tools, busy, "slow", [servesOtherRanges(planStory(busy)), repliesPromptly]);
+
+    for (const extraRows of [12, 250]) {
+      const paged = { story: "steady-deposits", extraRows } as const;
+      await checkDuringMove(tools, paged, "slow", [servesUntilLastPage(planStory(paged))]);
+    }
+
+    const large = { story: "deposit", extraRows: 250 } as const;
+    await checkDuringMove(tools, large, "fast", [copiesOnce(planStory(large))]);
   },
 );
 
