@@ -61,53 +61,54 @@ function listWritesAndReadBack(createWrite: (index: number) => Job): Job[] {
   return [...writes, ...writes.map(({ key }, index) => ({ ...read, key, delayMs: index === 0 ? 500 : 0 }))];
 }
 
+/** Each story is built on demand, because the checker keeps comparing whatever data a module holds. */
 const stories = {
-  read: { ann: [read] },
-  deposit: { ann: [deposit] },
-  "deposit-and-read": { ann: [deposit, freshRead] },
-  "insert-and-delete": {
+  read: () => ({ ann: [read] }),
+  deposit: () => ({ ann: [deposit] }),
+  "deposit-and-read": () => ({ ann: [deposit, freshRead] }),
+  "insert-and-delete": () => ({
     ann: [
       { ...deposit, key: "x2" },
       { kind: "delete", key: "x1" },
     ],
-  },
-  delete: { ann: [{ kind: "delete", key: "x1" }] },
-  "other-ranges": {
+  }),
+  delete: () => ({ ann: [{ kind: "delete", key: "x1" }] }),
+  "other-ranges": () => ({
     ann: [
       { ...deposit, key: "y1" },
       { ...deposit, key: "z1" },
     ],
-  },
-  "old-route": {
+  }),
+  "old-route": () => ({
     ann: [
       { ...deposit, route: "fresh" },
       { ...read, route: "old" },
     ],
-  },
-  transfers: {
+  }),
+  transfers: () => ({
     ann: [transfer, { ...transfer, route: "fresh" }],
     bob: [{ ...transfer, key: "x2", payer: "y1", delayMs: 25 }],
-  },
-  "late-retry": { ann: [overdraft, deposit, { ...overdraft, repeats: 1, delayMs: 200 }] },
-  "transfer-and-read": { ann: [transfer, freshRead] },
-  "aborted-transfer": { ann: [{ ...transfer, aborts: true }] },
-  "deposit-afterwards": { ann: [{ ...deposit, delayMs: 200 }] },
-  "late-deposit": { ann: [deposit, { ...deposit, delayMs: 200 }] },
-  "steady-deposits": { ann: listJobs(40, () => ({ ...deposit, delayMs: 35 })) },
-  "busy-other-ranges": { ann: listReadsAndDeposits("y1"), bob: listReadsAndDeposits("z1") },
+  }),
+  "late-retry": () => ({ ann: [overdraft, deposit, { ...overdraft, repeats: 1, delayMs: 200 }] }),
+  "transfer-and-read": () => ({ ann: [transfer, freshRead] }),
+  "aborted-transfer": () => ({ ann: [{ ...transfer, aborts: true }] }),
+  "deposit-afterwards": () => ({ ann: [{ ...deposit, delayMs: 200 }] }),
+  "late-deposit": () => ({ ann: [deposit, { ...deposit, delayMs: 200 }] }),
+  "steady-deposits": () => ({ ann: listJobs(40, () => ({ ...deposit, delayMs: 35 })) }),
+  "busy-other-ranges": () => ({ ann: listReadsAndDeposits("y1"), bob: listReadsAndDeposits("z1") }),
   // In the order of the keys, Ann and Bob work near the start of a large range, and Cat at its end.
-  "scattered-writes": {
+  "scattered-writes": () => ({
     ann: listWritesAndReadBack((index) => ({ ...deposit, key: index % 4 === 1 ? `x0${index}` : `x${130 + index}` })),
     bob: listWritesAndReadBack((index) => ({ kind: "delete", key: `x${100 + index}` })),
     cat: listWritesAndReadBack((index) => ({ ...deposit, key: `x${99 - index}` })),
-  },
-  "many-retries": {
+  }),
+  "many-retries": () => ({
     ann: [
       ...listJobs(140, () => deposit),
       ...listJobs(140, (index) => ({ ...deposit, repeats: index + 1, delayMs: index === 0 ? 1_000 : 0 })),
     ],
-  },
-} satisfies Record<string, Plan["clients"]>;
+  }),
+} satisfies Record<string, () => Plan["clients"]>;
 
 /** A small plan, in which the range x moves to b, or else to each of `stops`. */
 export type Setup = {
@@ -121,7 +122,7 @@ export type Setup = {
 export function planStory({ story, stops = ["b"], extraRows = 0, moveAtMs }: Setup): Plan {
   const shards = [...new Set(["a", "b", ...stops])];
   const mover = { range: "x", stops, ...(moveAtMs !== undefined && { delayMs: moveAtMs }) };
-  return { clients: stories[story], movers: { mover }, shards, rows: 1, extraRows };
+  return { clients: stories[story](), movers: { mover }, shards, rows: 1, extraRows };
 }
 
 /** A large plan on three shards. The range x moves `moves` times, and with a second mover, so does y or z. */
