@@ -11,6 +11,15 @@ export function findRefusal(event: Observed, types = ["rejected", "busy"]): stri
   return message && types.includes(message.type) ? message.answersAsk : undefined;
 }
 
+/** No monitor sees the reply to a `ctx.call` arrive, so a message to b that could be one counts from when it's sent. */
+export function mayReachDestination(event: Observed): boolean {
+  if (event.node === "b") return true;
+  if (event.kind !== "send" || event.to !== "b") return false;
+
+  const { askId, answersAsk } = (event.message ?? {}) as Partial<Envelope>;
+  return askId === undefined && answersAsk === undefined;
+}
+
 interface BulkCopy {
   /** The source's messages with the cold row, which it may retransmit. */
   readonly sent: readonly string[];
@@ -26,7 +35,8 @@ function observeCopy(state: BulkCopy, event: Observed): BulkCopy {
 
   const text = JSON.stringify(event);
   const hasColdRow = new RegExp(`\\b${coldRow.balance}\\b`).test(text);
-  if (event.node === "b" && hasColdRow) return { ...state, hasArrived: true };
+  if (hasColdRow && !state.hasArrived && mayReachDestination(event))
+    return { ...state, hasArrived: true, sent: event.node === "a" ? [...state.sent, text] : state.sent };
   if (event.node !== "a") return state;
   if (state.hasArrived && recordOf(event)?.type === "executed") return { ...state, hasWrittenSince: true };
   if (event.kind !== "send") return state;

@@ -1,7 +1,7 @@
 /** Rule 4 for a copy of several pages. It's for simulations without faults, in which x moves from a to b, and only x1 is written. */
 import { type Always, always, type Diagnosis, type Monitor, type Observed } from "@workbook/harness";
 import { listExtraRows, type Plan } from "#given/stories.ts";
-import { findRefusal } from "./availability.ts";
+import { findRefusal, mayReachDestination } from "./availability.ts";
 import { findOverdue, observeWaits, type Waits } from "./waits.ts";
 import { recordOf } from "./world.ts";
 
@@ -30,7 +30,7 @@ function watchCopy(plan: Plan, judge: Judge): Always {
     const outage = judge(state, event, nowMs);
     if (outage) return { ...state, outage };
 
-    const arrived = event.node === "b" ? listRowsIn(event) : [];
+    const arrived = mayReachDestination(event) ? listRowsIn(event) : [];
     const sent = event.node === "a" && event.kind === "send" ? listRowsIn(event) : [];
     return {
       missing: state.missing.filter((row) => !arrived.includes(row)),
