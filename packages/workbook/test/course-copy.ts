@@ -7,8 +7,10 @@ import { packageName, writeLearnerFolder } from "@workbook/course/internal/init/
 import { createTempFolder } from "@workbook/test-kit";
 import { root } from "../src/installation.ts";
 
+export type CourseForm = "a clone" | "an installed course";
+
 /** Copies the course as a clone, or as `workbook init` installs it. Returns the learner's folder. */
-export function copyCourse(form: "a clone" | "an installed course"): string {
+export function copyCourse(form: CourseForm): string {
   const home = createTempFolder("My course (ü) & [a] ");
   const course = form === "a clone" ? home : join(home, "node_modules", packageName);
   const listed = execFileSync("git", ["ls-files", "-z", "-co", "--exclude-standard"], { cwd: root, encoding: "utf8" });

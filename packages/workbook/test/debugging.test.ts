@@ -14,7 +14,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import WebSocket from "ws";
 import { root } from "../src/installation.ts";
 import { inThisProcess } from "./command.ts";
-import { copyCourse, runNode } from "./course-copy.ts";
+import { type CourseForm, copyCourse, runNode } from "./course-copy.ts";
 
 const main = join(root, "packages", "workbook", "src", "main.ts");
 
@@ -142,7 +142,10 @@ function readLaunch(home: string) {
   return { cwd: expand(cwd), argv: [program, ...args].map(expand) };
 }
 
-describe.each(["a clone", "an installed course"] as const)("the docs' recipes, in %s", (form) => {
+describe("the docs' recipes, in a clone", () => testIn("a clone"));
+describe("the docs' recipes, in an installed course", { tags: "release" }, () => testIn("an installed course"));
+
+function testIn(form: CourseForm): void {
   const src = "exercises/00-warm-up/src";
   const bug = readMutants(root, "00-warm-up").find(({ name }) => name === "forgets-what-it-shipped")!;
   const pauses = [`${src}/customer.ts Customer`, `${src}/shop.ts Shop`, ...Array(2).fill(`${src}/shop.ts onOrder`)];
@@ -184,4 +187,4 @@ describe.each(["a clone", "an installed course"] as const)("the docs' recipes, i
     addBug();
     expect(runTest()).toMatchObject({ code: 1, out: expect.stringContaining("AssertionError") });
   });
-});
+}

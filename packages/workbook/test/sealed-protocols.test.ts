@@ -50,7 +50,7 @@ describe("the protocols of a class's edition", () => {
 
   it("do the same as before in their known runs", () => sameRuns(edition, ["00-warm-up", id]));
 
-  it("do so in every exercise", async () => {
+  it("do so in every exercise", { tags: "release" }, async () => {
     writeFiles(edition, await sealProtocols(root));
     await sameRuns(edition, exerciseIds(root));
   });

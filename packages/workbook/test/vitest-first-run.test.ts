@@ -11,7 +11,7 @@ import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds } from "@workbook/grading";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { root } from "../src/installation.ts";
-import { copyCourse, runNode } from "./course-copy.ts";
+import { type CourseForm, copyCourse, runNode } from "./course-copy.ts";
 
 const warmUp = "00-warm-up";
 const vitestProgram = join(root, "node_modules", "vitest", "vitest.mjs");
@@ -38,7 +38,10 @@ function watch(cwd: string, ...args: string[]): () => Promise<string> {
   };
 }
 
-describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
+describe("in a clone", () => testIn("a clone"));
+describe("in an installed course", { tags: "release" }, () => testIn("an installed course"));
+
+function testIn(form: CourseForm): void {
   let home: string;
   beforeAll(() => {
     home = copyCourse(form);
@@ -125,4 +128,4 @@ for (let count = 0; count < 5; count++) {
 
     expect(await watch(home, "exercises/00")()).toMatch(/Tests {2}4 skipped/);
   });
-});
+}

@@ -9,13 +9,16 @@ import { packageName } from "@workbook/course/internal/init/learner-files";
 import { exerciseIds, type Report, readMutants } from "@workbook/grading";
 import { beforeAll, describe, expect, it } from "vitest";
 import { root } from "../src/installation.ts";
-import { copyCourse, runNode } from "./course-copy.ts";
+import { type CourseForm, copyCourse, runNode } from "./course-copy.ts";
 
 const warmUp = "00-warm-up";
 const twoPhase = "01-two-phase-commit";
 const vitestProgram = join(root, "node_modules", "vitest", "vitest.mjs");
 
-describe.each(["a clone", "an installed course"] as const)("in %s", (form) => {
+describe("in a clone", () => testIn("a clone"));
+describe("in an installed course", { tags: "release" }, () => testIn("an installed course"));
+
+function testIn(form: CourseForm): void {
   let home: string;
   beforeAll(() => {
     home = copyCourse(form);
@@ -143,4 +146,4 @@ describe("mine", () => {
       expect(out).not.toMatch(/rule:|hint/i);
     }
   });
-});
+}
