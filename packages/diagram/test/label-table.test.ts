@@ -85,6 +85,17 @@ describe("a message's label", () => {
     expect(arrowLabels(buildRun({ messages: {} }, [start, effects]))).toEqual(["toString", "__proto__"]);
   });
 
+  it.each([
+    [12, "1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12"],
+    [250, "1, 2, 3, … 247 more"],
+  ])("shows a list of %i items as %s, with a template and without", (length, shown) => {
+    const rows = Array.from({ length }, (_, index) => index + 1);
+    const effects = [send({ type: "load", rows }), send({ type: "install", rows })];
+    const run = buildRun({ messages: { load: "load {rows}" } }, [start, effects]);
+
+    expect(arrowLabels(run)).toEqual([`load ${shown}`, `install rows=[${shown}]`]);
+  });
+
   it("has no plumbing in the generic form, and neither has the list of timers", () => {
     const timers: Effects = ["resend", "giveUp"].map((name) => ({ kind: "setTimer", name, ms: 1 }));
     const effects = [send({ type: "seal", epoch: 2, askId: 7 }), ...timers];

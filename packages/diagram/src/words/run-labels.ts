@@ -6,6 +6,7 @@ import type { Effect, NodeId, Plain, Trace, TracedMessage, TraceStep } from "@wo
 import type { LabelRule } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
 import { isMessage, isObject, labelOf, messageLabel } from "./labels.ts";
+import { shortenList, shortenListsIn } from "./long-lists.ts";
 import { FieldStatistics } from "./redundant-fields.ts";
 import { fillTemplate, joinWithAnd, matchConditions, type Scope, type Style } from "./templates.ts";
 
@@ -193,7 +194,8 @@ export class RunLabels {
   }
 
   private wordGenerically({ section, value, kind = "message" }: Occurrence): Wording {
-    const body = omitFields(this.fields.shorten(value), this.trace.labels?.plumbing) as TracedMessage["body"];
+    const ownFields = omitFields(this.fields.shorten(value), this.trace.labels?.plumbing);
+    const body = shortenListsIn(ownFields) as TracedMessage["body"];
     const label = section === "timers" ? `timer ${labelOf(value)}` : messageLabel({ kind, body });
     const article = kind === "message" ? "" : `the ${kind} `;
     return { label, noun: `${article}“${labelOf(body)}”`, verb: () => undefined, isGeneric: true };
@@ -207,7 +209,7 @@ export class RunLabels {
     const fields = (paths ?? []).filter((path) => leaves.has(path));
     if (!wording || fields.length === 0) return wording;
 
-    const values = fields.map((path) => labelOf(leaves.get(path)));
+    const values = fields.map((path) => labelOf(shortenListsIn(leaves.get(path))));
     const note = ` (${fields.map((path, index) => `${printable(lastKey(path))} ${values[index]}`).join(", ")})`;
     // A sentence has more room than a label, and may name the values already.
     const addNote = (text: string) =>
@@ -237,7 +239,7 @@ export class RunLabels {
   private applyRule(rule: LabelRule, scope: Scope, { section, from, to }: Occurrence): Wording | undefined {
     const isInformative: Style["isInformative"] = (path, value) =>
       value !== from && value !== to && this.fields.varies(lastKey(path));
-    const label = fillTemplate(rule.label, scope, { join: (items) => items.join(", "), isInformative });
+    const label = fillTemplate(rule.label, scope, { join: (items) => shortenList(items).join(", "), isInformative });
     const mayHide = section === "emits" || section === "timers";
     if (label === undefined || (label === "" && !mayHide)) return undefined;
 
