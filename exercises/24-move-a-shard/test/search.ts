@@ -42,7 +42,9 @@ export async function search(
 export async function checkArrival({ simulate }: RequirementTools, setup: Setup, demands?: Demands): Promise<void> {
   const rules = listRules(planStory(setup), { ...demands, mustArrive: true });
   const timing = { latency: constant(5), faultsMs: 0, healingMs: 60_000 };
-  expect(await simulate(bank(setup), { ...timing, ...rules, seeds: 1, faults: calm, audits: false })).toHold();
+  // Without faults, shrinking has little to remove.
+  const oneRun = { seeds: 1, faults: calm, audits: false, shrinkingEvents: 5_000 };
+  expect(await simulate(bank(setup), { ...timing, ...rules, ...oneRun })).toHold();
 }
 
 /** Slows down each step of a move, but neither the clients nor the directory. A seed picks among the links, and this one takes all four. */

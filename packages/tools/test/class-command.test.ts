@@ -2,6 +2,7 @@
  * The command `class`: from the downloads of a platform to the tables for its upload, and again after every change.
  *
  * @module-tag thorough
+ * @module-tag release
  */
 
 import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";

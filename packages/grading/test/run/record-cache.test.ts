@@ -70,7 +70,7 @@ describe("after a save, a watch searches again", () => {
     expect(await save("shop.ts", "const = 1;", "")).toEqual([]);
   });
 
-  it("as if earlier code had never run", async () => {
+  it("as if earlier code had never run", { tags: "release" }, async () => {
     const mistakes = [
       "Array.prototype.map = () => [];",
       "Map.prototype.set = function () { return this; };",

@@ -105,5 +105,6 @@ function planFullRuns(exercises: readonly string[] | undefined, part: Options["p
 
   const packages = part === "release" ? releaseProjects(root) : unitTestProjects(root);
   const projects = [...packages, ...(hasChromium() ? browser : [])];
-  return projects.length === 0 ? [graders] : [graders, { projects, tag, workers: maxJobs }];
+  // Many of these tests wait for a database or a child process, so one more worker keeps the processors busy.
+  return projects.length === 0 ? [graders] : [graders, { projects, tag, workers: maxJobs + 1 }];
 }
