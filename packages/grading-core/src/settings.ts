@@ -7,7 +7,7 @@ export interface GradedTarget {
   readonly target: Target;
   /** Only this requirement; all when left out. */
   readonly requirement?: string | undefined;
-  /** Plays this demonstration on the target, in place of any requirement. */
+  /** Plays this demonstration on the target, in place of any requirement. @internal */
   readonly demonstration?: string | undefined;
   /** Only the searches of this setting; all when left out. */
   readonly setting?: string | undefined;
