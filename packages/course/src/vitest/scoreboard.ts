@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { toText } from "@workbook/diagram";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
-import { failedToLoad } from "@workbook/grading/feedback";
+import { type Explanation, failedToLoad } from "@workbook/grading/feedback";
 import { describeTodo, isCourseFile, maxReportLines } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -149,12 +149,14 @@ export function advise({ exercise, target, records, isComplete }: Score): string
   if (!failure || next === "write")
     return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`].filter(isText);
 
-  const { record, heading, slips, rules, guarantee, hints } = failure;
+  const { record, heading } = failure;
   if (failedToLoad(record)) return [`${heading}: ${record.message}`];
+  return [...whereabouts, aside, `To fix: ${record.id}: ${record.message}`, ...describeCause(failure)].filter(isText);
+}
+
+/** The lines that follow a failure's verdict. */
+export function describeCause({ slips, rules, guarantee, hints }: Explanation): string[] {
   return [
-    ...whereabouts,
-    aside,
-    `To fix: ${record.id}: ${record.message}`,
     ...slips.map((slip) => `Likely slip: ${slip}`),
     ...rules.map(({ number, text }, index) => `${index === 0 ? "Rule" : "Or rule"} ${number}. ${text}`),
     guarantee && `Broken: ${guarantee}`,

@@ -4,13 +4,15 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { stripVTControlCharacters } from "node:util";
-import { readExercise } from "@workbook/grading/course";
+import type { RequirementRecord } from "@workbook/grading";
+import { readExercise, readLesson } from "@workbook/grading/course";
+import { explain } from "@workbook/grading/feedback";
 import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
 import { overviewQuery, runPagesPath } from "./run-pages.ts";
-import { advise, describeScore, type Score, tallyScores } from "./scoreboard.ts";
+import { advise, describeCause, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
 /** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
 export const bannerPath = "/__workbook__/banner";
@@ -19,7 +21,7 @@ export interface Banner {
   readonly tone: "passed" | "failed" | "neutral";
   /** A heading, and any further lines. */
   readonly lines: readonly string[];
-  /** The run of the failure to fix: the URL of its picture, which is also that of its page, and its verdict. */
+  /** The run of the open test, or of the failure to fix: the URL of its picture, which is also that of its page, and its verdict. */
   readonly picture?: { readonly url: string; readonly description: string } | undefined;
 }
 
@@ -92,11 +94,7 @@ function describeFile(module: TestModule | undefined): Banner {
   if (!score) return { tone, lines: [`${passedCount} of ${states.length} tests passed`] };
 
   const { next, failure } = readFeedback(score.records, score.target);
-  const record = next === "fix" ? failure?.record : undefined;
-  const picture = record?.run && {
-    url: `${runPagesPath}${record.trace}?${overviewQuery}`,
-    description: record.message,
-  };
+  const picture = next === "fix" ? findPicture(failure?.record) : undefined;
   return { tone, lines: [describeScore(score), ...advise(score)], picture };
 }
 
@@ -104,16 +102,28 @@ function describeTest(test: TestCase): Banner {
   const result = test.result();
   const record = test.meta().requirement;
   const scores = hasEnded(test.module) ? tallyScores([test.module]).map(describeScore) : [];
+  const picture = findPicture(record);
+
   switch (result.state) {
     case "passed":
-      return { tone: "passed", lines: ["Passed", ...(record ? [record.coverage] : []), ...scores] };
+      return { tone: "passed", lines: ["Passed", ...(record ? [record.coverage] : []), ...scores], picture };
     case "failed":
-      return { tone: "failed", lines: ["Failed", ...scores] };
+      return { tone: "failed", lines: ["Failed", ...(record?.run ? explainRun(record) : []), ...scores], picture };
     case "skipped":
       return { tone: "neutral", lines: [record ? "Not started" : "Not run", result.note ?? "", ...scores] };
     default:
       return { tone: "neutral", lines: [hasEnded(test.module) ? "Not run" : "Running…"] };
   }
+}
+
+/** The picture pushes Vitest's error out of view, so the banner repeats its main points. */
+function explainRun(record: RequirementRecord): string[] {
+  return [record.message, ...describeCause(explain(readLesson(root, record.exercise), record))];
+}
+
+function findPicture(record: Pick<RequirementRecord, "run" | "trace" | "message"> | undefined): Banner["picture"] {
+  if (!record?.run || !record.trace) return undefined;
+  return { url: `${runPagesPath}${record.trace}?${overviewQuery}`, description: record.message };
 }
 
 function hasEnded(module: TestModule): boolean {
