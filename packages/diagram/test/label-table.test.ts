@@ -96,6 +96,17 @@ describe("a message's label", () => {
     expect(arrowLabels(run)).toEqual([`load ${shown}`, `install rows=[${shown}]`]);
   });
 
+  it("shortens an object with many keys like a list, but keeps every field of a message", () => {
+    const entries = Array.from({ length: 13 }, (_, index) => [`k${index}`, index]);
+    const rows = Object.fromEntries(entries);
+    const effects = [send({ type: "install", rows }), send({ ...rows, type: "wide" })];
+
+    expect(arrowLabels(buildRun({ messages: {} }, [start, effects]))).toEqual([
+      "install rows={k0=0 k1=1 k2=2 … 10 more}",
+      `wide ${entries.map((entry) => entry.join("=")).join(" ")}`,
+    ]);
+  });
+
   it("has no plumbing in the generic form, and neither has the list of timers", () => {
     const timers: Effects = ["resend", "giveUp"].map((name) => ({ kind: "setTimer", name, ms: 1 }));
     const effects = [send({ type: "seal", epoch: 2, askId: 7 }), ...timers];

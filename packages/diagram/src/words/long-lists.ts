@@ -1,6 +1,6 @@
 /** Shortens the long lists in a label, which would push the other events off the screen. An event's details still have them whole. */
 import type { Plain } from "@workbook/harness";
-import { isObject } from "./labels.ts";
+import { isMessage, isObject, type PlainObject } from "./labels.ts";
 
 const maxItems = 12;
 const sampleSize = 3;
@@ -11,9 +11,18 @@ export function shortenList<Item>(items: readonly Item[]): readonly (Item | stri
   return [...items.slice(0, sampleSize), `… ${items.length - sampleSize} more`];
 }
 
-/** Shortens the lists at any depth of a value. */
+/** True for an object that serves as a large map, such as rows by key. */
+export function isLongMap(value: PlainObject): boolean {
+  return !isMessage(value) && Object.keys(value).length > maxItems;
+}
+
+/** Shortens the lists and maps at any depth of a value. */
 export function shortenListsIn(value: Plain | undefined): Plain | undefined {
   if (Array.isArray(value)) return shortenList(value).map(shortenListsIn) as Plain;
   if (!isObject(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, shortenListsIn(field)]));
+
+  const entries = Object.entries(value).map(([name, field]) => [name, shortenListsIn(field)] as const);
+  const shownEntries = isLongMap(value) ? shortenList(entries) : entries;
+  // A label shows only the name of a field that is `true`.
+  return Object.fromEntries(shownEntries.map((entry) => (typeof entry === "string" ? [entry, true] : entry)));
 }

@@ -4,6 +4,7 @@
  */
 import type { Plain, Trace } from "@workbook/harness";
 import { isMessage, isObject, type PlainObject } from "./labels.ts";
+import { isLongMap } from "./long-lists.ts";
 
 /** Statistics on how a run uses each field name. */
 export class FieldStatistics {
@@ -123,7 +124,7 @@ export class FieldStatistics {
 function inlineSoleObject(body: Plain): Plain {
   if (!isMessage(body)) return body;
   const [[name, inner] = [], ...others] = Object.entries(body).filter(([, value]) => isObject(value));
-  if (!isObject(inner) || others.length > 0) return body;
+  if (!isObject(inner) || isLongMap(inner) || others.length > 0) return body;
 
   const { [name!]: _, ...rest } = body;
   const names = Object.keys(inner);
