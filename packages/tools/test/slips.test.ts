@@ -30,3 +30,26 @@ it.each(exerciseIds(root))(
     }
   },
 );
+
+it.each([
+  ["beside it", "./types.ts", "types.ts"],
+  ["in a folder", "./protocol/wire.types.js", "protocol/wire.types.ts"],
+  ["behind an index", "./protocol", "protocol/ping.d.ts"],
+])("a handler is no slip if a file of types %s declares its message", async (_, specifier, path) => {
+  const exerciseId = "00-warm-up";
+  const starter = readCheckpoints(root, exerciseId)[0]!;
+  const shop = starter["shop.ts"]!.replace(/^export class .*\{$/m, "$& onPing(_: Ping) {}");
+  const lintWith = (type: string) =>
+    withTempDir("slips-", (dir) => {
+      writeFiles(dir, {
+        ...starter,
+        "shop.ts": `import type { Ping } from "${specifier}";\n${shop}`,
+        "protocol/index.ts": `export type * from "./ping"; export type * from "../shop.ts";`,
+        [path]: `export type Ping = { type: "${type}" };`,
+      });
+      return lintSubmission({ root, exerciseId, target: { kind: "submission", dir } });
+    });
+
+  expect(await lintWith("ping")).toEqual([]);
+  expect(await lintWith("pong")).toMatchObject([{ code: "uncalled-handler", name: "onPing" }]);
+});

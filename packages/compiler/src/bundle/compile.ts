@@ -19,7 +19,7 @@ import { instrument } from "../instrument/instrument.ts";
 import { exposePrivateNames } from "../instrument/private-names.ts";
 import { displayName, explainBuildFailure, isOwnModule } from "./build-errors.ts";
 import { rejectDynamicCode } from "./dynamic-code.ts";
-import { createResolver, type LoadedModules } from "./module-resolution.ts";
+import { createResolver, type LoadedModules, readTypeOnlyImports } from "./module-resolution.ts";
 import type { BundleMap, Segment } from "./source-map.ts";
 import type { Sources, Toolchain } from "./sources.ts";
 
@@ -125,17 +125,10 @@ function checkForSlips(
   const givenPaths = sources.listPaths?.("given").filter((path) => path.endsWith(".ts")) ?? [];
   const givenTexts = givenPaths.map((path) => sources.findGiven(path)?.read());
   const loadedTexts = [...loaded.values()].map(({ text }) => text);
-  const ownTexts = readImportedFiles(sources, loadedTexts);
+  const ownTexts = readTypeOnlyImports(sources, loaded);
 
   const slips = findSlips(program, map, [...givenTexts, ...loadedTexts, ...ownTexts].join("\n"));
   return slips.length > 0 ? { slips } : {};
-}
-
-/** The target's own top-level files that these texts import, even if only for their types. */
-function readImportedFiles(sources: Sources, texts: readonly string[]): string[] {
-  const imports = texts.join("\n").matchAll(/from ["']\.\/([\w-]+)(?:\.[jt]s)?["']/g);
-  const paths = new Set([...imports].map(([, name]) => `${name}.ts`));
-  return [...paths].flatMap((path) => sources.findOwn(path)?.read() ?? []);
 }
 
 function readLabels({ exerciseId, findGiven, isReference = false }: Sources): Pick<Bundle, "labels"> {

@@ -10,8 +10,15 @@ interface Module extends SourceFile {
   readonly path: string;
 }
 
+interface LoadedModule {
+  readonly file: string;
+  readonly text: string;
+  /** Its path in the target, if it's one of the target's own files. */
+  readonly ownPath?: string | undefined;
+}
+
 /** The modules of a bundle, by a name that is the same on every machine. */
-export type LoadedModules = Map<string, { readonly file: string; readonly text: string }>;
+export type LoadedModules = Map<string, LoadedModule>;
 
 /** The `detail` that marks an esbuild error as this plugin's. */
 export interface ImportErrorDetail {
@@ -23,10 +30,10 @@ export interface ImportErrorDetail {
 
 /** Creates the plugin. It adds each module that it loads to `loaded`. */
 export function createResolver(sources: Sources, loaded: LoadedModules): Plugin {
-  const load = (name: string, source: SourceFile) => {
+  const load = (name: string, source: SourceFile, ownPath?: string) => {
     const { file, folder: resolveDir } = source;
     const text = source.read();
-    loaded.set(name, { file, text });
+    loaded.set(name, { file, text, ownPath });
     return { contents: text, loader: chooseLoader(file), resolveDir, pluginData: source };
   };
 
@@ -38,13 +45,36 @@ export function createResolver(sources: Sources, loaded: LoadedModules): Plugin 
         contents: `export const { ${Object.keys(harnessModule).join(", ")} } = ${harnessName};`,
       }));
       for (const namespace of ["submission", "given", "reference"])
-        onLoad({ filter: /.*/, namespace }, ({ path, pluginData }) => load(`${namespace}:${path}`, pluginData));
+        onLoad({ filter: /.*/, namespace }, ({ path, pluginData }) =>
+          load(`${namespace}:${path}`, pluginData, namespace === "submission" ? pluginData.path : undefined),
+        );
       onLoad({ filter: /.*/, namespace: "file" }, ({ path }) => {
         const source = sources.openDependency(path);
         return load(source.name, source);
       });
     },
   };
+}
+
+/** Reads the target's own files that are imported only for their types, directly or through another such file. esbuild skips them. */
+export function readTypeOnlyImports(sources: Sources, loaded: LoadedModules): string[] {
+  const visitedFiles = new Set([...loaded.values()].map(({ file }) => file));
+  const texts: string[] = [];
+
+  const followImports = (path: string, text: string) => {
+    for (const [, specifier = ""] of text.matchAll(/from\s*["'](\.[^"'\n]*)["']/g)) {
+      const module = findFirst(sources.findOwn, importCandidates(dirname(path), specifier));
+      if (!module || visitedFiles.has(module.file)) continue;
+
+      const importedText = module.read();
+      visitedFiles.add(module.file);
+      texts.push(importedText);
+      followImports(module.path, importedText);
+    }
+  };
+
+  for (const { ownPath, text } of loaded.values()) if (ownPath !== undefined) followImports(ownPath, text);
+  return texts;
 }
 
 function chooseLoader(file: string): "json" | "js" | "ts" {
