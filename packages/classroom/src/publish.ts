@@ -79,7 +79,7 @@ function explainChange(old: Grade, published: Gradebook, current: ClassData): Re
 
   const change = { code: "changed", from: old.final, to: exportedPoints(standing) ?? gap! } as const;
   if (change.to === change.from) return undefined;
-  if (!hasSameOverride) return { ...change, by: "override" };
+  if (!hasSameOverride) return { ...change, by: "override", ...(!grade.override && { isRemoved: true }) };
   if (wasEdited(old)) return { ...change, by: "edit" };
   if (isNewWork) return { ...change, by: "submission" };
 

@@ -17,6 +17,8 @@ type Change = {
   /** The new grade, or the reason why it is empty. */
   to: number | string;
   by: keyof typeof causes;
+  /** Present if a manual grade was removed rather than set. */
+  isRemoved?: boolean;
   /** Present if the grader has changed. It names the two versions, if they differ. */
   detail?: string;
   /** Present if the earlier grade can be kept. These now cost more points. */
@@ -141,9 +143,10 @@ const texts = {
   },
 } satisfies Record<string, (data: never, classPath: string) => Text>;
 
-function describeChange({ from, to, by, detail, requirements }: Change, classPath: string): Text {
+function describeChange({ from, to, by, isRemoved, detail, requirements }: Change, classPath: string): Text {
   const cause = detail === undefined ? causes[by] : `the grader changed${detail && ` from ${detail}`}`;
   const change = `from ${from} to ${typeof to === "number" ? to : `empty (${to})`}`;
+  if (isRemoved) return [`changed ${change}: the manual grade was removed`, checkPage];
   if (!requirements) return [`changed ${change}: ${cause}`, checkPage];
 
   const amount = typeof to === "number" ? ` by ${Number((from - to).toFixed(2))},` : "";

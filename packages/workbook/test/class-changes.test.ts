@@ -60,6 +60,14 @@ test.each([
   expect([code, err, read("class.json")]).toEqual([1, expect.stringContaining(message), settings]);
 });
 
+test("a manual grade that is taken back isn't reported as a new one", async () => {
+  const { update } = await gradedCourse();
+  await update("--student", "Bo Ek", "--points", "15/20", "--reason", "ill");
+
+  const { reasons } = await update("--student", "Bo Ek", "--points", "");
+  expect(reasons()[1]).toEqual([{ code: "changed", from: 15, to: 10, by: "override", isRemoved: true }]);
+});
+
 test("an edit of an upload or of the gradebook is pointed out", async () => {
   const { dir, edit, read, update } = await gradedCourse();
   const inAMinute = new Date(Date.now() + 60_000);
