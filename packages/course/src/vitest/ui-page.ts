@@ -1,4 +1,4 @@
-/** Changes the page of the Vitest UI on its way to the browser: it works offline, and has the status banner. */
+/** Changes the page of the Vitest UI on its way to the browser: it works offline, shows our diagrams first, and has the status banner. */
 import type { ServerResponse } from "node:http";
 import { bannerPath } from "./ui-banner.ts";
 
@@ -11,6 +11,9 @@ const greenBox = '[data-testid=report] > [bg="green-500/10"]';
 const style = `<style>
 ${greenBox} { display: none; }
 [role=note] a[style*="max-width"] { max-width: 100% !important; }
+[data-testid=report]:has(> [role=note] img):not(:has(#workbook-banner img)) { display: flex; flex-direction: column; }
+[data-testid=report] > * { flex: none; }
+[data-testid=report] > :is(#workbook-banner, [role=note]:has(img), [role=note]:has(img) + [role=note]) { order: -1; }
 [role=note] { overflow-wrap: anywhere; }
 html:not(.dark) [role=note] * { color: #6b4e00; }
 .task-error pre { white-space: pre-wrap; overflow-wrap: anywhere; color: #303030; font-size: 12px; line-height: 1.3; }
