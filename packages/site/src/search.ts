@@ -7,6 +7,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import type { Exercise } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
 import type { DefaultTheme } from "vitepress";
@@ -49,9 +50,15 @@ export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
   // A later entry replaces an earlier one, so what the exercises declare wins.
   const lessonsByTopic = new Map([...findTermLessons(root, exercises, ideas), ...findConceptLessons(exercises)]);
 
+  // VitePress asks for dozens of pages at once. The dashboard shares its process, so each page waits for its own turn of the event loop.
+  let lastTurn = Promise.resolve();
+
   return {
     miniSearch: { searchOptions },
-    _render(source, env, md) {
+    async _render(source, env, md) {
+      lastTurn = lastTurn.then(() => setImmediate());
+      await lastTurn;
+
       const page = sourceOf(env, root);
       const html = md.render(page.startsWith("docs/api/") ? selectPublicText(source) : source, env);
       if (env.frontmatter?.["search"] === false) return "";

@@ -1,0 +1,22 @@
+/** How pages are rendered for the search index. */
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { findRoot } from "@workbook/grading";
+import type { MarkdownRenderer } from "vitepress";
+import { expect, it, vi } from "vitest";
+import { configureSearch } from "../src/search.ts";
+
+const root = findRoot(import.meta.dirname);
+
+it("the event loop gets a turn between two pages, so the dashboard can read its keys", async () => {
+  const { _render } = configureSearch(root);
+  const render = vi.fn((source: string) => source);
+  const env = { path: join(root, "docs", "COURSE.md"), relativePath: "COURSE.md", cleanUrls: true };
+  const sources = ["first", "second", "third"];
+
+  const pages = sources.map((source) => _render!(source, env, { render } as unknown as MarkdownRenderer));
+  await setImmediate();
+
+  expect(render.mock.calls.length).toBeLessThanOrEqual(1);
+  expect(await Promise.all(pages)).toEqual(sources);
+});
