@@ -53,7 +53,6 @@ describe.each([...readTracks(root).map(({ name }) => name), "16"])("an edition o
   const ids = parseSelection(root, [selection]);
   const files = await buildEditionFiles(root, ids);
   const read = (path: string) => files.get(path)!().toString();
-  const otherIds = exerciseIds(root).filter((id) => !ids.includes(id));
 
   it("records the visible requirements of each exercise", () => {
     for (const id of ids) {
@@ -80,7 +79,9 @@ describe.each([...readTracks(root).map(({ name }) => name), "16"])("an edition o
       const rows = [...read(page).matchAll(/^\| (\d\d) \|/gm)].map(([, number]) => number!);
       expect(rows.sort().join(" ")).toBe(numbersOf(ids));
     }
-    for (const id of otherIds) expect(read("docs/MUTANTS.md")).not.toContain(`### ${id.slice(0, 2)} `);
+
+    const bugSections = [...read("docs/MUTANTS.md").matchAll(/^### \[?(\d\d) /gm)].map(([, number]) => number);
+    expect(bugSections.join(" ")).toBe(numbersOf(ids));
   });
 
   it("has no lesson that points to a file of the solutions", () => {
