@@ -37,7 +37,14 @@ beforeAll(async () => {
   const rename = (name: string) =>
     readFileSync(join(root, "exercises", keptId, name), "utf8").replaceAll(keptId, "50-own");
   const otherFiles = ["given/cluster.ts", "starter/node.ts", "test/visible.test.ts", "test/helper.ts"];
-  const privateFiles = ["src/node.ts", "grading/hidden.test.ts", "test/mine.test.ts", "answers.md"];
+  const privateFiles = [
+    "src/node.ts",
+    "src.backup-1/node.ts",
+    "starter.backup-12/node.ts",
+    "grading/hidden.test.ts",
+    "test/mine.test.ts",
+    "answers.md",
+  ];
   writeFiles(join(course, own), {
     "README.md": lesson,
     "exercise.json": rename("exercise.json"),
