@@ -37,7 +37,8 @@ async function captureClass(): Promise<void> {
 /** Records how an instructor grades a class, and takes a screenshot of the report. */
 async function recordClass(scratch: string, clone: string): Promise<void> {
   print("a class, from its downloads to its report");
-  const due = new Date(Date.now() - 24 * 3_600_000).toISOString().slice(0, 10);
+  // The deadline of the command in docs/instructors.md.
+  const due = "2026-12-01";
   await writeSampleClass(root, join(scratch, "Downloads"), new Date(`${due}T23:59`));
 
   const command = `npm run class -- ../class ~/Downloads/* --task 01 --due "${due} 23:59" --worth 20 --late 10`;
