@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { findRoot } from "@workbook/grading";
-import type { MarkdownRenderer } from "vitepress";
 import { expect, it, vi } from "vitest";
 import { configureSearch } from "../src/search.ts";
 
@@ -14,7 +13,7 @@ it("the event loop gets a turn between two pages, so the dashboard can read its 
   const env = { path: join(root, "docs", "COURSE.md"), relativePath: "COURSE.md", cleanUrls: true };
   const sources = ["first", "second", "third"];
 
-  const pages = sources.map((source) => _render!(source, env, { render } as unknown as MarkdownRenderer));
+  const pages = sources.map((source) => _render!(source, env, { render } as never));
   await setImmediate();
 
   expect(render.mock.calls.length).toBeLessThanOrEqual(1);
