@@ -1,6 +1,7 @@
 /** A learner's own tests for an exercise: finds their files, and generates a first one. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { listRelativeImports } from "@workbook/compiler/internal/module-resolution";
 import { decodeSource, importCandidates } from "@workbook/compiler/target";
 import { homeOf, readSourceBytes } from "@workbook/grading/course";
 
@@ -20,8 +21,8 @@ function withImports(entryPoints: readonly string[], sources: ReadonlyMap<string
   const reachablePaths = new Set(entryPoints);
   for (const path of reachablePaths) {
     const text = decodeSource(sources.get(path) ?? new Uint8Array());
-    for (const [, name] of text.matchAll(/\b(?:from|import)\s*\(?["'](\.\.?(?:\/[^"']*)?)["']/g)) {
-      const file = importCandidates(posix.dirname(path), name!).find((one) => sources.has(one));
+    for (const specifier of listRelativeImports(text)) {
+      const file = importCandidates(posix.dirname(path), specifier).find((one) => sources.has(one));
       if (file !== undefined) reachablePaths.add(file);
     }
   }

@@ -56,13 +56,19 @@ export function createResolver(sources: Sources, loaded: LoadedModules): Plugin 
   };
 }
 
+/** The relative specifiers that a file imports. It scans the text, so it also finds those in comments. */
+export function listRelativeImports(text: string): string[] {
+  const imports = text.matchAll(/\b(?:from|import)\s*\(?["'](\.\.?(?:\/[^"']*)?)["']/g);
+  return Array.from(imports, ([, specifier]) => specifier!);
+}
+
 /** Reads the target's own files that are imported only for their types, directly or through another such file. esbuild skips them. */
 export function readTypeOnlyImports(sources: Sources, loaded: LoadedModules): string[] {
   const visitedFiles = new Set([...loaded.values()].map(({ file }) => file));
   const texts: string[] = [];
 
   const followImports = (path: string, text: string) => {
-    for (const [, specifier = ""] of text.matchAll(/from\s*["'](\.[^"'\n]*)["']/g)) {
+    for (const specifier of listRelativeImports(text)) {
       const module = findFirst(sources.findOwn, importCandidates(dirname(path), specifier));
       if (!module || visitedFiles.has(module.file)) continue;
 

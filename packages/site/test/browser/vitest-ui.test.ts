@@ -85,11 +85,15 @@ describe.each(mistakes)("the Vitest UI, given $mutant", ({ mutant, requirement, 
 
     const banner = page.locator("#workbook-banner.failed");
     expect(await banner.textContent()).toMatch(new RegExp(`${sentence}.*\\nRule \\d.*\\nHint: `, "s"));
-    await banner.locator("img").evaluate((image) => (image as HTMLImageElement).decode());
+    const naturalHeight = await banner.locator("img").evaluate(async (image: HTMLImageElement) => {
+      await image.decode();
+      return image.naturalHeight;
+    });
     const [picture, error] = await Promise.all(
       [report.locator("img"), report.locator("pre", { hasText: "Replay:" })].map((part) => part.first().boundingBox()),
     );
     expect(picture!.y + picture!.height, "the whole run is in view").toBeLessThanOrEqual(720);
+    expect(picture!.height / naturalHeight, "and large enough to read").toBeGreaterThanOrEqual(0.75);
     expect(picture!.y).toBeLessThan(error!.y);
     expect(scale).toBeGreaterThan(0.85);
     expect(right).toBeLessThanOrEqual(1280);
