@@ -26,6 +26,24 @@ export function waitForSignal(): Promise<void> {
   });
 }
 
+/** A signal that repeats within this time is a duplicate, and not a second Ctrl-C. */
+const duplicateWindowMs = 1_000;
+
+/**
+ * Like `process.once`, so a second Ctrl-C kills a command that is slow to stop. But it ignores the duplicate that arrives when npm forwards
+ * a signal that the terminal has already sent to the whole process group.
+ */
+export function onFirstSignal(signal: NodeJS.Signals, stop: () => void): void {
+  let isStopping = false;
+  const listener = () => {
+    if (isStopping) return;
+    isStopping = true;
+    setTimeout(() => process.off(signal, listener), duplicateWindowMs).unref();
+    stop();
+  };
+  process.on(signal, listener);
+}
+
 /** How long to wait for servers to close, since a browser may hold its connection open. */
 const closeTimeoutMs = 3_000;
 

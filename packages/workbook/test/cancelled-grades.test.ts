@@ -178,6 +178,21 @@ it.each(["start", "once", "hasty"])("Ctrl-C after %s leaves no score and no file
   expect([code, readReport(), readdirSync(stateDir)]).toEqual([130, "none", []]);
 });
 
+it("a grade survives the duplicate of Ctrl-C that npm forwards", async () => {
+  write("forgets-what-it-shipped");
+  let isStillHandled = false;
+  onEvent = (event) => {
+    if (event !== "start") return;
+    // Unlike `listeners`, this includes the wrapper with which a `once` listener removes itself.
+    const listener = process.rawListeners("SIGINT").at(-1)!;
+    listener("SIGINT");
+    isStillHandled = process.rawListeners("SIGINT").includes(listener);
+  };
+
+  const { code } = await grade();
+  expect({ code, isStillHandled }).toEqual({ code: 130, isStillHandled: true });
+});
+
 it("the failing run of step 1 is printed before a hidden requirement's result, and only once", async () => {
   write("forgets-what-it-shipped");
   let earlyOutput = "";

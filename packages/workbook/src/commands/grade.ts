@@ -17,6 +17,7 @@ import {
 } from "../grade-once.ts";
 import { GradePrinter } from "../grade-printer.ts";
 import { indented, print } from "../print.ts";
+import { onFirstSignal } from "../shutdown.ts";
 import { addTargetOptions, createGradeSettings, parseTargetOptions } from "../targets.ts";
 
 interface Options extends OnceOptions {
@@ -92,7 +93,7 @@ async function gradeOwnTests(settings: GradeSettings, options: Options): Promise
 /** The first Ctrl-C aborts the grade gracefully, and a second one kills the process. */
 function abortOnInterrupt(): AbortSignal {
   const controller = new AbortController();
-  process.once("SIGINT", () => controller.abort());
+  onFirstSignal("SIGINT", () => controller.abort());
   return controller.signal;
 }
 

@@ -5,7 +5,7 @@ import { type ServerName, Servers } from "../dashboard/servers.ts";
 import { describeError } from "../describe-error.ts";
 import { root } from "../installation.ts";
 import type { RunningSite } from "../ports.ts";
-import { closeAndExit, waitForSignal } from "../shutdown.ts";
+import { closeAndExit, onFirstSignal, waitForSignal } from "../shutdown.ts";
 import { startSite } from "../site.ts";
 import type { RunningUi } from "../vitest/ui-server.ts";
 
@@ -68,7 +68,7 @@ async function openDashboard(servers: Servers): Promise<void> {
   const stop = new AbortController();
   // Ctrl-C stops the command that was started from the dashboard, not the dashboard itself.
   process.on("SIGINT", () => {});
-  for (const signal of ["SIGTERM", "SIGHUP"] as const) process.once(signal, () => stop.abort());
+  for (const signal of ["SIGTERM", "SIGHUP"] as const) onFirstSignal(signal, () => stop.abort());
 
   // Imported lazily, because it is only needed on a terminal.
   const { runDashboard } = await import("../dashboard/dashboard.ts");
