@@ -10,7 +10,7 @@ const minWidth = 20;
  * that it can be copied.
  */
 export function indented(text: string, columns: number): string {
-  const width = Math.max(minWidth, (process.stdout.columns ?? Infinity) - columns);
+  const width = Math.max(minWidth, (process.stdout.columns || Infinity) - columns);
   const isShort = (text: string) => text.length <= width;
   return text
     .split("\n")

@@ -1,5 +1,5 @@
 /**
- * The watch and the dashboard in a real pseudo-terminal: what is on the screen, and whether single keys arrive.
+ * The watch, the dashboard and `npm test` in a real pseudo-terminal: what is on the screen, and whether single keys arrive.
  *
  * @module-tag thorough
  */
@@ -85,6 +85,19 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await press("n", /^01-two-phase-commit[\s\S]*not started/);
     expect(await press("l", "q back")).toMatch(/^01-two-phase-commit +Step 1: [\s\S]*\nTurns green: /);
     await press("\x03", "exit code 130");
+  });
+
+  it("npm test in an exercise's folder ends with the failure on the screen, above npm's own error", async () => {
+    write(longRun);
+    const programs = join(root, "node_modules", ".bin");
+    const command = `PATH='${programs}':"$PATH" npm test --no-update-notifier; printf "exit code $?"; sleep 600`;
+    // The copy's path is so long that npm's error would wrap in a narrower window.
+    terminal = new TerminalRecording(command, join(home, "exercises", warmUp), { ...laptop, columns: 200 });
+
+    const screen = await terminal.waitForText("exit code 1");
+    expect(screen).toMatch(/^00-warm-up: \d+ of 100 points\n/);
+    expect(screen).toMatch(/\nstart [\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nTo fix: .*\nRule \d\. .*\nHint: /);
+    expect(screen).toMatch(/Not shown: \d+ of 66 events.*\n.*npm run replay -- 00 \S+\n/);
   });
 
   it.each(["first", "later"])("the dashboard grades on the same screen on a %s start", async (which) => {

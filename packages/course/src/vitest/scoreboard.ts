@@ -1,20 +1,21 @@
 /** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
 import { basename } from "node:path";
-import { toText } from "@workbook/diagram";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { type Explanation, failedToLoad } from "@workbook/grading/feedback";
-import { describeTodo, isCourseFile, maxReportLines } from "@workbook/grading/report-text";
+import { describeReplay, describeTodo, isCourseFile } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
 import { readFeedback } from "../feedback.ts";
 import { readVersion } from "../graded-files.ts";
 import { describeHiddenPoints } from "../hidden-points.ts";
+import { indented } from "../indented.ts";
 import { isHandout, root } from "../installation.ts";
 import { describeNext } from "../next-exercise.ts";
 import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
 import { describeStarterEdits } from "../update/original-starter.ts";
+import { fitSummary } from "./fit-summary.ts";
 
 /** The results of an exercise's requirements. */
 export interface Score {
@@ -83,15 +84,18 @@ export class Scoreboard implements Reporter {
     this.remarks = new PassingRemarks();
     this.isCancelled = false;
     const scores = tallyScores(modules);
-    const lines = modules.flatMap(describeSkipped).sort();
-    if (reason === "interrupted" || scores.length + lines.length === 0) return;
-    for (const score of scores)
-      lines.push(describeScore(score), ...(scores.length === 1 ? [...drawLaterRun(score), ...advise(score)] : []));
-    for (const { records, target } of scores) lines.push(...(await remarks.describe(records, target)));
-    lines.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
+    const skipped = modules.flatMap(describeSkipped).sort();
+    if (reason === "interrupted" || scores.length + skipped.length === 0) return;
+
+    const notes: string[] = [];
+    for (const { records, target } of scores) notes.push(...(await remarks.describe(records, target)));
+    notes.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
+
     const { config, logger } = this.vitest;
+    const summary =
+      scores.length === 1 ? summarize(scores[0]!, notes, config) : [...scores.map(describeScore), ...notes, ""];
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
-    logger[printsData ? "error" : "log"](`${lines.join("\n")}\n`);
+    logger[printsData ? "error" : "log"](indented([...skipped, ...summary].join("\n"), 0));
   }
 }
 
@@ -136,8 +140,12 @@ export function describeScore({ exercise, records, isComplete }: Score): string 
   return `${exercise}: ${sum("points")} of ${sum("outOf")} points${part}${rest}`;
 }
 
-/** What to do next: the learner's step with the failure to fix or the `todo` to write, or the next exercise. */
-export function advise({ exercise, target, records, isComplete }: Score): string[] {
+/**
+ * What to do next: the learner's step with the failure to fix or the `todo` to write, or the next exercise.
+ *
+ * @param run the lines of the failure's run, which go above its verdict
+ */
+export function advise({ exercise, target, records, isComplete }: Score, run: readonly string[] = []): string[] {
   const { next, position, failure, aside, todo } = readFeedback(records, target);
   if (next === "move on") {
     if (!isComplete || !isOwnWork(target)) return [];
@@ -151,7 +159,8 @@ export function advise({ exercise, target, records, isComplete }: Score): string
 
   const { record, heading } = failure;
   if (failedToLoad(record)) return [`${heading}: ${record.message}`];
-  return [...whereabouts, aside, `To fix: ${record.id}: ${record.message}`, ...describeCause(failure)].filter(isText);
+  const verdict = `To fix: ${record.id}: ${record.message}`;
+  return [...whereabouts, aside, ...run, verdict, ...describeCause(failure)].filter(isText);
 }
 
 /** The lines that follow a failure's verdict. */
@@ -164,11 +173,15 @@ export function describeCause({ slips, rules, guarantee, hints }: Explanation): 
   ].filter(isText);
 }
 
-/** Vitest's errors have only the runs of the first step that fails, so a later one that takes their place is drawn here. */
-function drawLaterRun({ records, target }: Score): string[] {
-  const { next, failure, aside } = readFeedback(records, target);
-  const run = next === "fix" && aside !== undefined ? failure?.record.run : undefined;
-  return run ? ["", toText(run, { width: 100, atMost: maxReportLines }), ""] : [];
+/** The summary of a single exercise, with the run to fix. Vitest's own report has pushed that run off the screen. */
+function summarize(score: Score, notes: readonly string[], { ui, watch }: Vitest["config"]): readonly string[] {
+  const summaryWith = (run: readonly string[]) => [describeScore(score), ...advise(score, run), ...notes];
+  const { next, failure } = readFeedback(score.records, score.target);
+  // The UI shows the run as a picture.
+  if (ui || next !== "fix" || !failure?.record.run) return [...summaryWith([]), ""];
+
+  const replay = describeReplay(root, failure.record, score.target);
+  return fitSummary(summaryWith, failure.record.run, { replay, isWatching: watch });
 }
 
 function isText(line: string | undefined): line is string {

@@ -16,6 +16,8 @@ export interface FittedRun {
   readonly lines: readonly string[];
   /** True if it has every event with every effect and change. Only timers may be missing. */
   readonly isWhole: boolean;
+  /** True if no event is left out, although some may be shortened. */
+  readonly hasEveryEvent: boolean;
   /** False for the list. */
   readonly hasLanes: boolean;
 }
@@ -77,7 +79,9 @@ export class CompactRun {
       ...(hiddenNote ? [this.drawRemark(width, hiddenNote, "muted")] : []),
     ];
     const isWhole = this.measureLoss(events) === 0;
-    return { lines: lines.map((line) => line.toString(paint)), isWhole, hasLanes: form.names !== undefined };
+    const hasEveryEvent = hiddenNote === undefined;
+    const hasLanes = form.names !== undefined;
+    return { lines: lines.map((line) => line.toString(paint)), isWhole, hasEveryEvent, hasLanes };
   }
 
   private createCanvas(width: number, height: number): Canvas {

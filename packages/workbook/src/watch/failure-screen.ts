@@ -61,7 +61,7 @@ export class FailureScreen {
       ...gap,
     ];
 
-    const noRun = { lines: [], isWhole: true, hasLanes: false };
+    const noRun = { lines: [], isWhole: true, hasEveryEvent: true, hasLanes: false };
     const run = this.run?.draw(columns, rows - above.length - below.length, paint) ?? noRun;
     return { ...run, lines: [...above, ...run.lines, ...below] };
   }

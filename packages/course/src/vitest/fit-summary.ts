@@ -1,0 +1,48 @@
+/** Fits a failing run into the summary that follows Vitest's report, so that it's on the screen when the command ends. */
+import { basename, dirname } from "node:path";
+import { CompactRun } from "@workbook/diagram/compact";
+import type { Trace } from "@workbook/harness";
+import { wrapAnsi } from "fast-wrap-ansi";
+
+/** For output to a file or a pipe, and for a terminal that doesn't know its size. */
+const defaultSize = { columns: 100, rows: 35 };
+/** In a smaller space, a run says nothing, so the top of the summary scrolls away instead. */
+const minRunRows = 6;
+/** What follows the summary: Vitest's two lines in watch mode, or npm's error about a workspace's script. Both end with the cursor's row. */
+const trailingRows = { watch: 3, workspaceScript: 8, other: 1 };
+
+/** Returns the summary's lines, with those of a run in their place. */
+type Summary = (run: readonly string[]) => readonly string[];
+
+interface Options {
+  /** The command that replays the run. */
+  readonly replay: string;
+  readonly isWatching: boolean;
+}
+
+/** Draws a run in the rows that the rest of the summary leaves. If it has to leave out events, it says how to see them. */
+export function fitSummary(summaryWith: Summary, trace: Trace, { replay, isWatching }: Options): readonly string[] {
+  const columns = process.stdout.columns || defaultSize.columns;
+  const rows = (process.stdout.rows || defaultSize.rows) - countTrailingRows(isWatching);
+  const countSpareRows = (lines: readonly string[]) =>
+    rows - wrapAnsi(lines.join("\n"), columns, { hard: true }).split("\n").length;
+  const run = new CompactRun(trace);
+  const drawBeside = (lines: readonly string[]) => run.draw(columns, Math.max(minRunRows, countSpareRows(lines)));
+
+  const { lines, hasEveryEvent } = drawBeside(summaryWith([]));
+  if (hasEveryEvent) {
+    const spaced = [...summaryWith(["", ...lines, ""]), ""];
+    return countSpareRows(spaced) >= 0 ? spaced : summaryWith(lines);
+  }
+
+  const pointer = `To see them all, run this in the course's folder: ${replay}`;
+  return summaryWith([...drawBeside(summaryWith([pointer])).lines, pointer]);
+}
+
+function countTrailingRows(isWatching: boolean): number {
+  if (isWatching) return trailingRows.watch;
+
+  const { npm_lifecycle_event: script, npm_package_json: manifest = "" } = process.env;
+  const isExerciseScript = script === "test" && basename(dirname(dirname(manifest))) === "exercises";
+  return isExerciseScript ? trailingRows.workspaceScript : trailingRows.other;
+}
