@@ -4,6 +4,7 @@
  */
 import { isDate } from "node:util/types";
 import { copyPlain, type Evaluation, Refusal, type Sandbox } from "@workbook/harness";
+import { chain, labelFunction } from "@workbook/harness/internal";
 import { refuse } from "./cannot-check.ts";
 import { isPlainObject } from "./plain-objects.ts";
 
@@ -90,7 +91,8 @@ export function createInvoker(
 
     try {
       const result = name === "onMessage" ? handler(from, { type: message.type, args }) : handler(from, ...args);
-      return result instanceof Promise ? result.then(encode, fail) : encode(result);
+      if (!(result instanceof Promise)) return encode(result);
+      return chain(result, labelFunction(encode, "reply"), labelFunction(fail, name));
     } catch (error) {
       return fail(error);
     }

@@ -1,6 +1,6 @@
 /** A typed RPC client for the handlers of a node. */
 import type { CallOptions, CallResult, Context, Sandbox } from "@workbook/harness";
-import { awaits, describePromise, noteCaptures } from "@workbook/harness/internal";
+import { chain, labelFunction, noteCaptures } from "@workbook/harness/internal";
 import * as z from "zod";
 import { refuse } from "./cannot-check.ts";
 import { decodeResult, encode } from "./client-protocol.ts";
@@ -147,10 +147,9 @@ function call(ctx: Context, to: string, type: string, args: unknown[], options: 
     throw Object.assign(error, { name: "TimeoutError", code: "ETIMEDOUT" });
   };
 
-  // A search can't see the listener. This promise has no label, so the waiting node is identified by its history.
-  if (signal) return abortable(response.then(settle), signal);
-  awaits.parts([response, describePromise({}, `${to}.${type}`)]);
-  return awaits.whole(response.then(settle));
+  // A search can't see the listener. Without a label on the callback, the waiting node is identified by its history.
+  if (signal) return abortable(chain(response, settle), signal);
+  return chain(response, labelFunction(settle, `${to}.${type} ${options.timeoutMs}`));
 }
 
 function findSignal(argument: unknown): AbortSignal | undefined {

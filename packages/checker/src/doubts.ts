@@ -1,6 +1,7 @@
 /** Collects the signs that a pass has checked less than its author thinks. */
 import type { WatchHooks } from "@workbook/compiler/standalone";
 import type { Input, Sandbox } from "@workbook/harness";
+import { labelFunction } from "@workbook/harness/internal";
 import { ClockComparisons } from "./clock-comparisons.ts";
 
 /** What it takes to make sense of an error in the nodes' code. */
@@ -31,12 +32,13 @@ export class Doubts {
     caught: (isOwn, error) => this.noteCaught(error, isOwn),
     handler: (isOwn, handler) => {
       if (typeof handler !== "function") return handler;
-      return new Proxy(handler, {
+      const watched = new Proxy(handler, {
         apply: (target, self, args) => {
           this.noteCaught(args[0], isOwn);
           return Reflect.apply(target, self, args);
         },
       });
+      return labelFunction(watched, "handler", handler);
     },
     settled: (isOwn, promise) => {
       const note = (results: unknown) => {

@@ -5,7 +5,7 @@
 import type { LoadedCluster } from "@workbook/compiler/standalone";
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
 import { inProcessExecutor, isSame, LocalState, type Plain, Sandbox } from "@workbook/harness";
-import { keepKeyOrder, mayHoldOpaqueFunction } from "@workbook/harness/internal";
+import { keepKeyOrder } from "@workbook/harness/internal";
 import { nodeHostEnvironment } from "@workbook/sandbox/node-host";
 import { CannotCheckError, throwIfRefused } from "./cannot-check.ts";
 import { createInvoker } from "./client-protocol.ts";
@@ -51,7 +51,7 @@ export function createExecutor(
 
     if (guessingNodes.has(request.node)) await rejectGuessedOrder(request, copy);
     keepKeyOrder(result.effects);
-    return avoidGuesses(result);
+    return result;
   };
 
   return {
@@ -170,13 +170,4 @@ async function rejectGuessedOrder({ node, history, input }: StepRequest, executo
 
   const hasOrderedTimers = local.expirable().length < local.timers.length;
   if (hasOrderedTimers) throw new NeedsPlatform(`${node} has a random delay while another of its timers is running`);
-}
-
-/**
- * A function without a label, such as the resolver of a promise, can hide any state. The engine would assume that it doesn't, and audit a
- * sample of histories. Here, such a state is identified by its whole history.
- */
-function avoidGuesses(result: StepResult): StepResult {
-  const isOpaque = mayHoldOpaqueFunction(result.fields) || mayHoldOpaqueFunction(result.waiting ?? "");
-  return { ...result, unchanged: false, ...(isOpaque && { mergeable: false, waiting: undefined }) };
 }

@@ -303,4 +303,4 @@ function describeBound(result: engine.Exploration, loaded: LoadedCluster | undef
 }
 
 const unmergedCauses =
-  "Each call makes a new state if it can time out or be duplicated while its handler waits. So does each input if the node stores a promise or a generator, or awaits inside for…of or finally, or if the cluster uses .then(), .catch() or Promise.race. The checker can see into await with try and catch, and into a loop with an index.";
+  "Each call makes a new state if it can time out or be duplicated while its handler waits. So does each input if the node stores a generator, an iterator or a WeakMap, or if the cluster uses for await or an async generator. The checker can see into await, promises, and loops over arrays, Sets and Maps.";

@@ -126,41 +126,8 @@ const loopPosition = defineCluster("loop position", ({ wrap }: Params) => ({
   },
 }));
 
-describe.each(
-  Object.entries({
-    closure,
-    privateField,
-    detachedMethod,
-    functionProperty,
-    identity,
-    acrossAwait,
-    declaredHelper,
-    loopPosition,
-  }),
-)("state that the search sees: %s", (_, build) => {
-  test("the bug is found", () => expect(explore(build(buggy), { properties })).rejects.toThrow('"no bug" is violated'));
-  test("correct code passes", () => explore(build(correct), { properties }));
-});
-
-const ownWeakMap = defineCluster("own WeakMap", ({ wrap }: Params) =>
-  ticker(() => {
-    const counts = new WeakMap<object, number>();
-    return (self) => counts.set(self, ((counts.get(self) ?? 0) + 1) % wrap).get(self)!;
-  }),
-);
-
 const boundMethod = defineCluster("bound method", ({ wrap }: Params) =>
   ticker(() => PrivateCounter.prototype.next.bind(new PrivateCounter(), wrap)),
-);
-
-function* countForever(wrap: number) {
-  for (let count = 0; ; count++) yield count % wrap;
-}
-const generator = defineCluster("generator", ({ wrap }: Params) =>
-  ticker(() => {
-    const counts = countForever(wrap);
-    return () => counts.next().value!;
-  }),
 );
 
 const resolver = defineCluster("resolver", ({ wrap }: Params) => ({
@@ -180,17 +147,48 @@ const resolver = defineCluster("resolver", ({ wrap }: Params) => ({
   },
 }));
 
-describe.each(Object.entries({ ownWeakMap, boundMethod, generator, resolver }))(
-  "opaque state in a node: %s",
-  (_, build) => {
-    test("the bug is found", () =>
-      expect(explore(build(buggy), { properties })).rejects.toThrow('"no bug" is violated'));
-    test("correct code that never ends reaches a bound, and passes a simulation", async () => {
-      await expect(explore(build(correct), { properties })).rejects.toThrow(/proves nothing.*use simulate/);
-      await simulate(build(correct), { properties, runs: 1, faultsMs: 0, healingMs: 100 });
-    });
-  },
+describe.each(
+  Object.entries({
+    closure,
+    privateField,
+    detachedMethod,
+    functionProperty,
+    identity,
+    acrossAwait,
+    declaredHelper,
+    loopPosition,
+    boundMethod,
+    resolver,
+  }),
+)("state that the search sees: %s", (_, build) => {
+  test("the bug is found", () => expect(explore(build(buggy), { properties })).rejects.toThrow('"no bug" is violated'));
+  test("correct code passes", () => explore(build(correct), { properties }));
+});
+
+const ownWeakMap = defineCluster("own WeakMap", ({ wrap }: Params) =>
+  ticker(() => {
+    const counts = new WeakMap<object, number>();
+    return (self) => counts.set(self, ((counts.get(self) ?? 0) + 1) % wrap).get(self)!;
+  }),
 );
+
+function* countForever(wrap: number) {
+  for (let count = 0; ; count++) yield count % wrap;
+}
+const generator = defineCluster("generator", ({ wrap }: Params) =>
+  ticker(() => {
+    const counts = countForever(wrap);
+    return () => counts.next().value!;
+  }),
+);
+
+describe.each(Object.entries({ ownWeakMap, generator }))("opaque state in a node: %s", (_, build) => {
+  test("the bug is found", () => expect(explore(build(buggy), { properties })).rejects.toThrow('"no bug" is violated'));
+  test("correct code that never ends reaches a bound, and passes a simulation", async () => {
+    await expect(explore(build(correct), { properties })).rejects.toThrow(/proves nothing.*use simulate/);
+    await simulate(build(correct), { properties, runs: 1, faultsMs: 0, healingMs: 100 });
+  });
+});
 
 let total = 0;
 const moduleVariable = defineCluster("module variable", () => ticker(() => () => ++total));

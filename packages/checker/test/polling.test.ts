@@ -123,7 +123,7 @@ const chainer = defineCluster("chainer", () => ({
     worker: (ctx) => ({
       async onStart() {
         const queue = createClient(ctx, "queue");
-        while (true) await queue.fetch().catch(() => {});
+        while (true) for await (const job of [queue.fetch()]) if (job) ctx.emit(job);
       },
     }),
     queue: () => ({ onFetch() {} }),
@@ -131,5 +131,5 @@ const chainer = defineCluster("chainer", () => ({
 }));
 
 test("a worker whose waiting state is hidden gets no verdict, and is told what to write instead", async () => {
-  await expect(explore(chainer(), { properties })).rejects.toThrow(/proves nothing.*\.catch\(\).*try/);
+  await expect(explore(chainer(), { properties })).rejects.toThrow(/proves nothing.*for await.*loops over arrays/);
 });

@@ -3,6 +3,7 @@ import { parse } from "acorn";
 import { analyze } from "eslint-scope";
 import { expect, it } from "vitest";
 import { findLimits } from "../src/analysis/counter-saturation.ts";
+import { SyntaxIndex } from "../src/analysis/syntax-index.ts";
 
 const given = "const stamp = (ctx) => ({ issued: ctx.now(), isLong: [].length > 99, pause: ctx.sleep(77) });";
 
@@ -11,7 +12,7 @@ function analyzeCode(own: string) {
   const code = `(async () => { ${own}; ${given} })()`;
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  return findLimits(program, scopes, ({ start }) => start < code.indexOf(given));
+  return findLimits(program, new SyntaxIndex(program, scopes), ({ start }) => start < code.indexOf(given));
 }
 
 const retryLimits = [

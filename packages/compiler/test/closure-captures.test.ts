@@ -1,5 +1,5 @@
 import { inspect } from "@workbook/harness";
-import { awaits, noteCaptures } from "@workbook/harness/internal";
+import { awaits, captureHooks } from "@workbook/harness/internal";
 import { parse } from "acorn";
 import { describe, expect, it } from "vitest";
 import { instrument } from "../src/instrument/instrument.ts";
@@ -15,10 +15,10 @@ function runMake(module: string): unknown {
   });
   const sources = [{ name: "node.ts", own: true }];
   const map = { sources, mappings: body.split("\n").map((_, line) => [[0, 0, line, 0] as const]) };
-  const { code } = instrument({ code: body, program, map, tick: "T", top: undefined, pausable: false });
+  const { code } = instrument({ code: body, program, map, tick: "T", pausable: false });
   return new Function("T", "TKeeps", "TWaits", "TWeighs", code)(
     () => {},
-    noteCaptures,
+    captureHooks,
     awaits,
     (value: unknown) => value,
   );

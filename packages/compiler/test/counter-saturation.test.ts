@@ -3,6 +3,7 @@ import { parse } from "acorn";
 import { analyze } from "eslint-scope";
 import { describe, expect, it } from "vitest";
 import { findLimits } from "../src/analysis/counter-saturation.ts";
+import { SyntaxIndex } from "../src/analysis/syntax-index.ts";
 
 /** Analyses the members of a node's class, which is wrapped in a function as it is in a bundle. */
 function limitsOf(body: string, before = "", given = "") {
@@ -11,7 +12,7 @@ function limitsOf(body: string, before = "", given = "") {
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
   const { fields, inRecords, unusedTimes, pausesAtRandom, stillClock, variables } = findLimits(
     program,
-    scopes,
+    new SyntaxIndex(program, scopes),
     ({ start }) => start < code.lastIndexOf(`${given} return`),
   );
   const named = Object.fromEntries([...variables].map(([{ name }, limit]) => [name, limit]));
@@ -39,6 +40,7 @@ describe("a field that nothing observable depends on is dropped from the state",
     ["#count = 0; onTimer() { this.#count += 1; }"],
     ["count; onTimer() { const now = this.ctx.now(); if (this.count === undefined) this.count = now; }"],
     ["count = 0; last = 0; onTimer() { this.count++; this.last = this.count; }"],
+    ["count; onTimer() { this.count ??= this.ctx.now(); }"],
   ])("%s", (body) => {
     expect(Object.values(limitsOf(body).fields)).toContain(0);
     expect(limitsOf(body).fields).toMatchObject({ [body.startsWith("#") ? "ⵌcount" : "count"]: 0 });

@@ -9,6 +9,7 @@ import { analyze } from "eslint-scope";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { findLimits } from "../src/analysis/counter-saturation.ts";
+import { SyntaxIndex } from "../src/analysis/syntax-index.ts";
 
 type Limits = Readonly<Record<string, number>>;
 const inputs = ["onTimer", "onVote"] as const;
@@ -18,7 +19,9 @@ const maxDepth = 9;
 function analyse(code: string) {
   const program = parse(code, { ecmaVersion: "latest", ranges: true });
   const scopes = analyze(program as Parameters<typeof analyze>[0], { ecmaVersion: 2022, sourceType: "script" });
-  return findLimits(program, scopes, () => true);
+  // The statement that hands out the class stands for the exercise's code.
+  const isOwn = ({ start }: { start: number }) => !code.slice(0, start).endsWith("} return ");
+  return findLimits(program, new SyntaxIndex(program, scopes), isOwn);
 }
 
 const limitsFor = (code: string): Limits => analyse(code).fields["Node"] ?? {};

@@ -38,7 +38,6 @@ async function changedBy(found: string | RegExp, instead: string): Promise<numbe
 
 /** The pinger comes first: a constructor and two handlers. Then come the ponger's four functions. */
 const onPing = 4;
-const onRound = 5;
 const onEnd = 6;
 
 describe("an edit", () => {
@@ -68,9 +67,9 @@ describe("an edit", () => {
     expect(await changedBy(found, instead.replace("count = 0;", "count = 0; Object.freeze([count]);"))).toBeUndefined();
   });
 
-  test("that turns off the tracking of awaits also changes the fingerprints of async functions", async () => {
-    const hidden = `{ Promise.resolve().then(() => this.ctx.send(from, { type: "end" })); }`;
-    expect(await changedBy(`{ this.ctx.send(from, { type: "end" }); }`, hidden)).toEqual([onRound, onEnd]);
+  test("that turns off the tracking of awaits changes the shared fingerprint", async () => {
+    const hidden = `{ this.ctx.send(from, { type: typeof Promise }); }`;
+    expect(await changedBy(`{ this.ctx.send(from, { type: "end" }); }`, hidden)).toBeUndefined();
   });
 });
 

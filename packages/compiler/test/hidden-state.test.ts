@@ -10,7 +10,7 @@ const one = from("one");
 const other = from("other");
 
 const ponger = (body: string, top = "") =>
-  `${top}\nexport class Ponger { constructor(readonly ctx: object) {} kept: unknown; ${body} }`;
+  `${top}\nexport class Ponger { constructor(readonly ctx: object) {} kept: unknown; read() { return this.kept; } ${body} }`;
 
 /** The node after a ping of one sender, and after a ping of the other. */
 async function after(source: string, pings = [one, other]) {
@@ -36,11 +36,14 @@ test.each([
 ])("two nodes with equal fields are proven equal if they hold %s", async (_, source) => {
   const [first, second] = await after(source);
   expect(first?.proof).toBeDefined();
-  expect(second).toMatchObject({ fields: first?.fields, proof: first?.proof });
+  expect(second).toMatchObject({ fields: first?.fields, identity: first?.identity, proof: first?.proof });
 });
 
 test.each([
-  ["different log records", ponger("onPing() { this.ctx.log.force({}); this.kept = new Set(this.ctx.log.records); }")],
+  [
+    "different log records",
+    ponger("onPing(from) { this.ctx.log.compact([{}, {}]); this.kept = this.ctx.log.records[+(from === 'one')]; }"),
+  ],
   [
     "a log record, and a copy of it that can be changed",
     ponger(
@@ -51,19 +54,33 @@ test.each([
     "different functions",
     ponger("onPing(from: string) { this.kept = from === 'one' ? yes : no; }", "function yes() {}\nfunction no() {}"),
   ],
-])("two nodes with equal fields aren't proven equal if they hold %s", async (_, source) => {
+])("two nodes with equal fields have different identities if they hold %s", async (_, source) => {
   const [first, second] = await after(source);
   expect(second?.fields).toBe(first?.fields);
-  expect(second?.proof).not.toBe(first?.proof);
+  expect(second?.identity).not.toBe(first?.identity);
 });
 
 test.each([
-  ["a counter in a closure", "function made() { let n = 0; return () => n++; }"],
-  ["a variable that a class captures", "function made(n = 0) { return new (class { next() { return n++; } })(); }"],
-  ["a field that cannot be set", "function made() { return Object.defineProperty({}, 'a', { value: 1 }); }"],
-])("a node gets no proof of equality if it holds %s", async (_, top) => {
-  const [result] = await after(ponger("onPing() { this.kept = made(); }", top));
-  expect(result).toMatchObject({ mergeable: true, proof: undefined });
+  ["a counter in a closure", "function made(n) { return () => n++; }"],
+  ["a variable that a class captures", "function made(n) { return new (class { next() { return n++; } })(); }"],
+  ["whether a field can be set", "function made(n) { return Object.defineProperty({}, 'a', { writable: n === 3 }); }"],
+])("a node's identity shows %s", async (_, top) => {
+  const results = await after(ponger("onPing(from) { this.kept = made(from.length); }", top), [one, one, other]);
+  const [first, same, different] = results.map(({ identity }) => identity);
+  expect(same).toBe(first);
+  expect(different).not.toBe(first);
+});
+
+test.each([
+  "new WeakMap()",
+  "[].values()",
+  "Symbol()",
+  "new Proxy({}, {})",
+  "new Uint8Array(1)",
+  "new Intl.Collator()",
+])("a node that holds %s is never merged", async (value) => {
+  const [result] = await after(ponger(`onPing() { this.kept = ${value}; }`));
+  expect(result).toMatchObject({ failure: undefined, mergeable: false, waiting: undefined });
 });
 
 test.each([

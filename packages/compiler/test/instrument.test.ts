@@ -1,4 +1,4 @@
-import { awaits } from "@workbook/harness/internal";
+import { awaits, captureHooks } from "@workbook/harness/internal";
 import { parse } from "acorn";
 import { describe, expect, test } from "vitest";
 import { type InstrumentOptions, instrument } from "../src/instrument/instrument.ts";
@@ -13,7 +13,6 @@ function instrumented(code: string, mappings: InstrumentOptions["map"]["mappings
     program,
     map: { sources: [own, ofTheCourse], mappings },
     tick: "T",
-    top: undefined,
     pausable,
   });
 }
@@ -21,8 +20,8 @@ function instrumented(code: string, mappings: InstrumentOptions["map"]["mappings
 /** The number of calls of the counter while the code runs. */
 function ticksOf(code: string): number {
   let ticks = 0;
-  const counted = new Function("T", "TWaits", instrumented(code).code);
-  counted(() => ticks++, awaits);
+  const counted = new Function("T", "TWaits", "TKeeps", instrumented(code).code);
+  counted(() => ticks++, awaits, captureHooks);
   return ticks;
 }
 
@@ -52,10 +51,12 @@ describe("a debug bundle", () => {
 test("only a function that may create a promise reports that on entry", () => {
   const code =
     "async function f() {}\nfunction g() { Promise.resolve(); }\nconst h = (x) => x.then();\nfunction k() {}";
-  expect(instrumented(code).code).toBe(
-    "async function f() {T();TWaits.promises();}\nfunction g() {T();TWaits.promises(); Promise.resolve(); }\n" +
-      "const h = (x) => (T(), TWaits.promises(), x.then());\nfunction k() {T();}",
-  );
+  expect(instrumented(code).code.split("\n")).toEqual([
+    expect.stringContaining("{T();TWaits.promises();}"),
+    "function g() {T();TWaits.promises(); (TWaits.track(Promise)).resolve(); }",
+    "const h = (x) => (T(), TWaits.promises(), TWaits.chain((x)).then());",
+    "function k() {T();}",
+  ]);
 });
 
 describe("a step counter", () => {

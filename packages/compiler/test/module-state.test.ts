@@ -16,6 +16,7 @@ describe("evaluated modules are reused", () => {
   test.each([
     "const patienceMs = 10 * 2;",
     "const words = { yes: [1, 2], no: Object.freeze([]) };",
+    "enum Phase { Open, Done }\nconst ends = new Set([Phase.Done]);",
     "function helper() { let count = 0; return count++; }",
     "const deep = (a: number) => { const seen = new Set(); seen.add(a); return seen; };",
     "class Base { static limit = 3; #own = 1; get it() { return this.#own; } }",
@@ -29,22 +30,24 @@ describe("evaluated modules are reused", () => {
 
 describe("modules are evaluated again", () => {
   test.each([
+    ["const seen = new WeakSet();", "seen.add(this);"],
+    ["const ids = [1, 2].values();", "ids.next();"],
+    [
+      "function give(o: object) { return o; }\nclass Mark extends (give as never as typeof Object) { #n = 1; }",
+      "new Mark(Ponger);",
+    ],
+  ])("if they may have hidden state: %s", async (top, statement) => {
+    expect((await evaluated(top, statement)).renewal).toBeUndefined();
+  });
+
+  test.each([
     ["let count = 0;", "count++;"],
     ["let count = 0;", "for (count of [1]);"],
     ["const seen = new Set();", "seen.add(1);"],
     ["const next = (() => { let n = 0; return () => n++; })();", "next();"],
     ["const words = /a/g;", "words.test('a');"],
     ["class Base { static #n = 0; static next() { return Base.#n++; } }", "Base.next();"],
-    [
-      "function give(o: object) { return o; }\nclass Mark extends (give as never as typeof Object) { #n = 1; }",
-      "new Mark(Ponger);",
-    ],
-    ["if (1 < 2) { }", ""],
-  ])("if they may have hidden state: %s", async (top, statement) => {
-    expect((await evaluated(top, statement)).renewal).toBeUndefined();
-  });
-
-  test.each([
+    ["let next; { let n = 0; next = () => n++; }", "next();"],
     ["const counts = { pings: [0] };", "counts.pings[0]++;"],
     ["const counts: any = {};", "counts.pings = 1;"],
     ["", "Ponger.last = 1;"],

@@ -1,10 +1,10 @@
 import { inspect } from "@workbook/harness";
+import { captureHooks } from "@workbook/harness/internal";
 import { parse } from "acorn";
 import { expect, it } from "vitest";
 import { instrument } from "../src/instrument/instrument.ts";
-import { exposePrivateNames } from "../src/instrument/private-names.ts";
 
-/** Runs a function's body after its private names were made ordinary. */
+/** Instruments a function's body, and runs it. */
 function run(body: string): unknown {
   const program = parse(body, {
     ecmaVersion: "latest",
@@ -12,11 +12,11 @@ function run(body: string): unknown {
     locations: true,
     ranges: true,
   });
-  const { code, insertions: others } = exposePrivateNames(body, program);
   const map = { sources: [], mappings: [] };
-  const counted = instrument({ code, others, program, map, tick: "T", top: undefined, pausable: false });
-  return new Function("T", "TWeighs", counted.code)(
+  const counted = instrument({ code: body, program, map, tick: "T", pausable: false });
+  return new Function("T", "TKeeps", "TWeighs", counted.code)(
     () => {},
+    captureHooks,
     (value: unknown) => value,
   );
 }

@@ -1,10 +1,20 @@
 /** Exports for the project's other packages. They aren't part of the public API, and can change in any version. */
 
 export { alternativeToPackage, globalRejection } from "./execution/alternatives.ts";
-export { awaits, describePromise } from "./execution/awaits.ts";
-export { capturesOf, interceptBind, isNative, noteCaptures } from "./execution/captures.ts";
+export { awaits } from "./execution/awaits.ts";
+export {
+  captureHooks,
+  capturesOf,
+  isNative,
+  labelFunction,
+  listPrivateFields,
+  noteCaptures,
+} from "./execution/captures.ts";
 export { notedPromises } from "./execution/host-environment.ts";
 export { rareCheck } from "./execution/intrinsics.ts";
+export { chain } from "./execution/promise-graph.ts";
+export type { Inspection } from "./execution/source.ts";
+export { hasKnownBase } from "./execution/state-identity.ts";
 export {
   choicesOf,
   expiryChoice,
@@ -17,7 +27,7 @@ export {
   timedChoicesOf,
 } from "./model/choices.ts";
 export { ClusterModel, type ModelFollower, type ModelOptions } from "./model/cluster-model.ts";
-export { resultsEqual } from "./model/executor.ts";
+export { resultsEqual, stateKeyOf } from "./model/executor.ts";
 export { FaultBudgets, type FaultLocation, leastFaults } from "./model/fault-budgets.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./model/in-flight.ts";
 export { addLateChoices, hasLateMessages, listLateCandidates, listLateSets } from "./model/late-messages.ts";

@@ -56,6 +56,8 @@ const resultSchema = z.strictObject({
   fields: z.string(),
   effective: z.strictObject({ fields: z.string(), readsClock: z.boolean() }).optional(),
   mergeable: z.boolean(),
+  identity: z.string().optional(),
+  hasModuleState: z.boolean().optional(),
   proof: z.string().optional(),
   unchanged: z.boolean(),
   suspended: z.array(z.string()),

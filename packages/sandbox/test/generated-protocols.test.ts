@@ -9,7 +9,12 @@ import { describe, expect, it } from "vitest";
 import { nodeHostEnvironment } from "../src/node-host.ts";
 import { generatedCluster, holders } from "./support/generated-protocol.ts";
 
-const executorOf = (cluster: Cluster) => inProcessExecutor(sourceOf(cluster), nodeHostEnvironment());
+/** The keeper is instrumented, and has no module of its own. The senders aren't, but they only start. */
+function executorOf(cluster: Cluster) {
+  const inspect = () => ({ tracksPromises: true, indexOf: () => undefined, areModulesUnchanged: () => true });
+  const evaluate = () => ({ ...sourceOf(cluster).evaluate(), inspect });
+  return inProcessExecutor({ evaluate }, nodeHostEnvironment());
+}
 
 /** True if a node decides in some order of messages. Each order is run from its beginning, and nothing is merged. */
 async function canDecide(cluster: Cluster): Promise<boolean> {

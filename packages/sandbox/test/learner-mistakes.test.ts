@@ -170,12 +170,15 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     await executor.close();
   });
 
-  test("a getter among the fields is not called, and marks them as incomplete", async () => {
+  test("a getter among the fields is not called, and counts by its code", async () => {
     const text = `export class Ponger {
   constructor(readonly ctx) { Object.defineProperty(this, "lie", { enumerable: true, get() { for (;;); } }); }
   onPing() {} }`;
     const result = await pingedBy(text, kind);
-    expect(result.mergeable).toBe(false);
+    expect(result).toMatchObject({
+      fields: "Ponger { lie: <accessor> }",
+      identity: expect.stringContaining("lie: [{ <code>"),
+    });
     expect(result.failure).toBeUndefined();
   });
 

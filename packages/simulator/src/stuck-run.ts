@@ -16,7 +16,7 @@ import {
   type TraceViolation,
   type Violation,
 } from "@workbook/harness";
-import { detailsOf, nameWaitingNodes, type PropertyFailure } from "@workbook/harness/internal";
+import { detailsOf, nameWaitingNodes, type PropertyFailure, stateKeyOf } from "@workbook/harness/internal";
 
 /** How many steps after the last fault are searched for the part that repeats. */
 const maxCalmSteps = 200;
@@ -147,8 +147,9 @@ function takeSnapshot({ model, flight }: Run, lastResults: ReadonlyMap<NodeId, S
 
 /** Everything that decides what a node does next; `undefined` if that includes the time or something hidden. */
 function describeMemory(result: StepResult): string | undefined {
-  const { fields, readsClock, mergeable, waiting, draws } = { ...result, ...result.effective };
-  const state = mergeable ? fields : waiting;
+  const effective = { ...result, ...result.effective };
+  const { readsClock, draws } = effective;
+  const state = stateKeyOf(effective);
   return state === undefined || readsClock ? undefined : `${draws} ${state}`;
 }
 

@@ -1,16 +1,33 @@
 /** An index over the AST for the analyses: parent links, name resolution and constant folding. */
 import { privateMark } from "@workbook/harness";
-import type { Function as AnyFunction, AnyNode, Node, Program } from "acorn";
+import type {
+  Function as AnyFunction,
+  AnyNode,
+  MemberExpression,
+  MethodDefinition,
+  Node,
+  Program,
+  PropertyDefinition,
+} from "acorn";
 import type { Scope, ScopeManager, Variable } from "eslint-scope";
+
+/** A node and its parent. */
+export interface PathStep {
+  readonly inner: Node;
+  readonly outer: AnyNode;
+}
 
 export class SyntaxIndex {
   readonly variables: readonly Variable[];
+  private readonly scopes: ReadonlyMap<unknown, Scope>;
   private readonly parents = new Map<Node, AnyNode>();
   private readonly bindings = new Map<Node, Variable>();
   private readonly declarations = new Map<Node, Variable>();
 
   constructor(program: Program, { scopes }: ScopeManager) {
     this.linkParents(program);
+    // Of two scopes that share a node, the inner one comes last.
+    this.scopes = new Map(scopes.map((scope) => [scope.block, scope]));
     this.variables = scopes.flatMap(({ variables }) => variables);
     for (const variable of this.variables) {
       for (const { identifier } of variable.references) this.bindings.set(identifier as unknown as Node, variable);
@@ -29,6 +46,42 @@ export class SyntaxIndex {
     const parent = this.parents.get(node);
     if (!parent) throw new Error(`the ${node.type} at offset ${node.start} has no parent`);
     return parent;
+  }
+
+  /** The steps from a node up to its innermost function. */
+  pathToFunction(node: Node): PathStep[] {
+    const outer = this.parentOf(node);
+    if (!outer) return [];
+    return [{ inner: node, outer }, ...(isFunction(outer) ? [] : this.pathToFunction(outer))];
+  }
+
+  functionOf(node: Node): AnyFunction | undefined {
+    const outer = this.pathToFunction(node).at(-1)?.outer;
+    return outer && isFunction(outer) ? outer : undefined;
+  }
+
+  /** The scope of a function or a class. */
+  scopeOf(node: Node): Scope {
+    const scope = this.scopes.get(node);
+    if (!scope) throw new Error(`the ${node.type} at offset ${node.start} has no scope`);
+    return scope;
+  }
+
+  /** True for the `f` in `f()` and in `new f()`. */
+  isCallee(node: Node): boolean {
+    const parent = this.parentOf(node);
+    return (parent?.type === "CallExpression" || parent?.type === "NewExpression") && parent.callee === node;
+  }
+
+  /** The declaration that `this.#votes` refers to. A public member has none. */
+  findPrivateMember({ property }: MemberExpression): MethodDefinition | PropertyDefinition | undefined {
+    if (property.type !== "PrivateIdentifier") return undefined;
+
+    for (let outer = this.parentOf(property); outer; outer = this.parentOf(outer)) {
+      for (const member of outer.type === "ClassBody" ? outer.body : [])
+        if (member.type !== "StaticBlock" && keyName(member.key) === keyName(property)) return member;
+    }
+    return undefined;
   }
 
   variableOf(node: Node): Variable | undefined {
@@ -100,7 +153,7 @@ export function fieldName(expression: Node): string | undefined {
   return node.type === "MemberExpression" && !node.computed ? keyName(node.property) : undefined;
 }
 
-/** The name of an identifier or property key. A private name is returned in its lowered form. */
+/** The name of an identifier or property key. A private name has `privateMark` in place of its `#`. */
 export function keyName(keyNode: Node): string | undefined {
   const key = keyNode as AnyNode;
   if (key.type === "PrivateIdentifier") return privateMark + key.name;
@@ -128,6 +181,29 @@ export function isFunction(node: Node): node is AnyFunction {
 /** True for a loop of any syntactic form. */
 export function isLoop(node: Node): node is Node & { readonly body: Node } {
   return loopTypes.has(node.type);
+}
+
+/** True for the function of a method, a getter or a setter. */
+export function isMethod(node: Node, parent: AnyNode): boolean {
+  if (parent.type === "MethodDefinition") return parent.value === node;
+  return parent.type === "Property" && parent.value === node && (parent.method || parent.kind !== "init");
+}
+
+/** True for the start of an optional chain, which parentheses would end. */
+export function mayShortCircuit(node: AnyNode): boolean {
+  if (node.type === "MemberExpression") return node.optional || mayShortCircuit(node.object);
+  return node.type === "CallExpression" && (node.optional || mayShortCircuit(node.callee));
+}
+
+export function contains(outer: Node, inner: Node): boolean {
+  return outer.start <= inner.start && inner.end <= outer.end;
+}
+
+/** True for the top level of the modules, and for the scope that only holds the name of a class or function there. */
+export function isModuleScope({ type, upper }: Scope): boolean {
+  if (!upper) return true;
+  if (type === "class" || type === "function-expression-name") return isModuleScope(upper);
+  return type === "function" && upper.type === "global";
 }
 
 /** True for a scope inside one of a module's functions. The bundler wraps all modules in one more function. */

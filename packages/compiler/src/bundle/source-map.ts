@@ -1,5 +1,4 @@
 /** A bundle's decoded source map, and lookups of source locations in it. */
-import { privateMark } from "@workbook/harness";
 import type { Node } from "acorn";
 
 /** A source map segment: a column in the bundle and, unless the text is generated, its position in a source. */
@@ -134,7 +133,7 @@ function listLogWritePatterns(record = ""): string[] {
 
 /** An update in place is a better match than an assignment, which may only initialize the field. */
 function listFieldWritePatterns(field: string): string[] {
-  const access = `this\\.${escapeRegExp(field.replace("#", privateMark))}\\b`;
+  const access = `this\\.${escapeRegExp(field)}\\b`;
   const updates = [
     `${access}(\\+\\+|--)`,
     `${access}\\s*[-+*]=`,

@@ -1,12 +1,21 @@
 /**
- * Free-variable analysis that exposes what closures capture. The checker merges two histories that leave a node in equal states,
- * so it must see everything reachable from the node's fields, and captured variables can't be read from outside. So each closure
- * is registered with a hook, together with a function that reads its free variables.
+ * Free-variable analysis that exposes what closures and classes hide. The checker merges two histories that leave a node
+ * in equal states, so it must see everything reachable from the node's fields, and neither captured variables nor
+ * private fields can be read from outside. So each is registered with a hook, together with a function that reads it.
+ * A function that isn't registered keeps its node's states apart.
  */
-import type { AnyNode, Function as FunctionNode, Node, Program } from "acorn";
-import { fullAncestor } from "acorn-walk";
-import type { ScopeManager } from "eslint-scope";
-import { fieldName, identifierName, isLocal } from "../analysis/syntax-index.ts";
+import type { AnyNode, Class, MemberExpression, Node, Program } from "acorn";
+import { full, fullAncestor } from "acorn-walk";
+import type { Variable } from "eslint-scope";
+import { MemberDefinitions } from "../analysis/member-definitions.ts";
+import {
+  fieldName,
+  isFunction,
+  isMethod,
+  isModuleScope,
+  mayShortCircuit,
+  type SyntaxIndex,
+} from "../analysis/syntax-index.ts";
 import { type Insertion, wrap } from "./insertions.ts";
 
 /** Options of a pass that inserts calls to a hook. */
@@ -15,15 +24,19 @@ export interface HookOptions {
   readonly hook: string;
   /** Finds a node's source location: `coordinator.ts:31`. */
   readonly locate: (node: Node) => string | undefined;
-  readonly scopes: ScopeManager;
-  /**
-   * True to leave nothing to the search's audits: every closure is registered, and an `await` that may hide state is reported as hidden.
-   * That can cost many more states.
-   */
-  readonly strict?: boolean | undefined;
+  readonly syntax: SyntaxIndex;
 }
 
-/** Array methods that call their callback synchronously and don't retain it. */
+/** A value that the checker gets to read. */
+export interface Exposed {
+  readonly name: string;
+  /** The expression that reads it. */
+  readonly read: string;
+  /** True for a variable that is reassigned, and that more than one function uses. */
+  readonly isShared?: boolean;
+}
+
+/** Array methods that call their callback synchronously and don't retain it. Registering it would only take time. */
 const nonRetainingMethods = new Set([
   "every",
   "filter",
@@ -42,105 +55,166 @@ const nonRetainingMethods = new Set([
   "toSorted",
 ]);
 
-/** Returns the insertions by AST node. Closures without a location are skipped. */
-export function exposeCaptures(program: Program, options: HookOptions): Map<Node, Insertion[]> {
-  const { hook, locate, scopes, strict = false } = options;
-  const insertions = new Map<Node, Insertion[]>();
-  const countsByLine = new Map<string, number>();
-
-  fullAncestor(program, (node, _, ancestors) => {
-    const closure = asClosure(node as AnyNode, ancestors.at(-2) as AnyNode | undefined, strict);
-    const location = closure && locate(node);
-    if (!closure || !location) return;
-
-    const names = findFreeVariables(closure.functions, scopes);
-    if (names.length === 0 && !strict) return;
-
-    // Functions on the same line are numbered, to tell them apart.
-    const count = (countsByLine.get(location) ?? 0) + 1;
-    countsByLine.set(location, count);
-    const label = count === 1 ? location : `${location} (${count})`;
-
-    const rest = `,${JSON.stringify(label)},${JSON.stringify(names.join())},${generateReader(names, `${hook}At`)})`;
-    const { hoistedTo } = closure;
-    if (hoistedTo === undefined) insertions.set(node, wrap(node, `${hook}(`, rest));
-    else insertions.set(node, [{ offset: hoistedTo, text: `${hook}(${(node as FunctionNode).id?.name}${rest};` }]);
+/** Diagrams show only the closures that have a location and capture something. */
+export function exposeCaptures(program: Program, options: HookOptions): Insertion[] {
+  const pass = new CapturePass(program, options);
+  const insertions: Insertion[] = [];
+  full(program, (node) => {
+    insertions.push(...pass.visit(node as AnyNode));
   });
   return insertions;
 }
 
-/** Passes the target of a `.bind(…)` call through a hook, because a bound function hides its contents just as a closure does. */
-export function exposeBoundTarget(node: AnyNode, hook: string): Insertion[] {
-  if (node.type !== "CallExpression" || node.callee.type !== "MemberExpression") return [];
+class CapturePass {
+  private readonly hook: string;
+  private readonly locate: HookOptions["locate"];
+  private readonly syntax: SyntaxIndex;
+  private readonly definitions: MemberDefinitions;
+  private readonly countsByLine = new Map<string, number>();
 
-  const { object } = node.callee;
-  const canWrap = fieldName(node.callee) === "bind" && object.type !== "Super" && !mayShortCircuit(object);
-  return canWrap ? wrap(object, `${hook}((`, "))") : [];
-}
-
-/** True for the start of an optional chain, which parentheses would end. */
-function mayShortCircuit(node: AnyNode): boolean {
-  if (node.type === "MemberExpression") return node.optional || mayShortCircuit(node.object);
-  return node.type === "CallExpression" && (node.optional || mayShortCircuit(node.callee));
-}
-
-interface Closure {
-  /** The functions in one value: a single function, or the methods of an object. */
-  readonly functions: readonly FunctionNode[];
-  /** For a declaration, the start of its block. An expression is wrapped in place. */
-  readonly hoistedTo?: number;
-}
-
-function asClosure(node: AnyNode, parent: AnyNode | undefined, strict: boolean): Closure | undefined {
-  if (node.type === "ArrowFunctionExpression" || node.type === "FunctionExpression") {
-    const isSkipped = isMethod(node, parent) || (!strict && isTransientCallback(node, parent));
-    return isSkipped ? undefined : { functions: [node] };
+  constructor(program: Program, { hook, locate, syntax }: HookOptions) {
+    this.hook = hook;
+    this.locate = locate;
+    this.syntax = syntax;
+    this.definitions = new MemberDefinitions(program, syntax);
   }
 
-  if (node.type === "FunctionDeclaration" && parent?.type === "BlockStatement")
-    return { functions: [node], hoistedTo: parent.start + 1 };
+  visit(node: AnyNode): Insertion[] {
+    if (isFunction(node)) return this.visitFunction(node);
 
-  if (node.type !== "ObjectExpression") return undefined;
-  const functions = node.properties.flatMap((property) =>
-    property.type === "Property" && isMethod(property.value, property) ? [property.value as FunctionNode] : [],
+    switch (node.type) {
+      case "ClassDeclaration":
+      case "ClassExpression":
+        return this.visitClass(node);
+      case "MemberExpression":
+        return this.visitMember(node);
+      case "ObjectExpression": {
+        const methods = node.properties.flatMap((part) =>
+          part.type === "Property" && isMethod(part.value, part) ? part.value : [],
+        );
+        return methods.length > 0 ? wrap(node, `${this.hook}.methods(`, `,${this.describe(node, methods)})`) : [];
+      }
+      case "NewExpression": {
+        // A proxy looks like its target, whatever its handler holds. A new symbol keeps its states apart.
+        const isProxy = this.definitions.globalName(node.callee) === "Proxy";
+        return isProxy ? wrap(node, `${this.hook}.closure(`, ',":proxy","handler",()=>Symbol())') : [];
+      }
+      default:
+        return [];
+    }
+  }
+
+  private visitFunction(node: AnyNode): Insertion[] {
+    const parent = this.syntax.requireParent(node);
+    const isTransient =
+      parent.type === "CallExpression" && this.definitions.isBuiltIn(parent.callee, nonRetainingMethods);
+    if (isTransient || isMethod(node, parent) || this.syntax.isCallee(node) || this.belongsToModule(node)) return [];
+
+    const rest = `,${this.describe(node, [node])})`;
+    if (node.type !== "FunctionDeclaration") return wrap(node, `${this.hook}.closure(`, rest);
+    if (parent.type !== "BlockStatement") return [];
+    return [{ offset: parent.start + 1, text: `${this.hook}.closure(${node.id?.name}${rest};` }];
+  }
+
+  private visitClass(node: Class): Insertion[] {
+    const statements = ["this", "this.prototype"].flatMap((owner) => {
+      const names = listPrivateFields(node, owner === "this");
+      const fields = names.map((name) => `["${name}",object.${name}]`);
+      // If an initializer has thrown, an object lacks the last field.
+      const privates = `${this.hook}.privates(${owner},object=>${names.at(-1)} in object?[${fields}]:[]);`;
+      const methods = `${this.hook}.methods(${owner},${this.describeHidden(node)});`;
+      return [...(names.length > 0 ? [privates] : []), ...(this.belongsToModule(node) ? [] : [methods])];
+    });
+    return statements.length > 0 ? [{ offset: node.body.start + 1, text: `static{${statements.join("")}}` }] : [];
+  }
+
+  private visitMember(node: MemberExpression): Insertion[] {
+    if (node.object.type === "Super" || mayShortCircuit(node.object)) return [];
+
+    // A bound function hides its contents just as a closure does.
+    const isCalled = this.syntax.isCallee(node);
+    if (isCalled) return fieldName(node) === "bind" ? wrap(node.object, `${this.hook}.bind((`, "))") : [];
+
+    // No prototype lists a private method, so it's registered where it becomes a value.
+    const member = this.syntax.findPrivateMember(node);
+    if (member?.type !== "MethodDefinition" || member.kind !== "method" || node.optional) return [];
+    return wrap(node, `${this.hook}.closure(`, `,${this.describeHidden(member.value)})`);
+  }
+
+  /** True for a function or a class that exists once, and that the snapshot of the modules identifies. */
+  private belongsToModule(node: Node): boolean {
+    const { upper } = this.syntax.scopeOf(node);
+    return upper === null || isModuleScope(upper);
+  }
+
+  /** The arguments of a hook, after the value itself. */
+  private describe(node: Node, functions: readonly Node[]): string {
+    const variables = this.findFreeVariables(functions);
+    const location = variables.length > 0 ? this.locate(node) : undefined;
+    if (location === undefined) return this.describeHidden(node, variables);
+
+    // Functions on the same line are numbered, to tell them apart.
+    const count = (this.countsByLine.get(location) ?? 0) + 1;
+    this.countsByLine.set(location, count);
+    const label = count === 1 ? location : `${location} (${count})`;
+    return `${JSON.stringify(label)},${generateAccessors(variables, this.hook)}`;
+  }
+
+  private describeHidden(node: Node, variables = this.findFreeVariables([node])): string {
+    return `":${node.start}",${generateAccessors(variables, this.hook)}`;
+  }
+
+  /** Finds the captured locals, and the `this` of an arrow function. `ModuleSnapshot` covers module-level variables. */
+  private findFreeVariables(functions: readonly Node[]): Exposed[] {
+    const variables = new Map<string, Exposed>();
+    for (const closure of functions) {
+      for (const { resolved } of this.syntax.scopeOf(closure).through) {
+        const isOwnName = (resolved?.scope.block as unknown) === closure;
+        if (resolved && !isOwnName && !isModuleScope(resolved.scope))
+          variables.set(resolved.name, exposeVariable(resolved));
+      }
+      if (closure.type === "ArrowFunctionExpression" && usesThis(closure))
+        variables.set("this", { name: "this", read: "this" });
+    }
+    return [...variables.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
+  }
+}
+
+function listPrivateFields({ body }: Class, areStatic: boolean): string[] {
+  return body.body.flatMap((member) => {
+    const isField = member.type === "PropertyDefinition" && member.static === areStatic;
+    return isField && member.key.type === "PrivateIdentifier" ? `#${member.key.name}` : [];
+  });
+}
+
+export function exposeVariable({ name, scope, references, defs: [definition] }: Variable): Exposed {
+  const kind = definition?.type === "Variable" ? definition.parent.kind : undefined;
+  const isReassigned = kind === "var" || references.some((reference) => reference.isWrite() && !reference.init);
+  const isCaptured = references.some(({ from }) => from.variableScope !== scope.variableScope);
+  return { name, read: name, isShared: kind !== "const" && isReassigned && isCaptured };
+}
+
+/**
+ * Generates the `names`, `read` and `write` of the harness's `Captures`. They take an index, so that a variable in its
+ * temporal dead zone hides no other.
+ */
+export function generateAccessors(values: readonly Exposed[], hook: string): string {
+  const at = `${hook}At`;
+  const names = JSON.stringify(values.map(({ name }) => name).join());
+  const reads = values.map(({ read }, index) => `${at}===${index}?${read}:`);
+  const writes = values.flatMap(({ name, isShared }, index) =>
+    isShared ? `if(${at}===${index})${name}=${hook}To;` : [],
   );
-  return functions.length > 0 ? { functions } : undefined;
+
+  const writer = writes.length > 0 ? `,(${at},${hook}To)=>{${writes.join("")}}` : "";
+  return `${names},${at}=>${reads.join("")}void 0${writer}`;
 }
 
-function isMethod(node: Node, parent: AnyNode | undefined): boolean {
-  if (parent?.type === "MethodDefinition") return true;
-  return parent?.type === "Property" && parent.value === node && (parent.method || parent.kind !== "init");
-}
-
-function isTransientCallback(node: Node, parent: AnyNode | undefined): boolean {
-  if (parent?.type !== "CallExpression" || parent.callee === node) return false;
-  const { callee } = parent;
-  return callee.type === "MemberExpression" && nonRetainingMethods.has(identifierName(callee.property));
-}
-
-/** Finds the captured locals, and the `this` of an arrow function. `ModuleSnapshot` covers module-level variables. */
-function findFreeVariables(functions: readonly FunctionNode[], scopes: ScopeManager): string[] {
-  const names = new Set<string>();
-  for (const closure of functions) {
-    const scope = scopes.acquire(closure as Parameters<ScopeManager["acquire"]>[0]);
-    for (const { identifier, resolved } of scope?.through ?? [])
-      if (resolved && isLocal(resolved.scope)) names.add(identifier.name as string);
-    if (closure.type === "ArrowFunctionExpression" && usesThis(closure)) names.add("this");
-  }
-  return [...names].sort();
-}
-
-/** Generates a function that reads one variable by index, so that a variable in its temporal dead zone hides no other. */
-export function generateReader(names: readonly string[], parameter: string): string {
-  const choices = names.slice(0, -1).map((name, index) => `${parameter}===${index}?${name}:`);
-  return `${parameter}=>${choices.join("")}${names.at(-1)}`;
-}
-
-/** True if a function uses `this`, directly or in a nested arrow function. */
+/** True if a function uses `this` or `super`, directly or in a nested arrow function. */
 export function usesThis(node: Node): boolean {
   let isUsed = false;
   fullAncestor(node, (inner, _, ancestors) => {
-    if (inner.type !== "ThisExpression") return;
+    if (inner.type !== "ThisExpression" && inner.type !== "Super") return;
     const intermediateNodes = (ancestors as Node[]).slice(1, -1);
     const isRebound = intermediateNodes.some(
       ({ type }) => type === "FunctionExpression" || type === "FunctionDeclaration",

@@ -3,12 +3,10 @@ import type { Node } from "acorn";
 
 /** The hooks that instrumented code calls besides the step counter. Each is named by the counter's name plus a suffix. */
 export const hookSuffix = {
-  /** Receives the top-level values of all modules. */
+  /** Receives a reader for each top-level variable of the modules. */
   moduleValues: "Top",
-  /** Receives each closure, with a reader of its captured variables. */
+  /** The object with which closures, classes and bound functions are registered. */
   captures: "Keeps",
-  /** Receives the target of each `.bind(…)`. */
-  bind: "Binds",
   /** The object that each `await` reports to. */
   awaits: "Waits",
   /** Measures the size of new values that the code retains. */
@@ -30,13 +28,15 @@ export interface Insertion {
   readonly text: string;
   /** For an opening text, the end of the code that it wraps. At equal offsets, the outer wrapper comes first. */
   readonly opens?: number;
+  /** For a closing text, the start of that code. At equal offsets, the inner wrapper comes first. */
+  readonly closes?: number;
 }
 
-/** Surrounds a node with two texts. */
-export function wrap({ start, end }: Node, open: string, close = ")"): Insertion[] {
+/** Surrounds a node with two texts. Of two wrappers around the same node, the later one is the outer one. */
+export function wrap({ start, end }: Pick<Node, "start" | "end">, open: string, close = ")"): Insertion[] {
   return [
     { offset: start, text: open, opens: end },
-    { offset: end, text: close },
+    { offset: end, text: close, closes: start },
   ];
 }
 

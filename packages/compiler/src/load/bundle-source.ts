@@ -15,14 +15,14 @@ import {
   type Source,
   stepLimit,
 } from "@workbook/harness";
-import { awaits, interceptBind, noteCaptures, rareCheck } from "@workbook/harness/internal";
+import { awaits, captureHooks, type Inspection, rareCheck } from "@workbook/harness/internal";
 import type { Bundle } from "../bundle/compile.ts";
 import { createErrorLocator } from "../bundle/source-map.ts";
 import { openCoverage } from "../instrument/function-coverage.ts";
 import { hookSuffix } from "../instrument/insertions.ts";
 import { harnessModule, harnessName } from "./harness-module.ts";
 import { shadowGlobals } from "./host-globals.ts";
-import { ModuleSnapshot } from "./module-snapshot.ts";
+import { type ModuleBinding, ModuleSnapshot } from "./module-snapshot.ts";
 
 // On excessive backtracking, V8 then retries a regular expression on its linear-time engine, if the pattern allows.
 setFlagsFromString("--enable-experimental-regexp-engine-on-excessive-backtracks");
@@ -59,42 +59,61 @@ export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, ente
   const scriptName = `submission-${bundle.hash.slice(0, 12)}.js`;
   const sandbox = new Sandbox(createErrorLocator(bundle.map, scriptName), clock);
 
-  let moduleValues: readonly unknown[] | undefined;
+  let lastBindings: readonly ModuleBinding[] = [];
   const names = {
     ...shadowGlobals(sandbox),
     [harnessName]: harnessModule,
     [bundle.tick]: entered ? createDebugTick(sandbox, entered) : sandbox.tick,
     [bundle.tick + hookSuffix.measure]: sandbox.weigh,
-    [bundle.tick + hookSuffix.captures]: noteCaptures,
-    [bundle.tick + hookSuffix.bind]: interceptBind,
+    [bundle.tick + hookSuffix.captures]: captureHooks,
     [bundle.tick + hookSuffix.awaits]: awaits,
     ...(bundle.parts && { [bundle.tick + hookSuffix.coverage]: openCoverage(bundle, cluster) }),
-    [bundle.tick + hookSuffix.moduleValues]: (values: readonly unknown[]) => {
-      moduleValues = values;
+    [bundle.tick + hookSuffix.moduleValues]: (bindings: readonly ModuleBinding[]) => {
+      lastBindings = bindings;
     },
   };
   const values = Object.values(names);
   const { run, check } = compileCached(bundle, Object.keys(names), scriptName);
 
   const evaluate = (allowsReuse = true): Evaluation => {
-    moduleValues = undefined;
     sandbox.begin();
     const definition = runOutsideStep(sandbox, () => findDefinition(run(...values), cluster.name, bundle.exerciseId));
     if (definition instanceof NotImplemented) return createTodoEvaluation(sandbox, definition);
 
-    const snapshot =
-      allowsReuse && moduleValues
-        ? ModuleSnapshot.take(moduleValues, new Set(values), bundle.sparesBuiltIns)
-        : undefined;
-    const renewed = () => instantiate(sandbox, definition, cluster, { limits: bundle.limits, renewal });
-    const renewal: Renewal | undefined = snapshot && {
-      renewed,
-      isUntouched: () => snapshot.isUntouched,
-      placeOf: (object) => snapshot.indexOf(object),
-    };
+    const bindings = lastBindings;
+    const takeSnapshot = () => new ModuleSnapshot(bindings, new Set(values), bundle.sparesBuiltIns);
+    const renewed = () => instantiate(sandbox, definition, cluster, { limits: bundle.limits, ...modules });
+    const modules: ModuleAccess = watchModules(
+      bundle,
+      takeSnapshot,
+      allowsReuse && bundle.isPure ? renewed : undefined,
+    );
     return renewed();
   };
   return { evaluate, check };
+}
+
+type ModuleAccess = Pick<Evaluation, "renewal" | "inspect">;
+
+/** @param renewed present if the modules may be reused. Otherwise, only a search pays for their snapshot */
+function watchModules(bundle: Bundle, takeSnapshot: () => ModuleSnapshot, renewed?: Renewal["renewed"]): ModuleAccess {
+  let snapshot: ModuleSnapshot | undefined;
+  const getSnapshot = () => (snapshot ??= takeSnapshot());
+  const indexOf = (value: unknown) => getSnapshot().indexOf(value);
+  const isUntouched = () => getSnapshot().isUntouched;
+  const renewal = renewed && getSnapshot().hasSameData ? { renewed, isUntouched, placeOf: indexOf } : undefined;
+
+  const inspection: Inspection = {
+    tracksPromises: bundle.tracksPromises ?? false,
+    indexOf,
+    // Reused modules also get the full check, after each batch of steps.
+    areModulesUnchanged: renewal ? () => getSnapshot().hasSameData : isUntouched,
+  };
+  const inspect = () => {
+    getSnapshot();
+    return inspection;
+  };
+  return { renewal, inspect };
 }
 
 interface CompiledBundle extends Pick<Source, "check"> {
@@ -122,7 +141,7 @@ function instantiate(
   sandbox: Sandbox,
   definition: ClusterDefinition,
   cluster: ClusterCall,
-  { limits, renewal }: Pick<Evaluation, "limits" | "renewal">,
+  { limits, renewal, inspect }: Pick<Evaluation, "limits"> & ModuleAccess,
 ): Evaluation {
   sandbox.begin();
   const { name, params } = cluster;
@@ -137,6 +156,7 @@ function instantiate(
     answersAtOnce: result.answersAtOnce,
     create: (node, ctx) => (result.nodes[node] ?? raise(new Error(`cluster ${name} has no node ${node}`)))(ctx),
     renewal,
+    inspect,
   };
 }
 

@@ -1,71 +1,116 @@
 /**
- * A snapshot of the objects reachable from a submission's top-level bindings. Comparing against it shows whether a node has mutated
- * module state; if it hasn't, the modules needn't be evaluated again. It is sound for modules that `module-purity.ts` accepts.
+ * A snapshot of everything that is reachable from a submission's top-level variables. It numbers those objects, so that
+ * a node's state can refer to them, and shows whether a node has changed any. If none has, the modules are no part of a
+ * node's state, and needn't be evaluated again.
  */
 import { differenceIn, isShared, type SavedObject, saveObject } from "@workbook/harness";
+import { capturesOf, hasKnownBase, listPrivateFields } from "@workbook/harness/internal";
+
+/** A top-level variable. */
+export type ModuleBinding = readonly [name: string, read: () => unknown];
+
+/** Values that aren't ordinary properties: variables, private fields, or the items of a collection. */
+interface SavedValues {
+  readonly read: () => readonly unknown[];
+  readonly values: readonly unknown[];
+}
 
 /** Module state, saved right after evaluation. */
 export class ModuleSnapshot {
-  private readonly objects: readonly SavedObject[];
-  /** Functions without properties of their own. They are most of the objects, and listing their keys is much cheaper than a diff. */
-  private readonly bareFunctions: readonly object[];
-  private readonly indices: ReadonlyMap<object, number>;
-
-  private constructor(objects: readonly SavedObject[], onlyAssigns: boolean) {
-    const isBare = ({ object, keys }: SavedObject) =>
-      onlyAssigns && typeof object === "function" && keys.every((key) => key === "length" || key === "name");
-    this.objects = objects.filter((saved) => !isBare(saved));
-    this.bareFunctions = objects.filter(isBare).map(({ object }) => object);
-    this.indices = new Map(objects.map(({ object }, index) => [object, index]));
-  }
+  /** False once a change has been seen, or if an object has state that a snapshot can't see. */
+  private isIntact = true;
+  private readonly indices = new Map<unknown, number>();
+  private readonly hiddenValues: SavedValues[] = [];
+  /** Objects that code may well change: all but prototypes, and functions without fields. */
+  private readonly data: SavedObject[] = [];
+  private readonly code: SavedObject[] = [];
+  /** Functions without properties. They're most of the objects, and listing their keys is much cheaper than a diff. */
+  private readonly bareFunctions: object[] = [];
 
   /**
-   * Saves every object reachable from the top-level values.
-   *
    * @param injected values that don't belong to the modules: the simulated globals
    * @param onlyAssigns true if the code can add properties only by assignment
-   * @returns `undefined` if an object has internal state that a snapshot can't see
    */
-  static take(
-    values: readonly unknown[],
-    injected: ReadonlySet<unknown>,
-    onlyAssigns = false,
-  ): ModuleSnapshot | undefined {
-    const reachable = new Set<object>();
-    const add = (value: unknown) => {
-      if ((typeof value !== "object" && typeof value !== "function") || value === null) return;
-      if (!isShared(value) && !injected.has(value)) reachable.add(value);
-    };
-    values.forEach(add);
+  constructor(bindings: readonly ModuleBinding[], injected: ReadonlySet<unknown>, onlyAssigns = false) {
+    this.saveValues(() => bindings.map(([, read]) => read()));
 
-    const objects: SavedObject[] = [];
-    // A worklist: iterating a Set also visits what is added meanwhile.
-    for (const object of reachable) {
-      if (!isTransparent(object)) return undefined;
-      const saved = saveObject("", object);
-      objects.push(saved);
-      for (const { value, get, set } of saved.fields) [value, get, set].forEach(add);
+    // A worklist: iterating a Map also visits what is added meanwhile.
+    for (const value of this.indices.keys()) {
+      const isForeign = typeof value === "symbol" || injected.has(value) || isShared(value as object);
+      if (!isForeign) this.save(value as object, onlyAssigns);
     }
-    return new ModuleSnapshot(objects, onlyAssigns);
+    for (const value of injected) this.add(value);
   }
 
-  indexOf(object: object): number | undefined {
-    return this.indices.get(object);
+  indexOf(value: unknown): number | undefined {
+    return this.indices.get(value);
+  }
+
+  /** A check that is quick enough for every step. It misses changes to functions and prototypes. */
+  get hasSameData(): boolean {
+    this.isIntact &&= this.hiddenValues.every(hasSameValues) && areUnchanged(this.data);
+    return this.isIntact;
   }
 
   get isUntouched(): boolean {
-    if (this.bareFunctions.some((bare) => Object.keys(bare).length > 0)) return false;
-    try {
-      return this.objects.every((saved) => differenceIn(saved) === undefined);
-    } catch {
-      return false; // A value was replaced by a getter that throws.
+    const areStillBare = this.bareFunctions.every((bare) => Object.keys(bare).length === 0);
+    return areStillBare && this.hasSameData && areUnchanged(this.code);
+  }
+
+  private add(value: unknown): void {
+    const hasIdentity = Object(value) === value || typeof value === "symbol";
+    if (hasIdentity && !this.indices.has(value)) this.indices.set(value, this.indices.size);
+  }
+
+  private saveValues(read: SavedValues["read"]): void {
+    const values = read();
+    this.hiddenValues.push({ read, values });
+    for (const value of values) this.add(value);
+  }
+
+  private save(object: object, onlyAssigns: boolean): void {
+    const saved = saveObject("", object);
+    const isFunction = typeof object === "function";
+    const isGeneratorFunction = isFunction && Symbol.toStringTag in object;
+    for (const [index, { value, get, set }] of saved.fields.entries()) {
+      // The prototype of a generator function would pass for a generator.
+      if (isGeneratorFunction && saved.keys[index] === "prototype") continue;
+      for (const part of [value, get, set]) this.add(part);
     }
+
+    const isCode = isFunction ? Object.keys(object).length === 0 : Object.hasOwn(object, "constructor");
+    const isBare = isFunction && onlyAssigns && saved.keys.every((key) => key === "length" || key === "name");
+    if (isBare) this.bareFunctions.push(object);
+    else if (isCode || Object.isFrozen(object)) this.code.push(saved);
+    else this.data.push(saved);
+
+    const isOpaque = !isFunction && !isCode && (object instanceof Promise || !hasKnownBase(saved.prototype));
+    if (isOpaque) this.isIntact = false;
+    else if (!isFunction) this.add(saved.prototype);
+    this.saveInternals(object, isCode);
+  }
+
+  private saveInternals(object: object, isCode: boolean): void {
+    const captures = capturesOf(object);
+    if (captures?.names.length) this.saveValues(() => captures.names.map((_, index) => captures.read(index)));
+    if (listPrivateFields(object).length > 0) this.saveValues(() => listPrivateFields(object).flat());
+
+    // The prototype of a subclass passes for an instance.
+    if (isCode) return;
+    if (object instanceof Map || object instanceof Set) this.saveValues(() => [...object.entries()].flat());
+    if (object instanceof Date) this.saveValues(() => [object.getTime()]);
   }
 }
 
-/** True for functions, arrays, plain objects and prototypes, whose state is all in their properties. */
-function isTransparent(object: object): boolean {
-  if (typeof object === "function" || Array.isArray(object)) return true;
-  const prototype = Object.getPrototypeOf(object);
-  return prototype === null || prototype === Object.prototype || Object.hasOwn(object, "constructor");
+function hasSameValues({ read, values }: SavedValues): boolean {
+  const current = read();
+  return current.length === values.length && current.every((value, index) => Object.is(value, values[index]));
+}
+
+function areUnchanged(objects: readonly SavedObject[]): boolean {
+  try {
+    return objects.every((saved) => differenceIn(saved) === undefined);
+  } catch {
+    return false; // A value was replaced by a getter that throws.
+  }
 }

@@ -1,21 +1,19 @@
-/** The compiler's pipeline for a cluster in any project: slices its file, bundles what is left, and instruments all of it strictly. */
+/** The compiler's pipeline for a cluster in any project: slices its file, bundles what is left, and instruments all of it. */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, resolve } from "node:path";
 import { unescape as unescapeUrl } from "node:querystring";
 import { decodedMappings, LEAST_UPPER_BOUND, originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
 import { isWatched } from "@workbook/harness";
-import { type AnyNode, getLineInfo, type Program, parse } from "acorn";
+import { type AnyNode, getLineInfo, parse } from "acorn";
 import { type BuildFailure, type BuildOptions, build, type Location, type Plugin } from "esbuild";
 import { analyze } from "eslint-scope";
-import { topLevelStatements } from "../analysis/module-purity.ts";
 import { isLocal } from "../analysis/syntax-index.ts";
 import type { Bundle } from "../bundle/compile.ts";
 import { rejectDynamicCode } from "../bundle/dynamic-code.ts";
 import type { BundleMap, Segment } from "../bundle/source-map.ts";
 import { chooseTickName } from "../instrument/insertions.ts";
 import { instrument } from "../instrument/instrument.ts";
-import { exposePrivateNames } from "../instrument/private-names.ts";
 import { CannotCheckError } from "./cannot-check-error.ts";
 import { delayImports } from "./dynamic-imports.ts";
 import { createMockPlugin, type ModuleMock } from "./module-mocks.ts";
@@ -59,7 +57,7 @@ const inertExports = [
 ];
 
 /** A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook. */
-export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits"> & {
+export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits" | "tracksPromises"> & {
   /** The names of the built-in objects that the code mentions. */
   readonly builtIns: readonly string[];
 };
@@ -78,26 +76,24 @@ export async function compileCluster(origin: ClusterOrigin, isSearch: boolean): 
   if (hidesState(scopes)) throw new Error("the code has state that a search can't see");
 
   const tick = chooseTickName(bundledCode);
-  const { code, insertions: others } = exposePrivateNames(bundledCode, program);
-  const top = exposeTopLevel(program, scopes);
   const visit = (node: AnyNode) => watchNode(node, () => true, !isSearch);
-  const result = instrument({ code, others, visit, program, map, tick, top, pausable: false, strict: true });
+  const result = instrument({ code: bundledCode, visit, program, map, tick, pausable: false, hasUnseenReaders: true });
 
   const globals = new Set(scopes.globalScope!.through.map(({ identifier }) => identifier.name));
   const builtIns = [...globals].filter(isWatched);
-  return { code: result.code, map: result.map, limits: result.limits, tick, builtIns };
+  return {
+    code: result.code,
+    map: result.map,
+    limits: result.limits,
+    tracksPromises: result.tracksPromises,
+    tick,
+    builtIns,
+  };
 }
 
 type Scopes = ReturnType<typeof analyze>;
 
-/** Makes the hook receive `[name, reader]` for each top-level variable, since a variable can be assigned later. */
-function exposeTopLevel(program: Program, scopes: Scopes) {
-  const { variables } = scopes.globalScope!.childScopes[0]!;
-  const names = variables.filter(({ defs }) => defs.length > 0).map(({ name }) => `["${name}",()=>${name}]`);
-  return { names, end: topLevelStatements(program).at(-1)!.start };
-}
-
-/** True for the two constructs whose state the instrumentation can't expose, and the one built-in that can read the clock unnoticed. */
+/** True for the two constructs whose state `SharedState` can't watch, and the one built-in that can read the clock unnoticed. */
 function hidesState({ scopes, globalScope }: Scopes): boolean {
   const usedByClasses = scopes.flatMap(({ type, through }) => (type === "class" ? through : []));
   const classCapturesLocal = usedByClasses.some(({ resolved }) => resolved && isLocal(resolved.scope));

@@ -1,7 +1,7 @@
 /** Internal: compiles a cluster from any project and loads it into this process, for `@workbook/checker`. */
 import { compileFunction } from "node:vm";
 import { type Evaluation, type NodeFactory, Refusal, Sandbox, stepLimit } from "@workbook/harness";
-import { awaits, capturesOf, noteCaptures } from "@workbook/harness/internal";
+import { awaits, captureHooks, type Inspection } from "@workbook/harness/internal";
 import { createErrorLocator, findWriteSite, type NodePart } from "../bundle/source-map.ts";
 import { hookSuffix } from "../instrument/insertions.ts";
 import { shadowGlobals } from "../load/host-globals.ts";
@@ -9,7 +9,7 @@ import { type ClusterBundle, clientName, defineName } from "./compile-cluster.ts
 import { importName } from "./dynamic-imports.ts";
 import { createSlipCheck } from "./engine-errors.ts";
 import { createLifecycleCheck } from "./lifecycle-names.ts";
-import { isNative, type SharedChange, SharedState } from "./shared-state.ts";
+import { type SharedChange, SharedState } from "./shared-state.ts";
 import { type WatchHooks, watchName } from "./watch-hooks.ts";
 
 export { CannotCheckError } from "./cannot-check-error.ts";
@@ -64,7 +64,7 @@ export function loadCluster(
     [clientName]: bindClient(sandbox),
     [bundle.tick]: sandbox.tick,
     [bundle.tick + hookSuffix.measure]: sandbox.weigh,
-    [bundle.tick + hookSuffix.captures]: noteWithMethods,
+    [bundle.tick + hookSuffix.captures]: captureHooks,
     [bundle.tick + hookSuffix.awaits]: awaits,
     [bundle.tick + hookSuffix.moduleValues]: (readers: typeof variables) => {
       variables = readers;
@@ -90,12 +90,18 @@ export function loadCluster(
     return node;
   };
 
+  const inspect = inspectWith(shared, bundle);
   return {
-    evaluation: { sandbox, limits: bundle.limits, nodes: Object.keys(nodes), create, strict: true },
+    evaluation: { sandbox, limits: bundle.limits, nodes: Object.keys(nodes), create, strict: true, inspect },
     findSharedChange: () => shared.findChange(),
     isSlip: createSlipCheck(bundle.code, scriptName),
     changes: (part) => findWriteSite(bundle, part),
   };
+}
+
+/** A change outside the nodes ends the whole check, so a step needn't report it. */
+function inspectWith(shared: SharedState, { tracksPromises = false }: ClusterBundle): () => Inspection {
+  return () => ({ tracksPromises, indexOf: (value) => shared.indexOf(value), areModulesUnchanged: () => true });
 }
 
 /** Rejects a value without handlers, which would make a node that silently does nothing. */
@@ -117,15 +123,3 @@ function createDefinition(builds: Build[], build: Build): () => undefined {
   builds.push(build);
   return () => undefined;
 }
-
-/** Registers a closure. A method can be taken off its object, so each one refers back to the object, which has the captured variables. */
-const noteWithMethods: typeof noteCaptures = (value, place, names, read) => {
-  for (const key of typeof value === "function" ? [] : Reflect.ownKeys(value)) {
-    const { value: field, get, set } = Reflect.getOwnPropertyDescriptor(value, key)!;
-    for (const method of [field, get, set]) {
-      const isMethod = typeof method === "function" && !isNative(method) && !("prototype" in method);
-      if (isMethod && !capturesOf(method)) noteCaptures(method, `${place} ${String(key)}`, "of", () => value);
-    }
-  }
-  return noteCaptures(value, place, names, read);
-};

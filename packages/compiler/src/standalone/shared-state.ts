@@ -3,8 +3,8 @@
  * captured. That isn't part of any node's state, so a search is sound only as long as no step changes it.
  */
 import { isDate, isGeneratorFunction, isMap, isSet } from "node:util/types";
-import { isShared, privateMark } from "@workbook/harness";
-import { capturesOf, isNative, noteCaptures } from "@workbook/harness/internal";
+import { isShared } from "@workbook/harness";
+import { capturesOf, isNative, listPrivateFields } from "@workbook/harness/internal";
 import { CannotCheckError } from "./cannot-check-error.ts";
 
 /** A variable or an object that has changed. */
@@ -25,11 +25,16 @@ const opaqueTag = /^\[object (Weak\w+|Promise|\w*ArrayBuffer|DataView|\w*Generat
 
 export class SharedState {
   private readonly cells: Cell[] = [];
-  private readonly visited: Set<unknown>;
+  private readonly indices: Map<unknown, number>;
 
   /** @param injected values that don't belong to the code: the simulated globals */
   constructor(injected: readonly unknown[]) {
-    this.visited = new Set(injected);
+    this.indices = new Map([...new Set(injected)].map((value, index) => [value, index]));
+  }
+
+  /** Numbers the objects and symbols that are watched, so that a node's state can refer to them. */
+  indexOf(value: unknown): number | undefined {
+    return this.indices.get(value);
   }
 
   /** Watches the properties that are added to a built-in object which the code mentions, such as `Symbol.count`. */
@@ -64,26 +69,24 @@ export class SharedState {
       if (!this.isNew(path, value)) continue;
 
       const captures = capturesOf(value);
-      if (captures) {
-        for (const [index, name] of captures.names.entries()) watchVariable(name, () => captures.read(index));
-      } else {
-        // A label makes the value differ from an equal one when a node's fields are compared.
-        noteCaptures(value, `shared ${this.visited.size}`, "", () => undefined);
-      }
+      for (const [index, name] of captures?.names.entries() ?? []) watchVariable(name, () => captures?.read(index));
+      for (const [name, field] of listPrivateFields(value)) queue.push([`${path}.${name}`, field]);
       this.cells.push({ path, isInModule, read: () => readContents(value), saved: readContents(value) });
 
       // The prototype of a generator function would pass for a generator.
       for (const key of Reflect.ownKeys(value).filter((key) => key !== "prototype" || !isGeneratorFunction(value))) {
         const { value: field, get, set } = Reflect.getOwnPropertyDescriptor(value, key)!;
-        for (const part of [field, get, set]) queue.push([`${path}.${String(key).replace(privateMark, "#")}`, part]);
+        for (const part of [field, get, set]) queue.push([`${path}.${String(key)}`, part]);
       }
       for (const part of [...readContents(value), Object.getPrototypeOf(value)]) queue.push([path, part]);
     }
   }
 
   private isNew(path: string, value: unknown): value is object {
-    if (Object(value) !== value || this.visited.has(value) || isShared(value as object)) return false;
-    this.visited.add(value);
+    const hasIdentity = Object(value) === value || typeof value === "symbol";
+    if (!hasIdentity || this.indices.has(value) || isShared(value as object)) return false;
+    this.indices.set(value, this.indices.size);
+    if (typeof value === "symbol") return false;
 
     const isBound = isNative(value) && value.name.startsWith("bound ");
     const kind = isBound ? "bound function" : opaqueTag.exec(Object.prototype.toString.call(value))?.[1];
@@ -125,8 +128,6 @@ function hasMethods(value: unknown): boolean {
   return isRecord ? Object.values(value).some((field) => typeof field === "function") : !isBuiltInPrototype(prototype);
 }
 
-export { isNative };
-
 function isBuiltInPrototype(object: object): boolean {
   return isNative(Reflect.getOwnPropertyDescriptor(object, "constructor")?.value);
 }
@@ -134,7 +135,7 @@ function isBuiltInPrototype(object: object): boolean {
 /** The keys and values of an object. This runs after every step, so it skips the methods of classes, and calls no getter. */
 function readContents(object: object): unknown[] {
   const isCode = typeof object === "function" || Object.hasOwn(object, "constructor");
-  const contents: unknown[] = [];
+  const contents: unknown[] = listPrivateFields(object).flat();
   for (const key of isCode ? Object.keys(object) : Reflect.ownKeys(object))
     contents.push(key, Reflect.getOwnPropertyDescriptor(object, key)!.value);
   if (isMap(object) || isSet(object)) for (const entry of object.entries()) contents.push(...entry);

@@ -23,6 +23,9 @@ export class UnsoundMerge extends Error {
   }
 }
 
+/** Thrown when a node first reads the clock in a state that stands for several times. */
+export class MergedTimes extends UnsoundMerge {}
+
 /** Thrown when a memoized transition that the search has used turns out to be nondeterministic. The search reruns with the corrected one. */
 export class MemoInvalidated extends Error {}
 
@@ -35,6 +38,7 @@ export class EffectiveState implements Executor {
   private readonly executor: Executor;
   private readonly reducedNodes = new Set<NodeId>();
   private readonly fullStateNodes = new Set<NodeId>();
+  private readonly timedNodes = new Set<NodeId>();
   private readonly onFailedAudit: (() => void) | undefined;
 
   constructor(cluster: Cluster, executor: Executor, onFailedAudit?: () => void) {
@@ -47,11 +51,21 @@ export class EffectiveState implements Executor {
     const results = await this.executor.execute(requests);
     return results.map((result, index) => {
       const { node } = requests[index]!;
-      if (!result.effective || this.fullStateNodes.has(node)) return result;
-
-      this.reducedNodes.add(node);
-      return { ...result, ...result.effective, proof: undefined };
+      const reduced = this.reduce(node, result);
+      return this.timedNodes.has(node) ? { ...reduced, readsClock: true } : reduced;
     });
+  }
+
+  private reduce(node: NodeId, result: StepResult): StepResult {
+    if (!result.effective || this.fullStateNodes.has(node)) return result;
+
+    this.reducedNodes.add(node);
+    return { ...result, ...result.effective, proof: undefined };
+  }
+
+  /** Makes the time part of a node's state from its start, and not only from its first reading of the clock. */
+  keepTime(node: number): void {
+    this.timedNodes.add(this.nodes[node]!);
   }
 
   /** Uses a node's full state from now on. Returns false if nothing had been dropped. */
@@ -95,23 +109,6 @@ export class Auditor {
 
     local.secondHistory = history;
     for (const number of local.memo.keys()) this.dueAudits.push({ local, number, history });
-  }
-
-  /** Records a history that provably leads to the same node state. The two can only diverge once the node starts to read the clock. */
-  addProvenHistory(local: Local, history: History): void {
-    if (local.status !== "up" || local.provenHistory || isSameHistory(history, local.firstHistory)) return;
-
-    local.provenHistory = history;
-    for (const number of local.memo.keys()) this.auditClockRead(local, number);
-  }
-
-  /** Schedules an audit after the proven history if a transition reads the clock, which isn't part of the local state yet. */
-  auditClockRead(local: Local, number: number): void {
-    const { provenHistory, reported } = local;
-    if (!provenHistory) return;
-
-    const startsReadingClock = memoEntryOf(local, number).result.readsClock && !reported.readsClock;
-    if (startsReadingClock) this.dueAudits.push({ local, number, history: provenHistory });
   }
 
   /** Returns the audits that became due since the last call. */
@@ -177,9 +174,9 @@ export async function retryAfterAudit<A, R>(
       if (error instanceof MemoInvalidated) continue;
       if (!(error instanceof UnsoundMerge) || unmergeable.has(error.node)) throw error;
 
-      // The hidden state may just be what the static analysis dropped, so try the full state before giving up on merging.
-      const hadDroppedState = state?.useFullState(error.node);
-      if (!hadDroppedState) unmergeable.add(error.node);
+      // The hidden state may just be the time, or what the static analysis dropped, so try those before giving up.
+      if (state && error instanceof MergedTimes) state.keepTime(error.node);
+      else if (!state?.useFullState(error.node)) unmergeable.add(error.node);
       attempt = begin();
     }
   }

@@ -203,8 +203,8 @@ export interface Local {
   readonly firstHistory: History | undefined;
   /** Another history that led here. The auditor compares the node's behavior after both. */
   secondHistory?: History | undefined;
-  /** Another history that is proven to lead to the same node state, perhaps at another time. */
-  provenHistory?: History | undefined;
+  /** True if histories lead here at different times, which only makes a difference once the node reads the clock. */
+  hasSeveralTimes: boolean;
   /** The number of times that another history has replaced the second one. */
   replacements: number;
   /** Memoized transitions, by input id. */

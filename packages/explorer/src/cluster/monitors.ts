@@ -110,7 +110,7 @@ export class Monitors {
         const event = events[at]!;
         if (!watches.includes(event.kind)) continue;
 
-        eventIds[at] ??= this.events.intern(canonical(event as unknown as Plain), () => event);
+        eventIds[at] ??= this.events.intern(JSON.stringify(event), () => event);
         key += `${eventIds[at]},`;
       }
 

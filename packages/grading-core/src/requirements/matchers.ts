@@ -68,7 +68,7 @@ const stateExplosionAdvice = [
   "Look for code that keeps states from ever repeating:",
   "a counter that only grows (count distinct nodes in a Set);",
   "a list kept in order of arrival (use a Set or a Map);",
-  "a wait with .then(), Promise.race() or a generator (use await, or set a timer again in onTimer);",
+  "a wait with for await or a generator (use await, or set a timer again in onTimer);",
   "needless retransmissions (resend only when a timer fires, and only to nodes that haven't replied).",
 ].join(" ");
 

@@ -177,15 +177,15 @@ function findGrowing(states: readonly StateTree[]): string[] {
   const names = new Set<string>();
   for (;;) {
     const [innermost] = listHistories(states.map((state) => blankMembers(state, names)))
-      .filter(({ name, values }) => values.size >= minValues && !wholeStateNames.has(name))
+      .filter(({ name, values }) => values.size >= minValues && !wholeStateNames.has(name) && !name.startsWith("<"))
       .sort((left, right) => left.length - right.length);
     if (!innermost) return [...names];
     names.add(innermost.name);
   }
 }
 
-/** The two halves of the state of a node with suspended functions. */
-const wholeStateNames = new Set(["node", "waits"]);
+/** The two halves of a waiting node's state, and what a resolver or a callback refers to. None is a field. */
+const wholeStateNames = new Set(["node", "waits", "of", '"of ="']);
 
 /** What the fields and variables of one name held during a pump. */
 interface FieldHistory {

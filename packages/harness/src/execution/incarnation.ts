@@ -9,17 +9,19 @@ import { LocalState } from "../model/local-state.ts";
 import type { Context } from "../nodes/context.ts";
 import { handlerName } from "../nodes/message.ts";
 import { copyPlain, mutableCopy, type NodeId } from "../nodes/plain.ts";
-import { isTimeUnused, serializeWaits, trackWaits, Waits } from "./awaits.ts";
+import { isTimeUnused } from "./awaits.ts";
 import { classNameOf, type FieldLimits, type Fields, hasLimits, ObjectIds, serializeFields } from "./fields.ts";
-import { describeHiddenState } from "./hidden-state.ts";
 import { type HostEnvironment, type PromiseWatch, whenSettled } from "./host-environment.ts";
 import { canAwait, type IntrinsicsCheck, restoreAwaiting, restoreIntrinsics } from "./intrinsics.ts";
-import { assertMayAct, makeContext, namesOfPending, type PendingOperations, settlePending } from "./make-context.ts";
+import { assertMayAct, listPending, makeContext, type PendingOperations, settlePending } from "./make-context.ts";
+import { addReaction, createReaction, type PromiseTracker, trackPromises } from "./promise-graph.ts";
 import { Refusal } from "./rules.ts";
-import type { Evaluation } from "./source.ts";
+import type { Evaluation, Inspection } from "./source.ts";
+import { identifyState } from "./state-identity.ts";
 import { StepErrors } from "./step-errors.ts";
 
 const noHandlers: readonly string[] = [];
+type StateReport = Pick<StepResult, "mergeable" | "identity" | "waiting" | "proof">;
 type Handler = (...args: unknown[]) => unknown;
 
 /** One lifetime of one node. */
@@ -42,12 +44,10 @@ export class Incarnation {
   private clockUse: "unread" | "ignored" | "read" = "unread";
 
   private readonly pending: PendingOperations = { calls: new Map(), sleeps: new Map(), draws: 0 };
-  private readonly waits = new Waits();
+  private readonly promises: PromiseTracker = { isComplete: true };
+  private inspection: Inspection | undefined;
   /** The names of the unfinished handlers, by the id of their invocation. */
   private readonly suspended = new Map<number, string>();
-  /** The same handlers, each with a label that also names its caller. */
-  private readonly suspendedLabels = new Map<number, string>();
-  private lastHandlerId = 0;
   /** How many handlers have returned a promise. */
   private asyncHandlerCount = 0;
 
@@ -80,7 +80,8 @@ export class Incarnation {
    * @param compares compares the fields with those before the step
    */
   step(input: Input, watch?: PromiseWatch, compares = false): StepResult | Promise<StepResult> {
-    const before = compares ? this.readFields() : undefined;
+    // Instrumented code is merged by its identity alone.
+    const before = compares && !this.evaluation.inspect ? this.readFields() : undefined;
     const wasSuspended = this.suspended.size > 0;
     const asyncHandlersBefore = this.asyncHandlerCount;
 
@@ -148,8 +149,9 @@ export class Incarnation {
     };
   }
 
-  private begin(input: Input, tracksAwaits = true): void {
-    trackWaits(tracksAwaits ? this.waits : undefined);
+  private begin(input: Input, isInspected = true): void {
+    if (isInspected) this.inspection ??= this.evaluation.inspect?.();
+    trackPromises(this.inspection?.tracksPromises ? this.promises : undefined);
     this.effects = [];
     this.isRunning = true;
     this.evaluation.sandbox.begin();
@@ -179,16 +181,20 @@ export class Incarnation {
     const effectiveText = hasLimits(this.evaluation.limits) ? this.readFields(this.evaluation.limits).text : text;
     const hasIrrelevantState = effectiveText !== text || this.clockUse === "ignored";
 
-    const pendingCount = this.pending.calls.size + this.pending.sleeps.size + this.suspended.size + this.waits.all.size;
-    const mergeable = complete && pendingCount === 0;
+    const isIdle = this.pending.calls.size + this.pending.sleeps.size + this.suspended.size === 0;
+    const state: StateReport = this.inspection
+      ? this.identify(this.inspection, isIdle)
+      : { mergeable: complete && isIdle };
 
     return {
       effects: this.effects,
       fields: text,
-      mergeable,
-      proof: mergeable ? describeHiddenState(this.instance ?? {}, this.omitted(), this.evaluation.renewal) : undefined,
+      mergeable: state.mergeable,
+      identity: state.identity,
+      waiting: state.waiting,
+      proof: state.proof,
+      hasModuleState: this.inspection && !this.inspection.areModulesUnchanged(),
       effective: hasIrrelevantState ? { fields: effectiveText, readsClock: this.clockUse === "read" } : undefined,
-      waiting: complete && pendingCount > 0 ? this.serializeWaiting() : undefined,
       unchanged: text === before?.text && opaque === before.opaque,
       suspended: [...this.suspended.values()],
       readsClock: this.clockUse !== "unread",
@@ -199,12 +205,26 @@ export class Incarnation {
     };
   }
 
-  private serializeWaiting(): string | undefined {
-    return serializeWaits(this.instance, this.waits, {
-      handlers: this.suspendedLabels,
-      pending: namesOfPending(this.pending),
-      write: (value) => serializeFields(value, this.omitted(), this.opaqueIds, undefined, this.evaluation.limits),
+  private identify({ indexOf, tracksPromises }: Inspection, isIdle: boolean): StateReport {
+    const knowsPromises = tracksPromises && this.promises.isComplete;
+    if (!isIdle && !knowsPromises) return { mergeable: false };
+
+    const { limits, renewal } = this.evaluation;
+    const root = isIdle
+      ? this.instance
+      : { node: this.instance, waits: [listPending(this.pending), [...this.suspended.values()].sort()] };
+    const state = identifyState(root, {
+      context: this.context,
+      readLog: () => this.local.log,
+      indexOf,
+      limits: hasLimits(limits) ? limits : undefined,
+      knowsPromises,
     });
+    if (!state) return { mergeable: false };
+
+    const proof = renewal && !state.isReduced ? "" : undefined;
+    if (isIdle && !state.hasPromises) return { mergeable: true, identity: state.text, proof };
+    return { mergeable: false, waiting: state.text, proof };
   }
 
   private start({ incarnation, log, at, seed }: Extract<Input, { kind: "start" }>): void {
@@ -287,9 +307,6 @@ export class Incarnation {
 
   /** Runs a handler, until it ends or is suspended. An error that it throws becomes this step's failure. */
   private runHandler(name: string, body: () => unknown, sendReply?: (reply: unknown) => void, caller = ""): void {
-    this.lastHandlerId++;
-    this.waits.handler = this.lastHandlerId;
-
     try {
       const returnValue = body();
       if (returnValue instanceof Promise) this.suspend(name, returnValue, sendReply, caller);
@@ -300,15 +317,11 @@ export class Incarnation {
   }
 
   private suspend(name: string, promise: Promise<unknown>, sendReply?: (reply: unknown) => void, caller = ""): void {
-    const id = this.lastHandlerId;
-    this.asyncHandlerCount++;
+    const id = this.asyncHandlerCount++;
     this.suspended.set(id, name);
-    this.suspendedLabels.set(id, `${name} ${caller}`);
+    addReaction(promise, createReaction(`${name} ${caller}`));
 
-    const end = () => {
-      this.suspended.delete(id);
-      this.suspendedLabels.delete(id);
-    };
+    const end = () => this.suspended.delete(id);
     whenSettled(
       promise,
       (reply) => {

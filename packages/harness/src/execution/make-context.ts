@@ -5,10 +5,11 @@ import type { LocalState } from "../model/local-state.ts";
 import type { CallResult, Context } from "../nodes/context.ts";
 import { handlerName, type Message } from "../nodes/message.ts";
 import { copyPlain, mutableCopy, type NodeId, type Plain } from "../nodes/plain.ts";
-import { describePromise, isTimeUnused } from "./awaits.ts";
+import { isTimeUnused } from "./awaits.ts";
 import { PrivateFieldStamper } from "./captures.ts";
 import { notePromise } from "./host-environment.ts";
 import { describeThrown } from "./inspect.ts";
+import { createPromise } from "./promise-graph.ts";
 import { Refusal } from "./rules.ts";
 import type { Evaluation } from "./source.ts";
 import { makeStrict } from "./strict-context.ts";
@@ -206,21 +207,20 @@ export interface PendingOperations {
 }
 
 function awaitCall<Reply>({ calls }: PendingOperations, call: CallId): Promise<CallResult<Reply>> {
-  notePromise();
-  const result = new Promise<CallResult>((resolve) => calls.set(call, resolve));
-  return describePromise(result as Promise<CallResult<Reply>>, `call ${call}`);
+  return createPromise((resolve) => calls.set(call, resolve));
 }
 
 function awaitSleep({ sleeps }: PendingOperations, sleep: number): Promise<void> {
-  notePromise();
-  return describePromise(new Promise<void>((resolve) => sleeps.set(sleep, resolve)), `sleep ${sleep}`);
+  return createPromise((resolve) => sleeps.set(sleep, resolve as () => void));
 }
 
-/** The labels of the promises of all pending calls and sleeps. */
-export function namesOfPending({ calls, sleeps }: PendingOperations): readonly string[] {
-  const callLabels = [...calls.keys()].map((call) => `call ${call}`);
-  const sleepLabels = [...sleeps.keys()].map((sleep) => `sleep ${sleep}`);
-  return [...callLabels, ...sleepLabels];
+/** The resolvers of all pending calls and sleeps, from which everything that waits for them can be reached. */
+export function listPending({ calls, sleeps }: PendingOperations): readonly unknown[] {
+  const sleepsByNumber = [...sleeps].sort(([left], [right]) => left - right);
+  return [
+    ...[...calls].map(([call, resolve]) => [{ on: `call ${call}` }, resolve]),
+    ...sleepsByNumber.map(([sleep, resolve]) => [{ on: `sleep ${sleep}` }, resolve]),
+  ];
 }
 
 /** Resolves the promise of a call or a sleep. */

@@ -29,6 +29,21 @@ export interface Evaluation {
   readonly limits?: FieldLimits | undefined;
   /** Lets this evaluation be reused. Omitted if the modules have state that can't be inspected. */
   readonly renewal?: Renewal | undefined;
+  /** Present if the code is instrumented. It's first called before any node runs, and only in a search. */
+  readonly inspect?: (() => Inspection) | undefined;
+}
+
+/**
+ * What it takes to tell the states of instrumented nodes apart.
+ * @internal
+ */
+export interface Inspection {
+  /** False if the code may wait in a way that the instrumentation doesn't report. */
+  readonly tracksPromises: boolean;
+  /** The index of an object or a symbol among those of the modules, which is the same in every evaluation. */
+  indexOf(value: unknown): number | undefined;
+  /** Returns whether the modules are known to be as they were after their evaluation. */
+  areModulesUnchanged(): boolean;
 }
 
 /** Evaluated modules that can stand in for fresh ones as long as no step has changed them. */

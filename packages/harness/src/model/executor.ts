@@ -29,15 +29,19 @@ export interface StepResult {
    * analysis. Omitted if all of `fields` and the clock matter.
    */
   readonly effective?: Pick<StepResult, "fields" | "readsClock"> | undefined;
-  /** True if `fields` is the node's whole state: plain data, no pending promise. Otherwise the history identifies the state. */
+  /** True if `fields` and `identity` are the node's whole state, and it waits for nothing. */
   readonly mergeable: boolean;
-  /** The serialized fields and suspended async functions, while any are suspended. Omitted if some suspended state can't be inspected. */
+  /** The whole state of a mergeable node whose code is instrumented, including its classes and all its closures. */
+  readonly identity?: string | undefined;
+  /** The same for a node that waits, with its promises and suspended functions. Omitted if some can't be inspected. */
   readonly waiting?: string | undefined;
   /**
-   * A description of the state that `fields` doesn't show, apart from the time. After two results with equal fields and equal proofs, the
-   * node behaves identically until it reads the clock. Omitted if anything else could differ.
+   * Present if `identity` or `waiting` leaves nothing out. After two such results with equal states and equal proofs,
+   * the node behaves identically until it reads the clock, so the merge needs no audit.
    */
   readonly proof?: string | undefined;
+  /** True if the node's modules have changed, or can't be inspected. Then only its history identifies its state. */
+  readonly hasModuleState?: boolean | undefined;
   /** True if the request has `compares`, no field changed, and no opaque value in a field, such as a resolver, was replaced. */
   readonly unchanged: boolean;
   /** The names of the handlers that have started but not finished. */
@@ -54,11 +58,18 @@ export interface StepResult {
   readonly todo?: string | undefined;
 }
 
+/** A text that is equal for two results only if they leave the same node; `undefined` if some state is hidden. */
+export function stateKeyOf({ mergeable, fields, identity = "", waiting }: StepResult): string | undefined {
+  // With the fields, the key also has what static analysis has dropped, unless they've been replaced by `effective`.
+  return mergeable ? fields + identity : waiting;
+}
+
 /** Returns whether two executions have equal results, ignoring console output. */
 export function resultsEqual(left: StepResult, right: StepResult): boolean {
   return (
     left.fields === right.fields &&
     left.mergeable === right.mergeable &&
+    left.identity === right.identity &&
     left.waiting === right.waiting &&
     left.readsClock === right.readsClock &&
     left.draws === right.draws &&

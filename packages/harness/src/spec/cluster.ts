@@ -1,5 +1,6 @@
 /** Cluster definitions: the nodes, their factories, and the limits that the harness enforces. */
 
+import { labelFunction } from "../execution/captures.ts";
 import type { NodeFactory } from "../nodes/node.ts";
 import { canonical, copyPlain, type NodeId, type Plain } from "../nodes/plain.ts";
 import type { LabelTable } from "./label-table.ts";
@@ -109,11 +110,12 @@ export function defineCluster<P extends Plain>(
     const { numbers } = Object(paramsCopy) as { readonly numbers?: readonly number[] };
 
     const numbered = new Set<string>();
-    const shape = build(paramsCopy as P, (prefix, nth) => {
+    const naming: Naming = (prefix, nth) => {
       const nodeName = `${prefix}${numbers?.[nth - 1] ?? nth}`;
       numbered.add(nodeName);
       return nodeName;
-    });
+    };
+    const shape = build(paramsCopy as P, labelFunction(naming, "name"));
 
     return { ...shape, name, params: paramsCopy, ...(numbered.size > 0 && { numbered: [...numbered] }) };
   };

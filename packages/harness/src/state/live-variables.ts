@@ -1,4 +1,4 @@
-/** Reads the suspended functions that `serializeWaits` adds to a node's state, such as `{ at: "a.ts:12 340", "attempt =": 3 }`. */
+/** Reads the suspended functions in a node's identity, such as `{ <at>: "a.ts:12 340", "attempt =": 3 }`. */
 import { listMembers, listSubtrees, nameOfField, readPrimitive, type StateTree } from "./state-tree.ts";
 
 interface LiveVariable {
@@ -8,11 +8,11 @@ interface LiveVariable {
   readonly place: string;
 }
 
-const variableSuffix = " =";
+export const variableSuffix = " =";
 
 export function listLiveVariables(state: StateTree): LiveVariable[] {
   return listSubtrees(state).flatMap(({ value: frame }) => {
-    const awaitId = readPrimitive(frame, "at");
+    const awaitId = readPrimitive(frame, "<at>");
     if (typeof awaitId !== "string") return [];
 
     const place = awaitId.slice(0, awaitId.lastIndexOf(" "));

@@ -24,7 +24,7 @@ export function printState(tree: StateTree): string {
   }
 }
 
-function printPrimitive(value: unknown): string {
+export function printPrimitive(value: unknown): string {
   if (typeof value === "string") return quote(value);
   if (typeof value === "bigint") return `${value}n`;
   return Object.is(value, -0) ? "-0" : String(value);

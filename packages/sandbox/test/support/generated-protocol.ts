@@ -3,10 +3,9 @@
  * it. A learner may choose any of the ways to hold it: a field, a closure, a generator.
  */
 import { type Context, defineCluster, fraction, type NodeFactory } from "@workbook/harness";
-import { awaits, interceptBind, noteCaptures } from "@workbook/harness/internal";
+import { awaits, captureHooks, labelFunction } from "@workbook/harness/internal";
 import { parse } from "acorn";
 import { instrument } from "../../../compiler/src/instrument/instrument.ts";
-import { exposePrivateNames } from "../../../compiler/src/instrument/private-names.ts";
 
 /** Ways to hold a number `s`. Each is the body of a function of `ctx`, `next` and `act`, and returns a node. */
 export const holders: Readonly<Record<string, string>> = {
@@ -52,13 +51,11 @@ function factoryOf(body: string): (ctx: Context, next: Next, act: Act) => object
     ranges: true,
   });
   const mappings = code.split("\n").map((_, line) => [[0, 0, line, 0] as const]);
-  const { code: open, insertions: others } = exposePrivateNames(code, program);
   const map = { sources: [{ name: "keeper.ts", own: true }], mappings };
-  const made = instrument({ code: open, others, program, map, tick: "T", top: undefined, pausable: false });
-  return new Function("T", "TKeeps", "TBinds", "TWaits", "TWeighs", made.code)(
+  const made = instrument({ code, program, map, tick: "T", pausable: false });
+  return new Function("T", "TKeeps", "TWaits", "TWeighs", made.code)(
     () => {},
-    noteCaptures,
-    interceptBind,
+    captureHooks,
     awaits,
     (value: unknown) => value,
   );
@@ -93,6 +90,9 @@ export function generatedCluster(seed: string, holder: string) {
   const senders = holder.includes("sleeps")
     ? { s1: sender(1), s2: sender(1) }
     : { s1: sender(2), s2: sender(2), s3: sender(1) };
-  const nodes = { keeper: (ctx: Context) => make(ctx, next, act), ...senders };
+  const nodes = {
+    keeper: (ctx: Context) => make(ctx, labelFunction(next, "next"), labelFunction(act, "act")),
+    ...senders,
+  };
   return defineCluster("generated", () => ({ nodes, inFlightCap: 20 }))({});
 }
