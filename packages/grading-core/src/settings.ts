@@ -13,6 +13,8 @@ export interface GradedTarget {
   readonly setting?: string | undefined;
   /** The depth of the grade; `full` when left out. */
   readonly depth?: Depth | undefined;
+  /** Multiplies each requirement's budget of work. @internal */
+  readonly budgetScale?: number | undefined;
 }
 
 /**

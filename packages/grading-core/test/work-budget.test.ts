@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { always, type Context, defineCluster, none } from "@workbook/harness";
+import { always, type Context, defineCluster, none, sometimes } from "@workbook/harness";
 import { expect, it } from "vitest";
 import { currentLog } from "../src/searches/search-log.ts";
 import { createGrader, expectResult } from "./support.ts";
@@ -31,14 +31,19 @@ const logging = defineCluster("logging", ({ failsAt }: { readonly failsAt: numbe
 const grade = createGrader(logging);
 const noDecision = always("no decision", ({ nodes }) => nodes.some(({ decision }) => decision) && "decided");
 
+function spendBudget() {
+  const { budget } = currentLog()!;
+  budget.searched = 1e9;
+  budget.wasted = 1e9;
+  budget.spendSteps("short", 1e9);
+  return budget;
+}
+
 /** Grades a few searches of which none can finish, when earlier ones have left nothing of the budget for searches. */
 async function gradeWithoutBudget(failsAt: number) {
   const work: { readonly searched: number; readonly steps: number }[] = [];
   const record = await grade(async ({ explore }) => {
-    const { budget } = currentLog()!;
-    budget.searched = 1e9;
-    budget.wasted = 1e9;
-    budget.spendSteps("short", 1e9);
+    const budget = spendBudget();
 
     for (let search = 0; search < 2; search++) {
       const conditions = { network: "multiset", faults: none, always: [noDecision] } as const;
@@ -58,4 +63,55 @@ it("correct code that has used up the budget passes as tested, after little more
 
 it.each([3, 40])("a bug after %i steps is found without a budget too", async (failsAt) => {
   expect((await gradeWithoutBudget(failsAt)).record).toMatchObject({ status: "failed" });
+});
+
+type LockParams = { readonly digits: string; readonly needsRestart?: boolean; readonly isIdle?: boolean };
+
+/** Decides only if its timers fire in one order, which a random run is unlikely to take. */
+const combinationLock = defineCluster("lock", ({ digits, needsRestart = false, isIdle = false }: LockParams) => ({
+  inFlightCap: 1,
+  nodes: {
+    node: (ctx: Context) => ({
+      dialed: "",
+      onStart: () => (needsRestart === ctx.restarted ? setTimers(ctx) : undefined),
+      onTimer(name: string) {
+        this.dialed += name;
+        if (!isIdle) ctx.emit("dialed");
+        if (this.dialed === digits) ctx.decide("commit");
+
+        if (this.dialed.length < digits.length) return setTimers(ctx);
+        for (const timer of ["a", "b"]) ctx.cancelTimer(timer);
+      },
+    }),
+  },
+}));
+
+function gradeLock(params: LockParams) {
+  const faults = params.needsRestart ? { ...none, crashes: 1, restarts: 1 } : none;
+  const goal = sometimes("an open lock", ({ nodes }) => nodes.some(({ decision }) => decision));
+  return createGrader(combinationLock)(async ({ explore }) => {
+    spendBudget();
+    expectResult(await explore(combinationLock(params), { network: "multiset", faults, sometimes: [goal] })).toHold();
+  });
+}
+
+it.each([
+  ["needs no fault", false],
+  ["needs a crash", true],
+])("a rare goal that %s is found after the budget is spent", async (_, needsRestart) => {
+  const { status, unproved } = await gradeLock({ digits: "abbabaabbab", needsRestart });
+  expect({ status, unproved }).toEqual({ status: "passed", unproved: expect.not.stringContaining("an open lock") });
+});
+
+it("a goal that no run reaches fails after the budget is spent, with a run", async () => {
+  expect(await gradeLock({ digits: "abbabaabbac" })).toMatchObject({ status: "failed", run: expect.anything() });
+});
+
+it("a goal among too many states costs no points, and the note names it", async () => {
+  const record = await gradeLock({ digits: "abbab".repeat(6) });
+  expect(record).toMatchObject({ status: "passed", unproved: expect.stringContaining('"an open lock"') });
+});
+
+it("code that only sets timers fails, however many states it has", async () => {
+  expect(await gradeLock({ digits: "c".repeat(30), isIdle: true })).toMatchObject({ status: "failed" });
 });

@@ -30,6 +30,7 @@ export async function runTestCase(
   onStop: (record: RequirementRecord) => void = () => {},
 ): Promise<RequirementRecord> {
   const log = new SearchLog();
+  log.budget.scale = testCase.graded.budgetScale ?? 1;
   const startMs = performance.now();
   const getElapsedMs = () => Math.round(performance.now() - startMs);
 

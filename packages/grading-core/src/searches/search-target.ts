@@ -81,7 +81,18 @@ async function exploreOrTest(
   if (growth) platform().reportSlowness?.(testCase, growth.text);
 
   showProgress("the search can't finish, so the checker is trying long random runs");
-  return testRandomly({ cluster, spec, result, history, growth, executor, code, budget, signal });
+  return testRandomly({
+    cluster,
+    spec,
+    result,
+    history,
+    growth,
+    executor,
+    code,
+    budget,
+    earlierSearches: log.searches,
+    signal,
+  });
 }
 
 type BoundOptions = Pick<ExploreOptions, "bound">;

@@ -28,17 +28,19 @@ export class WorkBudget {
   readonly extendedStalls = new Set<string>();
   /** The steps of random runs so far, by kind of run. */
   private readonly steps = new Map<string, number>();
+  /** Multiplies all allowances. A test lowers it, to show that no grade depends on them. */
+  scale = 1;
 
   /** The work that the next search may do. */
   allowSearch(statedStates = 0): number {
-    const left = Math.max(searchWork, statedStates) - this.searched;
-    const share = this.wasted > 0 ? Math.min(left, (unfinishedWork - this.wasted) / 2) : left;
-    return Math.max(minSearchWork, share);
+    const left = this.scale * Math.max(searchWork, statedStates) - this.searched;
+    const share = this.wasted > 0 ? Math.min(left, (this.scale * unfinishedWork - this.wasted) / 2) : left;
+    return Math.max(this.scale * minSearchWork, share);
   }
 
   /** The steps that one search may spend on a kind of run: half of what is left, because nobody knows how many searches will follow. */
   allowSteps(kind: string, total: number): number {
-    return (total - this.countSteps(kind)) / 2;
+    return (this.scale * total - this.countSteps(kind)) / 2;
   }
 
   countSteps(kind: string): number {
@@ -48,6 +50,11 @@ export class WorkBudget {
   spendSteps(kind: string, steps: number): void {
     this.steps.set(kind, this.countSteps(kind) + steps);
   }
+}
+
+/** Lowers a bound that would raise the budget. */
+export function withoutExtraStates(bound: ExploreOptions["bound"]): NonNullable<ExploreOptions["bound"]> {
+  return { ...bound, states: Math.min(bound?.states ?? Infinity, searchWork) };
 }
 
 /**

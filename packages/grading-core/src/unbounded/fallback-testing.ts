@@ -20,9 +20,11 @@ import {
 import { showStuckRun } from "@workbook/simulator/internal";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetCode, type TargetExecutor } from "../platform.ts";
+import type { Search } from "../searches/search-log.ts";
 import type { WorkBudget } from "../searches/work-budget.ts";
 import type { Growth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
+import { findWitness } from "./witness-search.ts";
 
 /** Short runs: how many, the timeouts in each one's stall, the steps of a requirement's runs, and those that each search gets anyway. */
 const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
@@ -30,6 +32,8 @@ const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
 const factorWithLimit = 4;
 /** A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have a limit. */
 const spotCheck = { runs: 24, stalls: 2 };
+/** The further runs that look for a goal that no search has reached, whatever is left of the budget. */
+const witnessRuns = 600;
 /** Long stalls: the minimum and maximum number of timeouts in each, and the steps of a requirement's stalls of one length. */
 const longStalls = { minRounds: 150, maxRounds: 250_000, steps: 8_000 };
 /** The steps for the stalls that go past a limit in the code. They suffice for a dozen or more, except for the very longest. */
@@ -56,6 +60,7 @@ export interface UnfinishedSearch {
   readonly executor: TargetExecutor;
   readonly code: TargetCode;
   readonly budget: WorkBudget;
+  readonly earlierSearches: readonly Search[];
   readonly signal: AbortSignal;
 }
 
@@ -64,9 +69,10 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
   const { result, growth, code, signal } = search;
   const tester = new RandomTester(search);
   const failedRun = (await tester.runShort()) ?? (await tester.runLate()) ?? (await tester.runLong());
+  const goals = failedRun ? undefined : await tester.checkGoals();
   if (signal.aborted) return { ...result, outcome: "stopped" };
 
-  const { unreached, todos, runs } = tester;
+  const { todos, runs } = tester;
   const summarize = (word: string) => {
     const summary = `${result.coverage.summary.replace(/^(bounded|exhausted)/, word)}, then ${runs} test runs`;
     return { ...result.coverage, summary };
@@ -79,9 +85,24 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
     return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
   }
 
-  const unproved = describePass(growth, code);
+  const { unreached = [], unchecked = [], missed } = goals ?? {};
+  const unproved = describePass(growth, code) + describeUnchecked(unchecked);
   const notes = [...result.notes, `tested, not proved: ${unproved}`];
-  return { ...result, tested: true, unproved, unreached, todos, notes, coverage: summarize("tested") };
+  return {
+    ...result,
+    tested: true,
+    unproved,
+    unreached,
+    ...(missed && { missed }),
+    todos,
+    notes,
+    coverage: summarize("tested"),
+  };
+}
+
+function describeUnchecked(goals: readonly string[]): string {
+  const names = goals.map((name) => `"${name}"`).join(" or ");
+  return goals.length === 0 ? "" : ` The checker couldn't tell whether any run leads to ${names}.`;
 }
 
 /** The runs can miss a limit, so code that has one is never told that all is well. */
@@ -97,6 +118,13 @@ function describePass(growth: Growth | undefined, { limitChecks = [] }: TargetCo
   return `passed with full points${hasLimit ? "" : ", and you don't need to change anything"}. ${cause}`;
 }
 
+/** The `sometimes` goals that no run has reached. They fail the code unless they're unchecked. */
+interface MissingGoals {
+  readonly unreached?: readonly string[];
+  readonly unchecked?: readonly string[];
+  readonly missed?: Exploration["missed"];
+}
+
 class RandomTester {
   runs = 0;
   readonly todos: string[];
@@ -110,10 +138,23 @@ class RandomTester {
     this.todos = [...search.result.todos];
   }
 
-  /** A sample may miss a rare goal, so it fails only if it reaches none. */
-  get unreached(): readonly string[] {
-    const unreachedGoals = this.search.result.unreached.filter((name) => !this.reachedGoals.has(name));
-    return unreachedGoals.length === this.search.spec.sometimes?.length ? unreachedGoals : [];
+  /** A sample may miss a rare goal, so one witness of any goal is enough. */
+  async checkGoals(): Promise<MissingGoals> {
+    const { result, spec, code, signal } = this.search;
+    const goals = (spec.sometimes ?? []).map(({ name }) => name);
+    const hasWitness = () => goals.some((name) => this.reachedGoals.has(name) || !result.unreached.includes(name));
+    if (goals.length === 0 || hasWitness() || this.todos.length > 0) return {};
+
+    const witness = await findWitness({ ...this.search, provided: code.labels?.provided ?? [] });
+    if (witness.kind === "found") return {};
+    if (witness.kind === "unknown") return { unchecked: goals };
+
+    // Endless retries may have stopped the search before it got to the faults that a goal needs.
+    for (let seed = 0; seed < witnessRuns && !witness.missed && !signal.aborted; seed++) {
+      await this.run("witness", { seed, rounds: 0 });
+      if (hasWitness()) return {};
+    }
+    return { unreached: goals, missed: witness.missed };
   }
 
   /** Returns the shortest run that fails. */
@@ -148,7 +189,7 @@ class RandomTester {
     const { budget, result, signal } = this.search;
     const factor = kind === "short" && findRetryLimits(this.search).length > 0 ? factorWithLimit : 1;
     const steps = (kind === "short" ? factor : 0.5) * shortRuns.steps;
-    const share = Math.max(factor * shortRuns.minSteps, budget.allowSteps(kind, steps));
+    const share = Math.max(factor * budget.scale * shortRuns.minSteps, budget.allowSteps(kind, steps));
     const startSteps = budget.countSteps(kind);
     // Higher seeds make longer runs. Later searches get few runs, so they skip some.
     const stride = startSteps === 0 || factor > 1 ? 1 : 5;

@@ -9,7 +9,7 @@ import type { Exploration, ExploreOptions, LongHistory } from "@workbook/explore
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Effect, Executor, StepResult } from "@workbook/harness";
 import { blankMembers, parseState, printState, readClassName } from "@workbook/harness/internal";
-import { exploreWithin, MeteredExecutor, type WorkBudget } from "../searches/work-budget.ts";
+import { exploreWithin, MeteredExecutor, type WorkBudget, withoutExtraStates } from "../searches/work-budget.ts";
 import { type Pump, pump, type Sample, StepSampler } from "./pumping.ts";
 
 /** The work of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */
@@ -78,6 +78,8 @@ export class Widening {
     const widenedOptions: ExploreOptions = {
       ...options,
       executor: omissions.size === 0 ? sampler : widen(sampler, omissions),
+      // A raised bound is there to allow a proof, which a widened search can't give.
+      ...(omissions.size > 0 && { bound: withoutExtraStates(options.bound) }),
       onFailedAudit: () => {
         if (omissions.size > 0) this.isRefuted = true;
       },
@@ -171,6 +173,7 @@ function widen(executor: Executor, omissions: ReadonlyMap<string, Omissions>): E
     return {
       ...result,
       fields: blank(result.effective?.fields ?? result.fields),
+      identity: result.identity && blank(result.identity),
       waiting: result.waiting && blank(result.waiting),
       effective: undefined,
       proof: undefined,

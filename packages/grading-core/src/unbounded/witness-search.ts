@@ -1,0 +1,90 @@
+/**
+ * Looks for a witness, a run that reaches a `sometimes` goal, after an unfinished search and its random runs have seen
+ * none. What a sample has missed is no failure, but code that does nothing must not pass either. So this has a budget of
+ * its own, and stops at the first witness.
+ */
+import type { Exploration } from "@workbook/explorer";
+import { always, type Cluster, type Executor, isSame, none } from "@workbook/harness";
+import { readClassName } from "@workbook/harness/internal";
+import { platform } from "../platform.ts";
+import type { Search } from "../searches/search-log.ts";
+import { exploreWithin, WorkBudget } from "../searches/work-budget.ts";
+import type { SearchSpec } from "./long-run.ts";
+
+interface WitnessQuery {
+  readonly cluster: Cluster;
+  readonly spec: SearchSpec;
+  readonly executor: Executor;
+  readonly earlierSearches: readonly Search[];
+  /** The classes and names of the nodes that run only the course's code. */
+  readonly provided: readonly string[];
+  readonly signal: AbortSignal;
+}
+
+export type WitnessResult =
+  | { readonly kind: "found" }
+  /** No run reaches a goal, as far as a node's history can be followed. An exhausted search also has a run to show. */
+  | { readonly kind: "none"; readonly missed?: Exploration["missed"] }
+  /** There are too many states to tell. */
+  | { readonly kind: "unknown" };
+
+const timerEffects = new Set(["setTimer", "cancelTimer", "sleep"]);
+
+export async function findWitness(query: WitnessQuery): Promise<WitnessResult> {
+  const { spec, earlierSearches } = query;
+  if (earlierSearches.some((search) => hasWitness(search, query))) return { kind: "found" };
+
+  // Every network and every budget of faults allows the runs without a fault, and most goals need none.
+  const withoutFaults = await search(query, { ...spec, network: "multiset", faults: none });
+  const hasFaults = spec.network !== "multiset" || !isSame({ ...spec.faults }, { ...none });
+  return withoutFaults.kind === "found" || !hasFaults ? withoutFaults : search(query, spec);
+}
+
+function hasWitness(earlier: Search, { cluster, spec }: WitnessQuery): boolean {
+  const isSameCluster = earlier.cluster.name === cluster.name && isSame(earlier.cluster.params, cluster.params);
+  // A tested result doesn't list the goals that it has missed.
+  if (!isSameCluster || earlier.result.tested || earlier.result.outcome !== "exhausted") return false;
+
+  const reachedGoals = (earlier.conditions.sometimes ?? []).filter(
+    ({ name }) => !earlier.result.unreached.includes(name),
+  );
+  return reachedGoals.some(({ name }) => spec.sometimes?.some((goal) => goal.name === name));
+}
+
+async function search({ cluster, executor, provided, signal }: WitnessQuery, spec: SearchSpec): Promise<WitnessResult> {
+  let hasActed = false;
+  const execute: Executor["execute"] = async (requests) => {
+    const results = await executor.execute(requests);
+    hasActed ||= results.some(({ effects, fields }, index) => {
+      const isProvided = provided.includes(requests[index]?.node ?? "") || provided.includes(readClassName(fields));
+      return !isProvided && effects.some(({ kind }) => !timerEffects.has(kind));
+    });
+    return results;
+  };
+
+  // The explorer checks a goal only at its end, but an invariant in each state.
+  let isFound = false;
+  const watchers = (spec.sometimes ?? []).map(({ name, monitor, reached }) =>
+    always(name, monitor, (state) => {
+      isFound ||= reached(state);
+      return undefined;
+    }),
+  );
+
+  const budget = new WorkBudget();
+  const share = budget.allowSearch();
+  const properties = { always: watchers, eventually: [], possible: [], nonBlocking: false };
+  const options = {
+    ...spec,
+    ...properties,
+    bound: { states: share },
+    executor: { execute },
+    pause: platform().turn,
+    signal,
+  };
+  const { outcome, missed } = await exploreWithin(budget, cluster, options, { isObsolete: () => isFound });
+
+  if (isFound) return { kind: "found" };
+  const hasSpentBudget = outcome !== "exhausted" && budget.searched >= share;
+  return hasSpentBudget && hasActed ? { kind: "unknown" } : { kind: "none", missed };
+}
