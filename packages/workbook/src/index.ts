@@ -9,7 +9,7 @@ export { type HuntInCourse, huntsOf, type ShownProtocol } from "./hunts.ts";
 export { root, version } from "./installation.ts";
 export { firstTest } from "./own-tests.ts";
 export type { RunningSite } from "./ports.ts";
-export { startSite } from "./site.ts";
+export { startSite } from "./site/server.ts";
 export { rejectSwallowedOptions } from "./swallowed-options.ts";
 export { type RunningUi, startUi } from "./vitest/ui-server.ts";
 

@@ -17,7 +17,7 @@ export function readOwnTests(root: string, exercise: string): Map<string, Buffer
   return new Map([...sources].filter(([path]) => learnerFiles.has(path) && !courseFiles.has(path)));
 }
 
-function withImports(entryPoints: readonly string[], sources: ReadonlyMap<string, Buffer>): Set<string> {
+export function withImports(entryPoints: readonly string[], sources: ReadonlyMap<string, Buffer>): Set<string> {
   const reachablePaths = new Set(entryPoints);
   for (const path of reachablePaths) {
     const text = decodeSource(sources.get(path) ?? new Uint8Array());

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createTempFolder, getPage } from "@workbook/test-kit";
 import { expect, it, onTestFinished } from "vitest";
 import { startOnFreePort } from "../src/ports.ts";
-import { serveBuiltSite } from "../src/site.ts";
+import { serveBuiltSite } from "../src/site/server.ts";
 
 it("responds to an unknown URL with the site's own 404 page", async () => {
   const folder = createTempFolder("built-");

@@ -2,12 +2,12 @@
 import type { Game, GameTable } from "@workbook/adversary";
 import { fetchJson } from "../supervision/download.ts";
 import { loadExercise, loadPrograms } from "../workbench/assets.ts";
-import { readDraft } from "../workbench/files/drafts.ts";
+import { readWork } from "../workbench/files/open-store.ts";
 import { expectReply, superviseGrader } from "../workbench/grader/grader-clients.ts";
 import type { GameClient } from "./rpc.ts";
 
 /**
- * Starts a worker that plays a game against the learner's draft.
+ * Starts a worker that plays a game against the learner's code.
  *
  * @param tables the base URL of the games' tables, with a trailing slash
  */
@@ -18,7 +18,7 @@ export async function connectToOwnProtocol(game: Game, tables: string): Promise<
     fetchJson<GameTable>(`${tables}${game.id}.json`),
   ]);
   const { version } = exercise;
-  const submission = await programs.bundler.bundle(exercise, readDraft(game.exercise)?.files ?? new Map());
+  const submission = await programs.bundler.bundle(exercise, (await readWork(game.exercise)) ?? new Map());
 
   const worker = superviseGrader(programs.grader, { version, tests: [] });
   const setup = { kind: "play", submission, version, inFlightCap: table.inFlightCap } as const;

@@ -11,7 +11,7 @@ import { onMounted, onUnmounted, shallowRef, watch } from "vue";
 import { describeProblem } from "../supervision/problem.ts";
 import { Supervisor, toHandle } from "../supervision/supervisor.ts";
 import { prefersReducedMotion, sleep } from "../util.ts";
-import { readDraft } from "../workbench/files/drafts.ts";
+import { readWork } from "../workbench/files/open-store.ts";
 import { connectToOwnProtocol } from "./own-protocol.ts";
 import type { GameClient, GameRequest, GameResponse } from "./rpc.ts";
 import GameWorker from "./worker.ts?worker";
@@ -171,7 +171,7 @@ class Play {
     const game = this.game.value;
     const choices = this.choices.value;
     const cursor = this.cursor.value;
-    this.hasDraft.value = readDraft(game.exercise) !== undefined;
+    this.hasDraft.value = (await readWork(game.exercise).catch(() => undefined)) !== undefined;
 
     const response = await this.send({ kind: "look", game: game.id, tables: this.tables, choices, above: cursor });
     const isStale = game !== this.game.value || choices !== this.choices.value || cursor !== this.cursor.value;

@@ -3,6 +3,7 @@ import type { Theme } from "vitepress";
 import { useData, useRoute } from "vitepress";
 import theme from "vitepress/theme-without-fonts";
 import { type Component, defineAsyncComponent, defineComponent, h, onMounted, ref } from "vue";
+import { claimKey } from "../workbench/disk/access-key.ts";
 import { applyLayout, splitViewFailed } from "../workbench/lesson/lesson-view.ts";
 import { LessonWorkbench, LoadFailed } from "../workbench/lesson/lesson-workbench.ts";
 import { loadChunk } from "../workbench/page/lazy-load.ts";
@@ -20,6 +21,8 @@ import "./collapsible.css";
 
 // This click listener must be added before the router's, which would navigate away. The theme is loaded first.
 if (!import.meta.env.SSR) openTermsInPlace();
+// The router would put the key back into the URL that it has read.
+if (!import.meta.env.SSR) claimKey();
 
 function lazyComponent(name: string, load: () => Promise<{ default: Component }>): Component {
   return defineAsyncComponent({

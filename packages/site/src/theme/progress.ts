@@ -1,8 +1,9 @@
 /** The learner's progress, from the grades stored in this browser and from the dashboard, if it serves the site. */
 import { type DefaultTheme, useData, useRoute, withBase } from "vitepress";
 import { type ComputedRef, computed, defineComponent, h, onMounted, shallowRef, watch } from "vue";
+import { findKey } from "../workbench/disk/access-key.ts";
 import type { StoredGrade } from "../workbench/grader/grade-state.ts";
-import { findDashboard, readStored, watchStorage } from "../workbench/page/storage.ts";
+import { findDashboard, progressEvent, readStored, watchStorage } from "../workbench/page/storage.ts";
 
 /** Progress in an exercise, counting visible requirements only. The dashboard's `/progress.json` has the same fields. */
 interface Progress {
@@ -40,11 +41,14 @@ export function trackProgress(): void {
   const route = useRoute();
   const exercises = listExercises(theme.value);
   let fromDashboard: readonly Progress[] = [];
+  let isOnDisk = false;
 
   const update = () => {
-    progressById.value = mergeProgress(exercises, fromDashboard);
+    // The grades of this browser's drafts say nothing about the code on disk.
+    progressById.value = mergeProgress(isOnDisk ? [] : exercises, fromDashboard);
   };
   const askDashboard = async () => {
+    isOnDisk = (await findKey()) !== undefined;
     fromDashboard = await fetchDashboardProgress();
     update();
   };
@@ -53,6 +57,7 @@ export function trackProgress(): void {
     watchStorage(throttle(update));
     // A reader who has graded in a terminal comes back to this window.
     addEventListener("focus", askDashboard);
+    addEventListener(progressEvent, throttle(askDashboard));
     watch(() => route.path, askDashboard, { immediate: true });
     watch([progressById, () => route.path], () => markSidebar(exercises), { flush: "post" });
   });
@@ -144,5 +149,5 @@ async function fetchDashboardProgress(): Promise<readonly Progress[]> {
   if (!findDashboard()) return [];
   const request = fetch(withBase("/progress.json"));
   // The cookie may outlive the dashboard.
-  return request.then((response) => response.json()).catch(() => []);
+  return request.then((response) => (response.ok ? response.json() : [])).catch(() => []);
 }

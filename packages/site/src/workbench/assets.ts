@@ -11,6 +11,8 @@ import type { Files } from "./files/drafts.ts";
 import type { GraderPrograms } from "./grader/grader.ts";
 import type { WorkbenchExercise } from "./messages.ts";
 
+export const exerciseIds: readonly string[] = Object.keys(exercises);
+
 export function hasExercise(id: string): boolean {
   return id in exercises;
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The workbench: the editor, the result of the last grade, and the bar with the next thing to do. */
 import { computed, nextTick, onBeforeUnmount, onMounted, provide, ref, shallowRef, useId, watch } from "vue";
+import { followDisk, followTestsOnDisk } from "./disk/follow-disk.ts";
 import FileTabs from "./editor/file-tabs.vue";
 import { OpenFiles } from "./editor/open-files.ts";
 import type { SourceLocation } from "./editor/source-locations.ts";
@@ -30,8 +31,8 @@ const codePane = ref<HTMLElement>();
 const editorHost = ref<HTMLElement>();
 const helpId = useId();
 const showsHints = ref(false);
-/** The confirmation after Ctrl+S. */
-const saveNotice = ref("");
+/** The time of the last Ctrl+S. */
+const savedAt = ref("");
 /** True once the browser has granted persistent storage. */
 const isPersistent = ref(false);
 const listeners = new AbortController();
@@ -81,7 +82,7 @@ const hasWork = computed(() => !files.isStarter.value || tests?.files.isStarter.
 watch(
   hasWork,
   async (isWorthIt) => {
-    if (!isPersistent.value) isPersistent.value = isWorthIt && (await requestPersistence());
+    if (!isPersistent.value && !files.store.folder) isPersistent.value = isWorthIt && (await requestPersistence());
   },
   { immediate: true },
 );
@@ -90,6 +91,8 @@ onMounted(() => {
   openFiles.open(editorHost.value!, { onSave: save, onGrade: () => action.value.run(), helpId });
   bench.start();
   results.followOtherTabs(listeners.signal);
+  followDisk(bench, () => panes?.followGrade(), listeners.signal);
+  followTestsOnDisk(bench, () => atTests.value, listeners.signal);
   // The button that opened the workbench is gone, so move the focus here.
   codePane.value?.focus({ preventScroll: true });
   // Start with the counterexample that the lesson shows.
@@ -102,8 +105,9 @@ onBeforeUnmount(() => {
 });
 
 function save(): void {
-  const isSaved = !files.saveError.value && !tests?.files.saveError.value;
-  saveNotice.value = isSaved ? `Saved at ${new Date().toLocaleTimeString()}, in this browser only.` : "";
+  savedAt.value = new Date().toLocaleTimeString();
+  void files.store.sync();
+  void tests?.files.store.sync();
 }
 
 /** An editor that is hidden can take neither the focus nor a scroll position. */
@@ -141,7 +145,7 @@ function goToHandler(): void {
         <RequirementResults :bench="bench" :requirements="stepRequirements" is-brief @select="panes!.showTab('result')" />
       </section>
       <BenchNotices :bench="bench" :at-tests="atTests" @go="goTo" />
-      <ActionBar v-model:shows-hints="showsHints" :bench="bench" :panes="panes" :action="action" :at-tests="atTests" :has-work="hasWork" :save-notice="saveNotice" />
+      <ActionBar v-model:shows-hints="showsHints" :bench="bench" :panes="panes" :action="action" :at-tests="atTests" :has-work="hasWork" :saved-at="savedAt" />
     </div>
     <ResultPane v-if="!panes" :bench="bench" :at-tests="false" @go="goTo" />
   </section>

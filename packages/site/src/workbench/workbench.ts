@@ -4,10 +4,14 @@ import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { computed, shallowRef } from "vue";
 import { describeProblem, SiteError } from "../supervision/problem.ts";
 import { loadExercise, loadPrograms, programsProgress } from "./assets.ts";
+import { DiskStore } from "./disk/disk-store.ts";
 import { download } from "./files/archive.ts";
+import { BrowserStore } from "./files/browser-store.ts";
 import { areFilesEqual, type Files } from "./files/drafts.ts";
 import { type Experiment, loadExperiment } from "./files/experiments.ts";
+import type { FileStore } from "./files/file-store.ts";
 import { LearnerFiles } from "./files/learner-files.ts";
+import { openStore } from "./files/open-store.ts";
 import { GradeState } from "./grader/grade-state.ts";
 import { BrowserGrader, type GraderEvent } from "./grader/grader.ts";
 import { acceptsOwnTests, OwnTests } from "./grader/own-tests.ts";
@@ -18,9 +22,22 @@ const retryAction = "grade again";
 
 /** @param experiment the name of an experiment to open instead of the learner's own files */
 export async function openWorkbench(id: string, experiment?: string): Promise<Workbench> {
-  if (experiment === undefined) return new Workbench(await loadExercise(id));
-  const scratch = await loadExperiment(id, experiment);
-  return new Workbench(scratch.exercise, scratch);
+  if (experiment !== undefined) {
+    const scratch = await loadExperiment(id, experiment);
+    return new Workbench(scratch.exercise, { experiment: scratch });
+  }
+
+  const exercise = await loadExercise(id);
+  const store = await openStore(id, "src", exercise);
+  const testsStore = acceptsOwnTests(id) ? await openStore(id, "test") : undefined;
+  return new Workbench(exercise, { store, testsStore });
+}
+
+interface WorkbenchOptions {
+  readonly experiment?: Experiment;
+  /** By default, the browser's storage. */
+  readonly store?: FileStore;
+  readonly testsStore?: FileStore | undefined;
 }
 
 export class Workbench {
@@ -65,14 +82,13 @@ export class Workbench {
   /** `undefined` before the start, and after a failed one. */
   private starting: Promise<void> | undefined;
 
-  constructor(exercise: WorkbenchExercise, experiment?: Experiment) {
+  constructor(exercise: WorkbenchExercise, { experiment, store, testsStore }: WorkbenchOptions = {}) {
     const name = experiment?.name ?? exercise.id;
     this.exercise = exercise;
     this.experiment = experiment;
-    this.files = new LearnerFiles(name, exercise);
-    this.results = new GradeState(name, exercise);
-    if (!experiment && acceptsOwnTests(name))
-      this.tests = new OwnTests(exercise, (code, request) => this.replay(request, code));
+    this.files = new LearnerFiles(store ?? new BrowserStore(name, exercise), exercise.starter);
+    this.results = new GradeState(this.files.store.gradeName, exercise);
+    if (testsStore) this.tests = new OwnTests(exercise, testsStore, (code, request) => this.replay(request, code));
   }
 
   /** Loads the grader, and bundles the current files ahead of the first grade. */
@@ -136,6 +152,7 @@ export class Workbench {
     this.stop();
     this.files.replace(files);
     this.results.resetStep();
+    if (this.files.store instanceof DiskStore) this.files.store.resetStep();
     this.compileError.value = "";
   }
 
@@ -157,6 +174,8 @@ export class Workbench {
 
   /** @throws Error when the run cannot be replayed */
   async replay(request: RunRequest, code?: Files | BundleResult): Promise<PlayedRun> {
+    // After a reload, the stored grade asks for its run before the panel has started the grader.
+    this.starting ??= this.load();
     await this.starting;
     if (!this.grader) throw new Error(this.problem.value);
     return this.grader.replay(code ?? this.files.texts.value, request).catch((error: unknown) => {

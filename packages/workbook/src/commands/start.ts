@@ -6,7 +6,7 @@ import { describeError } from "../describe-error.ts";
 import { root } from "../installation.ts";
 import type { RunningSite } from "../ports.ts";
 import { closeAndExit, onFirstSignal, waitForSignal } from "../shutdown.ts";
-import { startSite } from "../site.ts";
+import { startSiteWithKey } from "../site/server.ts";
 import type { RunningUi } from "../vitest/ui-server.ts";
 
 export function startCommand(): Command {
@@ -34,7 +34,7 @@ async function start(): Promise<void> {
     () => {},
   );
 
-  const startups = [trackServer(servers, "Course site", startSite()), trackServer(servers, "Vitest UI", ui)];
+  const startups = [trackServer(servers, "Course site", startSiteWithKey()), trackServer(servers, "Vitest UI", ui)];
   await (isTerminal ? openDashboard(servers) : Promise.race([waitForSignal(), waitUntilAllFail(startups)]));
   await closeAndExit(...startups.map(async (server) => (await server)?.close()));
 }

@@ -4,6 +4,7 @@ import { asSubmission, openBlackBox, readBlackBoxes, readMutants, readVariants }
 import { readSources } from "@workbook/grading/course";
 import { ownTests } from "@workbook/grading/run";
 import { firstTest } from "@workbook/workbook";
+import { listOwnTestFiles } from "@workbook/workbook/internal/site/own-test-files";
 import type { KitProtocol, TestsKit } from "../messages.ts";
 import { bundleForGrader, readReference } from "./exercise.ts";
 
@@ -13,7 +14,7 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
   if (protocols.length === 0) return undefined;
 
   const folder = join(root, "exercises", id);
-  const learnerTests = ownTests(root, id).map((file) => basename(file));
+  const learnerTests = [...ownTests(root, id).map((file) => basename(file)), ...listOwnTestFiles(root, id)];
   const courseFiles = Object.entries(readSources(join(folder, "test"))).filter(
     ([path]) => !learnerTests.includes(path),
   );

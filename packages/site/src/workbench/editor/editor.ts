@@ -5,7 +5,7 @@ import { indentWithTab } from "@codemirror/commands";
 import { javascript } from "@codemirror/lang-javascript";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter } from "@codemirror/lint";
-import { Compartment, EditorState, type Extension, Prec, StateField } from "@codemirror/state";
+import { Annotation, Compartment, EditorState, type Extension, Prec, StateField } from "@codemirror/state";
 import { Decoration, EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
@@ -118,6 +118,21 @@ const isTyping = StateField.define({
   update: (was, tr) => tr.isUserEvent("input.type") || (was && !tr.docChanged && !tr.selection),
 });
 
+/** Marks a change that the learner didn't make in this editor, and that needn't be saved. */
+const fromStore = Annotation.define<boolean>();
+
+/** Replaces only what lies between the common start and end, so that the cursor and the scroll position stay. */
+function findChange(before: string, after: string) {
+  if (before === after) return undefined;
+
+  const shorter = Math.min(before.length, after.length);
+  let from = 0;
+  let tail = 0;
+  while (from < shorter && before[from] === after[from]) from++;
+  while (from + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
+}
+
 export interface EditorFile {
   /** The path as a tab shows it. */
   readonly path: string;
@@ -167,9 +182,10 @@ export class Editor {
       else this.scrollTo(this.view.state.selection.main.head);
     }
 
-    const { doc } = this.view.state;
-    // The text was replaced, or changed in another tab. This is undoable like any edit.
-    if (doc.toString() !== file.text) this.view.dispatch({ changes: { from: 0, to: doc.length, insert: file.text } });
+    // The text was replaced, or changed elsewhere. This is undoable like any edit.
+    const { state } = this.view;
+    const changes = findChange(state.doc.toString(), state.toText(file.text).toString());
+    if (changes) this.view.dispatch({ changes, annotations: fromStore.of(true) });
 
     this.mark(this.marks);
     if (isNewFile) this.markHandlers(this.handlers);
@@ -236,8 +252,9 @@ export class Editor {
   }
 
   private createState({ path, text, readOnly }: EditorFile): EditorState {
-    const listener = EditorView.updateListener.of(({ docChanged, state }) => {
-      if (docChanged) this.settings.onChange(path, state.doc.toString());
+    const listener = EditorView.updateListener.of(({ transactions, state }) => {
+      const isEdited = transactions.some((each) => each.docChanged && !each.annotation(fromStore));
+      if (isEdited) this.settings.onChange(path, state.doc.toString());
     });
 
     const attributes = EditorView.contentAttributes.of({

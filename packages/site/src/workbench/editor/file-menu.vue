@@ -35,12 +35,16 @@ watch(notice, () => noticeLine.value?.scrollIntoView({ block: "nearest" }), { fl
 
 function downloadExercise(): void {
   bench.download();
-  notice.value = `${id}.zip is the archive to submit. To continue in a local copy of the workbook, unzip it into the “exercises” folder.`;
+  const advice = " To continue in a local copy of the workbook, unzip it into the “exercises” folder.";
+  notice.value = `${id}.zip is the archive to submit.${bench.files.store.folder ? "" : advice}`;
 }
 
-function downloadAll(): void {
-  const ids = downloadBackup(bench);
-  notice.value = `${backupName} contains your work on ${ids.join(", ")}. To restore it all, in this browser or another, choose “Open…” in any lesson.`;
+async function downloadAll(): Promise<void> {
+  notice.value = await downloadBackup(bench).then(
+    (ids) =>
+      `${backupName} contains your work on ${ids.join(", ")}. To restore it all, in this browser or another, choose “Open…” in any lesson.`,
+    () => "The dashboard isn't responding, so the other exercises can't be read. “Download” still saves this one.",
+  );
 }
 
 async function open({ target }: Event): Promise<void> {

@@ -15,7 +15,7 @@ const { bench, openFiles, event } = defineProps<{
   isPersistent: boolean;
 }>();
 const { allFiles, path, atTests } = openFiles;
-const { starter, texts } = bench.files;
+const { starter, texts, store } = bench.files;
 /** True once the learner has asked for the rarely needed given files. */
 const showsAll = ref(false);
 const tabs = computed(() =>
@@ -38,7 +38,8 @@ const handlerPath = computed(() => event && locateEvent(event)?.path);
     <DropDown label="Files">
       <button v-if="bench.experiment" type="button" data-closes @click="bench.replaceFiles(starter)">Start over</button>
       <FileMenu v-else :bench="bench" :at-tests="atTests" @tests="openFiles.showTests()">
-        <p v-if="!isPersistent">A browser may delete your files if you don't visit for a week, or when you close a private window.</p>
+        <p v-if="store.folder">Your code is in {{ store.folder }}. You can edit it here or in any other editor.</p>
+        <p v-else-if="!isPersistent">A browser may delete your files if you don't visit for a week, or when you close a private window.</p>
       </FileMenu>
       <details v-if="!atTests">
         <summary>Changes</summary>

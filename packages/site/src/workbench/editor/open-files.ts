@@ -1,6 +1,6 @@
 /** The editor's tabs: which files there are, and which one is shown. */
 import { computed, type Ref, ref, watch } from "vue";
-import { withoutLabels } from "../files/drafts.ts";
+import { type Files, withoutLabels } from "../files/drafts.ts";
 import { addLanguageService } from "../language/start.ts";
 import { listHandlers, locateEvent, type SelectedEvent } from "../runs/selected-event.ts";
 import type { Workbench } from "../workbench.ts";
@@ -37,6 +37,7 @@ export class OpenFiles {
     watch(this.stepNumber, (step) => this.showTodo(step), { immediate: true });
     watch(this.marks, (marks) => this.editor?.mark(marks), { immediate: true });
     watch(bench.files.texts, () => this.checkSoon());
+    if (bench.files.store.folder) watch(bench.files.texts, (after, before) => this.showChange(before, after));
 
     addLanguageService(parent, {
       bench,
@@ -55,6 +56,14 @@ export class OpenFiles {
     } catch (error) {
       problem.value = (error as Error).message;
     }
+  }
+
+  /** Shows a file that another program has saved, unless the learner is typing here. */
+  private showChange(before: Files, after: Files): void {
+    const changedPaths = [...after.keys()].filter((path) => after.get(path) !== before.get(path));
+    const [first] = changedPaths;
+    const staysPut = this.editor?.hasFocus || changedPaths.includes(this.path.value);
+    if (first !== undefined && !staysPut) this.path.value = first;
   }
 
   /** Jumps to a location, if it is in one of the files. */

@@ -1,6 +1,8 @@
-/** One archive with all of a learner's work in this browser: the files and tests of every exercise, their grades, and the hunts. */
+/** One archive with all of a learner's work: the files and tests of every exercise, their grades, and the hunts. */
+
+import type { Part } from "@workbook/workbook/internal/site/protocol";
 import { readFinishedHunts, recordFinishedHunt } from "../../hunts/hunt-progress.ts";
-import { hasExercise, loadExercise } from "../assets.ts";
+import { exerciseIds, hasExercise, loadExercise } from "../assets.ts";
 import type { StoredGrade } from "../grader/grade-state.ts";
 import { readStored, writeStored } from "../page/storage.ts";
 import type { Workbench } from "../workbench.ts";
@@ -15,7 +17,9 @@ import {
   progressPath,
 } from "./archive.ts";
 import { areFilesEqual, type CourseFiles, type Files, readAllDrafts, testsSuffix } from "./drafts.ts";
+import type { FileStore } from "./file-store.ts";
 import { LearnerFiles } from "./learner-files.ts";
+import { openStore, readWork } from "./open-store.ts";
 
 export const backupName = "all-exercises.zip";
 
@@ -26,14 +30,23 @@ interface Progress {
 }
 
 /** @returns the ids of the exercises in the archive */
-export function downloadBackup({ exercise, files }: Workbench): string[] {
-  const drafts = new Map([...readAllDrafts(), [exercise.id, files.texts.value]]);
-  const ids = [...drafts.keys()];
-  const grades = Object.fromEntries(ids.map((id) => [id, readStored(`${id}:grade`)]));
+export async function downloadBackup({ exercise, files }: Workbench): Promise<string[]> {
+  // A draft counts too if its exercise has left the course, or has no work on disk.
+  const sources = new Map([...readAllDrafts(), ...(await readAllWork("src")), [exercise.id, files.texts.value]]);
+  const tests = new Map([...readAllDrafts(testsSuffix), ...(await readAllWork("test"))]);
+
+  const ids = [...sources.keys()];
+  const readGrade = async (id: string) => [id, readStored(`${(await openStore(id, "src")).gradeName}:grade`)];
+  const grades = Object.fromEntries(await Promise.all(ids.map(readGrade)));
   const progress = { schema: progressFormat, grades, hunts: readFinishedHunts() };
 
-  download(backupName, drafts, readAllDrafts(testsSuffix), { [progressPath]: progress });
+  download(backupName, sources, tests, { [progressPath]: progress });
   return ids;
+}
+
+async function readAllWork(part: Part): Promise<[id: string, files: Files][]> {
+  const entries = await Promise.all(exerciseIds.map(async (id) => ({ id, files: await readWork(id, part) })));
+  return entries.flatMap(({ id, files }) => (files ? [[id, files]] : []));
 }
 
 /**
@@ -64,13 +77,14 @@ export async function restoreBackup(bench: Workbench, archives: readonly ChosenF
     const hasWork = sources.size > 0 && !areFilesEqual(sources, new Map(Object.entries(starter)));
 
     if (hasWork) {
+      const store = await openStore(id, "src", exercise);
       if (isOpen) bench.replaceFiles(sources);
-      else replaceDraft(id, exercise, sources);
-      if (grades[id]) writeStored(`${id}:grade`, grades[id]);
+      else await replaceWork(store, sources, starter);
+      if (grades[id]) writeStored(`${store.gradeName}:grade`, grades[id]);
     }
     if (tests.size > 0) {
       if (isOpen) bench.tests?.files.replace(tests);
-      else replaceDraft(id + testsSuffix, { starter: {}, given: {} }, tests);
+      else await replaceWork(await openStore(id, "test"), tests);
     }
   }
   bench.results.load();
@@ -79,11 +93,12 @@ export async function restoreBackup(bench: Workbench, archives: readonly ChosenF
   return { restored, unknown: ids.filter((id) => !hasExercise(id)) };
 }
 
-function replaceDraft(name: string, course: CourseFiles, files: Files): void {
-  const draft = new LearnerFiles(name, course);
-  draft.replace(files);
-  draft.close();
+async function replaceWork(store: FileStore, files: Files, starter?: CourseFiles["starter"]): Promise<void> {
+  const work = new LearnerFiles(store, starter);
+  work.replace(files);
+  work.close();
 
-  if (draft.saveError.value)
-    throw new Error(`This browser couldn't save ${name}, so not everything was restored. Keep the archive.`);
+  await store.sync();
+  if (!store.isSaved.value)
+    throw new Error(`This browser couldn't save ${store.name}, so not everything was restored. Keep the archive.`);
 }

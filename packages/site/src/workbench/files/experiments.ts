@@ -3,7 +3,7 @@ import protocols from "virtual:workbench/broken";
 import { fetchCompressed } from "../../supervision/download.ts";
 import { loadExercise } from "../assets.ts";
 import type { BuggyProtocol, WorkbenchExercise } from "../messages.ts";
-import { readDraft } from "./drafts.ts";
+import { readWork } from "./open-store.ts";
 
 /** The experiment on a copy of the learner's files. All others are named after a buggy protocol. */
 const copyExperiment = "copy";
@@ -25,7 +25,7 @@ export async function loadExperiment(id: string, experiment: string): Promise<Ex
   const exercise = await loadExercise(id);
 
   if (experiment === copyExperiment) {
-    const learnerFiles = readDraft(id)?.files ?? new Map(Object.entries(exercise.starter));
+    const learnerFiles = (await readWork(id)) ?? new Map(Object.entries(exercise.starter));
     const hasTodo = [...learnerFiles.values()].some((text) => /^\s*todo\(/m.test(text));
     const introduction = hasTodo
       ? "This is a copy of your files, which aren't finished yet. Solve the exercise first."

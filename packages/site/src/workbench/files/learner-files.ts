@@ -1,22 +1,9 @@
-/** The learner's files for one exercise, saved on every change and synchronized between tabs. */
+/** The learner's files for one exercise, and their earlier versions. */
 
 import { computed, shallowRef } from "vue";
-import { readStored, watchOtherTabs, writeStored } from "../page/storage.ts";
-import { type CourseChanges, detectCourseChanges } from "./course-changes.ts";
-import {
-  areFilesEqual,
-  type CourseFiles,
-  computeBasis,
-  type Draft,
-  deleteDraft,
-  type Files,
-  getSaveError,
-  isStringRecord,
-  readDraft,
-  readOtherCoursesDrafts,
-  type SaveError,
-  saveDraft,
-} from "./drafts.ts";
+import { readStored, writeStored } from "../page/storage.ts";
+import { areFilesEqual, type CourseFiles, type Files, isStringRecord } from "./drafts.ts";
+import type { FileStore } from "./file-store.ts";
 
 /** A snapshot from before all files were replaced, which the learner can restore. */
 interface EarlierVersion {
@@ -28,42 +15,23 @@ interface EarlierVersion {
 const maxVersions = 10;
 
 export class LearnerFiles {
-  readonly texts = shallowRef<Files>(new Map());
-  /** What has changed in the course since the learner started, until they acknowledge it. */
-  readonly courseChanges = shallowRef<CourseChanges>();
+  readonly store: FileStore;
+  readonly texts: FileStore["texts"];
   readonly earlierVersions = shallowRef<readonly EarlierVersion[]>([]);
-  readonly saveError = shallowRef<SaveError>();
-  /** The learner's drafts of this exercise in other courses on this host, by course. */
-  readonly otherCoursesDrafts: ReadonlyMap<string, Draft>;
   readonly isStarter = computed(() => areFilesEqual(this.texts.value, this.starter));
   readonly starter: Files;
-  private readonly name: string;
-  private readonly course: CourseFiles;
-  private draft: Draft | undefined;
   private readonly listeners = new AbortController();
 
-  /** @param name the draft's name in the storage */
-  constructor(name: string, course: CourseFiles) {
-    this.name = name;
-    this.course = course;
-    this.starter = new Map(Object.entries(course.starter));
-
-    this.load(readDraft(name));
-    this.earlierVersions.value = readEarlierVersions(name);
-    this.otherCoursesDrafts = readOtherCoursesDrafts(name);
-
-    // A page in the back/forward cache gets no `storage` events, so it rereads the draft when it is shown again.
-    const reread = () => {
-      const stored = readDraft(name);
-      if (stored) this.load(stored);
-    };
-    const { signal } = this.listeners;
-    addEventListener("pageshow", reread, { signal });
-    watchOtherTabs(name, () => this.load(readDraft(name)), signal);
+  constructor(store: FileStore, starter: CourseFiles["starter"] = {}) {
+    this.store = store;
+    this.texts = store.texts;
+    this.starter = new Map(Object.entries(starter));
+    this.earlierVersions.value = readEarlierVersions(store.name);
+    store.follow(this.listeners.signal);
   }
 
   write(path: string, text: string): void {
-    if (this.texts.value.get(path) !== text) this.save(new Map([...this.texts.value, [path, text]]));
+    if (this.texts.value.get(path) !== text) this.store.save(new Map([...this.texts.value, [path, text]]));
   }
 
   remove(path: string): void {
@@ -73,43 +41,20 @@ export class LearnerFiles {
   /** Replaces all files, and saves the current ones as an earlier version. */
   replace(files: Files): void {
     if (areFilesEqual(files, this.texts.value)) return;
-    if (!this.isStarter.value) this.earlierVersions.value = saveEarlierVersion(this.name, this.texts.value);
-    this.save(files);
+    if (!this.isStarter.value) this.keep(this.texts.value);
+    this.store.save(files);
   }
 
-  /** Takes over a draft from another course, along with its basis. */
-  adopt(draft: Draft): void {
-    saveDraft(this.name, draft);
-    this.load(draft);
+  /** Adds an earlier version. */
+  keep(files: Files): void {
+    if (files.size === 0) return;
+    this.earlierVersions.value = saveEarlierVersion(this.store.name, files);
+    this.store.backUp?.(files);
   }
 
-  /** Dismisses the course's changes, and rebases the draft on the current files. */
-  acknowledge(): void {
-    this.courseChanges.value = undefined;
-    this.draft = undefined;
-    this.save(this.texts.value);
-  }
-
-  /** Stops listening to other tabs. */
+  /** Stops following the changes of other tabs and programs. */
   close(): void {
     this.listeners.abort();
-  }
-
-  private load(draft: Draft | undefined): void {
-    this.draft = draft;
-    this.saveError.value = getSaveError(this.name);
-    this.courseChanges.value = draft && detectCourseChanges(draft, computeBasis(this.course));
-
-    const addedFiles = this.courseChanges.value?.added.map((path) => [path, this.course.starter[path]!] as const) ?? [];
-    this.texts.value = draft ? new Map([...draft.files, ...addedFiles]) : this.starter;
-  }
-
-  private save(files: Files): void {
-    this.texts.value = files;
-    this.draft = this.isStarter.value ? undefined : { files, basis: this.draft?.basis ?? computeBasis(this.course) };
-    if (this.draft) saveDraft(this.name, this.draft);
-    else deleteDraft(this.name);
-    this.saveError.value = getSaveError(this.name);
   }
 }
 

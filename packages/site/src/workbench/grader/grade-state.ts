@@ -179,6 +179,11 @@ export class GradeState {
     if (stored) writeStored(this.storageName, { ...stored, reached: 1, horizon: undefined });
   }
 
+  /** Takes over how far the learner has come from their progress on disk, which a terminal's grades move too. */
+  setHistory(history: History | undefined): void {
+    this.history.value = history;
+  }
+
   viewStep(index: number): void {
     if (index !== this.viewedIndex.value) this.selectedId.value = undefined;
     this.viewedIndex.value = index;
@@ -234,7 +239,7 @@ export class GradeState {
   }
 
   /** In the order of their files, which breaks ties. */
-  private listRecords(): Graded[] {
+  listRecords(): Graded[] {
     return this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []).map(toGraded);
   }
 

@@ -3,16 +3,25 @@ import kits from "virtual:workbench/tests";
 import { computed, shallowRef } from "vue";
 import { fetchCompressed } from "../../supervision/download.ts";
 import { describeProblem, SiteError } from "../../supervision/problem.ts";
-import { areFilesEqual, type Files, testsSuffix } from "../files/drafts.ts";
+import { areFilesEqual, type Files, isStringRecord } from "../files/drafts.ts";
+import type { FileStore } from "../files/file-store.ts";
 import { LearnerFiles } from "../files/learner-files.ts";
 import type { TestsKit, WorkbenchExercise } from "../messages.ts";
 import { limitWait, loadFailedMessage } from "../page/lazy-load.ts";
+import { readStored, writeStored } from "../page/storage.ts";
 import { LiveRun } from "../runs/live-run.ts";
 import type { TestsRequest, TestsVerdict } from "./tests-grader.ts";
 
 /** Whether an exercise has protocols to run tests against. */
 export function acceptsOwnTests(id: string): boolean {
   return id in kits;
+}
+
+/** The last verdict in the browser's storage, with the files and the version of the course that it's about. */
+interface StoredVerdict {
+  readonly version: string;
+  readonly files: unknown;
+  readonly verdict: TestsVerdict;
 }
 
 export class OwnTests {
@@ -33,12 +42,20 @@ export class OwnTests {
   private readonly gradedFiles = shallowRef<Files>(new Map());
   private readonly exercise: WorkbenchExercise;
   private readonly replay: TestsRequest["replay"];
+  private readonly storageName: string;
   private kit: TestsKit | undefined;
 
-  constructor(exercise: WorkbenchExercise, replay: TestsRequest["replay"]) {
+  constructor(exercise: WorkbenchExercise, store: FileStore, replay: TestsRequest["replay"]) {
     this.exercise = exercise;
     this.replay = replay;
-    this.files = new LearnerFiles(`${exercise.id}${testsSuffix}`, { starter: {}, given: {} });
+    this.files = new LearnerFiles(store);
+    this.storageName = `${store.gradeName}:grade`;
+
+    const stored = readStored(this.storageName) as StoredVerdict | undefined;
+    if (stored?.version === exercise.version && isStringRecord(stored.files)) {
+      this.gradedFiles.value = new Map(Object.entries(stored.files));
+      this.show(stored.verdict);
+    }
   }
 
   /** @throws Error when the kit cannot be loaded */
@@ -71,9 +88,14 @@ export class OwnTests {
     if (signal.aborted) return;
 
     this.abortController.value = undefined;
-    if (verdict instanceof Error) this.problem.value = describeTestsError(verdict);
-    else this.verdict.value = verdict;
-    void this.run.show("", this.verdict.value?.fault?.run);
+    if (verdict instanceof Error) {
+      this.problem.value = describeTestsError(verdict);
+      return;
+    }
+
+    const files = Object.fromEntries(this.gradedFiles.value);
+    writeStored(this.storageName, { version: this.exercise.version, files, verdict } satisfies StoredVerdict);
+    this.show(verdict);
   }
 
   stop(): void {
@@ -84,6 +106,11 @@ export class OwnTests {
   close(): void {
     this.stop();
     this.files.close();
+  }
+
+  private show(verdict: TestsVerdict): void {
+    this.verdict.value = verdict;
+    void this.run.show("", verdict.fault?.run);
   }
 
   private async runGrader(allFiles: Files, signal: AbortSignal): Promise<TestsVerdict> {

@@ -3,6 +3,7 @@
 import { computed } from "vue";
 import { listTodos } from "../editor/todos.ts";
 import { downloadBackup } from "../files/backup.ts";
+import { describeSaveStatus } from "../files/save-status.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import { summarizeGrade } from "../results/grade-summary.ts";
 import RequirementResults from "../results/requirement-results.vue";
@@ -17,13 +18,13 @@ const { bench, panes, action, atTests } = defineProps<{
   action: Action;
   atTests: boolean;
   hasWork: boolean;
-  saveNotice: string;
+  savedAt: string;
 }>();
 const showsHints = defineModel<boolean>("showsHints");
 const { results, files, tests, experiment, isGrading, isOutdated, isReady, progress, loading, problem } = bench;
 const { requirements, byId, stage, viewedStep, failure, explanation } = results;
 const summary = computed(() => summarizeGrade(bench));
-const isSaved = computed(() => !files.saveError.value && !tests?.files.saveError.value);
+const store = computed(() => (atTests && tests ? tests.files : files).store);
 const isBusy = computed(() => (atTests ? tests?.isGrading.value : isGrading.value));
 const offersHints = computed(() => {
   const hints = (experiment ? explanation.value?.hints : bench.exercise.hints) ?? [];
@@ -68,9 +69,10 @@ const standing = computed((): { text: string; kind?: "passes" | "fails" } | unde
           <RequirementResults :bench="bench" :requirements="requirements" :class="{ outdated: isOutdated && byId.size > 0 }" @select="panes?.showTab('result')" />
         </DropDown>
         <span v-if="isGrading && progress" class="progress" :title="progress">{{ progress }}</span>
-        <span v-else-if="!experiment && hasWork" class="backup">
-          <button type="button" class="place" @click="downloadBackup(bench)">Back up</button>
-          <span role="status">{{ isSaved ? saveNotice || "Saved only in this browser." : "Your work isn't saved." }}</span>
+        <span v-else-if="store.folder" class="folder" :title="describeSaveStatus(store, savedAt)">{{ describeSaveStatus(store, savedAt) }}</span>
+        <span v-else-if="!experiment" class="backup">
+          <button v-if="hasWork" type="button" class="place" @click="downloadBackup(bench)">Back up</button>
+          <span role="status">{{ describeSaveStatus(store, savedAt) }}</span>
         </span>
       </div>
     </div>

@@ -23,6 +23,8 @@ export class LessonPanes {
   readonly phone = matchMedia("(max-width: 860px)");
   private readonly lastPart = shallowRef<LessonPart>();
   private lastVisitedStep: LessonPart | undefined;
+  /** The step that was open when another program saved the files that are being graded. */
+  private stepAtSave: LessonPart | undefined;
 
   /** Call this from a component's `setup`, which then owns the watchers. */
   constructor() {
@@ -50,6 +52,11 @@ export class LessonPanes {
     this.tab.value = tab;
   }
 
+  /** Moves on to the learner's step when the grade ends, as a watch does. They may not be at the page to click. */
+  followGrade(): void {
+    this.stepAtSave = this.step.value;
+  }
+
   /** On a phone, the editor is in a tab of its own. */
   showCode(): void {
     if (this.phone.matches) this.showTab("code");
@@ -68,6 +75,20 @@ export class LessonPanes {
     this.bench.value?.results.viewStep(steps.value.indexOf(this.step.value));
   }
 
+  private catchUp(): void {
+    const results = this.bench.value?.results;
+    const hasStayed = this.stepAtSave === this.step.value;
+    this.stepAtSave = undefined;
+    if (!results || !hasStayed || results.wasCancelled.value) return;
+
+    // A step that has just passed says so, and introduces the next.
+    const isNextOpen = results.steps.value[results.openIndex.value - 1] === results.viewedStep.value;
+    if (isNextOpen && results.feedback.value?.next !== "fix") return;
+
+    this.open(this.findOpenStep(), "replaceState");
+    this.showTab("result");
+  }
+
   /** A grade belongs to a step, so it returns there. The Result tab opens as soon as the grade has something to say. */
   private watchGrades(): void {
     const isGrading = computed(() => Boolean(this.bench.value?.isGrading.value));
@@ -83,7 +104,7 @@ export class LessonPanes {
       if (hasBegun) this.showTab("result");
     });
     watch(isGrading, (hasBegun) => {
-      if (!hasBegun) return;
+      if (!hasBegun) return this.catchUp();
       awaitsNews = true;
       if (this.position.part.value?.kind === "step") return;
       const tab = this.tab.value === "rules" ? "lesson" : this.tab.value;

@@ -7,7 +7,7 @@ import type { Action } from "../guidance/next-action.ts";
 import NextButton from "../guidance/next-button.vue";
 import { addStyle } from "../page/add-style.ts";
 import { loadChunk, wasReloadedFor } from "../page/lazy-load.ts";
-import { readStored } from "../page/storage.ts";
+import { findDashboard, readStored } from "../page/storage.ts";
 import EventStrip from "../runs/event-strip.vue";
 import runStyle from "../runs/run-view.css?inline";
 import LessonHeader from "./lesson-header.vue";
@@ -41,6 +41,8 @@ const root = ref<HTMLElement>();
 const panel = shallowRef<Component>();
 const loadFailed = ref(false);
 const isLoading = ref(false);
+/** Where the code lives, if that's on disk. */
+const folder = ref<string>();
 const listeners = new AbortController();
 const writeAction = computed(
   (): Action => ({
@@ -69,6 +71,7 @@ onMounted(async () => {
 
   const isStarted = wasEditorOpen(exercise) || readStored(`${exercise}:grade`) !== undefined;
   if ((isSplitView.value && isStarted) || wasReloadedFor(`${exercise}:task`)) void reopen();
+  if (findDashboard()) await followFolder();
 });
 onBeforeUnmount(() => {
   listeners.abort();
@@ -83,6 +86,15 @@ watch(
   { immediate: true, flush: "post" },
 );
 watch([anchor, isSplitView], reveal, { flush: "post" });
+
+/** Work that the learner has saved in another editor opens this one. */
+async function followFolder(): Promise<void> {
+  const { watchForWork } = await import("../files/open-store.ts");
+  const onWork = () => {
+    if (isSplitView.value && !bench.value) void reopen();
+  };
+  folder.value = await watchForWork(exercise, onWork, listeners.signal);
+}
 
 async function loadEditor(): Promise<void> {
   isSplitView.value = true;
@@ -175,7 +187,8 @@ function onClick(event: MouseEvent): void {
       <EventStrip v-if="lessonEvent && tab === 'lesson'" :event="lessonEvent" />
       <LoadFailed v-if="loadFailed" />
       <div class="bar">
-        <p class="standing">Write the code next to the lesson. It's graded in your browser.</p>
+        <p v-if="folder" class="standing">Your code is in {{ folder }}. Edit it here or in any editor.</p>
+        <p v-else class="standing">Write the code next to the lesson. It's graded in your browser.</p>
         <div class="tools"><NextButton :action="writeAction" has-shortcut /></div>
       </div>
     </div>

@@ -11,6 +11,8 @@ const keyPrefix = "workbook:";
 const evictableSuffix = ":grade";
 /** Browsers send `storage` events only to other tabs, so this tab announces its own writes. */
 const changeEvent = "workbook:stored";
+/** Announces that the progress on disk may have changed. */
+export const progressEvent = "workbook:progress";
 
 export type StorageFailure = "full" | "forbidden";
 

@@ -40,5 +40,8 @@ function summarizeLastGrade(bench: Workbench): string {
   if (exerciseChanged.value) return "This exercise has changed since you last graded it. Grade it again.";
   if (problem.value) return "The checker isn't available.";
   if (!isReady.value) return describeLoading(bench);
-  return `Click Grade to check your code.${experiment ? "" : " Your files are saved only in this browser."}`;
+
+  const { folder } = bench.files.store;
+  const whereabouts = ` Your files are saved ${folder ? `in ${folder}` : "only in this browser"}.`;
+  return `Click Grade to check your code.${experiment ? "" : whereabouts}`;
 }

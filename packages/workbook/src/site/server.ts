@@ -1,20 +1,21 @@
 /** The course site: served from its sources in a clone, and as it was built in an installed course. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { createServer as createHttpServer, type ServerResponse } from "node:http";
+import { createServer as createHttpServer } from "node:http";
 import { basename, join } from "node:path";
-import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { progressFile } from "@workbook/course/internal/progress";
 import { stateFolder } from "@workbook/grading/course";
-import { isInstalled, learnerFolder, root } from "./installation.ts";
-import { pollEvery } from "./polling.ts";
-import { type RunningSite, sitePorts, startOnUsualPort } from "./ports.ts";
+import { isInstalled, learnerFolder, root } from "../installation.ts";
+import { pollEvery } from "../polling.ts";
+import { type RunningSite, sitePorts, startOnUsualPort } from "../ports.ts";
+import { createKey } from "./access.ts";
+import { keyParameter } from "./protocol.ts";
+import { LocalRoutes } from "./routes.ts";
 
-/** The URL at which the pages fetch the learner's progress. */
-const progressPath = "/progress.json";
+const routes = new LocalRoutes(root);
 
 /**
- * Serves the site at this course's port, because browser storage, which holds the learner's code, is per origin.
+ * Serves the site at this course's port, because browser storage, which holds its key and drafts, is per origin.
  * @throws Error when the site's configuration cannot be used
  */
 export function startSite(): Promise<RunningSite> {
@@ -23,6 +24,12 @@ export function startSite(): Promise<RunningSite> {
     isNew: !existsSync(join(stateFolder(root), basename(progressFile))),
     serve,
   });
+}
+
+/** Like {@link startSite}, but a browser that opens this URL works on the learner's files from then on. */
+export async function startSiteWithKey(): Promise<RunningSite> {
+  const site = await startSite();
+  return { ...site, url: `${site.url}?${keyParameter}=${createKey(root)}` };
 }
 
 /** @param usualPort the port at which the browser has the learner's work */
@@ -54,10 +61,7 @@ async function startDevServer(port: number, cookie: string, restart: () => Promi
   const server = await createServer(join(root, "docs"), options, restart);
 
   // VitePress answers unknown URLs with its fallback page, so this handler must come first.
-  server.middlewares.stack.unshift({
-    route: progressPath,
-    handle: (_: unknown, response: ServerResponse) => sendProgress(response),
-  });
+  server.middlewares.stack.unshift({ route: "", handle: routes.handle });
 
   await server.listen().catch(async (error: unknown) => {
     await server.close();
@@ -80,8 +84,7 @@ export async function serveBuiltSite(folder: string, port: number, cookie: strin
   const server = createHttpServer((request, response) => {
     // Set here, so that 304 responses have it too.
     response.setHeader("set-cookie", cookie);
-    if (request.url === progressPath) sendProgress(response);
-    else files(request, response);
+    routes.handle(request, response, () => files(request, response));
   });
 
   await new Promise<void>((resolve, reject) => {
@@ -94,21 +97,6 @@ export async function serveBuiltSite(folder: string, port: number, cookie: strin
     server.closeAllConnections();
   };
   return { url: siteUrl(port), close };
-}
-
-/** Responds with the progress that the learner has made in the terminal. */
-function sendProgress(response: ServerResponse): void {
-  const startedExercises = readCourseStatus(root).exercises.filter(({ state }) => state !== "untouched");
-  const progress = startedExercises.map(({ id, points, outOf, state, changed }) => ({
-    id,
-    points,
-    outOf,
-    passed: state !== "begun",
-    changed,
-  }));
-
-  response.setHeader("content-type", "application/json").setHeader("cache-control", "no-store");
-  response.end(JSON.stringify(progress));
 }
 
 function siteUrl(port: number): string {

@@ -1,0 +1,41 @@
+/**
+ * The key from the dashboard's link, with which this browser may use the learner's files. It isn't a cookie, because
+ * every other server on this machine would get that too.
+ */
+import { keyParameter, workPath } from "@workbook/workbook/internal/site/protocol";
+import { findDashboard, readStored, writeStored } from "../page/storage.ts";
+
+const storageName = "access-key";
+
+/** The link's key, if the browser couldn't store it. */
+let unstoredKey: string | undefined;
+let claim: Promise<void> | undefined;
+
+/** Moves the key from the URL to the storage, so that it doesn't end up in a bookmark or a screenshot. */
+export function claimKey(): void {
+  const url = new URL(location.href);
+  const key = url.searchParams.get(keyParameter);
+  if (key === null || !/^\w+$/.test(key) || !findDashboard()) return;
+
+  url.searchParams.delete(keyParameter);
+  history.replaceState(history.state, "", url);
+  claim = storeKey(key);
+}
+
+/** `undefined` on a static host, and in a browser that has never opened the link. */
+export async function findKey(): Promise<string | undefined> {
+  await claim;
+  const key = unstoredKey ?? readStored(storageName);
+  return findDashboard() && typeof key === "string" ? key : undefined;
+}
+
+async function storeKey(key: string): Promise<void> {
+  // A mistyped link must not replace a key that works.
+  if (readStored(storageName) !== undefined) {
+    const response = await fetch(workPath, { headers: { authorization: `Bearer ${key}` } }).catch(() => undefined);
+    if (!response?.ok) return;
+  }
+
+  const failure = writeStored(storageName, key);
+  if (failure) unstoredKey = key;
+}

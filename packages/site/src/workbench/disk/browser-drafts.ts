@@ -1,0 +1,24 @@
+/** The drafts that this browser holds from before it worked on the disk. They're offered for import, never deleted. */
+import { type Files, fingerprint, readDraft, readOtherCoursesDrafts } from "../files/drafts.ts";
+import { readStored, writeStored } from "../page/storage.ts";
+
+/** The drafts that the learner hasn't decided on, of this course and of others on this host. */
+export function listDraftsToImport(name: string): Files[] {
+  const settled = readSettled(name);
+  const drafts = [readDraft(name), ...readOtherCoursesDrafts(name).values()].flatMap((draft) => draft?.files ?? []);
+  return drafts.filter((files) => !settled.includes(identify(files)));
+}
+
+/** Stops offering a draft, unless it changes. */
+export function settleDraft(name: string, files: Files): void {
+  writeStored(`${name}:imported`, [...readSettled(name), identify(files)]);
+}
+
+function readSettled(name: string): readonly unknown[] {
+  const stored = readStored(`${name}:imported`);
+  return Array.isArray(stored) ? stored : [];
+}
+
+function identify(files: Files): string {
+  return fingerprint(JSON.stringify([...files].sort()));
+}

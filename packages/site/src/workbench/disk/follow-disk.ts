@@ -1,0 +1,43 @@
+/** Keeps a workbench's grade true of the code on disk, and in agreement with the dashboard and `status`. */
+import { watch } from "vue";
+import type { Workbench } from "../workbench.ts";
+import { DiskStore } from "./disk-store.ts";
+
+/**
+ * Call this from a component, which then owns the watchers.
+ * @param onGrade called when a grade begins that the learner didn't ask for in the page
+ */
+export function followDisk(bench: Workbench, onGrade: () => void, signal: AbortSignal): void {
+  const { files, results, exercise, isOutdated } = bench;
+  const { store } = files;
+  if (!(store instanceof DiskStore)) return;
+
+  const isGraded = () => results.stage.value === "ended" && !isOutdated.value;
+  const grade = () => {
+    if (isGraded()) return;
+    void bench.grade();
+    onGrade();
+  };
+  const followHistory = () => results.setHistory(store.snapshot.value.history);
+  const recordGrade = () => {
+    const requirements = exercise.edition?.requirements ?? {};
+    if (isGraded()) store.recordGrade(results.files.value, { requirements, records: results.listRecords() });
+  };
+
+  watch(() => JSON.stringify(store.snapshot.value.history), followHistory, { immediate: true });
+  watch([results.stage, isOutdated], recordGrade, { immediate: true });
+  store.onOutsideChange(grade, signal);
+
+  const isUntouched = !store.snapshot.value.isStarted && results.stage.value === "none";
+  if (!isUntouched) grade();
+}
+
+/** Grades the learner's own tests when another program saves them, if the editor shows them. */
+export function followTestsOnDisk({ tests }: Workbench, areShown: () => boolean, signal: AbortSignal): void {
+  if (!(tests?.files.store instanceof DiskStore)) return;
+
+  tests.files.store.onOutsideChange(() => {
+    tests.stop();
+    if (areShown() && !tests.files.isStarter.value) void tests.grade();
+  }, signal);
+}

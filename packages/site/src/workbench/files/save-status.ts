@@ -1,0 +1,15 @@
+/** Says where the learner's code lives, and whether their latest edit has got there. */
+import { DiskStore } from "../disk/disk-store.ts";
+import type { FileStore } from "./file-store.ts";
+
+/** @param savedAt the time of the learner's last Ctrl+S, or the empty string */
+export function describeSaveStatus(store: FileStore, savedAt: string): string {
+  if (!(store instanceof DiskStore)) {
+    if (!store.isSaved.value) return "Your work isn't saved.";
+    return savedAt ? `Saved at ${savedAt}, in this browser only.` : "Saved only in this browser.";
+  }
+
+  if (store.isSaved.value) return `Saved in ${store.folder}`;
+  const isStuck = store.problem.value !== undefined || store.conflicts.value.length > 0;
+  return isStuck ? `Not saved in ${store.folder}` : `Saving to ${store.folder}`;
+}

@@ -1,0 +1,51 @@
+/**
+ * Who may use the learner's files through the local site. They get executed, so writing them is running code.
+ *
+ * Each start makes a new key for its link, and stores only the key's hash. So no route can serve a key, whatever Vite
+ * can be made to read, and a browser's key from an earlier start stays valid.
+ */
+import { createHash, randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { stateFolder } from "@workbook/grading/course";
+import { writeAtomic } from "@workbook/launcher";
+import { Refusal } from "./protocol.ts";
+
+const loopbackNames = new Set(["127.0.0.1", "localhost"]);
+
+/** This process's own keys work even if their files can't be written, or are deleted. */
+const ownKeyFiles = new Set<string>();
+
+export function createKey(root: string): string {
+  // In hex, because terminals leave a final dash out of a link.
+  const key = randomBytes(16).toString("hex");
+  const file = findKeyFile(root, key);
+
+  ownKeyFiles.add(file);
+  try {
+    writeAtomic(file, "");
+  } catch {
+    // On a full disk, the key lasts until this process exits.
+  }
+  return key;
+}
+
+/** @throws Refusal for a request from another site's page, even if that site's name resolves to this machine */
+export function checkSameOrigin({ method, headers: { host = "", origin } }: IncomingMessage): void {
+  if (!loopbackNames.has(host.replace(/:\d+$/, ""))) throw new Refusal("wrong-host");
+
+  // Browsers omit the origin when a page reads from its own.
+  const isPlainRead = method === "GET" && origin === undefined;
+  if (!isPlainRead && origin !== `http://${host}`) throw new Refusal("wrong-origin");
+}
+
+/** @throws Refusal unless the request has a key from one of this course's links */
+export function checkKey(root: string, { headers: { authorization = "" } }: IncomingMessage): void {
+  const file = findKeyFile(root, authorization.replace(/^Bearer /, ""));
+  if (!ownKeyFiles.has(file) && !existsSync(file)) throw new Refusal("wrong-key");
+}
+
+function findKeyFile(root: string, key: string): string {
+  return join(stateFolder(root), "site-keys", createHash("sha256").update(key).digest("hex"));
+}

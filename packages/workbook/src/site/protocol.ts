@@ -1,0 +1,87 @@
+/**
+ * What a page and the local site's server say to each other about the learner's files. Both sides import this file.
+ *
+ * Below `/__work/EXERCISE/PART/`, `GET files` returns a {@link Snapshot}, `PUT files` takes a {@link FileWrite},
+ * `POST backups` a {@link Backup}, and `POST grade` a {@link PageGrade}. `POST reset` forgets the reached step.
+ */
+import type { Graded, History } from "@workbook/grading/feedback";
+
+export const workPath = "/__work/";
+
+/** The query parameter of the dashboard's link. A page sends its value back as a bearer token. */
+export const keyParameter = "key";
+
+export const maxFileBytes = 256 * 1024;
+export const maxFiles = 200;
+
+/** The folders of an exercise in which a learner writes. */
+export type Part = "src" | "test";
+
+export interface DiskFile {
+  /** With `\n` line endings, whichever the file has. */
+  readonly text: string;
+  readonly version: string;
+}
+
+export interface Snapshot {
+  readonly files: Readonly<Record<string, DiskFile>>;
+  /** The source files that a page can't have, because they're links or too large. */
+  readonly skipped: readonly string[];
+  /** True if the folder has any work of the learner's. */
+  readonly isStarted: boolean;
+  /** Only for `src`: the version of all the code that a grade runs, and how far the learner has come. */
+  readonly version?: string;
+  readonly history?: History | undefined;
+}
+
+export interface FileWrite {
+  readonly path: string;
+  /** `null` deletes the file. */
+  readonly text: string | null;
+  /** The version that the writer has seen; `null` for a new file. */
+  readonly replaces: string | null;
+}
+
+export interface Backup {
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** A whole grade from a page, for the learner's progress. */
+export interface PageGrade {
+  /** The `version` of the snapshot that was graded. */
+  readonly version: string;
+  /** The hashes of the requirements that the page has. */
+  readonly requirements: Readonly<Record<string, string>>;
+  readonly records: readonly Graded[];
+}
+
+export const refusalStatuses = {
+  malformed: 400,
+  "wrong-key": 401,
+  "wrong-host": 403,
+  "wrong-origin": 403,
+  "not-own-file": 403,
+  link: 403,
+  "not-found": 404,
+  conflict: 409,
+  "course-changed": 409,
+  "too-large": 413,
+  "too-many-files": 413,
+  failed: 500,
+  "disk-full": 507,
+} as const;
+
+export type RefusalCode = keyof typeof refusalStatuses;
+
+/** Why the server didn't do what it was asked. The response has its two fields as JSON. */
+export class Refusal extends Error {
+  readonly code: RefusalCode;
+  /** The file concerned, or the system's own message. */
+  readonly detail: string;
+
+  constructor(code: RefusalCode, detail = "") {
+    super(`${code} ${detail}`);
+    this.code = code;
+    this.detail = detail;
+  }
+}

@@ -1,0 +1,152 @@
+/** The routes that the local site has and a static host doesn't: the learner's progress, and their files. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { isDeepStrictEqual } from "node:util";
+import { readCourseStatus } from "@workbook/course/internal/course-status";
+import { readVersion } from "@workbook/course/internal/graded-files";
+import { progressOf, readHistory, readProgress, recordGrade, recordReset } from "@workbook/course/internal/progress";
+import { isStarted } from "@workbook/course/internal/update/starters";
+import { exerciseIds } from "@workbook/grading/course";
+import type { Graded } from "@workbook/grading/feedback";
+import * as z from "zod";
+import { checkKey, checkSameOrigin } from "./access.ts";
+import { LearnerFolder } from "./learner-folder.ts";
+import { type Part, Refusal, refusalStatuses, type Snapshot, workPath } from "./protocol.ts";
+
+const progressPath = "/progress.json";
+const maxBodyBytes = 8 * 2 ** 20;
+
+const writeSchema = z.object({ path: z.string(), text: z.string().nullable(), replaces: z.string().nullable() });
+const backupSchema = z.object({ files: z.record(z.string(), z.string()) });
+/** The fields of a record that the progress depends on. */
+const recordSchema = z.looseObject({
+  id: z.string(),
+  status: z.enum(["passed", "failed", "not-started", "error"]),
+  points: z.number().nonnegative(),
+  outOf: z.number().nonnegative(),
+  message: z.string(),
+  trace: z.string(),
+  visibility: z.string(),
+  diagnosis: z.looseObject({ rules: z.array(z.number()), plainness: z.number() }),
+});
+const gradeSchema = z.object({
+  version: z.string(),
+  requirements: z.record(z.string(), z.string()),
+  records: z.array(recordSchema).min(1),
+});
+
+export class LocalRoutes {
+  private readonly root: string;
+  private readonly folders = new Map<string, LearnerFolder>();
+
+  constructor(root: string) {
+    this.root = root;
+  }
+
+  /** A middleware, for Vite's server and for ours. */
+  readonly handle = (request: IncomingMessage, response: ServerResponse, next: () => void): void => {
+    const [path = ""] = (request.url ?? "").split("?");
+    if (path !== progressPath && !path.startsWith(workPath)) return next();
+
+    this.route(request, path).then(
+      (body) => sendJson(response, 200, body ?? {}),
+      (error) => {
+        const { code, detail } = toRefusal(error);
+        sendJson(response, refusalStatuses[code], { code, detail });
+      },
+    );
+  };
+
+  private async route(request: IncomingMessage, path: string): Promise<unknown> {
+    const { root } = this;
+    checkSameOrigin(request);
+    if (path === progressPath) return listProgress(root);
+
+    checkKey(root, request);
+    // A page asks whether its key is valid.
+    if (path === workPath) return {};
+
+    const [id = "", part, ...resource] = path.slice(workPath.length).split("/");
+    if (!exerciseIds(root).includes(id) || (part !== "src" && part !== "test")) throw new Refusal("not-found");
+
+    switch (`${request.method} ${resource.join("/")}`) {
+      case "GET files":
+        return this.takeSnapshot(id, part);
+      case "PUT files":
+        this.openFolder(id, part).write(await readBody(request, writeSchema));
+        return this.takeSnapshot(id, part);
+      case "POST backups":
+        return { name: this.openFolder(id, part).backUp(await readBody(request, backupSchema)) };
+      case "POST grade":
+        return saveGrade(root, id, await readBody(request, gradeSchema));
+      case "POST reset":
+        return recordReset(root, id);
+      default:
+        throw new Refusal("not-found");
+    }
+  }
+
+  private openFolder(id: string, part: Part): LearnerFolder {
+    const folder = this.folders.get(`${id}/${part}`) ?? new LearnerFolder(this.root, id, part);
+    this.folders.set(`${id}/${part}`, folder);
+    return folder;
+  }
+
+  private takeSnapshot(id: string, part: Part): Snapshot {
+    const { root } = this;
+    const contents = this.openFolder(id, part).read();
+    if (part === "test") return { ...contents, isStarted: Object.keys(contents.files).length > 0 };
+
+    const history = readHistory(root, id, progressOf(readProgress(root), id));
+    return { ...contents, isStarted: isStarted(root, id), version: readVersion(root, id), history };
+  }
+}
+
+function listProgress(root: string) {
+  const startedExercises = readCourseStatus(root).exercises.filter(({ state }) => state !== "untouched");
+  return startedExercises.map(({ id, points, outOf, state, changed }) => ({
+    id,
+    points,
+    outOf,
+    passed: state !== "begun",
+    changed,
+  }));
+}
+
+/** A page's grade counts only if it's about the code and the requirements that are on disk now. */
+async function saveGrade(root: string, id: string, grade: z.infer<typeof gradeSchema>): Promise<void> {
+  // Imported lazily, because it loads a compiler.
+  const { hashVisibleRequirements } = await import("@workbook/grading/edition");
+  if (!isDeepStrictEqual(grade.requirements, hashVisibleRequirements(root, id))) throw new Refusal("course-changed");
+  if (grade.version !== readVersion(root, id)) throw new Refusal("conflict");
+
+  const records = grade.records.map((record) => ({ ...record, exercise: id }) as unknown as Graded);
+  recordGrade(root, records, true, new Map([[id, grade.version]]));
+}
+
+async function readBody<T>(request: IncomingMessage, schema: z.ZodType<T>): Promise<T> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  // The excess is read and dropped, because a browser takes no response before it has sent everything.
+  for await (const chunk of request) {
+    size += chunk.length;
+    if (size <= maxBodyBytes) chunks.push(chunk);
+  }
+  if (size > maxBodyBytes) throw new Refusal("too-large");
+
+  try {
+    return schema.parse(JSON.parse(Buffer.concat(chunks).toString()));
+  } catch {
+    throw new Refusal("malformed");
+  }
+}
+
+function toRefusal(error: NodeJS.ErrnoException): Refusal {
+  if (error instanceof Refusal) return error;
+  const isFull = error.code === "ENOSPC" || error.code === "EDQUOT";
+  return new Refusal(isFull ? "disk-full" : "failed", error.message);
+}
+
+function sendJson(response: ServerResponse, status: number, body: unknown): void {
+  response.writeHead(status, { "content-type": "application/json", "cache-control": "no-store" });
+  response.end(JSON.stringify(body));
+}
