@@ -1,7 +1,8 @@
 /** Identifies a version of a learner's code, so that a stored verdict says which files it is about. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isTestFile, sourcesIn, workFolder } from "@workbook/grading/course";
+import type { GradeSettings } from "@workbook/grading";
+import { homeOf, isTestFile, sourcesIn, workFolder } from "@workbook/grading/course";
 import { contentHash } from "@workbook/launcher";
 
 /** The versions of the code of some exercises, by id. */
@@ -20,4 +21,12 @@ export function readVersion(root: string, exercise: string): string {
 /** Call this before a grade begins, because the learner may save while it runs. */
 export function readVersions(root: string, exercises: readonly string[]): Versions {
   return new Map(exercises.map((exercise) => [exercise, readVersion(root, exercise)]));
+}
+
+/** The folders whose files a grade of the exercise depends on. `starter/` is one, because an edit gets a warning. */
+export function listGradedFolders({ root, targets }: GradeSettings, exercise: string): string[] {
+  const submissions = (targets[exercise] ?? []).flatMap(({ target: { dir } }) => dir ?? []);
+  const parts = ["test", "given", "grading", "starter"];
+  const folders = [homeOf(root), root].flatMap((base) => parts.map((part) => join(base, "exercises", exercise, part)));
+  return [...new Set([workFolder(root, exercise), ...submissions, ...folders])];
 }

@@ -14,6 +14,7 @@ import {
   findFailureToShow,
   findReachedStep,
   type History,
+  isSolved,
   type Lesson,
 } from "@workbook/grading/feedback";
 import { writeAtomic } from "@workbook/launcher";
@@ -161,9 +162,9 @@ function toVerdict(lesson: Lesson, record: RequirementRecord, version: string): 
 
 /** True if one version of the code passes all requirements, or ever has. */
 export function hasPassed({ solved, whole, version, requirements = {} }: Partial<ExerciseProgress>): boolean {
-  const verdicts = Object.values(requirements);
-  const isAllPassed = verdicts.every((verdict) => verdict.status === "passed" && verdict.version === version);
-  return solved === true || (whole === true && verdicts.length > 0 && isAllPassed);
+  const records = Object.values(requirements);
+  const isComplete = whole === true && records.every((verdict) => verdict.version === version);
+  return solved === true || isSolved({ records, isComplete });
 }
 
 /** The failure that the grade shows, among the verdicts on the version that was graded last. */

@@ -29,6 +29,7 @@ import {
 
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
+export { type GradeOutcome, isSolved, isStarterCode } from "./work-state.ts";
 
 /** What the feedback needs to know about an exercise. */
 export interface Lesson extends Outline {

@@ -6,6 +6,8 @@ import type { GradeRun } from "@workbook/grading/run";
 /** A grade that ran to its end. */
 export interface FinishedGrade {
   readonly run: GradeRun;
+  /** The exercises that this grade has shown the learner's own code to solve. */
+  readonly solved: readonly string[];
   /** Paragraphs on what the records leave unsaid, such as type errors in code that passes. */
   readonly remarks: readonly string[];
 }

@@ -8,7 +8,7 @@ import { save } from "@workbook/course/internal/save";
 import { announceStarterChange } from "@workbook/course/internal/update/original-starter";
 import { type GradeSettings, type RequirementRecord, reportSchema, targetIn } from "@workbook/grading";
 import { readExercise, readLesson, readRelease } from "@workbook/grading/course";
-import { isFinal } from "@workbook/grading/feedback";
+import { isFinal, isSolved } from "@workbook/grading/feedback";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { writeAtomic } from "@workbook/launcher";
@@ -68,13 +68,19 @@ export async function gradeOnce(
     options.watch && run.records.length === 0 ? explainNothingGraded(options, run, exercises) : "",
     ...(isOwnWork(target) ? exercises.map((id) => announceStarterChange(root, id) ?? "") : []),
   ];
-  const grade = { run, remarks: remarks.filter((remark) => remark !== "") };
+  const solved = isOwnWork(target) ? exercises.filter((id) => solves(options, run, id)) : [];
+  const grade = { run, remarks: remarks.filter((remark) => remark !== ""), solved };
   preview?.noteGrade(run.records, target);
   listener.end(grade);
 
   if (versions) saveProgress(options, run, versions);
   saveReport(options, () => reportSchema.parse({ ...reportOf(run), ...readRelease(root) }));
   return grade;
+}
+
+function solves(options: OnceOptions, run: GradeRun, id: string): boolean {
+  const records = run.records.filter(({ exercise }) => exercise === id);
+  return isSolved({ records, isComplete: isCompleteGrade(options, run) });
 }
 
 /** The records of each exercise, with the feedback on them. */
@@ -110,7 +116,7 @@ export function saveReport({ json }: OnceOptions, createReport: () => unknown): 
 }
 
 /** True if every requirement was graded. Load errors in the learner's own tests are ignored. */
-export function isCompleteGrade({ requirement }: OnceOptions, { errors }: GradeRun): boolean {
+function isCompleteGrade({ requirement }: OnceOptions, { errors }: GradeRun): boolean {
   const ownTest = /^exercises\/[^/]+\/(src\/[^:]+|test\/(?!visible\.test\.ts)[^:]+\.test\.ts):/;
   return requirement === undefined && errors.every((error) => ownTest.test(error));
 }

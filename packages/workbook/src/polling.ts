@@ -3,7 +3,7 @@
  * crashes when it gets none. Change events also don't cross some Docker and WSL mounts.
  */
 
-/** Watcher options for chokidar and Vite. */
+/** Watcher options for Vite. */
 export function pollEvery(intervalMs: number) {
   return { usePolling: true, interval: intervalMs, binaryInterval: 5000 };
 }

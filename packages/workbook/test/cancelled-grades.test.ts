@@ -27,7 +27,9 @@ let onEvent: (event: string) => void;
 /** Called after each grade that ran to its end. */
 let onFinished: () => void;
 
-vi.mock("chokidar", () => ({ watch: () => files }));
+vi.mock("@workbook/course/internal/watch-sources", () => ({
+  watchSources: (_: unknown, onChange: (changes: []) => void) => files.on("all", () => onChange([])),
+}));
 vi.mock("../src/shutdown.ts", async (importOriginal) => ({
   ...(await importOriginal<object>()),
   closeAndExit: (...closing: Promise<void>[]) => Promise.all(closing),

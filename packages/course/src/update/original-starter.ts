@@ -44,7 +44,7 @@ export function readStarter(root: string, id: string): Starter {
   return Object.fromEntries([...listStarterFiles(root, id)].map(([path, read]) => [path, toText(read())]));
 }
 
-function listStarterFiles(root: string, id: string): Files {
+export function listStarterFiles(root: string, id: string): Files {
   const folder = join(root, "exercises", id, "starter");
   return existsSync(folder) ? listCourseFiles(folder) : new Map();
 }

@@ -55,7 +55,8 @@ export function moveStarterEdits(root: string, id: string): MovedEdits {
   return { backup: existsSync(backup) ? backup : null, moved, unmerged, unrestored };
 }
 
-function findReceivedContents(
+/** The course's version of an edited file, if there is a copy of it here. */
+export function findReceivedContents(
   root: string,
   id: string,
   { path, receivedHash }: StarterEdit,
@@ -64,5 +65,10 @@ function findReceivedContents(
 
   const copy = readOriginal(root, id).files[path];
   if (copy !== undefined && contentHash(Buffer.from(copy)) === receivedHash) return copy;
+
+  const workFile = join(workFolder(root, id), path);
+  const work = existsSync(workFile) ? readFileSync(workFile) : undefined;
+  if (work && listHashes(work).includes(receivedHash)) return work;
+
   return isClone(root) ? readBlob(root, receivedHash) : undefined;
 }

@@ -21,7 +21,10 @@ export function hasStarters(root: string): boolean {
   return exerciseIds(root).every((id) => planSync(root, id).files.size === 0);
 }
 
-/** True if the exercise's `src/` isn't the starter of any version. */
+/**
+ * True if a sync must leave the exercise's `src/` alone, because a file there, of whatever kind, came with no version
+ * of the course. To ask whether the learner has written code, use `isStillStarter`.
+ */
 export function isStarted(root: string, id: string): boolean {
   return planSync(root, id).isStarted;
 }

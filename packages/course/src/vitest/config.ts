@@ -2,15 +2,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { GradeSettings } from "@workbook/grading";
-import { exerciseIds, isTestFile, sourcesIn, workFolder } from "@workbook/grading/course";
+import { exerciseIds } from "@workbook/grading/course";
 import { gradePlugins, gradeTestOptions } from "@workbook/grading/run";
-import { isInside } from "@workbook/launcher/internal/files";
-import type { Plugin, TestProjectConfiguration, ViteUserConfig } from "vitest/config";
+import type { TestProjectConfiguration, ViteUserConfig } from "vitest/config";
 import { learnerFolder, root, version } from "../installation.ts";
 import { readyCourse } from "../ready-course.ts";
 import { isReady } from "../update/is-ready.ts";
 import { scorePlugin } from "./score-plugin.ts";
 import { untouchedPlugin } from "./untouched-plugin.ts";
+import { defineWatch } from "./watch-plugin.ts";
 
 /** True once {@link defineCourse} has checked the starters, so that its projects needn't each check them again. */
 let isWholeCourse = false;
@@ -63,44 +63,4 @@ export function defineGrade(settings: GradeSettings): ViteUserConfig {
     server,
     test: { ...options, ...test, include, provide: { grade: settings, groupsByStep: true } },
   };
-}
-
-/** Reruns an exercise's tests when its code changes. Vite's module graph alone can't tell: the model checker loads that code, not the tests. */
-function defineWatch({ targets }: GradeSettings, extraFolders: readonly string[] = []) {
-  const sources = Object.entries(targets).flatMap(([id, gradedTargets]) => {
-    const dirs = gradedTargets.flatMap(({ target: { dir } }) => dir ?? []);
-    return [workFolder(root, id), ...dirs].map((folder) => ({ id, folder }));
-  });
-
-  // Vitest crashes if a change triggers a run before it has loaded its projects. Its first run sees that change anyway.
-  let isStarting = true;
-  const plugin: Plugin = {
-    name: "workbook:watch",
-    // Vite calls the returned function after all of these hooks, including the one in which Vitest loads the projects.
-    configureServer: () => () => {
-      isStarting = false;
-    },
-  };
-  const testsToRun = (file: string) => {
-    if (isStarting) return [];
-    const id = sources.find(({ folder }) => isInside(folder, file))?.id;
-    return id === undefined ? undefined : findTestFiles(id);
-  };
-
-  // Watch only what is needed, because the system limits file watches.
-  const watchedFolders = [join(learnerFolder, "exercises"), ...extraFolders, ...sources.map(({ folder }) => folder)];
-  const ignored = (path: string) => !watchedFolders.some((folder) => isInside(folder, path) || isInside(path, folder));
-  return {
-    plugin,
-    server: { watch: { ignored } },
-    test: { watchTriggerPatterns: [{ pattern: /\.(m?[jt]s|json)$/, testsToRun }] },
-  };
-}
-
-function findTestFiles(id: string): string[] {
-  const folders = ["src", "test"]
-    .map((name) => join(learnerFolder, "exercises", id, name))
-    .filter((folder) => existsSync(folder));
-  const files = folders.flatMap((folder) => sourcesIn(folder).map((path) => join(folder, path)));
-  return files.filter(isTestFile);
 }

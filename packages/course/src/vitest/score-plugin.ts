@@ -19,10 +19,6 @@ export function scorePlugin(): Plugin {
       if (instances.has(vitest.vite.middlewares)) return;
       instances.set(vitest.vite.middlewares, vitest);
       vitest.config.reporters.push(new Scoreboard(vitest), { onTestRunStart: () => provideRunPages(vitest) });
-      // Vitest reruns nothing when a file is deleted, which would leave the results of code that is gone.
-      vitest.vite.watcher.on("unlink", (file) => {
-        if (vitest.config.watch && /[\\/]src[\\/]/.test(file)) vitest.watcher.onFileChange(file);
-      });
     },
     configureServer({ middlewares }) {
       middlewares.use((request, response, next) => {

@@ -1,7 +1,7 @@
 /** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
-import { type Explanation, failedToLoad } from "@workbook/grading/feedback";
+import { type Explanation, failedToLoad, isSolved } from "@workbook/grading/feedback";
 import { describeReplay, describeTodo, isCourseFile } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -148,7 +148,7 @@ export function describeScore({ exercise, records, isComplete }: Score): string 
 export function advise({ exercise, target, records, isComplete }: Score, run: readonly string[] = []): string[] {
   const { next, position, failure, aside, todo } = readFeedback(records, target);
   if (next === "move on") {
-    if (!isComplete || !isOwnWork(target)) return [];
+    if (!isSolved({ records, isComplete }) || !isOwnWork(target)) return [];
     const hiddenPoints = isHandout ? describeHiddenPoints(records) : undefined;
     return [...(hiddenPoints ? [hiddenPoints] : []), ...describeNext(exercise).split("\n")];
   }

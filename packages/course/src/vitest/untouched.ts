@@ -1,11 +1,9 @@
-/** Tells from an exercise's files alone that a grade would find nothing but `todo`s. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
-import { readExercise, readSources, workFolder } from "@workbook/grading/course";
+import { readExercise } from "@workbook/grading/course";
 import { describeTodo } from "@workbook/grading/report-text";
 import { root } from "../installation.ts";
 import { listVerdicts, progressOf, readProgress } from "../progress.ts";
+import { isStillStarter, readWorkCode } from "../starter-code.ts";
 
 /** A `todo` whose question has a number, as in `todo("1a: who votes?")`. */
 const numberedTodo = /\btodo\(\s*"(\d+[a-z]?: [^"\\]*)"/g;
@@ -24,20 +22,14 @@ function findFirstTodo(exercise: string): string | undefined {
   // Any other starter may be buggy code for the learner to fix.
   if (!readExercise(root, exercise).strict) return undefined;
 
-  const starter = readIfPresent(join(root, "exercises", exercise, "starter"));
-  const isUnchanged = JSON.stringify(readIfPresent(workFolder(root, exercise))) === JSON.stringify(starter);
   // If the learner has gone back to the starter, a grade has to replace the saved points.
   const wasBegun = listVerdicts(progressOf(readProgress(root), exercise)).some(
     ({ status }) => status !== "not-started",
   );
-  if (!isUnchanged || wasBegun) return undefined;
+  if (wasBegun || !isStillStarter(root, exercise)) return undefined;
 
-  const texts = Object.values(starter);
+  const texts = [...readWorkCode(root, exercise).values()];
   const questions = texts.flatMap((text) => [...text.matchAll(numberedTodo)].flatMap((match) => match[1] ?? []));
   const [message] = questions.sort((left, right) => left.localeCompare(right, "en", { numeric: true }));
   return message && describeTodo(root, { exercise, message } as RequirementRecord, { kind: "submission" });
-}
-
-function readIfPresent(folder: string): Record<string, string> {
-  return existsSync(folder) ? readSources(folder) : {};
 }

@@ -11,6 +11,7 @@ import { createTempFolder, folderWith, git, writeFiles } from "@workbook/test-ki
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { packageName } from "../../src/init/learner-files.ts";
 import { readyCourse } from "../../src/ready-course.ts";
+import { isStillStarter } from "../../src/starter-code.ts";
 import { announceStarterChange, findStarterEdits, originalFile } from "../../src/update/original-starter.ts";
 import { moveStarterEdits } from "../../src/update/restore-starter.ts";
 import { exerciseFiles, first, type Texts, unpack } from "./small-course.ts";
@@ -98,6 +99,14 @@ describe.each([
     readyCourse(writeFiles(root, { [starterFile]: starter! }));
 
     expect(read(homeOf(root), workFile)).toBe("// mine\n");
+  });
+
+  it("src/ is compared with the received starter, and not with the edited one", () => {
+    const root = writeFiles(begin(create()), { [starterFile]: "// mine\n" });
+    expect(isStillStarter(root, id)).toBe(true);
+
+    writeFiles(homeOf(root), { [workFile]: "// mine\n" });
+    expect(isStillStarter(root, id)).toBe(false);
   });
 
   it("an update is no edit", () => {

@@ -6,6 +6,7 @@ import {
   readProgress,
   recordReferenceShown,
 } from "@workbook/course/internal/progress";
+import { describeStarterEdits } from "@workbook/course/internal/update/original-starter";
 import { countCheckpoints, type Files, readCheckpoints } from "@workbook/grading/checkpoints";
 import { readExercise, shortName } from "@workbook/grading/course";
 import { findPosition } from "@workbook/grading/feedback";
@@ -46,9 +47,20 @@ export function openCheckpoint(id: string, step: number, showMe: boolean): StepC
     recordReferenceShown(root, id);
   }
 
-  const checkpoints = readCheckpoints(root, id, step);
+  const checkpoints = applyCheckpoints(id, step);
   const title = readExercise(root, id).steps?.[step - 1]?.title ?? "";
   return { step, title, before: checkpoints[step - 1]!, after: checkpoints[step]! };
+}
+
+/** Checkpoints are patches to `starter/`, so they may not fit one that the learner has edited. */
+function applyCheckpoints(id: string, step: number): Files[] {
+  try {
+    return readCheckpoints(root, id, step);
+  } catch (cause) {
+    const starterEdits = describeStarterEdits(root, id);
+    if (starterEdits === undefined) throw cause;
+    throw new Error(`checkpoint ${step} doesn't fit the edited starter\n${starterEdits}`, { cause });
+  }
 }
 
 /** The step to offer a checkpoint for; `undefined` if the learner's step has none. */

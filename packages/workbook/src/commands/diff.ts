@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { printJson } from "@workbook/course/internal/json";
 import { recordReferenceShown } from "@workbook/course/internal/progress";
-import { readOriginal, readStarter } from "@workbook/course/internal/update/original-starter";
+import { readStarterCode, readWorkCode } from "@workbook/course/internal/starter-code";
+import { describeStarterEdits, readOriginal, readStarter } from "@workbook/course/internal/update/original-starter";
 import { createPatch, type Files, readFiles } from "@workbook/grading/checkpoints";
-import { findExercises, shortName, workFolder } from "@workbook/grading/course";
+import { findExercises, shortName } from "@workbook/grading/course";
 import { Command, Option } from "commander";
 import { openCheckpoint, parseStep } from "../checkpoints/access.ts";
 import { bold, cyan, dim, green, red } from "../colours.ts";
@@ -56,12 +57,20 @@ function diff(name: string, { solution, step, starterChanges, showMe = false, js
 
   const wantsReference = solution || showMe;
   if (wantsReference) allowReference(id, showMe);
-  const baseDir = wantsReference ? join(root, "solutions", id, "src") : join(root, "exercises", id, "starter");
-  const patch = diffFolders(baseDir, workFolder(root, id));
+  const base = wantsReference ? readFiles(join(root, "solutions", id, "src")) : readStarterToCompare(id);
+  const patch = diffCode(base, Object.fromEntries(readWorkCode(root, id)));
 
   const beside = wantsReference ? "reference" : "starter";
   if (json) return printJson("diff", { exercise: id, beside, patch });
   print(patch === "" ? `exercises/${id}/src is the same as the ${beside}\n` : colourPatch(patch));
+
+  const starterEdits = describeStarterEdits(root, id);
+  if (starterEdits !== undefined) print(`${starterEdits}\n`);
+}
+
+function readStarterToCompare(id: string): Files {
+  const starter = readStarterCode(root, id);
+  return starter ? Object.fromEntries(starter) : readFiles(join(root, "exercises", id, "starter"));
 }
 
 function printStarterChanges(id: string, json: boolean | undefined): void {
@@ -95,11 +104,9 @@ function allowReference(id: string, showMe: boolean): void {
   recordReferenceShown(root, id);
 }
 
-/** A unified diff from the TypeScript files of another folder to the learner's. A file that one side lacks counts as empty. */
-function diffFolders(baseDir: string, workDir: string): string {
-  const before = readFiles(baseDir);
-  const after = readFiles(workDir);
-  const paths = Object.keys({ ...before, ...after }).filter((path) => path.endsWith(".ts"));
+/** A unified diff between two sets of source files. A file that one side lacks counts as empty. */
+function diffCode(before: Files, after: Files): string {
+  const paths = Object.keys({ ...before, ...after });
   const select = (files: Files) => Object.fromEntries(paths.map((path) => [path, files[path] ?? ""]));
   return createPatch(select(before), select(after));
 }

@@ -5,20 +5,12 @@ import { constants } from "node:os";
 import { requireReportFolder } from "@workbook/course/internal/json";
 import { describeNext } from "@workbook/course/internal/next-exercise";
 import type { GradeSettings } from "@workbook/grading";
-import { isOwnWork } from "@workbook/grading-core";
 import { Command, Option } from "commander";
-import {
-  explainNothingGraded,
-  gradeOnce,
-  isCompleteGrade,
-  type OnceOptions,
-  saveReport,
-  writePages,
-} from "../grade-once.ts";
+import { explainNothingGraded, gradeOnce, type OnceOptions, saveReport, writePages } from "../grade-once.ts";
 import { GradePrinter } from "../grade-printer.ts";
 import { indented, print } from "../print.ts";
 import { onFirstSignal } from "../shutdown.ts";
-import { addTargetOptions, createGradeSettings, parseTargetOptions } from "../targets.ts";
+import { addTargetOptions, createGradeSettings } from "../targets.ts";
 
 interface Options extends OnceOptions {
   readonly ui?: boolean;
@@ -65,11 +57,10 @@ async function grade(names: string[], options: Options): Promise<void> {
   if (!finishedGrade) return reportInterrupted(options);
   if (!options.all) await writePages(settings, finishedGrade);
 
-  const { run } = finishedGrade;
+  const { run, solved } = finishedGrade;
   const isMissingPoints = run.records.some(({ points, outOf }) => points < outOf);
-  const isSolvedByLearner = isOwnWork(parseTargetOptions(options)) && !isMissingPoints && isCompleteGrade(options, run);
-  const last = run.records.at(-1);
-  if (last && isSolvedByLearner) print(`\n${indented(describeNext(last.exercise), 2)}\n`);
+  const lastSolved = solved.at(-1);
+  if (lastSolved && !isMissingPoints) print(`\n${indented(describeNext(lastSolved), 2)}\n`);
   if (run.records.length === 0) throw new Error(explainNothingGraded(options, run, Object.keys(settings.targets)));
 
   const hasErrors = run.errors.length > 0 || run.records.some(({ status }) => status === "error");

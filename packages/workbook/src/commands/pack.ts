@@ -1,12 +1,13 @@
 /** `pack`: writes a learner's work to an archive to hand in. */
 
 import { existsSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
-import { decodeSource } from "@workbook/compiler/target";
+import { basename, resolve } from "node:path";
 import { readVersion } from "@workbook/course/internal/graded-files";
 import { formatJson } from "@workbook/course/internal/json";
 import { listUsedNumbers, nextNumberedPath } from "@workbook/course/internal/numbered-path";
 import { progressOf, readProgress } from "@workbook/course/internal/progress";
+import { isStillStarter, readStarterCode } from "@workbook/course/internal/starter-code";
+import { describeStarterEdits } from "@workbook/course/internal/update/original-starter";
 import { bundleSubmission, findExercises } from "@workbook/grading";
 import { readRelease, readSourceBytes, shortName, workFolder } from "@workbook/grading/course";
 import { type Edition, editionFile, hashVisibleRequirements, withEditionFormat } from "@workbook/grading/edition";
@@ -36,12 +37,16 @@ async function pack(name: string, { out }: { readonly out?: string }): Promise<v
 export async function packWork(root: string, id: string, out?: string): Promise<string> {
   const number = shortName(root, id);
   const work = readSourceBytes(workFolder(root, id));
-  const starter = readSourceBytes(join(root, "exercises", id, "starter"));
+  const starter = readStarterCode(root, id);
   const tests = readOwnTests(root, id);
 
-  const isStarter = [...work].every(([path, bytes]) => isSameSource(bytes, starter.get(path)));
+  const starterEdits = describeStarterEdits(root, id);
+  const warnings = starterEdits === undefined ? [] : [starterEdits];
+  const isStarter = isStillStarter(root, id);
   if (isStarter && tests.size === 0)
-    throw new Error(`exercises/${id}/src is still the starter, so there is nothing to hand in`);
+    throw new Error(
+      [`exercises/${id}/src is still the starter, so there is nothing to hand in`, ...warnings].join("\n"),
+    );
 
   const { file, earlier } = chooseArchive(id, out);
   try {
@@ -54,7 +59,7 @@ export async function packWork(root: string, id: string, out?: string): Promise<
     throw error;
   }
 
-  const extraFiles = [...work.keys()].filter((path) => !starter.has(path));
+  const extraFiles = [...work.keys()].filter((path) => starter && !starter.has(path));
   const fileCount = work.size === 1 ? "1 file" : `${work.size} files`;
   const workNote = isStarter ? ", which are still the starter" : describeExtraFiles(extraFiles);
   const testsLine = `It also contains your tests: ${[...tests.keys()].join(", ")}. To see what they catch: npm run grade -- ${number} --tests`;
@@ -63,6 +68,7 @@ export async function packWork(root: string, id: string, out?: string): Promise<
   return [
     `${file} contains ${fileCount} from exercises/${id}/src${workNote}.`,
     ...(tests.size > 0 ? [testsLine] : []),
+    ...warnings,
     `Your code loads. To check that it's correct: npm run grade -- ${number}`,
     `Hand in ${basename(file)}${earlierNote}.\n`,
   ].join("\n");
@@ -82,10 +88,6 @@ function describeEdition(course: string, id: string): Edition {
   );
 
   return withEditionFormat({ ...readRelease(root), requirements: hashVisibleRequirements(course, id), passed });
-}
-
-function isSameSource(bytes: Buffer, other: Buffer | undefined): boolean {
-  return other !== undefined && decodeSource(bytes) === decodeSource(other);
 }
 
 /** The path of the next archive, and the names of the earlier ones. The newest has the highest number, unless `--out` names a free file. */

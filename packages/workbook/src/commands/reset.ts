@@ -4,15 +4,22 @@ import { join } from "node:path";
 import { printJson } from "@workbook/course/internal/json";
 import { nextNumberedPath } from "@workbook/course/internal/numbered-path";
 import { recordReset } from "@workbook/course/internal/progress";
-import { findStarterEdits, readStarter, saveOriginal } from "@workbook/course/internal/update/original-starter";
+import { isStillStarter, readReceivedStarter } from "@workbook/course/internal/starter-code";
+import {
+  describeStarterEdits,
+  findStarterEdits,
+  readStarter,
+  saveOriginal,
+} from "@workbook/course/internal/update/original-starter";
 import { moveStarterEdits } from "@workbook/course/internal/update/restore-starter";
 import { isStarted, listPlaceholders, syncStarters } from "@workbook/course/internal/update/starters";
 import { writeFiles } from "@workbook/grading/checkpoints";
-import { findExercises, workFolder } from "@workbook/grading/course";
-import { copyRecursive, isInUse, renameWithRetry } from "@workbook/launcher/internal/files";
+import { findExercises, readExercise, workFolder } from "@workbook/grading/course";
+import { writeAtomic } from "@workbook/launcher";
+import { copyRecursive, renameWithRetry } from "@workbook/launcher/internal/files";
 import { Command, Option } from "commander";
 import { openCheckpoint, parseStep } from "../checkpoints/access.ts";
-import { isHandout, root } from "../installation.ts";
+import { isFullClone, isHandout, root } from "../installation.ts";
 
 interface Options {
   readonly checkpoint?: number;
@@ -52,20 +59,44 @@ function reset(name: string, options: Options): void {
   if (checkpoint !== undefined) return takeCheckpoint(id, checkpoint, options);
   if (options.starter) return repairStarter(id, json);
 
-  // An untouched `src/` doesn't follow an edited starter by itself.
-  const isAlreadyStarter = !isStarted(root, id) && findStarterEdits(root, id).length === 0;
-  if (isAlreadyStarter) {
-    if (json) return printJson("reset", { exercise: id, backup: null });
-    process.stdout.write(`exercises/${id}/src is already the starter; nothing was changed\n`);
-    return;
-  }
+  const backup = resetToStarter(id);
+  if (json) return printJson("reset", { exercise: id, backup: backup ?? null });
 
-  const backup = restoreStarter(workFolder(root, id), join(root, "exercises", id, "starter"));
+  const outcome =
+    backup === undefined
+      ? "is already the starter; nothing was changed"
+      : `was reset to the starter; your work is in ${backup}`;
+  process.stdout.write(`exercises/${id}/src ${outcome}\n`);
+
+  const starterEdits = isAuthorsOwn(id) ? undefined : describeStarterEdits(root, id);
+  if (starterEdits !== undefined) process.stdout.write(`${starterEdits}\n`);
+}
+
+/** Puts the starter into `src/`, and returns the backup folder; `undefined` if there was nothing to do. */
+export function resetToStarter(id: string): string | undefined {
+  const isEdited = findStarterEdits(root, id).length > 0;
+  const takesEdits = isEdited && isAuthorsOwn(id);
+  if (!takesEdits && isStillStarter(root, id) && !isStarted(root, id)) return undefined;
+
+  const work = workFolder(root, id);
+  const backup =
+    isEdited && !takesEdits
+      ? replaceWork(work, (draft) => writeReceivedStarter(id, draft))
+      : restoreStarter(work, join(root, "exercises", id, "starter"));
   syncStarters(root);
   recordReset(root, id);
+  return backup;
+}
 
-  if (json) return printJson("reset", { exercise: id, backup });
-  process.stdout.write(`exercises/${id}/src was reset to the starter; your work is in ${backup}\n`);
+/** An author edits `starter/` on purpose, and resets to try the new version. */
+function isAuthorsOwn(id: string): boolean {
+  return isFullClone && !readExercise(root, id).strict;
+}
+
+function writeReceivedStarter(id: string, folder: string): void {
+  const files = readReceivedStarter(root, id);
+  if (!files) throw new Error(`there is no copy of the starter to reset to\n${describeStarterEdits(root, id)}`);
+  for (const [path, contents] of files) writeAtomic(join(folder, path), contents);
 }
 
 function repairStarter(id: string, json: boolean | undefined): void {
@@ -88,7 +119,7 @@ function takeCheckpoint(id: string, step: number, { showMe = false, json }: Opti
   const { after } = openCheckpoint(id, step, showMe);
   const backup = replaceWork(workFolder(root, id), (draft) => writeFiles(draft, after));
   recordReset(root, id);
-  saveOriginal(root, id, { files: readStarter(root, id) });
+  if (findStarterEdits(root, id).length === 0) saveOriginal(root, id, { files: readStarter(root, id) });
 
   if (json) return printJson("reset", { exercise: id, backup, checkpoint: step });
   process.stdout.write(`exercises/${id}/src now has the code after step ${step}; your work is in ${backup}\n`);
@@ -106,7 +137,7 @@ function replaceWork(work: string, writeDraft: (folder: string) => void): string
   try {
     writeDraft(draft);
     for (const name of listPlaceholders(work)) copyRecursive(join(work, name), join(draft, name));
-    swapFolders(work, draft, backup);
+    swapContents(work, draft, backup);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
@@ -115,18 +146,14 @@ function replaceWork(work: string, writeDraft: (folder: string) => void): string
 
 type Move = readonly [from: string, to: string];
 
-function swapFolders(work: string, draft: string, backup: string): void {
+/** `src/` itself stays: a terminal that is in it would follow it into the backup, and Windows would refuse the move. */
+function swapContents(work: string, draft: string, backup: string): void {
   const moves: Move[] = [
     [work, backup],
     [draft, work],
   ];
-  try {
-    return moveAllOrNone(moves);
-  } catch (error) {
-    if (!isInUse(error)) throw error;
-  }
 
-  // Windows can't rename a terminal's current folder, but it can move what is in there.
+  mkdirSync(work, { recursive: true });
   mkdirSync(backup);
   try {
     moveAllOrNone(

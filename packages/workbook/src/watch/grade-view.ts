@@ -1,11 +1,9 @@
 /** What a watch's screen says about one grade, from its start to its end. */
 import { describeEnding } from "@workbook/course/internal/next-exercise";
-import { hasPassed, progressOf, readProgress } from "@workbook/course/internal/progress";
 import { findTypeErrorsInBackground } from "@workbook/course/internal/type-errors";
 import type { GradeSettings, RequirementRecord } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { Feedback } from "@workbook/grading/feedback";
-import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { bold, dim } from "../colours.ts";
 import type { FinishedGrade, GradeListener } from "../grade-listener.ts";
@@ -106,7 +104,7 @@ export class GradeView implements GradeListener {
     return this.drawOnce(`report ${columns}`, () => {
       const listTypeErrors = (exercise: string) => (exercise === this.exercise ? this.typeErrors : []);
       const report = formatGrade(this.settings, this.options, finished, listTypeErrors);
-      return `${[report + describeAfterword(finished.run), this.stderr].join("\n").trim()}\n`;
+      return `${[report + describeAfterword(finished), this.stderr].join("\n").trim()}\n`;
     });
   }
 
@@ -161,13 +159,13 @@ export class GradeView implements GradeListener {
 }
 
 /** What follows a watch's report: which results came from the cache, and the ending of an exercise that the learner has solved. */
-export function describeAfterword({ records, remembered = [] }: GradeRun): string {
+export function describeAfterword({ run, solved }: FinishedGrade): string {
+  const { records, remembered = [] } = run;
   const which = remembered.length === records.length ? "all results" : remembered.join(", ");
   const cached = `cached: ${which}, because the code that they ran has not changed`;
 
-  const id = records.at(-1)?.exercise;
-  const isAllPassed = records.every(({ status }) => status === "passed");
-  const isSolved = id !== undefined && isAllPassed && hasPassed(progressOf(readProgress(root), id));
-  const ending = isSolved ? describeEnding(id).map((paragraph) => `\n${indented(paragraph, 2)}\n`) : [];
+  const id = solved.at(-1);
+  const isAllSolved = records.every(({ exercise }) => solved.includes(exercise));
+  const ending = id && isAllSolved ? describeEnding(id).map((paragraph) => `\n${indented(paragraph, 2)}\n`) : [];
   return (remembered.length > 0 ? `${dim(indented(cached, 2))}\n` : "") + ending.join("");
 }

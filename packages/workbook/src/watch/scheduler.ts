@@ -1,10 +1,6 @@
-/** Decides when a watch grades: whenever an exercise's files change, and one grade at a time. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { listGradedFolders } from "@workbook/course/internal/graded-files";
+import { type SourceWatcher, watchSources } from "@workbook/course/internal/watch-sources";
 import type { GradeSettings } from "@workbook/grading";
-import { homeOf } from "@workbook/grading/course";
-import { type FSWatcher, watch } from "chokidar";
-import { pollEvery } from "../polling.ts";
 
 /** Editors save a file in several steps, so changes are debounced. */
 const debounceMs = 50;
@@ -14,7 +10,7 @@ export class GradeScheduler {
   /** The file that changed last. */
   lastChange = "";
   private readonly grade: (signal: AbortSignal) => Promise<void>;
-  private files: FSWatcher | undefined;
+  private files: SourceWatcher | undefined;
   private timer: NodeJS.Timeout | undefined;
   /** Cancels the latest grade, whether it is running or still waiting for its turn. */
   private controller = new AbortController();
@@ -25,13 +21,9 @@ export class GradeScheduler {
   }
 
   watch(settings: GradeSettings): void {
-    this.files = watch(listWatchedFolders(settings), {
-      ...pollEvery(100),
-      ignoreInitial: true,
-      ignored: /\.gitignore$/,
-    });
-    this.files.on("all", (_, path = "") => {
-      this.lastChange = path;
+    const folders = Object.keys(settings.targets).flatMap((id) => listGradedFolders(settings, id));
+    this.files = watchSources(folders, (changes) => {
+      this.lastChange = changes.at(-1)?.file ?? "";
       this.schedule();
     });
   }
@@ -48,22 +40,12 @@ export class GradeScheduler {
   /** Stops watching and grading, and resolves when the workers are idle. */
   async close(): Promise<void> {
     this.cancel();
-    await Promise.all([this.files?.close(), this.running]);
+    this.files?.close();
+    await this.running;
   }
 
   private cancel(): void {
     clearTimeout(this.timer);
     this.controller.abort();
   }
-}
-
-/** The folders whose files a grade depends on: a learner's own, and those of the course. An edit in `starter/` gets a warning. */
-function listWatchedFolders({ root, targets }: GradeSettings): string[] {
-  const folders = Object.entries(targets).flatMap(([id, gradedTargets]) => {
-    const dirs = gradedTargets.flatMap(({ target: { dir } }) => dir ?? []);
-    const exerciseFolders = [homeOf(root), root].map((folder) => join(folder, "exercises", id));
-    const parts = ["src", "test", "given", "grading", "starter"];
-    return [...dirs, ...exerciseFolders.flatMap((folder) => parts.map((part) => join(folder, part)))];
-  });
-  return [...new Set(folders)].filter((folder) => existsSync(folder));
 }

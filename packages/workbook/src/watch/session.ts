@@ -128,7 +128,7 @@ export class WatchSession {
         this.runPage = writePages(settings, grade);
         await this.runPage;
       } catch (error) {
-        view.end({ run: { records: [], errors: [] }, remarks: [yellow(describeError(error))] });
+        view.end({ run: { records: [], errors: [] }, solved: [], remarks: [yellow(describeError(error))] });
       }
     });
 
@@ -147,8 +147,7 @@ export class WatchSession {
   }
 
   private describeStatus(): string | undefined {
-    const { finished, feedback } = this.view;
-    const showsSolvedGrade = finished && !this.page && feedback?.next === "move on";
+    const showsSolvedGrade = !this.page && this.view.finished?.solved.includes(this.exercise);
     const next = showsSolvedGrade ? this.findNextExercise() : undefined;
     if (next) return `${green("Solved.")} ${bold("n")} opens the next exercise: ${next.id}`;
     return this.view.describeProgress();

@@ -32,7 +32,7 @@ async function watchInPipe(settings: GradeSettings, options: OnceOptions, interr
     const grade = await gradeOnce(repeatedSettings, options, signal, new GradePrinter(settings, options), preview);
     if (!grade) return setStatusLine("");
 
-    print(`${describeAfterword(grade.run)}\nWatching. Press Ctrl-C to stop.\n`);
+    print(`${describeAfterword(grade)}\nWatching. Press Ctrl-C to stop.\n`);
     if (!options.all) await writePages(settings, grade);
   });
 

@@ -1,0 +1,43 @@
+/** Compares a learner's `src/` with the starter that they received, whatever they have done to `starter/` since. */
+import { existsSync } from "node:fs";
+import { decodeSource, isSourceName } from "@workbook/compiler/target";
+import { readSourceBytes, workFolder } from "@workbook/grading/course";
+import { isStarterCode } from "@workbook/grading/feedback";
+import { findStarterEdits, listStarterFiles } from "./update/original-starter.ts";
+import { findReceivedContents } from "./update/restore-starter.ts";
+
+/** True if the code in the exercise's `src/` is still the starter. */
+export function isStillStarter(root: string, id: string): boolean {
+  const starter = readStarterCode(root, id);
+  return starter !== undefined && isStarterCode(readWorkCode(root, id), starter);
+}
+
+/** The texts of the learner's source files, by their paths below `src`. */
+export function readWorkCode(root: string, id: string): Map<string, string> {
+  const folder = workFolder(root, id);
+  return decodeSources(existsSync(folder) ? readSourceBytes(folder) : new Map());
+}
+
+/** The texts of the source files among those of {@link readReceivedStarter}. */
+export function readStarterCode(root: string, id: string): Map<string, string> | undefined {
+  const files = readReceivedStarter(root, id);
+  return files && decodeSources(files);
+}
+
+/** The files of `starter/` without the learner's edits; `undefined` if nothing here has the course's version of one. */
+export function readReceivedStarter(root: string, id: string): Map<string, Buffer> | undefined {
+  const files = new Map([...listStarterFiles(root, id)].map(([path, read]) => [path, read()]));
+
+  for (const edit of findStarterEdits(root, id)) {
+    const contents = findReceivedContents(root, id, edit);
+    if (contents !== undefined) files.set(edit.path, Buffer.from(contents));
+    else if (edit.receivedHash === undefined) files.delete(edit.path);
+    else return undefined;
+  }
+  return files;
+}
+
+function decodeSources(files: ReadonlyMap<string, Buffer>): Map<string, string> {
+  const sources = [...files].filter(([path]) => isSourceName(path));
+  return new Map(sources.map(([path, bytes]) => [path, decodeSource(bytes)]));
+}

@@ -1,0 +1,80 @@
+/**
+ * Reruns an exercise's tests when its code changes. Vite can't do that alone: its module graph lacks the code that the
+ * model checker loads, and its watcher can lose a folder that is replaced.
+ */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { GradeSettings } from "@workbook/grading";
+import { isTestFile, sourcesIn } from "@workbook/grading/course";
+import { isInside } from "@workbook/launcher/internal/files";
+import type { Plugin } from "vitest/config";
+import type { Vitest } from "vitest/node";
+import { listGradedFolders } from "../graded-files.ts";
+import { learnerFolder } from "../installation.ts";
+import { type SourceChange, watchSources } from "../watch-sources.ts";
+
+/** Vitest may be watching every exercise of the course. */
+const intervalMs = 300;
+
+/** The parts of a configuration. Both the root and each project need them. */
+export function defineWatch(settings: GradeSettings, extraFolders: readonly string[] = []) {
+  const sources = Object.keys(settings.targets).flatMap((id) =>
+    listGradedFolders(settings, id).map((folder) => ({ id, folder })),
+  );
+  const folders = sources.map(({ folder }) => folder);
+
+  // Vitest crashes if a change triggers a run before it has loaded its projects. Its first run sees that change anyway.
+  let isStarting = true;
+  const plugin: Plugin = {
+    name: "workbook:watch",
+    // Vite calls the returned function after all of these hooks, including the one in which Vitest loads the projects.
+    configureServer: () => () => {
+      isStarting = false;
+    },
+    configureVitest({ vitest }) {
+      if (!vitest.config.watch) return;
+      const watcher = watchSources(folders, createForwarder(vitest), intervalMs);
+      vitest.onClose(watcher.close);
+    },
+  };
+
+  const testsToRun = (file: string) => {
+    if (isStarting) return [];
+    const id = sources.find(({ folder }) => isInside(folder, file))?.id;
+    if (id === undefined) return undefined;
+
+    // Vitest itself knows best what to do about one of its test files.
+    const testFiles = findTestFiles(id);
+    return testFiles.includes(resolve(file)) ? undefined : testFiles;
+  };
+
+  // Vite watches only what is left, because the system limits file watches.
+  const viteFolders = [join(learnerFolder, "exercises"), ...extraFolders];
+  const ignored = (path: string) =>
+    !viteFolders.some((folder) => isInside(folder, path) || isInside(path, folder)) ||
+    folders.some((folder) => isInside(folder, path));
+  return {
+    plugin,
+    server: { watch: { ignored } },
+    test: { watchTriggerPatterns: [{ pattern: /\.(m?[jt]s|json)$/, testsToRun }] },
+  };
+}
+
+/** Passes changes on as events of Vite's watcher. A restart replaces that one, so an old forwarder reaches nobody. */
+function createForwarder({ vite: { watcher } }: Vitest) {
+  return (changes: readonly SourceChange[]) => {
+    for (const { kind, file } of changes) {
+      watcher.emit(kind, file);
+      // Vitest reruns nothing when a file is deleted, which would leave the results of code that is gone.
+      if (kind === "unlink") watcher.emit("change", file);
+    }
+  };
+}
+
+function findTestFiles(id: string): string[] {
+  const folders = ["src", "test"]
+    .map((name) => join(learnerFolder, "exercises", id, name))
+    .filter((folder) => existsSync(folder));
+  const files = folders.flatMap((folder) => sourcesIn(folder).map((path) => join(folder, path)));
+  return files.filter(isTestFile);
+}

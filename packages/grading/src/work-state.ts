@@ -1,0 +1,25 @@
+/** Decides whether code solves an exercise, and whether it's still the starter. It reads no files. */
+
+/** What a grade has found out about one version of an exercise's code. */
+export interface GradeOutcome {
+  /** Those without points are the learner's own requirements, and don't count. */
+  readonly records: readonly { readonly status: string; readonly outOf: number }[];
+  /** False if some of the exercise's requirements were filtered out, didn't load, or haven't ended. */
+  readonly isComplete: boolean;
+}
+
+/** True if the graded code passes every requirement that this edition of the course has. */
+export function isSolved({ records, isComplete }: GradeOutcome): boolean {
+  const scoredRecords = records.filter(({ outOf }) => outOf > 0);
+  return isComplete && scoredRecords.length > 0 && scoredRecords.every(({ status }) => status === "passed");
+}
+
+/** Source texts by their paths below `src`. */
+type Texts = ReadonlyMap<string, string>;
+
+/** True if the files are the starter's, apart from line endings and byte order marks, which editors add on a save. */
+export function isStarterCode(files: Texts, starter: Texts): boolean {
+  const normalize = (text: string | undefined) => text?.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
+  const isUnchanged = (path: string) => normalize(files.get(path)) === normalize(starter.get(path));
+  return [...files.keys(), ...starter.keys()].every(isUnchanged);
+}
