@@ -84,12 +84,42 @@ function addKeywords(html: string, page: string, lessonsByTopic: Topics, terms: 
   const name = page.replace(/^docs\/|(\/index)?\.md$/g, "");
   if (name.startsWith("api/")) return addApiKeywords(html, terms);
 
-  const titled = fileHeadings(html, "h1", (title) => [bestFor(title), bestFor(name)]);
+  const filed = name === "COMMANDS" ? addCommandKeywords(html) : html;
+  const titled = fileHeadings(filed, "h1", (title) => [bestFor(title), bestFor(name)]);
   // "Install" means the course's own "Install and start".
   if (name === "COURSE") return fileHeadings(titled, "h2", (title) => title.split(" and ").map(bestFor));
   if (name !== "GLOSSARY") return fileHeadings(titled, "h2", (title) => [nextFor(title)]);
   // A term's definition follows its lesson.
   return fileHeadings(titled, "h3", (term) => (lessonsByTopic.has(toKeyword(term)) ? [nextFor(term)] : []));
+}
+
+/** What a learner types who doesn't know the command, by the code on the page of commands that answers it. */
+const queriesByCode: Readonly<Record<string, readonly string[]>> = {
+  "npm run reset": ["start over", "start again", "restore starter", "undo my changes", "backup"],
+  "npm run pack": ["hand in", "submit", "zip"],
+  "npm run status": ["score", "my progress"],
+  "npm run hint": ["stuck"],
+  "console.log": ["console.log", "console", "print", "debug output"],
+  "--debug": ["debug", "debugger", "breakpoint"],
+  "--watch": ["watch"],
+  "--checkpoint": ["checkpoint", "skip a step"],
+};
+
+/**
+ * Files the first mention of each command under its name. Full text alone buries it, because the commands share one
+ * long table, and every lesson mentions some.
+ */
+function addCommandKeywords(html: string): string {
+  const filedQueries = new Set<string>();
+
+  return html.replace(/<code>([^<]+)<\/code>/g, (markup, code: string) => {
+    const names = /^npm (?:run )?([a-z-]+)/.exec(code) ?? [];
+    const purposes = Object.entries(queriesByCode).flatMap(([text, queries]) => (code.includes(text) ? queries : []));
+    const queries = [...names, ...purposes].filter((query) => !filedQueries.has(query));
+
+    for (const query of queries) filedQueries.add(query);
+    return `${markup} ${queries.map(nextFor).join(" ")} `;
+  });
 }
 
 const bestFor = (query: string) => `=${toKeyword(query)}`;

@@ -5,8 +5,7 @@ import type { Workbench } from "../src/workbench/workbench.ts";
 
 function summarize(outOf: number, hiddenPoints?: number): string {
   const results = {
-    requirements: { value: [{}] },
-    passedCount: { value: 1 },
+    isSolved: { value: true },
     points: { value: outOf },
     outOf: { value: outOf },
     wasCancelled: { value: false },

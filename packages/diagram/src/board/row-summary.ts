@@ -1,5 +1,5 @@
 /** Sums up a row for the board's compact form, in phrases that are short enough to stand whole in a column. */
-import { duplicateNote, type Layout } from "../layout/layout.ts";
+import type { Arrow, Layout } from "../layout/layout.ts";
 import type { MarkKind, PlacedMark } from "../layout/rows.ts";
 import { shortenNames } from "../printable.ts";
 import type { RowSummary } from "./run.ts";
@@ -42,6 +42,13 @@ function describeEvent({ rows, arrows }: Layout, row: number, trigger: PlacedMar
 
   const label = shortenNames(arrow.label);
   const sender = arrow.from.lane;
-  if (trigger) return { event: duplicateNote(arrow) === "" ? label : `${label} again`, sender };
+  if (trigger) return { event: hasArrivedBefore(arrows, arrow, row) ? `${label} again` : label, sender };
   return { event: label, sender, actions: [duplicate ? "duplicated by the network" : "lost by the network"] };
+}
+
+/** A duplicate can overtake its original, so only the order of arrival says which of them is the repeat. */
+function hasArrivedBefore(arrows: readonly Arrow[], arrow: Arrow, row: number): boolean {
+  const identify = ({ from, to, label }: Arrow) => [from.lane, from.row, from.slot, to, label].join();
+  const earlier = arrows.filter(({ end }) => end.kind === "delivered" && end.row < row);
+  return earlier.some((other) => identify(other) === identify(arrow));
 }

@@ -1,4 +1,5 @@
 /** The learner's progress, from the grades stored in this browser and from the dashboard, if it serves the site. */
+import { isSolved } from "@workbook/grading/internal/work-state";
 import { type DefaultTheme, useData, useRoute, withBase } from "vitepress";
 import { type ComputedRef, computed, defineComponent, h, onMounted, shallowRef, watch } from "vue";
 import { findKey } from "../workbench/disk/access-key.ts";
@@ -130,7 +131,7 @@ function readStoredProgress(id: string): Progress | undefined {
   const records = results.map(([, { record }]) => record);
   if (!ended || records.every(({ status }) => status === "not-started")) return undefined;
 
-  const passed = records.every(({ status }) => status === "passed");
+  const passed = isSolved({ records, isComplete: ended });
   const draft = readStored(id) as { readonly files?: unknown } | undefined;
   const changed = serializeFiles(draft?.files) !== serializeFiles(isStarter ? undefined : files);
   return { id, points: sumPoints(records), outOf: sumPoints(requirements), passed, changed };

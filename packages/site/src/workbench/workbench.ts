@@ -30,7 +30,8 @@ export async function openWorkbench(id: string, experiment?: string): Promise<Wo
   const exercise = await loadExercise(id);
   const store = await openStore(id, "src", exercise);
   const testsStore = acceptsOwnTests(id) ? await openStore(id, "test") : undefined;
-  return new Workbench(exercise, { store, testsStore });
+  const starter = (store instanceof DiskStore && store.snapshot.value.starter) || exercise.starter;
+  return new Workbench({ ...exercise, starter }, { store, testsStore });
 }
 
 interface WorkbenchOptions {

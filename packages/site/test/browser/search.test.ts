@@ -79,6 +79,13 @@ describe("the search", () => {
     },
   );
 
+  it.each(["reset", "npm run reset", "start over", "console.log", "hand in", "pack", "doctor", "hint", "breakpoint"])(
+    "finds for %j the page of commands first",
+    async (query) => {
+      expect((await search(query))[0]).toMatch("/commands.html");
+    },
+  );
+
   it.each(Object.entries(apiNames))("finds for %j its section of the API reference first", async (query, anchor) => {
     expect((await search(query))[0]).toMatch(new RegExp(`^/api/.*#${anchor}(-\\d+)?$`));
   });

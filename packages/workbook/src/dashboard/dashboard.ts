@@ -30,6 +30,7 @@ import { createGradeSettings } from "../targets.ts";
 import { describeStep, hintLevels, runForPage, showPage } from "../terminal/pages.ts";
 import { wrapLines } from "../terminal/screen.ts";
 import { WatchSession } from "../watch/session.ts";
+import { useLiveStatus } from "./live-status.ts";
 import { type CourseLine, courseLines, failureText } from "./overview.ts";
 import type { Servers } from "./servers.ts";
 
@@ -46,7 +47,7 @@ export async function runDashboard(servers: Servers, signal: AbortSignal): Promi
   let grouping: Grouping | undefined;
   try {
     for (;;) {
-      const options = { course: readCourseStatus(root), selected, grouping, servers };
+      const options = { course: readCourseStatus(root), selected, grouping, servers, isLive: true };
       const choice = await mainScreen(options, { signal, clearPromptOnDone: true });
       const { action, exercise } = choice;
       if (action === "quit") return;
@@ -142,6 +143,8 @@ export interface DashboardChoice {
 
 interface MainScreenOptions {
   readonly course: CourseStatus;
+  /** True to read the status again whenever the progress or the code changes. */
+  readonly isLive?: boolean;
   /** The id of the initially selected exercise; defaults to the next one to do. */
   readonly selected?: string | undefined;
   /** The initial view; defaults to the tracks. */
@@ -183,14 +186,15 @@ const confirmations: Partial<Record<Action, (exercise: ExerciseStatus) => string
 
 /** The main screen. Resolves when the learner chooses an action. */
 export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((options, done) => {
-  const { course, servers } = options;
+  const { servers } = options;
+  const course = useLiveStatus(options.course, options.isLive);
   const first = course.exercises.find(({ id }) => id === options.selected) ?? course.next ?? course.exercises[0]!;
   const [selection, setSelection] = useState<Pick<CourseLine, "id" | "group">>({ id: first.id });
   const [grouping, setGrouping] = useState<Grouping>(options.grouping ?? "tracks");
   const [pendingAction, setPendingAction] = useState<Action | undefined>(undefined);
 
-  const exercise = course.exercises.find(({ id }) => id === selection.id)!;
-  const lines = courseLines(course, grouping, selection.id, selection.group);
+  const exercise = course.exercises.find(({ id }) => id === selection.id) ?? first;
+  const lines = courseLines(course, grouping, exercise.id, selection.group);
   const choices = lines.filter(({ id }) => id !== undefined);
   const serverStates = useServerStates(servers);
 

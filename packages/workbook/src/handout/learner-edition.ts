@@ -18,7 +18,7 @@ const excludedPaths = [
   // Created from the starter by the first command, so that unpacking an archive over a course overwrites no work.
   /^exercises\/[^/]+\/src\//,
   // `reset` keeps the instructor's own work in these.
-  /^exercises\/[^/]+\/(src|starter)\.backup-\d+\//,
+  /^exercises\/[^/]+\/(src|starter|test)\.backup-\d+\//,
   /^exercises\/[^/]+\/grading\//,
   /^packages\/(?!harness\/)[^/]+\/test\//,
   /^packages\/harness\/test\/protocols\//,

@@ -29,8 +29,10 @@ export interface Snapshot {
   readonly skipped: readonly string[];
   /** True if the folder has any work of the learner's. */
   readonly isStarted: boolean;
-  /** Only for `src`: the version of all the code that a grade runs, and how far the learner has come. */
+  /** The version of all the code that a grade runs. Only `src` has this field and those below. */
   readonly version?: string;
+  /** The starter as the learner received it, even if they have edited `starter/`. */
+  readonly starter?: Readonly<Record<string, string>> | undefined;
   readonly history?: History | undefined;
 }
 

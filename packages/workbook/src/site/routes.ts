@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { readVersion } from "@workbook/course/internal/graded-files";
 import { progressOf, readHistory, readProgress, recordGrade, recordReset } from "@workbook/course/internal/progress";
-import { isStarted } from "@workbook/course/internal/update/starters";
+import { isStillStarter, readStarterCode } from "@workbook/course/internal/starter-code";
 import { exerciseIds } from "@workbook/grading/course";
 import type { Graded } from "@workbook/grading/feedback";
 import * as z from "zod";
@@ -34,9 +34,12 @@ const gradeSchema = z.object({
   records: z.array(recordSchema).min(1),
 });
 
+type StarterComparison = Pick<Snapshot, "version" | "starter" | "isStarted">;
+
 export class LocalRoutes {
   private readonly root: string;
   private readonly folders = new Map<string, LearnerFolder>();
+  private readonly comparisons = new Map<string, StarterComparison>();
 
   constructor(root: string) {
     this.root = root;
@@ -97,7 +100,21 @@ export class LocalRoutes {
     if (part === "test") return { ...contents, isStarted: Object.keys(contents.files).length > 0 };
 
     const history = readHistory(root, id, progressOf(readProgress(root), id));
-    return { ...contents, isStarted: isStarted(root, id), version: readVersion(root, id), history };
+    return { ...contents, ...this.compareWithStarter(id), history };
+  }
+
+  /** Finding the received starter may take Git, which is too slow for every poll. */
+  private compareWithStarter(id: string): StarterComparison {
+    const { root } = this;
+    const version = readVersion(root, id);
+    const known = this.comparisons.get(id);
+    if (known?.version === version) return known;
+
+    const starterCode = readStarterCode(root, id);
+    const starter = starterCode && Object.fromEntries(starterCode);
+    const comparison = { version, starter, isStarted: !isStillStarter(root, id) };
+    this.comparisons.set(id, comparison);
+    return comparison;
   }
 }
 

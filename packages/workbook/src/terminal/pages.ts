@@ -17,7 +17,7 @@ export function describeStep(id: string, number: number, siteUrl?: string): { te
   const path = join("exercises", id, "README.md");
   const file = [homeOf(root), root].map((folder) => join(folder, path)).find(existsSync);
   const step = file && parseSteps(readFileSync(file, "utf8")).find((one) => one.number === number);
-  const lessonUrl = siteUrl ? `${siteUrl}exercises/${id}/` : pathToFileURL(file ?? join(root, path)).href;
+  const lessonUrl = siteUrl ? toLessonUrl(siteUrl, id) : pathToFileURL(file ?? join(root, path)).href;
   if (!step) return { text: `${bold(id)} has no text for each step. Its lesson:\n${lessonUrl}\n`, url: lessonUrl };
 
   const title = `Step ${number}: ${step.title}`;
@@ -25,6 +25,13 @@ export function describeStep(id: string, number: number, siteUrl?: string): { te
   const story = toStory(step).replace(/^(Goal|Turns green):/gm, (label) => bold(label));
   const notes = [...offerRecipe(id, shortName(root, id), number), `to read the step with its picture: ${toLink(url)}`];
   return { text: `${bold(id)}  ${bold(title)}\n\n${story}\n\n${notes.map((note) => dim(note)).join("\n")}\n`, url };
+}
+
+/** Keeps the query, which has the key to the learner's files. */
+function toLessonUrl(siteUrl: string, id: string): string {
+  const url = new URL(siteUrl);
+  url.pathname += `exercises/${id}/`;
+  return url.href;
 }
 
 /** An OSC 8 hyperlink, which stays clickable when it's wrapped. */

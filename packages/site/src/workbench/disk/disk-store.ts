@@ -130,7 +130,8 @@ export class DiskStore implements FileStore {
   private schedule(): void {
     clearTimeout(this.timer);
     const isWatched = this.followers > 0 && !document.hidden;
-    if (isWatched || !this.isSaved.value) this.timer = setTimeout(() => this.sync(), pollMs);
+    const hasWrites = !this.isSaved.value || this.outbox.hasLeftovers;
+    if (isWatched || hasWrites) this.timer = setTimeout(() => this.sync(), pollMs);
   }
 
   private async exchange(): Promise<void> {

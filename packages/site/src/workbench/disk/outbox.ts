@@ -37,6 +37,10 @@ export class Outbox {
     this.leftovers = listStoredNames().filter((stored) => stored.startsWith(prefix));
   }
 
+  get hasLeftovers(): boolean {
+    return this.leftovers.length > 0;
+  }
+
   update(change: Partial<Contents>): void {
     this.contents.value = { ...this.contents.value, ...change };
 

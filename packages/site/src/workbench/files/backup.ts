@@ -1,5 +1,6 @@
 /** One archive with all of a learner's work: the files and tests of every exercise, their grades, and the hunts. */
 
+import { isStarterCode } from "@workbook/grading/internal/work-state";
 import type { Part } from "@workbook/workbook/internal/site/protocol";
 import { readFinishedHunts, recordFinishedHunt } from "../../hunts/hunt-progress.ts";
 import { exerciseIds, hasExercise, loadExercise } from "../assets.ts";
@@ -16,7 +17,7 @@ import {
   progressFormat,
   progressPath,
 } from "./archive.ts";
-import { areFilesEqual, type CourseFiles, type Files, readAllDrafts, testsSuffix } from "./drafts.ts";
+import { type CourseFiles, type Files, readAllDrafts, testsSuffix } from "./drafts.ts";
 import type { FileStore } from "./file-store.ts";
 import { LearnerFiles } from "./learner-files.ts";
 import { openStore, readWork } from "./open-store.ts";
@@ -74,7 +75,7 @@ export async function restoreBackup(bench: Workbench, archives: readonly ChosenF
     const { id, starter } = exercise;
     const isOpen = exercise === bench.exercise;
     // A backup includes the lesson that was open, even if it was untouched.
-    const hasWork = sources.size > 0 && !areFilesEqual(sources, new Map(Object.entries(starter)));
+    const hasWork = sources.size > 0 && !isStarterCode(sources, new Map(Object.entries(starter)));
 
     if (hasWork) {
       const store = await openStore(id, "src", exercise);

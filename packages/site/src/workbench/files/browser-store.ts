@@ -1,4 +1,5 @@
 /** The learner's files as a draft in the browser's storage, saved on every change and synchronized between tabs. */
+import { isStarterCode } from "@workbook/grading/internal/work-state";
 import { computed, shallowRef } from "vue";
 import { watchOtherTabs } from "../page/storage.ts";
 import { type CourseChanges, detectCourseChanges } from "./course-changes.ts";
@@ -42,7 +43,7 @@ export class BrowserStore implements FileStore {
   save(files: Files): void {
     const basis = this.draft?.basis ?? computeBasis(this.course);
     this.texts.value = files;
-    this.draft = areFilesEqual(files, this.starter) ? undefined : { files, basis };
+    this.draft = isStarterCode(files, this.starter) ? undefined : { files, basis };
 
     if (this.draft) saveDraft(this.name, this.draft);
     else deleteDraft(this.name);

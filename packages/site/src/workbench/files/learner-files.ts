@@ -1,5 +1,6 @@
 /** The learner's files for one exercise, and their earlier versions. */
 
+import { isStarterCode } from "@workbook/grading/internal/work-state";
 import { computed, shallowRef } from "vue";
 import { readStored, writeStored } from "../page/storage.ts";
 import { areFilesEqual, type CourseFiles, type Files, isStringRecord } from "./drafts.ts";
@@ -18,7 +19,7 @@ export class LearnerFiles {
   readonly store: FileStore;
   readonly texts: FileStore["texts"];
   readonly earlierVersions = shallowRef<readonly EarlierVersion[]>([]);
-  readonly isStarter = computed(() => areFilesEqual(this.texts.value, this.starter));
+  readonly isStarter = computed(() => isStarterCode(this.texts.value, this.starter));
   readonly starter: Files;
   private readonly listeners = new AbortController();
 

@@ -11,9 +11,11 @@ import {
   type Graded,
   type History,
   isFinal,
+  isSolved,
+  isStarterCode,
 } from "@workbook/grading/feedback";
 import { computed, shallowReactive, shallowRef } from "vue";
-import { areFilesEqual, type Files, fingerprint, isStringRecord, withoutLabels } from "../files/drafts.ts";
+import { type Files, fingerprint, isStringRecord, withoutLabels } from "../files/drafts.ts";
 import type { RequirementInfo, RequirementResult, WorkbenchExercise } from "../messages.ts";
 import { readStored, watchOtherTabs, writeStored } from "../page/storage.ts";
 import { type Schedule, toSchedule } from "../runs/schedules.ts";
@@ -64,8 +66,8 @@ export class GradeState {
   readonly points = computed(() => [...this.byId.values()].reduce((sum, { record }) => sum + record.points, 0));
   readonly outOf = computed(() => this.requirements.value.reduce((sum, { points }) => sum + points, 0));
   /** True if all requirements of the site pass. */
-  readonly isSolved = computed(
-    () => this.stage.value === "ended" && this.passedCount.value === this.requirements.value.length,
+  readonly isSolved = computed(() =>
+    isSolved({ records: this.listRecords(), isComplete: this.stage.value === "ended" }),
   );
   readonly steps = computed(() =>
     this.exercise.steps.map(({ title, requirements: ids }): StepResult => {
@@ -278,7 +280,7 @@ export class GradeState {
     this.lastGrade = {
       task: this.exerciseHash,
       files: Object.fromEntries(this.files.value),
-      isStarter: areFilesEqual(this.files.value, new Map(Object.entries(this.exercise.starter))),
+      isStarter: isStarterCode(this.files.value, new Map(Object.entries(this.exercise.starter))),
       requirements: this.requirements.value,
       judged: [...this.byId].map(([id, { run: _run, ...result }]) => [id, result]),
       ended: true,

@@ -27,7 +27,12 @@ export function findNextAction(bench: Workbench, { panes, atTests, wayOn }: Situ
   const grade: Action = { kind: "grade", label: "Grade", run: () => void bench.grade() };
   const otherwise = isGrading.value && !isOutdated.value ? wait : grade;
   if (!panes) return otherwise;
-  if (results.isSolved.value && !isOutdated.value) return wayOn;
+  if (results.isSolved.value && !isOutdated.value) {
+    const experiment = panes.nextExperiment.value;
+    return experiment
+      ? { kind: "go", label: experiment.title.split(":")[0]!, run: () => panes.open(experiment) }
+      : wayOn;
+  }
 
   const index = findStepToOpen(bench, panes);
   const step = panes.position.steps.value[index];

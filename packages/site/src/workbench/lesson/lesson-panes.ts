@@ -1,9 +1,10 @@
 /** What the panes of a lesson show: the open tab, the part in the Lesson tab, and the step that the reader works on. */
-import { computed, ref, shallowRef, watch } from "vue";
+import { computed, type Ref, ref, shallowRef, watch } from "vue";
 import type { SelectedEvent } from "../runs/selected-event.ts";
 import type { Workbench } from "../workbench.ts";
 import type { LessonPart } from "./lesson-parts.ts";
 import { LessonPosition } from "./lesson-position.ts";
+import { useNextExperiment } from "./next-experiment.ts";
 
 /** Only a phone has a tab for the code. */
 export type Tab = "lesson" | "code" | "result" | "rules";
@@ -21,14 +22,17 @@ export class LessonPanes {
   readonly lessonEvent = shallowRef<SelectedEvent>();
   /** The style sheet shows one pane at a time from this width down. */
   readonly phone = matchMedia("(max-width: 860px)");
+  readonly nextExperiment: Readonly<Ref<LessonPart | undefined>>;
   private readonly lastPart = shallowRef<LessonPart>();
   private lastVisitedStep: LessonPart | undefined;
   /** The step that was open when another program saved the files that are being graded. */
   private stepAtSave: LessonPart | undefined;
 
   /** Call this from a component's `setup`, which then owns the watchers. */
-  constructor() {
+  constructor(exercise: string) {
     const { position, bench } = this;
+    this.nextExperiment = useNextExperiment(exercise, position, () => bench.value?.results.isSolved.value === true);
+
     watch([position.part, position.anchor], () => this.followPosition(), { flush: "sync" });
     watch([position.part, bench], () => this.followStep(), { flush: "sync" });
     this.watchGrades();

@@ -5,6 +5,8 @@ import { foldCommands } from "./fold-commands.ts";
 export interface LessonPart {
   readonly kind: "opening" | "task" | "step" | "rules" | "section";
   readonly title: string;
+  /** True for a section in which the reader breaks working code. */
+  readonly isExperiment: boolean;
   /** The anchors that lead to it: its heading's first, then those within it, and those that it had under earlier titles. */
   readonly anchors: readonly string[];
   /** Its HTML before the picture below, and after it. */
@@ -69,6 +71,7 @@ function toPart({ heading, oldAnchors, blocks }: Section): LessonPart {
   return {
     kind,
     title: title.replace(stepPrefix, ""),
+    isExperiment: /^Experiment( \d+)?: /.test(title),
     anchors,
     lead: toHtml(foldCommands(prose.filter(isLead))),
     text: toHtml(foldCommands(prose.filter((block) => !isLead(block)))),

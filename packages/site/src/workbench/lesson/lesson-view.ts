@@ -9,6 +9,8 @@ const preferenceName = "whole-lessons";
 const openEditorKey = "workbook:open";
 /** The `sessionStorage` key for the path of the lesson that this tab last showed in the split view. The page's inline script reads it too. */
 const splitLessonKey = "workbook:steps";
+/** The `sessionStorage` key for the tab that was open when the page at this URL was unloaded. */
+const toTabKey = () => `workbook:tab:${location.pathname}${location.hash}`;
 
 export const isSplitView = ref(false);
 /** True from when the reader asks for the editor until the split view opens it. */
@@ -91,6 +93,17 @@ export function rememberOpenEditor(exercise: string): void {
 
 export function wasEditorOpen(exercise: string): boolean {
   return readSession(openEditorKey) === exercise;
+}
+
+export function rememberTab(tab: string): void {
+  writeSession(toTabKey(), tab);
+}
+
+/** The tab from before a reload. It's told only once, so that a later link to the step opens its lesson. */
+export function recallTab(): string | null {
+  const tab = readSession(toTabKey());
+  if (tab) rememberTab("");
+  return tab;
 }
 
 function writeSession(key: string, value: string): void {

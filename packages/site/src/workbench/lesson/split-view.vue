@@ -23,7 +23,9 @@ import {
   isSplitView,
   openExperiment,
   opensInSplitView,
+  recallTab,
   rememberOpenEditor,
+  rememberTab,
   wantsEditor,
   wasEditorOpen,
   watchHistory,
@@ -34,7 +36,7 @@ import { activateQuestions, updatePlayerThemes, watchAnswers } from "./what-if.t
 
 const { exercise } = defineProps<{ exercise: string }>();
 const router = useRouter();
-const panes = new LessonPanes();
+const panes = new LessonPanes(exercise);
 const { position, bench, tab, lessonPart, rules, lessonEvent } = panes;
 const { parts, part, anchor } = position;
 const root = ref<HTMLElement>();
@@ -43,6 +45,7 @@ const loadFailed = ref(false);
 const isLoading = ref(false);
 /** Where the code lives, if that's on disk. */
 const folder = ref<string>();
+const tabBeforeReload = recallTab();
 const listeners = new AbortController();
 const writeAction = computed(
   (): Action => ({
@@ -68,6 +71,7 @@ onMounted(async () => {
   isSplitView.value = opensInSplitView(anchor.value, parts.value[0]?.anchors[0]);
   applyLayout(isSplitView.value);
   watchHistory(router, () => position.read(), listeners.signal);
+  addEventListener("pagehide", () => rememberTab(tab.value), listeners);
 
   const isStarted = wasEditorOpen(exercise) || readStored(`${exercise}:grade`) !== undefined;
   if ((isSplitView.value && isStarted) || wasReloadedFor(`${exercise}:task`)) void reopen();
@@ -125,7 +129,8 @@ async function reopen(): Promise<void> {
   if (anchor.value === "") panes.open(panes.findOpenStep(), "replaceState");
 
   const isAtEnd = bench.value.results.isSolved.value && part.value === position.steps.value.at(-1);
-  if (isAtEnd) panes.showTab("result");
+  const wasAtResult = tabBeforeReload === "result" && bench.value.results.stage.value === "ended";
+  if (isAtEnd || wasAtResult) panes.showTab("result");
 }
 
 /** Opens the editor at the reader's request. Someone who hasn't started sees the task before the first step. */

@@ -19,18 +19,17 @@ function describeLoading({ loading }: Workbench): string {
 
 function summarizeLastGrade(bench: Workbench): string {
   const { exercise, results, isReady, isOutdated, problem, experiment } = bench;
-  const { passedCount, points, outOf, stage, exerciseChanged } = results;
-  const count = results.requirements.value.length;
+  const { isSolved, points, outOf, stage, exerciseChanged } = results;
 
   if (stage.value === "ended" && isOutdated.value)
     return `You've changed your files since they got ${points.value} of ${outOf.value} points. Grade them again.`;
   if (stage.value === "ended" && experiment?.requirementId)
-    return passedCount.value === count
+    return isSolved.value
       ? "Fixed: the failing run is gone, and the checker found no other."
       : "The bug is still there. Here's a run that shows it:";
 
   if (stage.value === "ended") {
-    const verdict = passedCount.value === count ? "All requirements pass" : "Your score";
+    const verdict = isSolved.value ? "All requirements pass" : "Your score";
     const hiddenNote = exercise.hiddenPoints
       ? ` Hidden requirements account for the other ${exercise.hiddenPoints}.`
       : "";

@@ -45,7 +45,7 @@ const usesConsole = computed(() =>
     </template>
   </div>
   <StepReplay v-if="isOutdated || wantsReplay" :bench="bench" :step="step" :picture="panes.step.value?.picture?.src" />
-  <SolvedExercise v-else-if="isSolved" :bench="bench" @tests="$emit('tests')" />
+  <SolvedExercise v-else-if="isSolved" :bench="bench" :experiment="panes.nextExperiment.value" @tests="$emit('tests')" />
   <p v-else-if="isGrading" class="report waiting">Checking the other steps…</p>
   <NextStep v-else-if="openIndex >= 0" :key="openIndex" :bench="bench" :panes="panes" :index="openIndex" />
 </template>

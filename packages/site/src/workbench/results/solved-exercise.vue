@@ -3,13 +3,15 @@
 import { withBase } from "vitepress";
 import { computed } from "vue";
 import { hasReference } from "../assets.ts";
+import type { LessonPart } from "../lesson/lesson-parts.ts";
+import { linkTo } from "../lesson/lesson-position.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
 import { summarizeProof } from "./proof.ts";
 import ReferenceChanges from "./reference-changes.vue";
 import { useWaysOn } from "./way-on.ts";
 
-const { bench } = defineProps<{ bench: Workbench }>();
+const { bench } = defineProps<{ bench: Workbench; experiment: LessonPart | undefined }>();
 defineEmits<{ tests: [] }>();
 const { id, practice } = bench.exercise;
 const { ending, ways } = useWaysOn(bench.exercise);
@@ -23,6 +25,7 @@ const count = (number: number, one: string, several = `${one}s`) =>
   <section class="report solved" aria-label="What was proved">
     <p v-if="ending"><strong>{{ ending.headline }}</strong> {{ ending.recap }}</p>
     <div class="acts">
+      <a v-if="experiment" :href="linkTo(experiment)">{{ experiment.title }}</a>
       <a v-for="{ text, href, title } in ways" :key="href" :href="href" :title="title">{{ text }}</a>
       <a v-if="practice?.hasQuestions" href="#what-if">Answer “What if?”</a>
       <a v-if="practice?.hasHunts" :href="withBase(`/hunts.html#${id}`)">Hunt a bug</a>

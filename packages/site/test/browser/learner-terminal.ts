@@ -1,0 +1,69 @@
+/** A learner's own copy of the course, and their commands in a real pseudo-terminal. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, symlinkSync } from "node:fs";
+import { join, relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { packageName } from "@workbook/course/internal/init/learner-files";
+import { exerciseIds } from "@workbook/grading";
+import { root } from "@workbook/workbook";
+import { type CourseForm, copyCourse } from "@workbook/workbook/internal/test/course-copy";
+import { dist } from "../../src/testing/built-site.ts";
+import { sleep } from "../../src/util.ts";
+
+/** Returns the learner's folder. An installed course gets the site as it was last built. */
+export function copyCourseWithSite(form: CourseForm): string {
+  const home = copyCourse(form);
+  const isClone = form === "a clone";
+  const course = isClone ? home : join(home, "node_modules", packageName);
+
+  const siteSources = ["docs", ...exerciseIds(root).map((id) => join("exercises", id, "pictures"))];
+  for (const path of isClone ? siteSources : [relative(root, dist)])
+    cpSync(join(root, path), join(course, path), { recursive: true });
+
+  const programs = join(home, "node_modules", ".bin");
+  mkdirSync(programs, { recursive: true });
+  symlinkSync(join(course, "packages", "launcher", "bin.cjs"), join(programs, "workbook"));
+  symlinkSync(join(root, "node_modules", "vitest", "vitest.mjs"), join(programs, "vitest"));
+  return home;
+}
+
+export class LearnerTerminal {
+  /** Resolves to the exit code. */
+  readonly ended: Promise<number>;
+  private output = "";
+  private hasEnded = false;
+
+  constructor(command: string, cwd: string) {
+    const args = ["-qefc", `stty cols 100 rows 35; echo "group $$"; ${command}`, "/dev/null"];
+    const child = spawn("script", args, { cwd, stdio: ["pipe", "pipe", "inherit"] });
+    child.stdout.setEncoding("utf8").on("data", (text) => {
+      this.output += text;
+    });
+    this.ended = once(child, "close").then(([code]) => {
+      this.hasEnded = true;
+      return code;
+    });
+  }
+
+  get text(): string {
+    return stripVTControlCharacters(this.output);
+  }
+
+  /** Returns the first match in everything that was printed. */
+  async waitFor(pattern: RegExp): Promise<string> {
+    for (;;) {
+      const match = pattern.exec(this.text);
+      if (match) return match[0];
+      if (this.hasEnded) throw new Error(`the command ended without printing ${pattern}:\n${this.text}`);
+      await sleep(25);
+    }
+  }
+
+  /** Kills the command and its children, with no chance to clean up. */
+  async kill(): Promise<void> {
+    const group = await this.waitFor(/(?<=group )\d+(?=\s)/);
+    if (!this.hasEnded) process.kill(-Number(group), "SIGKILL");
+    await this.ended;
+  }
+}

@@ -1,0 +1,241 @@
+/** One learner with an editor, a terminal and a browser, all on the same files. Each test continues the one before. */
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { git } from "@workbook/test-kit";
+import { root } from "@workbook/workbook";
+import type { CourseForm } from "@workbook/workbook/internal/test/course-copy";
+import { strFromU8, unzipSync } from "fflate";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { copyCourseWithSite, LearnerTerminal } from "./learner-terminal.ts";
+import { openFileMenu, openWorkbench, replaceLine } from "./one-lesson.ts";
+import { keep } from "./screenshots.ts";
+import { visitSite } from "./whole-site.ts";
+
+const exercise = "exercises/00-warm-up";
+const viewport = { width: 1280, height: 720 };
+const starter = readFileSync(join(root, exercise, "starter", "shop.ts"), "utf8");
+const withLine = (line: string) => starter.replace(/ *todo\(".*/, line);
+const fix = "      this.shipped.add(id);";
+const buggy = withLine("      // forgets the order");
+
+let browser: Browser;
+let home: string;
+let dashboard: LearnerTerminal;
+let link: string;
+let page: Page;
+visitSite((visit) => ({ browser } = visit));
+
+const readDisk = (path = "src/shop.ts") => readFileSync(join(home, exercise, path), "utf8");
+const saveInEditor = (text: string, path = "src/shop.ts") => writeFileSync(join(home, exercise, path), text);
+const lessonUrl = () => new URL(`/${exercise}/`, link).href;
+const editInPage = (text: string, line: string) => replaceLine(page.locator(".workbench"), text, line);
+const see = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor();
+const press = (name: string) => page.getByRole("button", { name }).click();
+
+function readLastBackup(): string {
+  const count = readdirSync(join(home, exercise)).filter((name) => name.startsWith("src.backup-")).length;
+  return readDisk(`src.backup-${count}/shop.ts`);
+}
+
+async function startDashboard(): Promise<void> {
+  dashboard = new LearnerTerminal("npm start", home);
+  link = await dashboard.waitFor(/(?<=Course site: )http\S+(?=\s)/);
+}
+
+async function run(command: string): Promise<string> {
+  const terminal = new LearnerTerminal(command, home);
+  expect(await terminal.ended, terminal.text).toBe(0);
+  return terminal.text;
+}
+
+function setUp(form: CourseForm): void {
+  beforeAll(async () => {
+    home = copyCourseWithSite(form);
+    await startDashboard();
+    page = await browser.newPage({ viewport });
+  });
+  afterEach(() => keep(page, "local-last"));
+  afterAll(async () => {
+    await page?.close();
+    await dashboard.kill();
+    rmSync(home, { recursive: true, force: true, maxRetries: 5 });
+  });
+}
+
+function testMainPath(): void {
+  it("shows the failing run of a save on disk, also after a reload", async () => {
+    await page.goto(link);
+    await page.waitForURL(({ search }) => search === "");
+    await page.goto(lessonUrl());
+    await see(`Your code is in ${exercise}/src`);
+
+    saveInEditor(buggy);
+    await see("30 of 100");
+    await dashboard.waitFor(/Warm-up.* 30\/100/);
+
+    await page.reload();
+    await page.locator("#result-pane").getByText("duplicated by the network").filter({ visible: true }).waitFor();
+    expect(await page.locator("#result-pane").getByText("order 1 again").filter({ visible: true }).count()).toBe(1);
+    await keep(page, "local-failing");
+  });
+
+  it("hands a fix in the page to the dashboard, npm test and pack", async () => {
+    await editInPage("forgets the order", fix);
+    await page.keyboard.press("Control+Enter");
+    await dashboard.waitFor(/Warm-up.* 100\/100/);
+    await see(`Saved in ${exercise}/src`);
+    await keep(page, "local-solved");
+
+    expect(await run("npm test -- 00")).toContain("100 of 100");
+    await run("npm run pack -- 00");
+    const archive = unzipSync(readFileSync(join(home, "00-warm-up.zip")));
+    expect(strFromU8(archive["00-warm-up/src/shop.ts"]!)).toBe(withLine(fix));
+  });
+
+  it("leads through both experiments to the next exercise", async () => {
+    await press("Experiment 1");
+    await press("Experiment 2");
+    await page.getByRole("button", { name: "Next exercise" }).waitFor();
+    expect(page.url()).toContain("#experiment-2");
+  });
+}
+
+function testAccidents(): void {
+  it("asks which version to use if both sides have changed, and keeps the other", async () => {
+    // The editor saves just before the page's write arrives.
+    await page.route("**/src/files", (route) => {
+      if (route.request().method() === "PUT") saveInEditor(withLine(`${fix} // from the editor`));
+      return route.continue();
+    });
+    await editInPage("shipped.add", `${fix} // from the page`);
+    await see("shop.ts changed on disk");
+    await page.unrouteAll({ behavior: "wait" });
+    await page.getByText("Compare them").click();
+    await keep(page, "local-conflict");
+    expect(readDisk()).toContain("from the editor");
+
+    await press("Use this page's version");
+    await expect.poll(readDisk).toContain("from the page");
+    expect(readLastBackup()).toContain("from the editor");
+  });
+
+  it("keeps an edit while the server is dead, and saves it after a restart", async () => {
+    await dashboard.kill();
+    await editInPage("shipped.add", `${fix} // offline`);
+    await see(`Your edit isn't in ${exercise}/src yet`);
+    await keep(page, "local-offline");
+
+    await startDashboard();
+    await expect.poll(readDisk).toBe(withLine(`${fix} // offline`));
+  });
+
+  it("keeps a file's CRLF line endings", async () => {
+    await see(`Saved in ${exercise}/src`);
+    saveInEditor(buggy.replaceAll("\n", "\r\n"));
+    await editInPage("forgets the order", fix);
+    await expect.poll(readDisk).toBe(withLine(fix).replaceAll("\n", "\r\n"));
+  });
+}
+
+function testReleasedStorage(): void {
+  it("offers the draft that version 0.3.0 stored, and loses neither it nor the work on disk", async () => {
+    const state = JSON.parse(readFileSync(new URL("../released/storage-340545a4.json", import.meta.url), "utf8"));
+    const [{ localStorage: items }] = state.origins;
+    const draft = items.find(({ name }: { name: string }) => name === "workbook:/:00-warm-up");
+    const storageState = { cookies: [], origins: [{ origin: new URL(link).origin, localStorage: items }] };
+
+    await page.close();
+    saveInEditor(buggy);
+    page = await browser.newPage({ viewport, storageState });
+    await page.goto(lessonUrl() + new URL(link).search);
+    await see("This browser has a draft");
+    await see("30 of 100");
+    await keep(page, "local-import");
+    expect(readDisk()).toBe(buggy);
+
+    await press("Import the draft");
+    await expect.poll(readDisk).toBe(JSON.parse(draft.value).files["shop.ts"]);
+    expect(readLastBackup()).toBe(buggy);
+    expect(await page.evaluate((name) => localStorage.getItem(name), draft.name)).toBe(draft.value);
+  });
+}
+
+function testReplacedFiles(): void {
+  it("follows a reset, a checkpoint and a Git checkout", async () => {
+    await run("npm run reset -- 00");
+    await see("Step 1 has a todo left");
+    await run("npm run reset -- 00 --checkpoint 1 --show-me");
+    await see("100 of 100");
+
+    const folder = join(home, exercise);
+    git(folder, "init");
+    git(folder, "add", "src");
+    rmSync(join(folder, "src"), { recursive: true });
+    await see(/^0 of 100/);
+    git(folder, "checkout", "src");
+    await see("100 of 100");
+  });
+
+  it("records a grade that status and replay can use", async () => {
+    saveInEditor(buggy);
+    await see("30 of 100");
+    await expect.poll(() => run("npm run status")).toMatch(/Warm-up.* 30\/100/);
+    expect(await run("npm run replay -- 00 once")).toContain("✗");
+  });
+
+  it("starts over on disk, with a backup", async () => {
+    await openFileMenu(page.locator(".workbench"));
+    await press("Start over");
+    await expect.poll(readDisk).toBe(starter);
+    expect(readLastBackup()).toBe(buggy);
+  });
+}
+
+function testOtherFiles(): void {
+  it("shares the learner's own tests with the disk, and keeps their verdict over a reload", async () => {
+    await press("Write tests");
+    await see(`Saved in ${exercise}/test`);
+    saveInEditor(`// from the editor\n${readDisk("test/mine.test.ts")}`, "test/mine.test.ts");
+    await see("// from the editor");
+    await see(/catch \d+ of/);
+
+    await page.reload();
+    await press("mine.test.ts");
+    await page.getByRole("tab", { name: "Result" }).click();
+    await see(/catch \d+ of/);
+    await keep(page, "local-tests");
+  });
+
+  it("uses the browser's storage without the link, and says so", async () => {
+    await page.close();
+    page = await browser.newPage({ viewport });
+    await page.goto(lessonUrl());
+    await openWorkbench(page);
+    await editInPage('todo("', fix);
+    await page.keyboard.press("Control+Enter");
+
+    await see("100 of 100");
+    await see("This code is only in this browser");
+    await keep(page, "local-without-link");
+    expect(readDisk()).toBe(starter);
+  });
+}
+
+describe.runIf(process.platform === "linux")("the local site (needs Linux)", () => {
+  describe("of an installed course", () => {
+    setUp("an installed course");
+    testMainPath();
+    testAccidents();
+    testReleasedStorage();
+  });
+
+  describe("of a clone", { tags: "release" }, () => {
+    setUp("a clone");
+    testMainPath();
+    testAccidents();
+    testReleasedStorage();
+    testReplacedFiles();
+    testOtherFiles();
+  });
+});

@@ -1,0 +1,127 @@
+/**
+ * A page loses no edit and overwrites none, whatever happens between it and the disk.
+ *
+ * @module-tag thorough
+ */
+import { type FileWrite, Refusal, type Snapshot } from "@workbook/workbook/internal/site/protocol";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { DiskStore } from "../src/workbench/disk/disk-store.ts";
+
+/** A file's version is its text. */
+let disk: Map<string, string>;
+let backups: unknown[];
+let fault: "disk-full" | "lost-response" | undefined;
+
+beforeEach(() => {
+  disk = new Map(Object.entries({ "a.ts": "a", "b.ts": "b" }));
+  backups = [];
+  fault = undefined;
+
+  const storage = Object.create({
+    getItem: (key: string) => storage[key] ?? null,
+    setItem: (key: string, value: string) => Reflect.set(storage, key, value),
+    removeItem: (key: string) => delete storage[key],
+  });
+  vi.stubGlobal("localStorage", storage);
+  vi.stubGlobal("document", { cookie: "" });
+  vi.stubGlobal("location", { port: "" });
+  for (const name of ["addEventListener", "removeEventListener", "dispatchEvent"]) vi.stubGlobal(name, () => {});
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+function read(): Snapshot {
+  const files = Object.fromEntries([...disk].map(([path, text]) => [path, { text, version: text }]));
+  return { files, skipped: [], isStarted: true };
+}
+
+async function write({ path, text, replaces }: FileWrite): Promise<Snapshot> {
+  if (fault === "disk-full") throw new Refusal(fault);
+  if ((disk.get(path) ?? null) !== replaces) throw new Refusal("conflict");
+
+  if (text === null) disk.delete(path);
+  else disk.set(path, text);
+  if (fault === "lost-response") throw new TypeError("Failed to fetch");
+  return read();
+}
+
+function openPage(): DiskStore {
+  const backUp = async ({ files }: { files: object }) => ({ name: `${backups.push([files, disk.get("a.ts")])}` });
+  const client = { read: async () => read(), write, backUp, recordGrade: vi.fn(), resetStep: vi.fn() };
+  return new DiskStore("00", "src", client, read());
+}
+
+const type = (store: DiskStore, text: string) => store.save(new Map([...store.texts.value, ["a.ts", text]]));
+const wait = () => vi.advanceTimersByTimeAsync(5_000);
+const closePages = () => vi.clearAllTimers();
+
+it("keeps an edit while the disk is full, also over a reload, and saves it later", async () => {
+  fault = "disk-full";
+  const store = openPage();
+  type(store, "typed");
+  await wait();
+  expect(store.problem.value).toMatchObject({ code: "disk-full" });
+
+  closePages();
+  expect(openPage().texts.value.get("a.ts")).toBe("typed");
+  fault = undefined;
+  await wait();
+  expect([disk.get("a.ts"), Object.keys(localStorage)]).toEqual(["typed", []]);
+});
+
+it("doesn't mistake its own write for a conflict if the response was lost", async () => {
+  fault = "lost-response";
+  const store = openPage();
+  type(store, "first");
+  await store.sync();
+
+  fault = undefined;
+  type(store, "second");
+  await wait();
+  expect(disk.get("a.ts")).toBe("second");
+});
+
+it("merges changes to different files", async () => {
+  const store = openPage();
+  type(store, "typed");
+  disk.set("b.ts", "saved");
+  await wait();
+
+  expect([...disk.values()]).toEqual(["typed", "saved"]);
+  expect(store.texts.value).toEqual(disk);
+});
+
+it.each(["page", "disk"] as const)("writes nothing in a conflict until the learner chooses the %s", async (winner) => {
+  const store = openPage();
+  type(store, "page");
+  disk.set("a.ts", "disk");
+  await wait();
+  expect([store.conflicts.value, disk.get("a.ts")]).toEqual([["a.ts"], "disk"]);
+
+  store.resolve(winner);
+  await wait();
+  expect([store.texts.value.get("a.ts"), disk.get("a.ts")]).toEqual([winner, winner]);
+});
+
+it("keeps the unsaved edits of two closed tabs, as a conflict", async () => {
+  for (const [index, tab] of [openPage(), openPage()].entries()) type(tab, `tab ${index}`);
+  closePages();
+
+  const store = openPage();
+  await wait();
+  expect([disk.get("a.ts"), store.texts.value.get("a.ts")]).toEqual(["tab 0", "tab 1"]);
+  expect(store.conflicts.value).toEqual(["a.ts"]);
+});
+
+it("writes a backup before the files that replace it", async () => {
+  const store = openPage();
+  store.backUp(store.texts.value);
+  store.save(new Map([["a.ts", "starter"]]));
+  await wait();
+
+  expect(backups).toEqual([[{ "a.ts": "a", "b.ts": "b" }, "a"]]);
+  expect([...disk]).toEqual([["a.ts", "starter"]]);
+});

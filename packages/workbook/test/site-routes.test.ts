@@ -1,0 +1,191 @@
+/**
+ * What the local site's server lets a page do with the learner's files, and what it refuses.
+ *
+ * @module-tag thorough
+ */
+import { once } from "node:events";
+import { cpSync, readdirSync, readFileSync, renameSync, statSync, symlinkSync } from "node:fs";
+import { createServer, request } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { readProgress } from "@workbook/course/internal/progress";
+import { hashVisibleRequirements } from "@workbook/grading/edition";
+import { canLinkFiles, createTempFolder, writeFiles } from "@workbook/test-kit";
+import { beforeEach, describe, expect, it } from "vitest";
+import { root } from "../src/installation.ts";
+import { createKey } from "../src/site/access.ts";
+import { maxFileBytes, maxFiles, type Snapshot } from "../src/site/protocol.ts";
+import { LocalRoutes } from "../src/site/routes.ts";
+
+const id = "00-warm-up";
+let home: string;
+let folder: string;
+let origin: string;
+let key: string;
+
+beforeEach(async () => {
+  home = createTempFolder();
+  folder = join(home, "exercises", id);
+  for (const name of ["exercise.json", "hints.json", "README.md", "given", "starter", "test/visible.test.ts"])
+    cpSync(join(root, "exercises", id, name), join(folder, name), { recursive: true });
+  writeFiles(folder, { "src/shop.ts": "mine\n", "test/old-name.ts": "/** @deprecated */" });
+  key = createKey(home);
+
+  const routes = new LocalRoutes(home);
+  const server = createServer((incoming, response) => routes.handle(incoming, response, () => response.end("{}")));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return () => server.close();
+});
+
+type Headers = Record<string, string | undefined>;
+
+async function send(method: string, path: string, body?: unknown, overrides: Headers = {}) {
+  const entries = Object.entries({ origin, authorization: `Bearer ${key}`, ...overrides });
+  const headers = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+  const outgoing = request(`${origin}/__work/${id}/${path}`, { method, headers, agent: false });
+
+  const [response] = await once(outgoing.end(JSON.stringify(body)), "response");
+  return { status: response.statusCode, ...((await json(response)) as Snapshot & { code?: string }) };
+}
+
+const create = (path: string, text = "new") => send("PUT", "src/files", { path, text, replaces: null });
+
+async function overwrite(text: string | null) {
+  const { files } = await send("GET", "src/files");
+  return send("PUT", "src/files", { path: "shop.ts", text, replaces: files["shop.ts"]!.version });
+}
+
+function readEverything(): string {
+  const paths = readdirSync(home, { recursive: true, encoding: "utf8" }).map((path) => join(home, path));
+  return paths.map((path) => path + (statSync(path).isFile() ? readFileSync(path, "utf8") : "")).join();
+}
+
+async function expectRefusal(code: string, attempt: () => ReturnType<typeof send>): Promise<void> {
+  const before = readEverything();
+  const response = await attempt();
+
+  expect(response.code).toBe(code);
+  expect(response.status).toBeGreaterThanOrEqual(400);
+  expect(readEverything()).toBe(before);
+}
+
+describe("access", () => {
+  const write = { path: "new.ts", text: "", replaces: null };
+
+  it.each<[string, Headers, string]>([
+    ["no key", { authorization: undefined }, "wrong-key"],
+    ["a wrong key", { authorization: "Bearer 0123" }, "wrong-key"],
+    ["another host's name", { host: "course.example", origin: "http://course.example" }, "wrong-host"],
+    ["a host that only begins like ours", { host: "localhost.example" }, "wrong-host"],
+    ["another site's origin", { origin: "http://course.example" }, "wrong-origin"],
+    ["another port's origin", { origin: "http://127.0.0.1:1" }, "wrong-origin"],
+    ["the origin of a sandbox, where learners' code runs", { origin: "null" }, "wrong-origin"],
+  ])("refuses a read or a write with %s", async (_, headers, code) => {
+    await expectRefusal(code, () => send("GET", "src/files", undefined, headers));
+    await expectRefusal(code, () => send("PUT", "src/files", write, headers));
+  });
+
+  it("refuses a write without an origin", () =>
+    expectRefusal("wrong-origin", () => send("PUT", "src/files", write, { origin: undefined })));
+
+  it("refuses the key of another course", async () => {
+    key = createKey(createTempFolder());
+    await expectRefusal("wrong-key", () => create("new.ts"));
+  });
+
+  it("stores nothing that works as a key", async () => {
+    expect(readEverything()).not.toContain(key);
+    key = readdirSync(join(home, ".workbook", "site-keys"))[0]!;
+    await expectRefusal("wrong-key", () => create("new.ts"));
+  });
+});
+
+describe("paths", () => {
+  it.each([
+    ...["../given/new.ts", "a/../../new.ts", "..\\new.ts", "/new.ts", "c:new.ts", "a\0.ts", "nul.ts", ""],
+    ...[".hidden/new.ts", "node_modules/new.js", "run.sh", "package.json", "vitest.config.ts"],
+  ])("refuses to write %j", (path) => expectRefusal("not-own-file", () => create(path)));
+
+  it.each(["given/files", "starter/files", "../99-unknown/src/files"])("has no route for %s", (path) =>
+    expectRefusal("not-found", () => send("GET", path)),
+  );
+
+  it("shares the learner's tests and helpers, but not the course's", async () => {
+    writeFiles(folder, { "test/mine.test.ts": 'import "./helper.ts";\nimport "./old-name.ts";', "test/helper.ts": "" });
+    const { files } = await send("PUT", "test/files", { path: "unused.ts", text: "", replaces: null });
+    expect(Object.keys(files)).toEqual(["helper.ts", "mine.test.ts", "unused.ts"]);
+
+    for (const path of ["visible.test.ts", "old-name.ts"])
+      await expectRefusal("not-own-file", () => send("PUT", "test/files", { path, text: "", replaces: null }));
+  });
+
+  it("keeps a backup within its folder", async () => {
+    await send("POST", "src/backups", { files: { "shop.ts": "kept", "../new.ts": "stray text" } });
+    expect(readFileSync(join(folder, "src.backup-1", "shop.ts"), "utf8")).toBe("kept");
+    expect(readEverything()).not.toContain("stray text");
+  });
+});
+
+describe.runIf(canLinkFiles)("links", () => {
+  it("neither reads nor writes through a link in the folder", async () => {
+    symlinkSync(join(folder, "given"), join(folder, "src", "linked"));
+    symlinkSync(join(folder, "given", "messages.ts"), join(folder, "src", "link.ts"));
+
+    const { files, skipped } = await send("GET", "src/files");
+    expect([Object.keys(files), skipped]).toEqual([["shop.ts"], ["link.ts"]]);
+    for (const path of ["link.ts", "linked/new.ts"]) await expectRefusal("link", () => create(path));
+  });
+
+  it("refuses a folder that is itself a link", async () => {
+    renameSync(join(folder, "src"), join(home, "elsewhere"));
+    symlinkSync(join(home, "elsewhere"), join(folder, "src"));
+
+    await expectRefusal("link", () => send("GET", "src/files"));
+    await expectRefusal("link", () => create("new.ts"));
+  });
+});
+
+describe("writes", () => {
+  it.each([maxFileBytes + 1, 9 * 2 ** 20])("refuses a file of %i bytes", (size) =>
+    expectRefusal("too-large", () => create("new.ts", "x".repeat(size))),
+  );
+
+  it("refuses one file too many", async () => {
+    for (let count = 1; count < maxFiles; count++) writeFiles(folder, { [`src/${count}.ts`]: "" });
+    await expectRefusal("too-many-files", () => create("new.ts"));
+  });
+
+  it.each([
+    [undefined, "malformed"],
+    [null, "conflict"],
+    ["an old version", "conflict"],
+  ])("refuses to overwrite a file in place of %s", (replaces, code) =>
+    expectRefusal(code, () => send("PUT", "src/files", { path: "shop.ts", text: "", replaces })),
+  );
+
+  it("keeps the line endings and the byte order mark", async () => {
+    writeFiles(folder, { "src/shop.ts": "\uFEFFa\r\n" });
+    expect((await overwrite("a\nb\n")).files["shop.ts"]?.text).toBe("a\nb\n");
+    expect(readFileSync(join(folder, "src", "shop.ts"), "utf8")).toBe("\uFEFFa\r\nb\r\n");
+  });
+
+  it("backs up a file that isn't UTF-8 before it converts it", async () => {
+    writeFiles(folder, { "src/shop.ts": Buffer.from("// café", "latin1") });
+    await overwrite("new");
+    expect(readFileSync(join(folder, "src.backup-1", "shop.ts"), "latin1")).toBe("// café");
+  });
+});
+
+it("records a grade only if it's about the code and the requirements on disk", async () => {
+  const verdict = { status: "passed", points: 30, outOf: 30, message: "", trace: "" };
+  const records = [{ ...verdict, id: "shipped", visibility: "public", diagnosis: { rules: [], plainness: 0 } }];
+  const { version } = await send("GET", "src/files");
+  const grade = { version, records, requirements: hashVisibleRequirements(home, id) };
+
+  await expectRefusal("conflict", () => send("POST", "src/grade", { ...grade, version: "old" }));
+  await expectRefusal("course-changed", () => send("POST", "src/grade", { ...grade, requirements: {} }));
+  await send("POST", "src/grade", grade);
+  expect(readProgress(home).exercises[id]?.requirements).toEqual({ shipped: { ...verdict, version } });
+});
