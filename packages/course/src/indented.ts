@@ -17,8 +17,14 @@ export function indented(text: string, columns: number): string {
     .flatMap((line) => {
       const plainText = stripVTControlCharacters(line);
       const isUnbroken = isShort(plainText) || !plainText.split(" ").every(isShort);
-      return isUnbroken ? [line] : wrapAnsi(line, width).split("\n");
+      return isUnbroken ? [line] : wrapAroundCommand(line, width);
     })
     .map((row) => `${" ".repeat(columns)}${row}`.trimEnd())
     .join("\n");
+}
+
+/** A command at the end of a line stays in one piece, so that it can be copied. */
+function wrapAroundCommand(line: string, width: number): string[] {
+  const [, prose = line, command] = /^(.*:) +(npm (?:(?![.,;] ).)+)$/.exec(line) ?? [];
+  return [...wrapAnsi(prose, width).split("\n"), ...(command ? [command] : [])];
 }

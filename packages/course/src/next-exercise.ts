@@ -1,8 +1,9 @@
 /** Says what follows a solved exercise: the next one, more practice, and the end of its track. */
-import { readTracks, shortName } from "@workbook/grading/course";
+import { npmRun, readTracks, shortName } from "@workbook/grading/course";
 import { findNext, readCourseStatus } from "./course-status.ts";
 import { root } from "./installation.ts";
-import { findPractice } from "./practice.ts";
+import { toAnchor } from "./pages/recipes.ts";
+import { findPractice, readExperiments } from "./practice.ts";
 import { hasPassed, type Progress, progressOf, readProgress } from "./progress.ts";
 import { findTrackEnding } from "./track-ending.ts";
 
@@ -15,17 +16,28 @@ export function describeNext(solved: string): string {
   return [nextText, ...describeEnding(solved)].join("\n\n");
 }
 
-/** A paragraph on what else a solved exercise offers, and one on its track if that is finished. */
+/** Paragraphs on a solved exercise's experiments, on what else it offers, and on its track if that is finished. */
 export function describeEnding(id: string, progress: Progress = readProgress(root)): string[] {
-  const paragraphs = [describePractice(id), describeTrackEnding(id, progress)];
+  const paragraphs = [offerExperiments(id), describePractice(id), describeTrackEnding(id, progress)];
   return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
+}
+
+function offerExperiments(id: string): string[] {
+  const headings = readExperiments(root, id).map(({ heading }) => heading);
+  if (headings[0] === undefined) return [];
+
+  return [
+    "Before you go on, break your code on purpose, and see what goes wrong:",
+    ...headings.map((heading) => `  ${heading}`),
+    `Instructions: exercises/${id}/README.md#${toAnchor(headings[0], "file")}`,
+  ];
 }
 
 function describePractice(id: string): string[] {
   const { hasQuestions, hasHunts, hasSchedules } = findPractice(root, id);
   return [
     ...(hasQuestions ? [`Answer "What if?": exercises/${id}/README.md#what-if`] : []),
-    ...(hasHunts ? [`Hunt a bug: npm run hunt -- ${shortName(root, id)}`] : []),
+    ...(hasHunts ? [`Hunt a bug: ${npmRun(root, "hunt")} -- ${shortName(root, id)}`] : []),
     ...(hasSchedules ? ["Write your own schedule: docs/OWN-SCHEDULES.md"] : []),
   ];
 }

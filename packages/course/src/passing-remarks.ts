@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { readSource, sourcesIn, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord, Target } from "@workbook/grading";
-import { isTestFile, shortName } from "@workbook/grading/course";
+import { isTestFile, npmRun, shortName } from "@workbook/grading/course";
 import { sampleCommand } from "@workbook/grading/report-text";
 import { isOwnWork } from "@workbook/grading-core";
 import { root } from "./installation.ts";
@@ -33,7 +33,7 @@ export class PassingRemarks {
 
 function describeTypeErrors(exercise: string, errors: readonly string[]): string[] {
   if (errors.length === 0) return [];
-  const command = `npm run typecheck -- ${shortName(root, exercise)}`;
+  const command = `${npmRun(root, "typecheck")} -- ${shortName(root, exercise)}`;
   return [
     `Your code has type errors, which cost no points. To list them all: ${command}`,
     ...errors.map((error) => `  ${error}`),

@@ -1,7 +1,8 @@
 /** What an exercise offers after its last step. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readBlackBoxes } from "@workbook/grading";
+import { type ExperimentText, parseExperiments } from "./pages/recipes.ts";
 
 export interface Practice {
   /** True if the lesson has a "What if?" section. */
@@ -20,6 +21,11 @@ export function findPractice(root: string, id: string): Practice {
     hasHunts: protocols.some(({ run }) => run !== undefined),
     hasSchedules: protocols.length > 0,
   };
+}
+
+export function readExperiments(root: string, id: string): ExperimentText[] {
+  const lesson = join(root, "exercises", id, "README.md");
+  return existsSync(lesson) ? parseExperiments(readFileSync(lesson, "utf8")) : [];
 }
 
 /** A mutant that no longer fits its reference mustn't spoil a passing grade. `npm run check` reports it. */

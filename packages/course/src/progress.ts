@@ -82,9 +82,13 @@ const emptyProgress: ExerciseProgress = { requirements: {}, whole: false, hints:
 /** The progress file, relative to the learner's folder. */
 export const progressFile: string = join(".workbook", "progress.json");
 
+export function progressPath(root: string): string {
+  return join(stateFolder(root), basename(progressFile));
+}
+
 /** Reads the progress. A corrupt file is renamed, and the progress starts empty. */
 export function readProgress(root: string): Progress {
-  const file = join(stateFolder(root), basename(progressFile));
+  const file = progressPath(root);
   if (!existsSync(file)) return { schema: "workbook.progress/1", exercises: {} };
   try {
     return progressSchema.parse(JSON.parse(readFileSync(file, "utf8")));
@@ -205,7 +209,7 @@ type ProgressUpdate = (before: ExerciseProgress, exercise: string) => ExercisePr
 
 /** A failed write isn't fatal: the learner needs the grade or the hint more than the record of it. */
 function updateProgress(root: string, exercises: readonly string[], change: ProgressUpdate): void {
-  const file = join(stateFolder(root), basename(progressFile));
+  const file = progressPath(root);
   save("Your progress", () => {
     const progress = readProgress(root);
     const updatedEntries = exercises.map((id) => [id, change(progressOf(progress, id), id)]);

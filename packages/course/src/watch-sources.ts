@@ -6,7 +6,7 @@
  * watches, which an editor may have used up, and works across Docker and WSL mounts.
  */
 import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { isSourceName } from "@workbook/compiler/target";
 
 export interface SourceChange {
@@ -22,13 +22,13 @@ export interface SourceWatcher {
 /** By file, a text that changes whenever the file is written or replaced. */
 type Listing = ReadonlyMap<string, string>;
 
-/** Reports every change to the source files below these folders, from the moment of the call. */
+/** Reports every change to these source files, or to those below these folders, from the moment of the call. */
 export function watchSources(
-  folders: readonly string[],
+  paths: readonly string[],
   onChange: (changes: readonly SourceChange[]) => void,
   intervalMs = 100,
 ): SourceWatcher {
-  const list = (): Listing => new Map([...new Set(folders)].flatMap(listFolder));
+  const list = (): Listing => new Map([...new Set(paths)].flatMap((path) => [...stampFile(path), ...listFolder(path)]));
   let listing = list();
 
   const timer = setInterval(() => {
@@ -46,11 +46,13 @@ function listFolder(folder: string): [file: string, stamp: string][] {
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.name.startsWith(".") || entry.name === "node_modules") return [];
-    if (entry.isDirectory()) return listFolder(path);
-
-    const stats = isSourceName(entry.name) ? unlessGone(() => statSync(path)) : undefined;
-    return stats ? [[path, `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`]] : [];
+    return entry.isDirectory() ? listFolder(path) : stampFile(path);
   });
+}
+
+function stampFile(path: string): [file: string, stamp: string][] {
+  const stats = isSourceName(basename(path)) ? unlessGone(() => statSync(path)) : undefined;
+  return stats?.isFile() ? [[path, `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`]] : [];
 }
 
 /** Whatever can't be read counts as deleted until it's back. */

@@ -1,9 +1,10 @@
-/** The commands that messages suggest running next, from the repository's root. */
+/** The commands that messages suggest running next. */
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { homeOf, shownPath, type Target } from "@workbook/compiler";
 import { shortName } from "./exercise.ts";
+import { npmRun } from "./shell-folder.ts";
 import { stateFolder } from "./state-folder.ts";
 
 /** The longest token that leaves a command room on one line. */
@@ -17,7 +18,7 @@ const maxTokenFiles = 1000;
  */
 export function replayCommand(token: string, root: string, target: Target): string {
   const run = token.length <= maxTokenLength ? token : saveToken(token, root);
-  return `npm run replay -- ${run}${target.dir === undefined ? "" : formatTargetOption(root, target)}`;
+  return `${npmRun(root, "replay")} -- ${run}${target.dir === undefined ? "" : formatTargetOption(root, target)}`;
 }
 
 /** Saves a token under its hash, and returns the file's path. If the file can't be written, returns the token, which still works. */
@@ -57,11 +58,11 @@ export function gradeCommand(exercise: string, root: string, target: Target): st
 
 /** The command that shows a run in which a submission prints. */
 export function sampleCommand(exercise: string, root: string, target: Target): string {
-  return `npm run replay -- ${shortName(root, exercise)} --sample${formatTargetOption(root, target)}`;
+  return `${npmRun(root, "replay")} -- ${shortName(root, exercise)} --sample${formatTargetOption(root, target)}`;
 }
 
 function formatTargetOption(root: string, { kind, name, dir }: Target): string {
-  if (dir !== undefined) return ` --submission ${quoteForShell(shownPath(root, dir))}`;
+  if (dir !== undefined) return ` --submission ${quoteForShell(shownPath(homeOf(root), dir))}`;
   if (kind === "solution") return " --solution";
   return name === undefined ? "" : ` --${kind} ${name}`;
 }

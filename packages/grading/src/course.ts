@@ -12,6 +12,7 @@ export {
   exerciseIds,
   findExercises,
   matchByName,
+  matchByPath,
   matchExercises,
   readExercise,
   readHints,
@@ -24,6 +25,7 @@ export { findOwnExercise } from "./own-exercise.ts";
 export { readQuestions } from "./questions.ts";
 export { readSourceBytes, readSources } from "./read-sources.ts";
 export { formatRelease, type Release, readRelease } from "./release.ts";
+export { findShellExercise, npmRun, resolveTypedPath } from "./shell-folder.ts";
 export { isTestFile } from "./source-tests.ts";
 export { stateFolder } from "./state-folder.ts";
 export { readTracks, type TimedExercise, type Track } from "./tracks.ts";

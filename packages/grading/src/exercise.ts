@@ -1,11 +1,14 @@
 /** An exercise's metadata: `exercise.json`, and `hints.json`, which is separate so that learners don't see hints by accident. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
+import { homeOf } from "@workbook/compiler/target";
 import { InvalidFileError, JsonLines, parseJsonFile } from "@workbook/harness/json-file";
+import { isInside } from "@workbook/launcher/internal/files";
 import * as z from "zod";
 import type { Lesson } from "./feedback.ts";
+import { resolveTypedPath } from "./shell-folder.ts";
 
 /** One step of an exercise. */
 const stepSchema = z.strictObject({
@@ -122,7 +125,7 @@ function isLeftOver(files: readonly string[]): boolean {
 }
 
 /**
- * Finds exercises by number, id or name; all of them if `names` is empty.
+ * Finds exercises by number, id, name or path; all of them if `names` is empty.
  * @throws Error for a name that matches no exercise, or several; the message lists the valid ones
  */
 export function findExercises(root: string, names: readonly string[]): string[] {
@@ -130,7 +133,8 @@ export function findExercises(root: string, names: readonly string[]): string[] 
   if (names.length === 0) return allIds;
 
   const selectedIds = names.map((name) => {
-    const matches = matchExercises(name, allIds);
+    const nameMatches = matchExercises(name, allIds);
+    const matches = nameMatches.length > 0 ? nameMatches : matchByPath(root, name, allIds);
     if (matches.length === 0) throw new Error(`there is no exercise "${name}"; there are ${allIds.join(", ")}`);
     if (matches.length === 1) return matches[0];
 
@@ -148,6 +152,15 @@ export function matchExercises(argument: string, ids: readonly string[]): string
 
   const numberMatches = matchByNumber(argument, ids);
   return numberMatches.length > 0 ? numberMatches : matchByName(argument, ids);
+}
+
+/** Accepts the path of an exercise's folder or of a file in it, also with a line number, as reports print it. */
+export function matchByPath(root: string, path: string, ids: readonly string[]): string[] {
+  const file = resolveTypedPath(root, path.replace(/(:\d+)+:?$|#[\w-]+$/, ""));
+  if (path === "" || !existsSync(file)) return [];
+
+  const exercisesFolder = realpathSync.native(join(homeOf(root), "exercises"));
+  return ids.filter((id) => isInside(join(exercisesFolder, id), realpathSync.native(file)));
 }
 
 /** Accepts `1`, `01`, and the start of an id, such as `01-two`. */

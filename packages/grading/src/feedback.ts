@@ -29,6 +29,7 @@ import {
 
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
+export { describeProof, summarizeProof } from "./proof.ts";
 export { type GradeOutcome, isSolved, isStarterCode } from "./work-state.ts";
 
 /** What the feedback needs to know about an exercise. */
@@ -103,6 +104,9 @@ export interface Feedback {
   /** The first requirement that has run into a `todo`, in the step to fix if that has one. */
   readonly todo: Graded | undefined;
 }
+
+/** Follows the question of a `todo`. A learner who has written the answer next to it sees no other sign of progress. */
+export const todoAdvice = "Your code stops at this todo(…), so delete the call once you've written the answer.";
 
 /**
  * Decides what to tell the learner about an exercise's grade.

@@ -9,6 +9,8 @@ import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "./commands.ts";
 import { shortName } from "./exercise.ts";
 import type { CitedRule } from "./feedback.ts";
+import { npmRun } from "./shell-folder.ts";
+import { isTestFile } from "./source-tests.ts";
 
 export { sampleCommand } from "./commands.ts";
 export { isCourseFile } from "./run/requirement-files.ts";
@@ -39,7 +41,9 @@ export function describeReplay(
   target: Target,
 ): string {
   const isSaved = isOwnWork(target) && outOf > 0;
-  return isSaved ? `npm run replay -- ${shortName(root, exercise)} ${id}` : replayCommand(trace, root, target);
+  return isSaved
+    ? `${npmRun(root, "replay")} -- ${shortName(root, exercise)} ${id}`
+    : replayCommand(trace, root, target);
 }
 
 /** The question of the `todo` that a requirement ran into, after its file and line. */
@@ -51,6 +55,14 @@ export function describeTodo(root: string, { exercise, message }: RequirementRec
   // A question may be built from parts, so the best match is the call with the longest common prefix.
   const [best] = calls.sort((a, b) => commonPrefix(b.text, message) - commonPrefix(a.text, message));
   return best ? `${shownPath(homeOf(root), best.file)}:${best.line}: ${message}` : message;
+}
+
+/** The file and line of each `todo` that is left in the learner's code. */
+export function locateTodos(root: string, exercise: string): string[] {
+  const folder = workFolder(root, exercise);
+  const paths = sourcesIn(folder).filter((path) => !isTestFile(path));
+  const calls = paths.flatMap((path) => findTodos(join(folder, path)));
+  return calls.map(({ file, line }) => `${shownPath(homeOf(root), file)}:${line}`);
 }
 
 function findTodos(file: string): { file: string; line: number; text: string }[] {

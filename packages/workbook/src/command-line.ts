@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isReady } from "@workbook/course/internal/update/is-ready";
-import { formatRelease, readRelease } from "@workbook/grading/course";
+import { findShellExercise, formatRelease, npmRun, readRelease } from "@workbook/grading/course";
 import { Command, CommanderError } from "commander";
 import { instructorCommands } from "./commands/class/index.ts";
 import { isInstalled, learnerFolder, root } from "./installation.ts";
@@ -52,7 +52,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<void> {
     const typedArgv = selectedCommand
       ? [selectedCommand.name(), ...restoreSwallowedOptions(selectedCommand, argv.slice(1))]
       : argv;
-    await program.parseAsync(typedArgv, { from: "user" });
+    await program.parseAsync(withShellExercise(typedArgv), { from: "user" });
   } catch (error) {
     // Commander has already printed the usage error.
     if (error instanceof CommanderError) process.exitCode = error.exitCode;
@@ -64,11 +64,18 @@ export async function runCommandLine(argv: readonly string[]): Promise<void> {
   }
 }
 
+/** In an exercise's folder, these commands need no argument. */
+function withShellExercise(argv: readonly string[]): readonly string[] {
+  const id = findShellExercise(root);
+  const lacksExercise = argv.length === 1 && ["diff", "hint", "pack", "replay", "reset"].includes(argv[0] ?? "");
+  return id !== undefined && lacksExercise ? [...argv, id] : argv;
+}
+
 function createProgram(subcommands: readonly Command[]): Command {
   const program = new Command(isNpmRun ? "npm run" : "npx workbook")
     .usage(isNpmRun ? "COMMAND -- [options]" : "COMMAND [options]")
     .description("A course on distributed transactions, graded by a model checker.")
-    .showHelpAfterError("To list the commands: npm run help")
+    .showHelpAfterError(`To list the commands: ${npmRun(root, "help")}`)
     .hook("preAction", (_, command) => prepareFolder(command.name()))
     .exitOverride();
 

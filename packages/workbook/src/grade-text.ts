@@ -5,8 +5,8 @@ import { pathToFileURL } from "node:url";
 import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
-import { readLesson, shortName, stateFolder } from "@workbook/grading/course";
-import { type Explanation, explain, type Feedback, failedToLoad } from "@workbook/grading/feedback";
+import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
+import { type Explanation, explain, type Feedback, failedToLoad, todoAdvice } from "@workbook/grading/feedback";
 import { describeReplay, describeTodo, formatDebrief, locateRule, maxReportLines } from "@workbook/grading/report-text";
 import { sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
@@ -58,7 +58,7 @@ function detailLines(record: RequirementRecord, target: Target, previous: Requir
   if (status === "passed") return [...notes.map((note) => dim(`note: ${note}`)), ...formatDebrief(record), ...runLines];
 
   const isRepeated = status === previous?.status && message === previous.message && !run;
-  if (status === "not-started") return isRepeated ? [] : [dim(describeTodo(root, record, target))];
+  if (status === "not-started") return isRepeated ? [] : [dim(describeTodo(root, record, target)), dim(todoAdvice)];
   if (isRepeated) return [dim("same as above")];
 
   // The diagram starts with the violation's message, which is usually the failure's message too.
@@ -89,7 +89,7 @@ function adviceLines({ record: { exercise, notes }, rules, hints, guarantee }: E
     ...rules.map((rule, index) =>
       labelled(index === 0 ? "rule" : "or", `${rule.number}. ${rule.text} ${dim(`(${locateRule(exercise, rule)})`)}`),
     ),
-    ...hints.map(({ name }) => labelled("hint", `npm run hint -- ${shortName(root, exercise)} ${name}`)),
+    ...hints.map(({ name }) => labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`)),
   ];
 }
 
@@ -144,7 +144,7 @@ export function closingText(grade: ExerciseGrade): string {
 
   const debriefs = records.map((record) => formatDebrief(record).join("\n"));
   const remarks = todo
-    ? [[...positionLines(feedback), describeTodo(root, todo, target)].join("\n")]
+    ? [[...positionLines(feedback), describeTodo(root, todo, target), todoAdvice].join("\n")]
     : [describeUnproved(records), ...debriefs];
   return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
 }

@@ -1,17 +1,16 @@
 /** The overview of the commands, one screen for each audience. Each command's own `--help` has the details. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { findShellExercise, npmRun } from "@workbook/grading/course";
 import { bold } from "./colours.ts";
-import { isHandout, isInstalled, learnerFolder } from "./installation.ts";
+import { isHandout, isInstalled, learnerFolder, root } from "./installation.ts";
 
 /** A summary of each command, by audience. Each list must fit a terminal of 80×24, below the four lines that npm prints. */
 const summaries = {
   learners: {
     start: "Begin here: open the dashboard and the course site",
     grade: "Grade an exercise by number or name: npm run grade -- 01",
-    test: isInstalled
-      ? "Test your code with Vitest: npm test -- 01"
-      : "Test your code: npm test -- 01. Alone, tests the workbook",
+    test: describeTestScript(),
     hint: "Show a hint: a question, then a direction, then the line",
     replay: "Step through a failing run",
     status: "Show your progress in each track, and what to do next",
@@ -56,6 +55,12 @@ const summaries = {
   },
 };
 
+function describeTestScript(): string {
+  if (findShellExercise(root) !== undefined) return "Test your code for this exercise with Vitest";
+  if (isInstalled) return "Test your code with Vitest: npm test -- 01";
+  return "Test your code: npm test -- 01. Alone, tests the workbook";
+}
+
 type Audience = keyof typeof summaries;
 
 const audiences = Object.keys(summaries) as Audience[];
@@ -97,7 +102,7 @@ function listRows(audience: Audience, commands: readonly string[]): { invocation
   const { scripts = {} } = JSON.parse(manifest) as { scripts?: object };
   const formatInvocation = (name: string) => {
     if (!(name in scripts)) return `npx workbook ${name}`;
-    return name === "start" || name === "test" ? `npm ${name}` : `npm run ${name}`;
+    return name === "start" || name === "test" ? `npm ${name}` : npmRun(root, name);
   };
 
   return Object.entries(summaries[audience])

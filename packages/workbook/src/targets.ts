@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { isStarted } from "@workbook/course/internal/update/starters";
 import {
   describeTarget,
@@ -12,7 +12,7 @@ import {
   requireTarget,
   type Target,
 } from "@workbook/grading";
-import { findOwnExercise } from "@workbook/grading/course";
+import { findOwnExercise, resolveTypedPath } from "@workbook/grading/course";
 import { isOwnWork } from "@workbook/grading-core";
 import { type Command, Option } from "commander";
 import { isFullClone, isHandout, root, version } from "./installation.ts";
@@ -53,7 +53,7 @@ export function parseTargetOptions({ solution, submission, mutant, variant }: Ta
 }
 
 function resolveSubmission(path: string): string {
-  const absolute = resolve(path);
+  const absolute = resolveTypedPath(root, path);
   if (!existsSync(absolute) || !statSync(absolute).isDirectory())
     throw new Error(`--submission ${path}: there is no such folder`);
 

@@ -5,6 +5,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { createSharedScripts, sharedCommands } from "../exercise-scripts.ts";
 import { formatJson } from "../json.ts";
 import { adaptExamples } from "../pages/examples.ts";
 import { learnerIndex } from "../pages/learner-index.ts";
@@ -14,10 +15,7 @@ import { type Files, listCourseFiles, listExercises, withStarters } from "../upd
 export const packageName = "distributed-transactions-workbook";
 
 /** The commands that get an npm script, because the workbook's messages refer to them that way. */
-const commands: readonly string[] = [
-  ...["start", "grade", "check", "hint", "replay", "status", "diff", "reset", "pack", "update", "doctor", "help"],
-  ...["cluster", "hunt", "postgres", "postgres-2pc"],
-];
+const commands: readonly string[] = [...sharedCommands, "grade", "check", "postgres-2pc"];
 
 /** The scripts in the folder's `package.json`. */
 export const scripts: Readonly<Record<string, string>> = {
@@ -129,7 +127,12 @@ function rewriteExerciseManifest(text: string, path: string): string {
     description,
     type,
     imports,
-    scripts: { ...standardScripts, ...Object.fromEntries(programs), ...workbookScripts },
+    scripts: {
+      ...standardScripts,
+      ...Object.fromEntries(programs),
+      ...workbookScripts,
+      ...createSharedScripts("workbook"),
+    },
   });
 }
 

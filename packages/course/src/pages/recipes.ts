@@ -1,7 +1,8 @@
-/** Reads the recipes of a lesson: the instructions that a step folds away below its goal. */
+/** Reads a lesson's steps, its experiments, and its recipes: the instructions that a step folds away below its goal. */
 import { maskCode } from "./markdown.ts";
 
 const stepSection = /^## Step (?<number>\d+): (?<title>[^\n]*).*?(?=^## |$(?!.))/gms;
+const experimentSection = /^## (Experiment(?: \d+)?: [^\n]*).*?(?=^## |$(?!.))/gms;
 const recipeFold = /^<details>\n<summary>Show me how<\/summary>\n\n(?<recipe>.+?)\n\n<\/details>$/ms;
 
 export interface StepText {
@@ -22,6 +23,25 @@ export function parseSteps(lesson: string): StepText[] {
   }));
 }
 
+/** A section in which the learner breaks their finished code on purpose. */
+export interface ExperimentText {
+  readonly heading: string;
+  /** Its Markdown, from its heading on. */
+  readonly text: string;
+}
+
+export function parseExperiments(lesson: string): ExperimentText[] {
+  const sections = lesson.replaceAll("\r\n", "\n").matchAll(experimentSection);
+  return [...sections].map(([text, heading = ""]) => ({ heading, text }));
+}
+
+/** GitHub and editors drop a heading's punctuation, and the site turns it into dashes. */
+export function toAnchor(heading: string, reader: "site" | "file"): string {
+  const text = heading.toLowerCase();
+  if (reader === "file") return text.replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+  return text.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
+}
+
 /** For a terminal: drops bold type and the URLs of links, and joins the lines of each paragraph. Code stays as it is. */
 export function toPlainText(markdown: string): string {
   const prose = maskCode(markdown);
@@ -33,10 +53,10 @@ export function toPlainText(markdown: string): string {
   return text.replace(codeBlockOrSoftBreak, (_, codeBlock) => codeBlock ?? " ");
 }
 
-/** For a terminal: a step's prose and goal, without its heading, its pictures and what it folds away. */
-export function toStory({ text }: StepText): string {
+/** For a terminal: a step's prose and goal, without its headings, its pictures and what it folds away. */
+export function toStory({ text }: Pick<StepText, "text">): string {
   const parts = [
-    /^## .*/,
+    /^##+ .*/gm,
     /<!-- counterexample: .*?<!-- \/counterexample -->/gs,
     /^<details>.*?^<\/details>/gms,
     /<!--.*?-->|<a id="[^"]*"><\/a>|!\[[^\]]*\]\([^)]*\)/gs,

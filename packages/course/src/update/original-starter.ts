@@ -3,7 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";
-import { homeOf, readExercise, shortName } from "@workbook/grading/course";
+import { homeOf, npmRun, readExercise, shortName } from "@workbook/grading/course";
 import { contentHash, writeAtomic } from "@workbook/launcher";
 import { type Files, listCourseFiles, listHashes, type Tree } from "./files.ts";
 import { isClone } from "./git.ts";
@@ -109,7 +109,7 @@ export function describeStarterEdits(root: string, id: string): string | undefin
   return [
     `You edited ${files}, but only src/ is graded.`,
     `Your code belongs in exercises/${id}/src/.`,
-    `To move it there and restore the starter: npm run reset -- ${shortName(root, id)} --starter`,
+    `To move it there and restore the starter: ${npmRun(root, "reset")} -- ${shortName(root, id)} --starter`,
   ].join("\n");
 }
 
@@ -130,7 +130,7 @@ function announceNewStarter(root: string, id: string): string | undefined {
   }
 
   const name = shortName(root, id);
-  return `The starter of ${name} has changed since you began. Your code is as you left it.\nTo see what's new: npm run diff -- ${name} --starter-changes`;
+  return `The starter of ${name} has changed since you began. Your code is as you left it.\nTo see what's new: ${npmRun(root, "diff")} -- ${name} --starter-changes`;
 }
 
 function hashTexts(files: Starter): Tree {

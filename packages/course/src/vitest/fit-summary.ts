@@ -35,7 +35,7 @@ export function fitSummary(summaryWith: Summary, trace: Trace, { replay, isWatch
     return countSpareRows(spaced) >= 0 ? spaced : summaryWith(lines);
   }
 
-  const pointer = `To see them all, run this in the course's folder: ${replay}`;
+  const pointer = `To see them all: ${replay}`;
   return summaryWith([...drawBeside(summaryWith([pointer])).lines, pointer]);
 }
 

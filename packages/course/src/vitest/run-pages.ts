@@ -1,5 +1,6 @@
 /** Serves the failing runs that the Vitest UI shows. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
 import { setTimeout } from "node:timers/promises";
 import { replayRun } from "@workbook/compiler";
 import { toHtml, toSvg } from "@workbook/diagram";
@@ -61,4 +62,11 @@ async function replayWithSourceLines(record: RequirementRecord, run: Trace, sett
   } catch {
     return run;
   }
+}
+
+/** The scheme, host and port of the UI; `undefined` if there is none, or it isn't listening yet. */
+export function findUiOrigin({ config, vite }: Vitest): string | undefined {
+  const address = vite.httpServer?.address() as AddressInfo | null | undefined;
+  if (!config.ui || !address) return undefined;
+  return `http://${address.address === "127.0.0.1" ? address.address : "localhost"}:${address.port}`;
 }

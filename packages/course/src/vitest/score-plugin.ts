@@ -1,8 +1,6 @@
-/** The Vite plugin that adds the workbook's parts to Vitest: the score, and in the UI the status banner and the pages of failing runs. */
-import type { AddressInfo } from "node:net";
 import type { Plugin } from "vitest/config";
 import type { Vitest } from "vitest/node";
-import { runPagesPath, serveRunPage } from "./run-pages.ts";
+import { findUiOrigin, runPagesPath, serveRunPage } from "./run-pages.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { bannerPath, serveBanner } from "./ui-banner.ts";
 import { patchUiPage } from "./ui-page.ts";
@@ -35,12 +33,11 @@ export function scorePlugin(): Plugin {
 }
 
 /** Tells the workers the URL of the run pages. The port is only known once the UI listens. */
-function provideRunPages({ config, vite, projects }: Vitest): void {
-  const address = vite.httpServer?.address() as AddressInfo | null | undefined;
-  if (!config.ui || !address) return;
-  const host = address.address === "127.0.0.1" ? address.address : "localhost";
-  for (const project of projects) {
+function provideRunPages(vitest: Vitest): void {
+  const origin = findUiOrigin(vitest);
+  if (origin === undefined) return;
+  for (const project of vitest.projects) {
     const { grade } = project.getProvidedContext();
-    if (grade) project.provide("grade", { ...grade, runsAt: `http://${host}:${address.port}${runPagesPath}` });
+    if (grade) project.provide("grade", { ...grade, runsAt: origin + runPagesPath });
   }
 }

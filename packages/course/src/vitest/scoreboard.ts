@@ -1,7 +1,8 @@
 /** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
-import { type Explanation, failedToLoad, isSolved } from "@workbook/grading/feedback";
+import { exerciseIds, readTracks } from "@workbook/grading/course";
+import { type Explanation, failedToLoad, isSolved, todoAdvice } from "@workbook/grading/feedback";
 import { describeReplay, describeTodo, isCourseFile } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -16,6 +17,7 @@ import { PassingRemarks } from "../passing-remarks.ts";
 import { recordGrade } from "../progress.ts";
 import { describeStarterEdits } from "../update/original-starter.ts";
 import { fitSummary } from "./fit-summary.ts";
+import { findUiOrigin } from "./run-pages.ts";
 
 /** The results of an exercise's requirements. */
 export interface Score {
@@ -28,6 +30,8 @@ export interface Score {
 
 /** Reporters that write data to standard output, where a score would corrupt it. */
 const dataReporters = ["json", "junit", "tap", "tap-flat"];
+
+const maxSkippedLines = 3;
 
 export class Scoreboard implements Reporter {
   private readonly vitest: Vitest;
@@ -84,7 +88,7 @@ export class Scoreboard implements Reporter {
     this.remarks = new PassingRemarks();
     this.isCancelled = false;
     const scores = tallyScores(modules);
-    const skipped = modules.flatMap(describeSkipped).sort();
+    const skipped = modules.filter((module) => module.meta().firstTodo !== undefined);
     if (reason === "interrupted" || scores.length + skipped.length === 0) return;
 
     const notes: string[] = [];
@@ -95,14 +99,40 @@ export class Scoreboard implements Reporter {
     const summary =
       scores.length === 1 ? summarize(scores[0]!, notes, config) : [...scores.map(describeScore), ...notes, ""];
     const printsData = config.reporters.some((one) => Array.isArray(one) && dataReporters.includes(one[0]));
-    logger[printsData ? "error" : "log"](indented([...skipped, ...summary].join("\n"), 0));
+    const hasOneScreen = config.ui || process.stdout.isTTY;
+    const origin = findUiOrigin(this.vitest);
+    const lines = [
+      ...(hasOneScreen ? abridgeSkipped(skipped) : skipped.map(describeSkipped).sort()),
+      ...summary,
+      // Vitest's own line has scrolled away by now.
+      ...(origin ? [`Vitest UI: ${origin}${config.uiBase}`] : []),
+    ];
+    logger[printsData ? "error" : "log"](indented(lines.join("\n"), 0));
   }
 }
 
 /** The line of an exercise that was skipped as untouched, and so has no score. */
-function describeSkipped(module: TestModule): string[] {
-  const { firstTodo } = module.meta();
-  return firstTodo === undefined ? [] : [`${findExercise(module)}: not started. To do: ${firstTodo}`];
+function describeSkipped(module: TestModule): string {
+  return `${findExercise(module)}: not started. To do: ${module.meta().firstTodo}`;
+}
+
+/** A line for each would push the first one off the screen, so only the first in track order gets one. */
+function abridgeSkipped(modules: readonly TestModule[]): string[] {
+  if (modules.length <= maxSkippedLines) return modules.map(describeSkipped).sort();
+
+  const ids = listInTrackOrder();
+  const rank = (module: TestModule) => ids.indexOf(findExercise(module) ?? "");
+  const first = modules.toSorted((left, right) => rank(left) - rank(right)).slice(0, 1);
+  return [...first.map(describeSkipped), `${modules.length - 1} more exercises aren't started either.`];
+}
+
+/** A broken `exercise.json` has failed its own exercise, and mustn't take the others' scores with it. */
+function listInTrackOrder(): string[] {
+  try {
+    return readTracks(root).flatMap(({ exercises }) => exercises.map(({ id }) => id));
+  } catch {
+    return exerciseIds(root);
+  }
 }
 
 function findExercise({ moduleId }: TestModule): string | undefined {
@@ -155,7 +185,7 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
 
   const whereabouts = [position && `You are at ${position.step.replace(/^Step/, "step")}`, position?.warning];
   if (!failure || next === "write")
-    return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`].filter(isText);
+    return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`, todoAdvice].filter(isText);
 
   const { record, heading } = failure;
   if (failedToLoad(record)) return [`${heading}: ${record.message}`];

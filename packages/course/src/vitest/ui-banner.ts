@@ -6,7 +6,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { stripVTControlCharacters } from "node:util";
 import type { RequirementRecord } from "@workbook/grading";
 import { readExercise, readLesson } from "@workbook/grading/course";
-import { explain } from "@workbook/grading/feedback";
+import { describeProof, explain, todoAdvice } from "@workbook/grading/feedback";
 import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
@@ -106,11 +106,12 @@ function describeTest(test: TestCase): Banner {
 
   switch (result.state) {
     case "passed":
-      return { tone: "passed", lines: ["Passed", ...(record ? [record.coverage] : []), ...scores], picture };
+      return { tone: "passed", lines: ["Passed", ...(record ? [describeProof(record)] : []), ...scores], picture };
     case "failed":
       return { tone: "failed", lines: ["Failed", ...(record?.run ? explainRun(record) : []), ...scores], picture };
     case "skipped":
-      return { tone: "neutral", lines: [record ? "Not started" : "Not run", result.note ?? "", ...scores] };
+      if (record) return { tone: "neutral", lines: ["Not started", result.note ?? "", todoAdvice, ...scores] };
+      return { tone: "neutral", lines: ["Not run", result.note ?? "", ...scores] };
     default:
       return { tone: "neutral", lines: [hasEnded(test.module) ? "Not run" : "Running…"] };
   }

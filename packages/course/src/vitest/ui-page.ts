@@ -8,8 +8,11 @@ const remoteFonts = /<link\b[^>]*https:\/\/fonts\.[^>]*>/g;
 /** The UI's own green box. It appears whenever nothing has failed, so the banner takes its place. */
 const greenBox = '[data-testid=report] > [bg="green-500/10"]';
 
+/** The UI's "Test Meta", which would print a requirement's record as raw JSON. */
+const metaTable = "[data-testid=report] > h1:has(+ .grid > pre), [data-testid=report] > h1 + .grid:has(> pre)";
+
 const style = `<style>
-${greenBox} { display: none; }
+${greenBox}, ${metaTable} { display: none; }
 [role=note] a[style*="max-width"] { max-width: 100% !important; }
 [data-testid=report]:has(> [role=note] img):not(:has(#workbook-banner img)) { display: flex; flex-direction: column; }
 [data-testid=report] > * { flex: none; }

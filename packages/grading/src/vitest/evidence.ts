@@ -7,6 +7,7 @@ import { replayCommand } from "../commands.ts";
 import { readLesson, shortName } from "../exercise.ts";
 import { diagnose } from "../feedback.ts";
 import { formatDebrief } from "../report-text.ts";
+import { npmRun } from "../shell-folder.ts";
 
 /** One annotation. */
 export interface Evidence {
@@ -40,7 +41,9 @@ export function evidenceOf(
     ...(address ? [{ kind: "steps", message: "click the picture to step through the run" } as const] : []),
     { kind: "searched", message: coverage },
     ...record.notes.map((note) => ({ kind: "note", message: note }) as const),
-    ...(hint ? [{ kind: "hint", message: `npm run hint -- ${shortName(root, exercise)} ${hint}` } as const] : []),
+    ...(hint
+      ? [{ kind: "hint", message: `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${hint}` } as const]
+      : []),
     ...(trace ? [{ kind: "replay", message: replayCommand(trace, root, target) } as const] : []),
   ];
 }

@@ -7,6 +7,7 @@ import type { RequirementRecord } from "@workbook/grading-core";
 import { readLesson, shortName } from "../exercise.ts";
 import { explain, failedToLoad } from "../feedback.ts";
 import { describeReplay, locateRule, maxReportLines } from "../report-text.ts";
+import { npmRun } from "../shell-folder.ts";
 
 /** The size of the diagram. Its width fits the report panel of the UI. */
 const diagramSize = { width: 100, atMost: maxReportLines };
@@ -29,7 +30,7 @@ export function describeFailure(root: string, record: RequirementRecord, target:
     ),
     ...hints.flatMap(({ name, levels }) => [
       `Hint:   ${levels[0]}`,
-      `        For more: npm run hint -- ${shortName(root, exercise)} ${name} --level 2`,
+      `        For more: ${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name} --level 2`,
     ]),
     ...(trace ? [`Replay: ${describeReplay(root, record, target)}`] : []),
   ];

@@ -164,10 +164,10 @@ async function runAsTest(
   if (losesPoints && !openSuites.has(record.target)) openSuites.set(record.target, suite);
   if (record.status === "not-started") context.skip(describeTodo(settings.root, record, graded.target));
 
-  // Only the UI can show a picture. The error of a failure has everything else.
+  // Only the UI can show a picture. A failure's error has everything else, and the banner says what was checked.
   const evidence = settings.runsAt === undefined ? [] : evidenceOf(record, settings, graded.target);
-  const shown = evidence.filter(
-    ({ kind }) => record.status === "passed" || ["counterexample", "steps", "searched"].includes(kind),
+  const shown = evidence.filter(({ kind }) =>
+    record.status === "passed" ? kind !== "searched" : ["counterexample", "steps"].includes(kind),
   );
   for (const { kind, message, picture } of shown)
     await context.annotate(message, kind, ...(picture ? [toAttachment(picture)] : []));

@@ -8,7 +8,7 @@ import {
 } from "@workbook/course/internal/progress";
 import { describeStarterEdits } from "@workbook/course/internal/update/original-starter";
 import { countCheckpoints, type Files, readCheckpoints } from "@workbook/grading/checkpoints";
-import { readExercise, shortName } from "@workbook/grading/course";
+import { npmRun, readExercise, shortName } from "@workbook/grading/course";
 import { findPosition } from "@workbook/grading/feedback";
 import { InvalidArgumentError } from "commander";
 import { isHandout, root } from "../installation.ts";
@@ -32,7 +32,7 @@ export function parseStep(text: string): number {
  */
 export function openCheckpoint(id: string, step: number, showMe: boolean): StepChange {
   const count = countCheckpoints(root, id);
-  const hintCommand = `npm run hint -- ${shortName(root, id)}`;
+  const hintCommand = `${npmRun(root, "hint")} -- ${shortName(root, id)}`;
   if (count === 0)
     throw new Error(`${isHandout ? "this edition of the course" : id} has no checkpoints. For a hint: ${hintCommand}`);
   if (step > count) throw new Error(`${id} has no checkpoint for step ${step}; its last one is for step ${count}`);

@@ -7,7 +7,7 @@ import { recordReferenceShown } from "@workbook/course/internal/progress";
 import { readStarterCode, readWorkCode } from "@workbook/course/internal/starter-code";
 import { describeStarterEdits, readOriginal, readStarter } from "@workbook/course/internal/update/original-starter";
 import { createPatch, type Files, readFiles } from "@workbook/grading/checkpoints";
-import { findExercises, shortName } from "@workbook/grading/course";
+import { findExercises, npmRun, shortName } from "@workbook/grading/course";
 import { Command, Option } from "commander";
 import { openCheckpoint, parseStep } from "../checkpoints/access.ts";
 import { bold, cyan, dim, green, red } from "../colours.ts";
@@ -77,7 +77,7 @@ function printStarterChanges(id: string, json: boolean | undefined): void {
   const patch = createPatch(readOriginal(root, id).files, readStarter(root, id));
   if (json) return printJson("diff", { exercise: id, beside: "original-starter", patch });
 
-  const advice = `To compare your code with it: npm run diff -- ${shortName(root, id)}`;
+  const advice = `To compare your code with it: ${npmRun(root, "diff")} -- ${shortName(root, id)}`;
   print(patch === "" ? `No change to the starter of ${id} is recorded. ${advice}\n` : colourPatch(patch));
 }
 
@@ -86,7 +86,7 @@ function printStep(id: string, step: number, showMe: boolean, json: boolean | un
   const patch = createPatch(before, after);
   if (json) return printJson("diff", { exercise: id, beside: "checkpoint", step, patch });
 
-  const offer = `to take this code, with a backup of yours: npm run reset -- ${shortName(root, id)} --checkpoint ${step}`;
+  const offer = `to take this code, with a backup of yours: ${npmRun(root, "reset")} -- ${shortName(root, id)} --checkpoint ${step}`;
   print(`${bold(`Step ${step}: ${title}`)}\n${colourPatch(patch)}${dim(offer)}\n`);
 }
 
@@ -98,7 +98,7 @@ function allowReference(id: string, showMe: boolean): void {
   if (isSolved) return;
   if (!showMe)
     throw new Error(
-      `you have not solved ${id} yet. For a hint: npm run hint -- ${shortName(root, id)}. To see the reference anyway, add --show-me; your progress will record that you looked`,
+      `you have not solved ${id} yet. For a hint: ${npmRun(root, "hint")} -- ${shortName(root, id)}. To see the reference anyway, add --show-me; your progress will record that you looked`,
     );
 
   recordReferenceShown(root, id);

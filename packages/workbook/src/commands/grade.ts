@@ -2,12 +2,14 @@
 
 import { existsSync, statSync } from "node:fs";
 import { constants } from "node:os";
+import { dirname, join } from "node:path";
 import { requireReportFolder } from "@workbook/course/internal/json";
 import { describeNext } from "@workbook/course/internal/next-exercise";
 import type { GradeSettings } from "@workbook/grading";
 import { Command, Option } from "commander";
 import { explainNothingGraded, gradeOnce, type OnceOptions, saveReport, writePages } from "../grade-once.ts";
 import { GradePrinter } from "../grade-printer.ts";
+import { learnerFolder } from "../installation.ts";
 import { indented, print } from "../print.ts";
 import { onFirstSignal } from "../shutdown.ts";
 import { addTargetOptions, createGradeSettings } from "../targets.ts";
@@ -46,7 +48,7 @@ export function gradeCommand(): Command {
 
 async function grade(names: string[], options: Options): Promise<void> {
   const { submission: _, ...otherOptions } = options;
-  const settings = createGradeSettings(names, options.tests ? otherOptions : options);
+  const settings = createGradeSettings(withoutScriptDefault(names), options.tests ? otherOptions : options);
   if (options.json !== undefined) requireWritable(options.json);
 
   if (options.tests) return gradeOwnTests(settings, options);
@@ -66,6 +68,13 @@ async function grade(names: string[], options: Options): Promise<void> {
   const hasErrors = run.errors.length > 0 || run.records.some(({ status }) => status === "error");
   const hasFailures = isMissingPoints || run.ownTests?.some(({ failure }) => failure);
   if (hasErrors || (options.strict && hasFailures)) process.exitCode = 1;
+}
+
+/** An exercise's own `grade` script names that exercise. Those that the learner adds take its place. */
+function withoutScriptDefault(names: readonly string[]): readonly string[] {
+  const isInExercise = dirname(process.cwd()) === join(learnerFolder, "exercises");
+  const startsWithDefault = isInExercise && process.env["npm_lifecycle_script"]?.endsWith(` grade ${names[0]}`);
+  return startsWithDefault && names.length > 1 ? names.slice(1) : names;
 }
 
 /** `--tests`: grades the learner's tests instead of their implementation. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { printJson } from "@workbook/course/internal/json";
 import { parseSteps, type StepText, toPlainText } from "@workbook/course/internal/pages/recipes";
 import { recordHint } from "@workbook/course/internal/progress";
-import { findExercises, readHints } from "@workbook/grading/course";
+import { findExercises, npmRun, readHints, shortName } from "@workbook/grading/course";
 import { Command, InvalidArgumentError } from "commander";
 import { findLearnerStep, findStepToOffer, parseStep } from "../checkpoints/access.ts";
 import { bold, dim } from "../colours.ts";
@@ -36,9 +36,10 @@ function parseLevel(text: string): number {
   throw new InvalidArgumentError("give 1, 2 or 3.");
 }
 
-/** @param exercise as the learner typed it, which the suggested commands repeat */
-function hint(exercise: string, name: string | undefined, options: Options): void {
-  const [id = ""] = findExercises(root, [exercise]);
+function hint(argument: string, name: string | undefined, options: Options): void {
+  const [id = ""] = findExercises(root, [argument]);
+  // The suggested commands repeat the learner's name for the exercise, unless that's a path.
+  const exercise = /^[\w-]+$/.test(argument) ? argument : shortName(root, id);
   if (options.step !== undefined) {
     if (name !== undefined) throw new Error("give a hint's name or --step, not both");
     return printRecipe(id, options);
@@ -57,7 +58,7 @@ function hint(exercise: string, name: string | undefined, options: Options): voi
   const text = selectedHint.levels[level - 1]!;
   if (json) return printJson("hint", { exercise: id, name, level, levels: selectedHint.levels.length, text });
 
-  const strongerHint = `for a stronger hint: npm run hint -- ${exercise} ${name} --level ${level + 1}`;
+  const strongerHint = `for a stronger hint: ${npmRun(root, "hint")} -- ${exercise} ${name} --level ${level + 1}`;
   const moreHelp = level < 3 ? [strongerHint] : offerCheckpoint(id, exercise);
   const notes = [...moreHelp, ...offerRecipe(id, exercise)].map((note) => dim(note));
   print(`${[text, ...notes].join("\n")}\n`);
@@ -69,7 +70,10 @@ export function listHints(id: string, number: string): string {
   const listing =
     names.length === 0
       ? [`${id} has no hints.`]
-      : [`${bold(id)} has hints on: ${names.join(", ")}`, dim(`to read one: npm run hint -- ${number} ${names[0]}`)];
+      : [
+          `${bold(id)} has hints on: ${names.join(", ")}`,
+          dim(`to read one: ${npmRun(root, "hint")} -- ${number} ${names[0]}`),
+        ];
   return [...listing, ...offerRecipe(id, number).map((offer) => dim(offer))].join("\n");
 }
 
@@ -93,14 +97,14 @@ function printRecipe(id: string, options: Options): void {
 /** A line that says how to see the recipe of the learner's step, if it has one. */
 export function offerRecipe(id: string, number: string, step = findLearnerStep(id)): string[] {
   if (!findStep(id, step)?.recipe) return [];
-  return [`for the recipe of step ${step}: npm run hint -- ${number} --step ${step}`];
+  return [`for the recipe of step ${step}: ${npmRun(root, "hint")} -- ${number} --step ${step}`];
 }
 
 export function offerCheckpoint(id: string, number: string): string[] {
   const step = findStepToOffer(id);
   if (step === undefined) return [];
   return [
-    `still stuck? See what step ${step} changes: npm run diff -- ${number} --step ${step}`,
-    `or take its code, with a backup of yours: npm run reset -- ${number} --checkpoint ${step}`,
+    `still stuck? See what step ${step} changes: ${npmRun(root, "diff")} -- ${number} --step ${step}`,
+    `or take its code, with a backup of yours: ${npmRun(root, "reset")} -- ${number} --checkpoint ${step}`,
   ];
 }

@@ -11,6 +11,7 @@ import { describeStarterEdits } from "@workbook/course/internal/update/original-
 import { bundleSubmission, findExercises } from "@workbook/grading";
 import { readRelease, readSourceBytes, shortName, workFolder } from "@workbook/grading/course";
 import { type Edition, editionFile, hashVisibleRequirements, withEditionFormat } from "@workbook/grading/edition";
+import { locateTodos } from "@workbook/grading/report-text";
 import { replaceFileFrom } from "@workbook/launcher";
 import { Command } from "commander";
 import { ZipFile } from "yazl";
@@ -68,10 +69,17 @@ export async function packWork(root: string, id: string, out?: string): Promise<
   return [
     `${file} contains ${fileCount} from exercises/${id}/src${workNote}.`,
     ...(tests.size > 0 ? [testsLine] : []),
+    ...describeTodos(locateTodos(root, id)),
     ...warnings,
     `Your code loads. To check that it's correct: npm run grade -- ${number}`,
     `Hand in ${basename(file)}${earlierNote}.\n`,
   ].join("\n");
+}
+
+function describeTodos([first, ...others]: readonly string[]): string[] {
+  if (first === undefined) return [];
+  const rest = others.length > 0 ? `, and ${others.length} more` : "";
+  return [`There is still a todo at ${first}${rest}. A requirement that reaches one gets no points.`];
 }
 
 function describeExtraFiles(paths: readonly string[]): string {

@@ -16,7 +16,7 @@ import {
   parseTarget,
   type Target,
 } from "@workbook/grading";
-import { matchByName } from "@workbook/grading/course";
+import { matchByName, matchByPath, resolveTypedPath } from "@workbook/grading/course";
 import { judgeRecordedRun, openRunJudge } from "@workbook/grading/run";
 import type { Trace } from "@workbook/harness";
 import { detailsOf, type RunVerdict } from "@workbook/harness/internal";
@@ -63,7 +63,7 @@ async function replay(name: string, requirement: string | undefined, options: Op
   const sample = options.sample ? await sampleRun(name, requirement, target) : undefined;
   if (sample && sample.token === undefined) return printCalls(sample.printed, options);
 
-  const isExercise = /^\d/.test(name) || matchByName(name, exerciseIds(root)).length > 0;
+  const isExercise = /^\d/.test(name) || matchByName(name, exerciseIds(root)).length > 0 || isInExercise(name);
   const text = sample?.token ?? fileToken ?? (isExercise ? findSavedToken(name, requirement) : name);
   const { exercise, trace, notes } = await replayToken(text, target, options.debug);
 
@@ -108,11 +108,17 @@ function printCalls(printed: readonly string[], { json }: Options): void {
   else process.stdout.write(printed.map((line) => `${line}\n`).join(""));
 }
 
+function isInExercise(path: string): boolean {
+  return matchByPath(root, path, exerciseIds(root)).length > 0;
+}
+
 /** The token in a file, if the argument names a file. */
 function readTokenFile(name: string): string | undefined {
-  if (existsSync(name) && statSync(name).isFile()) {
-    const text = readFileSync(name, "utf8").trim();
+  const file = resolveTypedPath(root, name);
+  if (existsSync(file) && statSync(file).isFile()) {
+    const text = readFileSync(file, "utf8").trim();
     if (text.startsWith("wb1.")) return text;
+    if (isInExercise(name) && !name.endsWith(".txt")) return undefined;
     throw new Error(`${name} doesn't contain a token (wb1.…); use the file that was named when you graded`);
   }
   if (name.endsWith(".txt"))

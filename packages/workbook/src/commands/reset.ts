@@ -62,14 +62,14 @@ function reset(name: string, options: Options): void {
   const backup = resetToStarter(id);
   if (json) return printJson("reset", { exercise: id, backup: backup ?? null });
 
-  const outcome =
-    backup === undefined
-      ? "is already the starter; nothing was changed"
-      : `was reset to the starter; your work is in ${backup}`;
-  process.stdout.write(`exercises/${id}/src ${outcome}\n`);
-
+  process.stdout.write(`${describeReset(id, backup)}\n`);
   const starterEdits = isAuthorsOwn(id) ? undefined : describeStarterEdits(root, id);
   if (starterEdits !== undefined) process.stdout.write(`${starterEdits}\n`);
+}
+
+export function describeReset(id: string, backup: string | undefined): string {
+  if (backup === undefined) return `exercises/${id}/src is already the starter; nothing was changed`;
+  return `exercises/${id}/src was reset to the starter; your work is in ${backup}`;
 }
 
 /** Puts the starter into `src/`, and returns the backup folder; `undefined` if there was nothing to do. */

@@ -18,8 +18,9 @@ import {
   type Grouping,
   readCourseStatus,
 } from "@workbook/course/internal/course-status";
-import { recordHint } from "@workbook/course/internal/progress";
-import { readHints } from "@workbook/grading/course";
+import { progressPath, recordHint } from "@workbook/course/internal/progress";
+import { watchSources } from "@workbook/course/internal/watch-sources";
+import { readHints, workFolder } from "@workbook/grading/course";
 import { findLearnerStep } from "../checkpoints/access.ts";
 import { bold, dim, yellow } from "../colours.ts";
 import { describeError } from "../describe-error.ts";
@@ -27,8 +28,9 @@ import { runPagePath } from "../grade-text.ts";
 import { isHandout, root } from "../installation.ts";
 import { countRows, openInBrowser, openUrl } from "../print.ts";
 import { createGradeSettings } from "../targets.ts";
-import { describeStep, hintLevels, runForPage, showPage } from "../terminal/pages.ts";
+import { describeStep, runForPage, showPage } from "../terminal/pages.ts";
 import { wrapLines } from "../terminal/screen.ts";
+import { hintLevels } from "../watch/keys.ts";
 import { WatchSession } from "../watch/session.ts";
 import { type CourseLine, courseLines, failureText } from "./overview.ts";
 import type { Servers } from "./servers.ts";
@@ -183,14 +185,15 @@ const confirmations: Partial<Record<Action, (exercise: ExerciseStatus) => string
 
 /** The main screen. Resolves when the learner chooses an action. */
 export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((options, done) => {
-  const { course, servers } = options;
+  const { servers } = options;
+  const course = useLiveStatus(options.course);
   const first = course.exercises.find(({ id }) => id === options.selected) ?? course.next ?? course.exercises[0]!;
   const [selection, setSelection] = useState<Pick<CourseLine, "id" | "group">>({ id: first.id });
   const [grouping, setGrouping] = useState<Grouping>(options.grouping ?? "tracks");
   const [pendingAction, setPendingAction] = useState<Action | undefined>(undefined);
 
-  const exercise = course.exercises.find(({ id }) => id === selection.id)!;
-  const lines = courseLines(course, grouping, selection.id, selection.group);
+  const exercise = course.exercises.find(({ id }) => id === selection.id) ?? first;
+  const lines = courseLines(course, grouping, exercise.id, selection.group);
   const choices = lines.filter(({ id }) => id !== undefined);
   const serverStates = useServerStates(servers);
 
@@ -215,15 +218,33 @@ export const mainScreen = createPrompt<DashboardChoice, MainScreenOptions>((opti
 });
 
 /** The first line: the one key that takes the learner forward. */
-function suggestKey({ number, state, again, changed }: ExerciseStatus): string {
+function suggestKey({ number, state, again, changed, points, outOf }: ExerciseStatus): string {
   if (state === "untouched") return `Press w to start exercise ${number}. It's graded whenever you save.`;
   if (state === "begun") return `Press w to continue exercise ${number}. It's graded whenever you save.`;
   if (again || changed) return `Press g to grade exercise ${number} again. It has changed since it passed.`;
+  if (points < outOf) return `Press w to repair exercise ${number}. It passed earlier, but no longer does.`;
   return `Press ↓ to choose another exercise. You've passed ${number}.`;
 }
 
 function findSelected(lines: readonly CourseLine[]): number {
   return lines.findIndex(({ isSelected }) => isSelected);
+}
+
+/** Tracks the course's status, which changes with a save, and with a grade on the site or in another terminal. */
+function useLiveStatus(initialStatus: CourseStatus): CourseStatus {
+  const [status, setStatus] = useState(initialStatus);
+  useEffect(() => {
+    const folders = initialStatus.exercises.map(({ id }) => workFolder(root, id));
+    const refresh = () => {
+      try {
+        setStatus(readCourseStatus(root));
+      } catch {
+        // An update or a checkout is halfway through. The next change brings another try.
+      }
+    };
+    return watchSources([progressPath(root), ...folders], refresh, 300).close;
+  }, []);
+  return status;
 }
 
 /** Tracks the servers' URLs, which become known while the screen is shown. */

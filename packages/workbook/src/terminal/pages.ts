@@ -2,13 +2,15 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { parseSteps, toStory } from "@workbook/course/internal/pages/recipes";
+import { parseSteps, toAnchor, toStory } from "@workbook/course/internal/pages/recipes";
+import { readExperiments } from "@workbook/course/internal/practice";
 import { recordHint } from "@workbook/course/internal/progress";
-import { homeOf, shortName } from "@workbook/grading/course";
+import { homeOf, npmRun, shortName } from "@workbook/grading/course";
 import type { Lesson } from "@workbook/grading/feedback";
 import { bold, dim } from "../colours.ts";
 import { listHints, offerCheckpoint, offerRecipe } from "../commands/hint.ts";
 import { root } from "../installation.ts";
+import { hintLevels } from "../watch/keys.ts";
 import { runWorkbook } from "./run-workbook.ts";
 import { describeKeys, Screen } from "./screen.ts";
 
@@ -27,19 +29,19 @@ export function describeStep(id: string, number: number, siteUrl?: string): { te
   return { text: `${bold(id)}  ${bold(title)}\n\n${story}\n\n${notes.map((note) => dim(note)).join("\n")}\n`, url };
 }
 
+/** The texts of a lesson's experiments. */
+export function describeExperiments(id: string): string {
+  const experiments = readExperiments(root, id);
+  if (experiments.length === 0) return `${bold(id)} has no experiments.\n`;
+
+  const sections = experiments.map((experiment) => `${bold(experiment.heading)}\n\n${toStory(experiment)}`);
+  return `${sections.join("\n\n")}\n\n${dim(`to see their pictures: exercises/${id}/README.md`)}\n`;
+}
+
 /** An OSC 8 hyperlink, which stays clickable when it's wrapped. */
 function toLink(url: string): string {
   return `\x1b]8;;${url}\x07${url}\x1b]8;;\x07`;
 }
-
-/** GitHub and editors drop a heading's punctuation, and the site turns it into dashes. */
-function toAnchor(heading: string, reader: "site" | "file"): string {
-  const text = heading.toLowerCase();
-  if (reader === "file") return text.replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
-  return text.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
-}
-
-export const hintLevels = 3;
 
 /** The hints up to a level, which the learner's progress records. Without any, it lists those of the exercise. */
 export function revealHints(id: string, hints: Lesson["hints"], level: number): string {
@@ -57,7 +59,7 @@ export function revealHints(id: string, hints: Lesson["hints"], level: number): 
 
 /** Shows a command at once, and its output when it has ended. */
 export function runForPage(argv: readonly string[], onEnd: () => void): () => string {
-  const command = dim(`npm run ${argv[0]} -- ${argv.slice(1).join(" ")}`);
+  const command = dim(`${npmRun(root, argv[0] ?? "")} -- ${argv.slice(1).join(" ")}`);
   let output = "";
   void runWorkbook(argv).then((text) => {
     output = text;

@@ -86,7 +86,10 @@ export class Screen {
   };
 
   private scroll(lines: readonly string[], room: number): readonly string[] {
-    if (lines.length <= room) return lines;
+    if (lines.length <= room) {
+      this.offset = 0;
+      return lines;
+    }
 
     const height = Math.max(1, room - 1);
     this.offset = Math.max(0, Math.min(this.offset, lines.length - height));

@@ -20,11 +20,13 @@ export class GradeScheduler {
     this.grade = grade;
   }
 
-  watch(settings: GradeSettings): void {
+  /** Watches the files as they are now, so a second call overlooks the changes that haven't been reported yet. */
+  watch(settings: GradeSettings, onSave = () => this.schedule()): void {
+    this.files?.close();
     const folders = Object.keys(settings.targets).flatMap((id) => listGradedFolders(settings, id));
     this.files = watchSources(folders, (changes) => {
       this.lastChange = changes.at(-1)?.file ?? "";
-      this.schedule();
+      onSave();
     });
   }
 

@@ -2,19 +2,22 @@
 import { sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findNext, readCourseStatus } from "@workbook/course/internal/course-status";
+import { readExperiments } from "@workbook/course/internal/practice";
 import type { GradeSettings } from "@workbook/grading";
-import { readHints, shortName } from "@workbook/grading/course";
+import { countHiddenPoints, readHints, shortName } from "@workbook/grading/course";
 import { findLearnerStep } from "../checkpoints/access.ts";
 import { bold, dim, green, yellow } from "../colours.ts";
+import { describeReset, resetToStarter } from "../commands/reset.ts";
 import { describeError } from "../describe-error.ts";
 import { gradeOnce, type OnceOptions, writePages } from "../grade-once.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root } from "../installation.ts";
 import { openInBrowser } from "../print.ts";
 import { createGradeSettings } from "../targets.ts";
-import { describeStep, hintLevels, revealHints, runForPage } from "../terminal/pages.ts";
+import { describeExperiments, describeStep, revealHints, runForPage } from "../terminal/pages.ts";
 import { describeKeys, readSize, Screen, type Size } from "../terminal/screen.ts";
 import { GradeView } from "./grade-view.ts";
+import { describeNotice, type Effect, gradeState, hintLevels, type Page, transition, type WatchEvent } from "./keys.ts";
 import { WatchPreview } from "./preview.ts";
 import { GradeScheduler } from "./scheduler.ts";
 
@@ -24,6 +27,7 @@ const keyHelp = [
   ["v", "view the failing run in your browser"],
   ["h", "show a hint; press it again for a stronger one"],
   ["l", "show your step of the lesson"],
+  ["e", "show the experiments that follow the last step"],
   ["a", "show the full report, with its commands and paths"],
   ["d", "show how your code differs from the starter"],
   ["r", "reset your code to the starter, with a backup"],
@@ -32,13 +36,6 @@ const keyHelp = [
   ["esc", "go back to the grade"],
   ["q", "go back, or quit"],
 ] as const;
-
-/** A text that takes the grade's place until the learner goes back, or saves a file. */
-interface Page {
-  /** The key that has opened it. */
-  readonly key: string;
-  readonly draw: (room: Size) => string;
-}
 
 export interface DashboardContext {
   /** The URL of the course site, once it's running. */
@@ -56,11 +53,9 @@ export class WatchSession {
   private readonly clock: NodeJS.Timeout;
   private grades: GradeScheduler;
   private view: GradeView;
-  private page: Page | undefined;
-  /** The answer to the last key, above the list of keys. */
-  private message = "";
-  private lastKey = "";
-  private hintLevel = 0;
+  private state = gradeState;
+  /** True if the files have changed since the grade. That lasts only without `options.watch`. */
+  private isStale = false;
   /** Resolves when the page of the last grade's run has been written. */
   private runPage: Promise<void> = Promise.resolve();
 
@@ -73,14 +68,17 @@ export class WatchSession {
       this.leave = resolve;
     });
 
-    this.screen = new Screen({ onKey: (key) => this.handleKey(key), onStderr: (text) => this.view.addStderr(text) });
+    this.screen = new Screen({
+      onKey: (key) => this.dispatch({ type: "key", key, exercise: this.exercise }),
+      onStderr: (text) => this.view.addStderr(text),
+    });
     this.clock = setInterval(() => {
       if (!this.view.finished) this.screen.redraw();
     }, 1000);
 
     this.view = this.createView();
     this.grades = this.startGrading();
-    this.showPage(undefined);
+    this.showPage();
   }
 
   /** The exercise on the screen, which `n` changes. */
@@ -114,10 +112,7 @@ export class WatchSession {
     const grades = new GradeScheduler(async (signal) => {
       const view = this.createView(grades.lastChange);
       this.view = view;
-      this.message = "";
-      // A save brings the grade back into view. The output of a reset stays, although that has changed the files too.
-      if (grades.lastChange && this.page?.key !== "r") this.showPage(undefined);
-      else this.screen.redraw();
+      this.screen.redraw();
 
       try {
         const grade = await gradeOnce(settings, options, signal, view, preview);
@@ -132,30 +127,101 @@ export class WatchSession {
       }
     });
 
-    if (options.watch) grades.watch(settings);
+    this.isStale = false;
+    grades.watch(settings, () => this.handleSave());
     grades.schedule();
     return grades;
   }
 
-  private showPage(page: Page | undefined): void {
-    this.page = page;
+  private dispatch(event: WatchEvent): void {
+    const { state, effect } = transition(this.state, event);
+    const isNewPage = state.page !== this.state.page;
+    this.state = state;
+
+    const effects: Record<Effect, () => void> = {
+      grade: () => this.gradeAgain(),
+      reset: () => this.reset(),
+      "view run": () => void this.viewRun(),
+      "open next": () => this.openNext(),
+      quit: () => this.leave("quit"),
+      interrupt: () => this.leave("interrupted"),
+    };
+    try {
+      if (isNewPage) this.showPage();
+      if (effect) effects[effect]();
+    } catch (error) {
+      this.say(yellow(describeError(error)));
+    }
+    this.screen.redraw();
+  }
+
+  private say(text: string): void {
+    this.dispatch({ type: "message", text });
+  }
+
+  private handleSave(): void {
+    this.isStale = true;
+    if (this.options.watch) this.gradeAgain();
+    this.dispatch({ type: "save" });
+  }
+
+  private showPage(): void {
     this.screen.show({
-      drawBody: (room) => (page ? page.draw(room) : this.view.draw(room)),
-      drawFooter: (columns) =>
-        [this.message || this.describeStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
+      drawBody: this.openPage(this.state.page),
+      drawFooter: (columns) => [this.describeStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
     });
   }
 
+  private openPage(page: Page): (room: Size) => string {
+    const { exercise } = this;
+    const fixed = (text: string) => () => text;
+
+    switch (page.name) {
+      case "grade":
+        return (room) => this.view.draw(room);
+      case "report":
+        return (room) => this.view.drawFullReport(room);
+      case "lesson": {
+        const number = this.view.feedback?.position?.number ?? findLearnerStep(exercise);
+        return fixed(describeStep(exercise, number, this.dashboard?.findSite()).text);
+      }
+      case "experiments":
+        return fixed(describeExperiments(exercise));
+      case "hint":
+        return fixed(revealHints(exercise, this.listHints(), page.level));
+      case "diff":
+        return runForPage(["diff", shortName(root, exercise)], this.screen.redraw);
+      case "keys":
+        return listKeys;
+    }
+  }
+
   private describeStatus(): string | undefined {
-    const showsSolvedGrade = !this.page && this.view.finished?.solved.includes(this.exercise);
-    const next = showsSolvedGrade ? this.findNextExercise() : undefined;
-    if (next) return `${green("Solved.")} ${bold("n")} opens the next exercise: ${next.id}`;
-    return this.view.describeProgress();
+    const { page, notice } = this.state;
+    if (notice) return describeNotice(notice);
+    if (this.isStale) return yellow("Your code has changed since this grade. Press Enter to grade it again.");
+
+    const showsSolvedGrade = page.name === "grade" && this.view.finished?.solved.includes(this.exercise);
+    return showsSolvedGrade ? this.describeSolved() : this.view.describeProgress();
+  }
+
+  private describeSolved(): string {
+    const { exercise } = this;
+    const records = this.view.finished?.run.records.filter((record) => record.exercise === exercise) ?? [];
+    const verdict = countHiddenPoints(root, exercise, records) > 0 ? "All visible requirements pass." : "Solved.";
+    const next = this.findNextExercise();
+
+    return [
+      green(verdict),
+      ...(readExperiments(root, exercise).length > 0 ? [`${bold("e")} shows the experiments.`] : []),
+      ...(next ? [`${bold("n")} opens the next exercise: ${next.id}`] : []),
+    ].join(" ");
   }
 
   private describeKeys(columns: number): string {
-    const hasStrongerHint = this.page?.key === "h" && this.hintLevel < hintLevels && this.listHints().length > 0;
-    if (this.page)
+    const { page } = this.state;
+    const hasStrongerHint = page.name === "hint" && page.level < hintLevels && this.listHints().length > 0;
+    if (page.name !== "grade")
       return describeKeys([...(hasStrongerHint ? [["h", "stronger hint"] as const] : []), ["q", "back"]], columns);
 
     const hasRun = this.view.feedback?.failure?.record.run !== undefined;
@@ -174,43 +240,11 @@ export class WatchSession {
     );
   }
 
-  private handleKey(key: string): void {
-    const isRepeated = key === this.lastKey;
-    this.lastKey = key;
-    this.message = "";
-
-    const hasSecondPress = key === "h" || key === "r";
-    const goesBack = ["q", "escape", "backspace"].includes(key) || (key === this.page?.key && !hasSecondPress);
-    if (this.page && goesBack) return this.showPage(undefined);
-
-    const actions: Readonly<Record<string, () => void>> = {
-      "ctrl-c": () => this.leave("interrupted"),
-      q: () => this.leave("quit"),
-      return: () => this.gradeAgain(),
-      a: () => this.showPage({ key, draw: (room) => this.view.drawFullReport(room) }),
-      l: () => this.showStep(),
-      h: () => this.showHint(),
-      v: () => void this.viewRun(),
-      d: () => this.runCommand(key, "diff"),
-      r: () => this.reset(isRepeated),
-      n: () => this.openNext(),
-      "?": () => this.showPage({ key, draw: listKeys }),
-    };
-    if (Object.hasOwn(actions, key)) actions[key]!();
-    this.screen.redraw();
-  }
-
   private gradeAgain(): void {
     // The old grade mustn't pass for the new one while that waits for its turn.
     this.view = this.createView(this.grades.lastChange);
-    this.showPage(undefined);
+    this.isStale = false;
     this.grades.schedule();
-  }
-
-  private showStep(): void {
-    const number = this.view.feedback?.position?.number ?? findLearnerStep(this.exercise);
-    const { text } = describeStep(this.exercise, number, this.dashboard?.findSite());
-    this.showPage({ key: "l", draw: () => text });
   }
 
   /** The hints for the failure to fix, or else that of the requirement with the `todo`. */
@@ -220,34 +254,26 @@ export class WatchSession {
     return readHints(root, this.exercise).filter(({ name }) => name === todo?.hint);
   }
 
-  private showHint(): void {
-    this.hintLevel = this.page?.key === "h" ? Math.min(this.hintLevel + 1, hintLevels) : 1;
-    const text = revealHints(this.exercise, this.listHints(), this.hintLevel);
-    this.showPage({ key: "h", draw: () => text });
-  }
-
   private async viewRun(): Promise<void> {
     const { finished, feedback } = this.view;
     const url = pathToFileURL(runPagePath(this.exercise)).href;
-    if (!finished) this.message = "The run's page will be ready when the grade ends.";
-    else if (!feedback?.failure?.record.trace) this.message = "There's no failing run to show.";
+    if (!finished) this.say("The run's page will be ready when the grade ends.");
+    else if (!feedback?.failure?.record.trace) this.say("There's no failing run to show.");
     else {
-      this.message = `${dim("Opening")} ${url}`;
+      this.say(`${dim("Opening")} ${url}`);
       await this.runPage;
       await openInBrowser(url);
     }
   }
 
-  private runCommand(key: string, command: string): void {
-    this.showPage({ key, draw: runForPage([command, shortName(root, this.exercise)], this.screen.redraw) });
-  }
+  private reset(): void {
+    const { exercise } = this;
+    const backup = resetToStarter(exercise);
 
-  private reset(isConfirmed: boolean): void {
-    if (isConfirmed) {
-      this.lastKey = "";
-      this.runCommand("r", "reset");
-    } else
-      this.message = yellow(`Press r again to reset ${this.exercise}/src to the starter. Your code will be backed up.`);
+    // The reset's own changes aren't a save, which would take its message away.
+    this.grades.watch(this.settings, () => this.handleSave());
+    this.gradeAgain();
+    this.say(describeReset(exercise, backup));
   }
 
   private findNextExercise() {
@@ -256,24 +282,16 @@ export class WatchSession {
 
   private openNext(): void {
     const next = this.findNextExercise();
-    if (!next) {
-      this.message = "There are no other unsolved exercises.";
-      return;
-    }
+    if (!next) return this.say("There are no other unsolved exercises.");
 
     const { watch = false, executor } = this.options;
-    try {
-      this.settings = createGradeSettings([next.id], { watch, executor });
-    } catch (error) {
-      this.message = yellow(describeError(error));
-      return;
-    }
+    this.settings = createGradeSettings([next.id], { watch, executor });
 
     void this.grades.close();
     this.options = { watch, executor };
     this.view = this.createView();
     this.grades = this.startGrading();
-    this.showPage(undefined);
+    this.showPage();
   }
 }
 

@@ -5,7 +5,7 @@ import { computed } from "vue";
 import { hasReference } from "../assets.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
-import { summarizeProof } from "./proof.ts";
+import { summarizeProof } from "@workbook/grading/feedback";
 import ReferenceChanges from "./reference-changes.vue";
 import { useWaysOn } from "./way-on.ts";
 

@@ -1,6 +1,7 @@
 /** The configuration that makes a new exercise and its solution npm workspaces. An author needn't edit it. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createSharedScripts } from "@workbook/course/internal/exercise-scripts";
 import { formatJson } from "@workbook/course/internal/json";
 import { root } from "../../installation.ts";
 import type { File } from "./example.ts";
@@ -41,6 +42,7 @@ function exerciseManifest(id: string): object {
       dev: "vitest",
       ...typecheckScripts("check-types.ts"),
       grade: `run-source ../../packages/workbook/src/main.ts grade ${id}`,
+      ...createSharedScripts(),
     },
     dependencies: dependOn("checker", "grading", "harness", "properties", "simulator"),
     devDependencies: { ...dependOn("course"), vitest: dependencies.vitest },

@@ -1,8 +1,9 @@
 /** A passing grade is summarized from the scopes of its searches. */
+
+import { summarizeProof } from "@workbook/grading/feedback";
 import { type SearchScope, scopeOfExploration } from "@workbook/grading-core/internal";
 import { type Faults, none } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
-import { summarizeProof } from "../src/workbench/results/proof.ts";
 
 function explored(seen: number, faults: Partial<Faults>, network: "multiset" | "forgetless" = "multiset") {
   return { scope: scopeOfExploration({ network, faults: { ...none, ...faults } }), seen };

@@ -1,9 +1,10 @@
 /** What a passing grade has established, and how: read from the searches in the requirements' records. */
+
+import type { RequirementRecord } from "@workbook/grading-core";
 import type { SearchScope } from "@workbook/grading-core/internal";
 import { type BudgetName, describeFaultCount } from "@workbook/harness/internal";
-import type { RequirementResult } from "../messages.ts";
 
-type PassedRecord = Pick<RequirementResult["record"], "title" | "searches" | "scopes" | "complete" | "unproved">;
+type PassedRecord = Pick<RequirementRecord, "title" | "searches" | "scopes" | "complete" | "unproved">;
 type Exploration = Extract<SearchScope, { kind: "exploration" }>;
 
 export interface Proof {
@@ -37,6 +38,33 @@ export function summarizeProof(records: readonly PassedRecord[]): Proof {
       complete ? [] : { title, reason: unproved ?? "the search did not finish." },
     ),
   };
+}
+
+/** What was checked for a requirement that passed, with a sentence for each kind of check. */
+export function describeProof(record: PassedRecord): string {
+  const proof = summarizeProof([record]);
+  const { sampledEvents, examples, unproved } = proof;
+
+  const sentences = describeSearches(proof);
+  for (const { reason } of unproved) sentences.push(`Tested, not proved: ${reason}`);
+  if (sampledEvents > 0) sentences.push(`Sampled ${formatCount(sampledEvents, "event")} in randomized simulations.`);
+  if (examples > 0) sentences.push(`Ran ${formatCount(examples, "check")} on fixed schedules or inputs.`);
+  return sentences.join(" ") || "Its assertions hold. It needs no search.";
+}
+
+function describeSearches({ searches, states, faults }: Proof): string[] {
+  if (searches === 0) return [];
+
+  const subject = `Checked every schedule of ${formatCount(searches, "scenario")}`;
+  const size = `(${formatCount(states, "state")})`;
+  if (faults.length === 0) return [`${subject} without faults ${size}.`];
+
+  const caveat = searches > 1 && faults.length > 1 ? ", though not always together" : "";
+  return [`${subject} ${size}, allowing for ${new Intl.ListFormat("en-GB").format(faults)}${caveat}.`];
+}
+
+function formatCount(count: number, noun: string): string {
+  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** The faults in the order in which they're listed, as a record so that none can be missing. A restart only repairs a crash. */
