@@ -7,7 +7,7 @@ import type { LessonPart } from "../lesson/lesson-parts.ts";
 import { linkTo } from "../lesson/lesson-position.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
-import { summarizeProof } from "./proof.ts";
+import { summarizeProof } from "@workbook/grading/feedback";
 import ReferenceChanges from "./reference-changes.vue";
 import { useWaysOn } from "./way-on.ts";
 
