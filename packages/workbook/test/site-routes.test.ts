@@ -188,4 +188,8 @@ it("records a grade only if it's about the code and the requirements on disk", a
   await expectRefusal("course-changed", () => send("POST", "src/grade", { ...grade, requirements: {} }));
   await send("POST", "src/grade", grade);
   expect(readProgress(home).exercises[id]?.requirements).toEqual({ shipped: { ...verdict, version } });
+
+  writeFiles(folder, { "given/cluster.ts": "export const updated = true;" });
+  const { version: updated } = await send("GET", "src/files");
+  await expectRefusal("course-changed", () => send("POST", "src/grade", { ...grade, version: updated }));
 });

@@ -1,6 +1,7 @@
 /** One learner with an editor, a terminal and a browser, all on the same files. Each test continues the one before. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { todoAdvice } from "@workbook/grading/feedback";
 import { git } from "@workbook/test-kit";
 import { root } from "@workbook/workbook";
 import type { CourseForm } from "@workbook/workbook/internal/test/course-copy";
@@ -31,6 +32,7 @@ const saveInEditor = (text: string, path = "src/shop.ts") => writeFileSync(join(
 const lessonUrl = () => new URL(`/${exercise}/`, link).href;
 const editInPage = (text: string, line: string) => replaceLine(page.locator(".workbench"), text, line);
 const see = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor();
+const toJson = (output: string) => output.slice(output.indexOf("{"), output.lastIndexOf("}") + 1);
 const press = (name: string) => page.getByRole("button", { name }).click();
 
 function readLastBackup(): string {
@@ -75,8 +77,8 @@ function testMainPath(): void {
     await dashboard.waitFor(/Warm-up.* 30\/100/);
 
     await page.reload();
-    await page.locator("#result-pane").getByText("duplicated by the network").filter({ visible: true }).waitFor();
-    expect(await page.locator("#result-pane").getByText("order 1 again").filter({ visible: true }).count()).toBe(1);
+    await see("Play on from here");
+    await see("Event 3 of 3");
     await keep(page, "local-failing");
   });
 
@@ -84,7 +86,7 @@ function testMainPath(): void {
     await editInPage("forgets the order", fix);
     await page.keyboard.press("Control+Enter");
     await dashboard.waitFor(/Warm-up.* 100\/100/);
-    await see(`Saved in ${exercise}/src`);
+    await see("Saved in src/ on disk");
     await keep(page, "local-solved");
 
     expect(await run("npm test -- 00")).toContain("100 of 100");
@@ -93,16 +95,45 @@ function testMainPath(): void {
     expect(strFromU8(archive["00-warm-up/src/shop.ts"]!)).toBe(withLine(fix));
   });
 
+}
+
+function testGuidance(): void {
   it("leads through both experiments to the next exercise", async () => {
     await press("Experiment 1");
     await press("Experiment 2");
     await page.getByRole("button", { name: "Next exercise" }).waitFor();
     expect(page.url()).toContain("#experiment-2");
   });
+
+  it("names a todo that is left beside the answer", async () => {
+    saveInEditor(starter.replace(/ *todo\("/, `${fix}\n$&`));
+    await see(todoAdvice);
+    await keep(page, "local-todo");
+  });
+
+  it("says again only for the second delivery in the lesson's run", async () => {
+    await page.getByRole("tab", { name: "Lesson" }).click();
+    await see("duplicated by the network");
+    expect(await page.locator(':text("order 1 again"):visible').count()).toBe(1);
+  });
+
+  it("serves no files without the key, and the key on no route", async () => {
+    expect((await fetch(new URL("/__work/00-warm-up/src/files", link))).status).toBe(401);
+
+    const key = new URL(link).searchParams.get("key")!;
+    const records = readdirSync(join(home, ".workbook", "site-keys")).map((name) => `/.workbook/site-keys/${name}?raw`);
+    for (const path of ["/", "/progress.json", "/@vite/client", "/@siteData", "/.workbook/site.json", ...records]) {
+      const response = await fetch(new URL(path, link));
+      expect(`${path} ${[...response.headers]} ${await response.text()}`).not.toContain(key);
+    }
+  });
 }
 
 function testAccidents(): void {
   it("asks which version to use if both sides have changed, and keeps the other", async () => {
+    saveInEditor(withLine(fix));
+    await see("100 of 100");
+
     // The editor saves just before the page's write arrives.
     await page.route("**/src/files", (route) => {
       if (route.request().method() === "PUT") saveInEditor(withLine(`${fix} // from the editor`));
@@ -131,7 +162,7 @@ function testAccidents(): void {
   });
 
   it("keeps a file's CRLF line endings", async () => {
-    await see(`Saved in ${exercise}/src`);
+    await see("Saved in src/ on disk");
     saveInEditor(buggy.replaceAll("\n", "\r\n"));
     await editInPage("forgets the order", fix);
     await expect.poll(readDisk).toBe(withLine(fix).replaceAll("\n", "\r\n"));
@@ -184,6 +215,17 @@ function testReplacedFiles(): void {
     expect(await run("npm run replay -- 00 once")).toContain("✗");
   });
 
+  it("opens a longer exercise at the step and the score that status has", async () => {
+    await run("npm run reset -- 01 --checkpoint 2 --show-me && npm run grade -- 01");
+    const { points, step } = JSON.parse(await run("npm run -s status -- --json").then(toJson)).exercises[1];
+
+    await page.goto(new URL("/exercises/01-two-phase-commit/", link).href);
+    await see(`${points} of 100`);
+    expect([step, page.url()]).toEqual([expect.stringMatching(/^Step 3/), expect.stringContaining("#step-3")]);
+    await keep(page, "local-step");
+    await page.goto(lessonUrl());
+  });
+
   it("starts over on disk, with a backup", async () => {
     await openFileMenu(page.locator(".workbench"));
     await press("Start over");
@@ -195,7 +237,7 @@ function testReplacedFiles(): void {
 function testOtherFiles(): void {
   it("shares the learner's own tests with the disk, and keeps their verdict over a reload", async () => {
     await press("Write tests");
-    await see(`Saved in ${exercise}/test`);
+    await see("Saved in test/ on disk");
     saveInEditor(`// from the editor\n${readDisk("test/mine.test.ts")}`, "test/mine.test.ts");
     await see("// from the editor");
     await see(/catch \d+ of/);
@@ -226,6 +268,7 @@ describe.runIf(process.platform === "linux")("the local site (needs Linux)", () 
   describe("of an installed course", () => {
     setUp("an installed course");
     testMainPath();
+    testGuidance();
     testAccidents();
     testReleasedStorage();
   });
@@ -233,6 +276,7 @@ describe.runIf(process.platform === "linux")("the local site (needs Linux)", () 
   describe("of a clone", { tags: "release" }, () => {
     setUp("a clone");
     testMainPath();
+    testGuidance();
     testAccidents();
     testReleasedStorage();
     testReplacedFiles();

@@ -68,7 +68,7 @@ function resolve(winner: "page" | "disk"): void {
     </template>
   </VersionChoice>
   <p v-else-if="lastBackup" role="status">
-    The other version is in {{ folder.replace(/[^/]+$/, lastBackup) }}.
+    There's a backup in {{ folder.replace(/[^/]+$/, lastBackup) }}.
     <button type="button" class="place" @click="lastBackup = ''">Got it</button>
   </p>
   <p v-if="snapshot.skipped.length > 0" class="news">

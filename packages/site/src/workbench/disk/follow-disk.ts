@@ -25,7 +25,7 @@ export function followDisk(bench: Workbench, onGrade: () => void, signal: AbortS
   };
 
   watch(() => JSON.stringify(store.snapshot.value.history), followHistory, { immediate: true });
-  watch([results.stage, isOutdated], recordGrade, { immediate: true });
+  watch([results.stage, isOutdated, () => store.snapshot.value.version], recordGrade, { immediate: true });
   store.onOutsideChange(grade, signal);
 
   const isUntouched = !store.snapshot.value.isStarted && results.stage.value === "none";

@@ -49,6 +49,9 @@ export async function watchForWork(id: string, onWork: () => void, signal: Abort
   const store = await openStore(id, "src").catch(() => undefined);
   if (!(store instanceof DiskStore) || signal.aborted) return undefined;
 
+  // Opening a store resumes its unsaved edits.
+  openStore(id, "test").catch(() => {});
+
   if (hasWork(store) || listDraftsToImport(id).length > 0) onWork();
   else {
     const stop = watch(() => hasWork(store), onWork, { once: true });

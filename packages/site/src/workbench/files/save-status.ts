@@ -9,7 +9,10 @@ export function describeSaveStatus(store: FileStore, savedAt: string): string {
     return savedAt ? `Saved at ${savedAt}, in this browser only.` : "Saved only in this browser.";
   }
 
-  if (store.isSaved.value) return `Saved in ${store.folder}`;
+  // The bar has no room for the whole path.
+  const folder = `${store.folder.split("/").at(-1)}/ on disk`;
+  if (store.isSaved.value) return `Saved in ${folder}`;
+
   const isStuck = store.problem.value !== undefined || store.conflicts.value.length > 0;
-  return isStuck ? `Not saved in ${store.folder}` : `Saving to ${store.folder}`;
+  return isStuck ? `Not saved in ${folder}` : `Saving to ${folder}`;
 }

@@ -69,7 +69,7 @@ const standing = computed((): { text: string; kind?: "passes" | "fails" } | unde
           <RequirementResults :bench="bench" :requirements="requirements" :class="{ outdated: isOutdated && byId.size > 0 }" @select="panes?.showTab('result')" />
         </DropDown>
         <span v-if="isGrading && progress" class="progress" :title="progress">{{ progress }}</span>
-        <span v-else-if="store.folder" class="folder" :title="describeSaveStatus(store, savedAt)">{{ describeSaveStatus(store, savedAt) }}</span>
+        <span v-else-if="store.folder" class="folder" :title="store.folder">{{ describeSaveStatus(store, savedAt) }}</span>
         <span v-else-if="!experiment" class="backup">
           <button v-if="hasWork" type="button" class="place" @click="downloadBackup(bench)">Back up</button>
           <span role="status">{{ describeSaveStatus(store, savedAt) }}</span>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** A failure in words: the verdict, the rule that it breaks, and a likely slip. */
+import { todoAdvice } from "@workbook/grading/feedback";
 import { computed } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";
 import type { RequirementResult } from "../messages.ts";
@@ -21,6 +22,7 @@ const aside = computed(() => {
 <template>
   <section class="report failure" :class="failure.record.status" aria-label="What fails" tabindex="0">
     <h2 class="message"><LinkedMessage :message="failure.record.message" @go="$emit('go', $event)" /></h2>
+    <p v-if="failure.record.status === 'not-started'">{{ todoAdvice }}</p>
     <p v-if="!failure.record.trace" class="aside requirement">The requirement: <MessageText :text="failure.record.title" /></p>
     <p v-for="(slip, index) in explanation?.slips" :key="index" class="slip">
       <strong>Likely slip:</strong> <LinkedMessage :message="slip" @go="$emit('go', $event)" />
