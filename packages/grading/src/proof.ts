@@ -59,7 +59,7 @@ function describeSearches({ searches, states, faults }: Proof): string[] {
   const size = `(${formatCount(states, "state")})`;
   if (faults.length === 0) return [`${subject} without faults ${size}.`];
 
-  const caveat = searches > 1 && faults.length > 1 ? ", though not always together" : "";
+  const caveat = searches > 1 && faults.length > 1 ? ", though not necessarily together" : "";
   return [`${subject} ${size}, allowing for ${new Intl.ListFormat("en-GB").format(faults)}${caveat}.`];
 }
 

@@ -4,7 +4,16 @@
  * @packageDocumentation
  */
 import { join } from "node:path";
-import { homeOf, isFolder, readSource, shownPath, sourcesIn, type Target, workFolder } from "@workbook/compiler/target";
+import {
+  homeOf,
+  isFile,
+  isFolder,
+  readSource,
+  shownPath,
+  sourcesIn,
+  type Target,
+  workFolder,
+} from "@workbook/compiler/target";
 import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "./commands.ts";
 import { shortName } from "./exercise.ts";
@@ -44,6 +53,15 @@ export function describeReplay(
   return isSaved
     ? `${npmRun(root, "replay")} -- ${shortName(root, exercise)} ${id}`
     : replayCommand(trace, root, target);
+}
+
+/** A verdict names a line as `shop.ts:18`, and many exercises share file names. This is its whole path, if any. */
+export function locateVerdict(root: string, record: RequirementRecord, { kind, dir }: Target): string | undefined {
+  const [, path, line] = /^([^\s:]+):(\d+)/.exec(record.message) ?? [];
+  if (path === undefined || kind !== "submission") return undefined;
+
+  const file = join(dir ?? workFolder(root, record.exercise), path);
+  return isFile(file) ? `${shownPath(homeOf(root), file)}:${line}` : undefined;
 }
 
 /** The question of the `todo` that a requirement ran into, after its file and line. */

@@ -33,5 +33,5 @@ export function npmRun(root: string, script: string): string {
   const manifest = join(homeOf(root), "exercises", id, "package.json");
   const lacksScript = existsSync(manifest) && !JSON.parse(readFileSync(manifest, "utf8")).scripts?.[script];
   const home = relative(findShellFolder(root), homeOf(root)).split(sep).join("/");
-  return lacksScript ? `npm run ${script} --prefix ${home}` : `npm run ${script}`;
+  return lacksScript ? `npm run ${script} --prefix ${home}/` : `npm run ${script}`;
 }

@@ -1,9 +1,9 @@
 /** A passing grade is summarized from the scopes of its searches. */
 
-import { summarizeProof } from "@workbook/grading/feedback";
 import { type SearchScope, scopeOfExploration } from "@workbook/grading-core/internal";
 import { type Faults, none } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
+import { describeProof, summarizeProof } from "../src/proof.ts";
 
 function explored(seen: number, faults: Partial<Faults>, network: "multiset" | "forgetless" = "multiset") {
   return { scope: scopeOfExploration({ network, faults: { ...none, ...faults } }), seen };
@@ -52,4 +52,23 @@ describe("the summary of a proof", () => {
       { title: "it works", reason: "the search did not finish. Your code passed 150 random runs instead." },
     ]);
   });
+});
+
+it("a passed requirement says in sentences what was checked", () => {
+  const records = [
+    record(explored(8, { drops: 1 })),
+    record(explored(7, {}), { scope: { kind: "outlast", description: "" }, seen: 1_200 }),
+    record(explored(4, { drops: Infinity }), explored(5, { crashes: 2 })),
+    record({ scope: { kind: "example", description: "" }, seen: 0 }),
+    { ...record(explored(900, { drops: 1 })), complete: false },
+  ];
+  expect(records.map(describeProof)).toMatchInlineSnapshot(`
+    [
+      "Checked every schedule of 1 scenario (8 states), allowing for 1 lost message.",
+      "Checked every schedule of 1 scenario without faults (7 states). Sampled 1,200 events in randomized simulations.",
+      "Checked every schedule of 2 scenarios (9 states), allowing for any number of lost messages and 2 crashes, though not necessarily together.",
+      "Ran 1 check on fixed schedules or inputs.",
+      "Tested, not proved: the search did not finish.",
+    ]
+  `);
 });

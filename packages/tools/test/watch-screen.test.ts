@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readMutants } from "@workbook/grading";
 import { root } from "@workbook/workbook";
@@ -82,9 +82,42 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
 
     write();
     await terminal.waitForText("n opens the next exercise: 01-two-phase-commit");
+    await press("e", /Experiment 1: .*\n[\s\S]*Change `onOrder`/);
     await press("n", /^01-two-phase-commit[\s\S]*not started/);
     expect(await press("l", "q back")).toMatch(/^01-two-phase-commit +Step 1: [\s\S]*\nTurns green: /);
     await press("\x03", "exit code 130");
+  });
+
+  it("a watch of one requirement solves nothing, asks again after a save, and grades after a reset", async () => {
+    write("forgets-what-it-shipped");
+    start("grade 00 --watch --requirement shipped");
+    await terminal.waitForText("30 of 30 points");
+    expect(await press("x", /^(?![\s\S]*Grading…)[\s\S]*q quit/)).not.toMatch(/Solved|Experiment/);
+
+    await press("r", "Press r again");
+    write();
+    await terminal.waitForText(/^(?![\s\S]*Press r again)[\s\S]*30 of 30 points/);
+    await press("\x1b[Br", "Press r again");
+    await press("r", /not started[\s\S]*was reset to the starter/);
+
+    writeFileSync(join(home, "exercises", warmUp, "src", "shop.ts"), "(;");
+    expect(await terminal.waitForText("doesn't load")).not.toContain("was reset");
+  });
+
+  it("the Vitest UI leaves its URL and the warm-up on screen, and follows a src/ that is replaced", async () => {
+    const folder = join(home, "exercises", warmUp, "src");
+    for (const path of [folder, join(home, ".workbook", "progress.json")])
+      rmSync(path, { recursive: true, force: true });
+    const command = `'${process.execPath}' node_modules/vitest/vitest.mjs --watch --ui --open=false`;
+    terminal = new TerminalRecording(command, home, small);
+    expect(await terminal.waitForText("Waiting for file changes")).toMatch(/00-warm-up: not started[\s\S]*UI: http:/);
+
+    renameSync(folder, `${folder}.old`);
+    write();
+    for (const word of ["first", "second"]) {
+      writeFileSync(join(folder, "shop.ts"), `let one ${word};`);
+      await terminal.waitForText(new RegExp(`"${word}"[\\s\\S]*for file changes`));
+    }
   });
 
   it("npm test in an exercise's folder ends with the failure on the screen, above npm's own error", async () => {
@@ -112,6 +145,8 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     expect(terminal.isRaw).toBe(true);
 
     await press("q", "g grade");
+    write();
+    await terminal.waitForText("changed since this grade");
     await press("l", /Write the missing line[\s\S]*q back/);
     await press("q", "g grade");
     await press("d", /npm run diff -- 00\n.+/);

@@ -7,7 +7,14 @@ import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
 import { type Explanation, explain, type Feedback, failedToLoad, todoAdvice } from "@workbook/grading/feedback";
-import { describeReplay, describeTodo, formatDebrief, locateRule, maxReportLines } from "@workbook/grading/report-text";
+import {
+  describeReplay,
+  describeTodo,
+  formatDebrief,
+  locateRule,
+  locateVerdict,
+  maxReportLines,
+} from "@workbook/grading/report-text";
 import { sum } from "@workbook/grading-core";
 import { bold, dim, green, red, yellow } from "./colours.ts";
 import { root } from "./installation.ts";
@@ -156,7 +163,9 @@ function followUpLines(
   const { exercise, run, trace } = record;
   const failureCount = records.filter(({ status }) => status === "failed" || status === "error").length;
   const page = pathToFileURL(runPagePath(exercise)).href;
+  const location = locateVerdict(root, record, target);
   return [
+    ...(location ? [labelled("file", location)] : []),
     // A long run has pushed the note off the screen.
     ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
     ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),

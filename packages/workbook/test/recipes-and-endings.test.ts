@@ -50,6 +50,11 @@ describe("the ending", () => {
     `);
   });
 
+  it("of a lesson with experiments offers those first", () => {
+    expect(describeAfter("00", [])).toMatch(/^.*\n {2}Experiment 1: .*\n {2}Experiment 2: .*\n.*#experiment-1-a-reply/);
+    expect(describeAfter("02", [])).toContain("README.md#experiment-force-only-what-you-must");
+  });
+
   it("of a lesson without nodes offers no hunt and no schedule", () => {
     expect(describeAfter("09", ["00"])).not.toMatch(/hunt|schedule/);
   });

@@ -23,6 +23,12 @@ it("puts the starter in the place of the work, and keeps the work beside it", ()
   expect(readFileSync(at("src.backup-1/node.ts"), "utf8")).toBe("src");
 });
 
+it("keeps the folder itself, so that a shell in it doesn't end up in the backup", () => {
+  const { ino } = fs.statSync(at("src"));
+  restoreStarter(at("src"), at("starter"));
+  expect(fs.statSync(at("src")).ino).toBe(ino);
+});
+
 it("gives the newest backup the highest number, also after an older one was deleted", () => {
   for (const name of ["src.backup-2", "src.backup-10"]) mkdirSync(at(name));
   expect(restoreStarter(at("src"), at("starter"))).toBe(at("src.backup-11"));

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
 import { type Explanation, failedToLoad, isSolved, todoAdvice } from "@workbook/grading/feedback";
-import { describeReplay, describeTodo, isCourseFile } from "@workbook/grading/report-text";
+import { describeReplay, describeTodo, isCourseFile, locateVerdict } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
@@ -188,9 +188,12 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
     return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`, todoAdvice].filter(isText);
 
   const { record, heading } = failure;
-  if (failedToLoad(record)) return [`${heading}: ${record.message}`];
+  const location = locateVerdict(root, record, target);
+  const fileLines = location ? [`File: ${location}`] : [];
+  if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines];
+
   const verdict = `To fix: ${record.id}: ${record.message}`;
-  return [...whereabouts, aside, ...run, verdict, ...describeCause(failure)].filter(isText);
+  return [...whereabouts, aside, ...run, verdict, ...fileLines, ...describeCause(failure)].filter(isText);
 }
 
 /** The lines that follow a failure's verdict. */

@@ -1,0 +1,14 @@
+import { expect, it, onTestFinished } from "vitest";
+import { indented } from "../src/indented.ts";
+
+it("wraps prose, but never the command at its end", () => {
+  const { columns } = process.stdout;
+  onTestFinished(() => void Object.assign(process.stdout, { columns }));
+  process.stdout.columns = 30;
+
+  expect(indented("To move it there and restore the starter: npm run reset -- 01 --starter", 2).split("\n")).toEqual([
+    "  To move it there and restore",
+    "  the starter:",
+    "  npm run reset -- 01 --starter",
+  ]);
+});
