@@ -146,7 +146,8 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
 
     await press("q", "g grade");
     write();
-    await terminal.waitForText("changed since this grade");
+    // The dashboard's Vitest UI grades the save too, and may be quicker.
+    await terminal.waitForText(/changed since this grade|100\/100/);
     await press("l", /Write the missing line[\s\S]*q back/);
     await press("q", "g grade");
     await press("d", /npm run diff -- 00\n.+/);

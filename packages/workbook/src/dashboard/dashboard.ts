@@ -124,8 +124,13 @@ async function showRun({ id, number, failure }: DashboardChoice["exercise"]): Pr
   }
 
   const { writeRunPage } = await import("../commands/replay.ts");
-  await writeRunPage(failure.trace, undefined);
-  await openUrl(pathToFileURL(runPagePath(id)).href);
+  try {
+    await writeRunPage(failure.trace, undefined);
+    await openUrl(pathToFileURL(runPagePath(id)).href);
+  } catch (error) {
+    // Code that was saved since the grade may not load.
+    process.stdout.write(`${describeError(error)}\n`);
+  }
 }
 
 const anyKey = createPrompt<undefined, object>((_, done) => {
