@@ -102,6 +102,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
 
     writeFileSync(join(home, "exercises", warmUp, "src", "shop.ts"), "(;");
     expect(await terminal.waitForText("doesn't load")).not.toContain("was reset");
+    await press("q", "exit code 0");
   });
 
   it("the Vitest UI leaves its URL and the warm-up on screen, and follows a src/ that is replaced", async () => {
@@ -118,6 +119,9 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
       writeFileSync(join(folder, "shop.ts"), `let one ${word};`);
       await terminal.waitForText(new RegExp(`"${word}"[\\s\\S]*for file changes`));
     }
+
+    terminal.press("q");
+    await terminal.end();
   });
 
   it("npm test in an exercise's folder ends with the failure on the screen, above npm's own error", async () => {
