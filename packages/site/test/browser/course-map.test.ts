@@ -18,7 +18,7 @@ const tracks = readTracks(root);
 function storeGrade(page: Page, id: string, second: "passed" | "failed"): Promise<void> {
   const judged = ["passed", second].map((status, index) => [
     index,
-    { record: { status, points: status === "passed" ? 50 : 0 } },
+    { record: { status, outOf: 50, points: status === "passed" ? 50 : 0 } },
   ]);
   const grade = JSON.stringify({ requirements: [{ points: 50 }, { points: 50 }], judged, ended: true });
   return page.evaluate(([key, value]) => localStorage.setItem(key!, value!), [`workbook:/:${id}:grade`, grade]);

@@ -61,7 +61,7 @@ async function setReplays(page: Page, mode: "hold" | "fail" | "release"): Promis
 
 /** Stores a grade of exercise 01 behind the page's back. The event is what the browser sends after another tab's write, or after Back. */
 async function storeGrade(page: Page, status: "passed" | "failed", event: "storage" | "pageshow"): Promise<void> {
-  const grade = JSON.stringify({ judged: [["agreement", { record: { status, points: 0 } }]], ended: true });
+  const grade = JSON.stringify({ judged: [["agreement", { record: { status, points: 0, outOf: 10 } }]], ended: true });
   await page.evaluate((text) => localStorage.setItem("workbook:/:01-two-phase-commit:grade", text), grade);
   await page.evaluate((type) => dispatchEvent(new Event(type)), event);
 }

@@ -83,6 +83,9 @@ it("the last exercise of a track names the track, and offers the others and a hu
   const headline = bench.getByText("You've finished the Core track.");
   expect(await headline.count()).toBe(0);
 
+  for (const name of ["Experiment 1", "Experiment 2"]) await bench.getByRole("button", { name }).click();
+  await page.getByRole("navigation", { name: "Steps" }).getByRole("link").click();
+
   const coreIds = readTracks(root)[0]!.exercises.map(({ id }) => id);
   await page.evaluate((ids) => {
     for (const id of ids) localStorage[`workbook:/:${id}:grade`] = localStorage["workbook:/:00-warm-up:grade"];
