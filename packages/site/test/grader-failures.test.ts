@@ -5,7 +5,7 @@ import type { ToGrader, WorkbenchExercise } from "../src/workbench/messages.ts";
 import { summarizeGrade } from "../src/workbench/results/grade-summary.ts";
 import type { Workbench } from "../src/workbench/workbench.ts";
 
-const requirements = ["a", "b", "c"].map((id) => ({ id, title: id, points: 10, visibility: "public" }));
+const requirements = ["a", "b", "c"].map((id) => ({ id, title: id, points: 10, outOf: 10, visibility: "public" }));
 const exercise = {
   id: "00",
   steps: [{ requirements: { a: 1, b: 1, c: 1 } }],
