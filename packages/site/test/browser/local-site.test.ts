@@ -94,7 +94,6 @@ function testMainPath(): void {
     const archive = unzipSync(readFileSync(join(home, "00-warm-up.zip")));
     expect(strFromU8(archive["00-warm-up/src/shop.ts"]!)).toBe(withLine(fix));
   });
-
 }
 
 function testGuidance(): void {

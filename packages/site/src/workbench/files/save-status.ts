@@ -6,7 +6,7 @@ import type { FileStore } from "./file-store.ts";
 export function describeSaveStatus(store: FileStore, savedAt: string): string {
   if (!(store instanceof DiskStore)) {
     if (!store.isSaved.value) return "Your work isn't saved.";
-    return savedAt ? `Saved at ${savedAt}, in this browser only.` : "Saved only in this browser.";
+    return savedAt ? `Saved at ${savedAt}, in this browser only.` : "In this browser only.";
   }
 
   // The bar has no room for the whole path.

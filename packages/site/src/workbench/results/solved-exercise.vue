@@ -1,5 +1,7 @@
 <script setup lang="ts">
 /** What the learner sees when every requirement passes: what was proved, what was only tested, and where to go next. */
+
+import { summarizeProof } from "@workbook/grading/feedback";
 import { withBase } from "vitepress";
 import { computed } from "vue";
 import { hasReference } from "../assets.ts";
@@ -7,7 +9,6 @@ import type { LessonPart } from "../lesson/lesson-parts.ts";
 import { linkTo } from "../lesson/lesson-position.ts";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
-import { summarizeProof } from "@workbook/grading/feedback";
 import ReferenceChanges from "./reference-changes.vue";
 import { useWaysOn } from "./way-on.ts";
 
