@@ -67,7 +67,7 @@ function formatCount(count: number, noun: string): string {
   return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** The faults in the order in which they're listed, as a record so that none can be missing. A restart only repairs a crash. */
+/** The faults in their listed order, as a record so that none can be missing. A restart only repairs a crash. */
 const faultOrder: Record<Exclude<BudgetName, "restarts">, true> = {
   drops: true,
   duplicates: true,

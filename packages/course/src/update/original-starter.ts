@@ -130,7 +130,10 @@ function announceNewStarter(root: string, id: string): string | undefined {
   }
 
   const name = shortName(root, id);
-  return `The starter of ${name} has changed since you began. Your code is as you left it.\nTo see what's new: ${npmRun(root, "diff")} -- ${name} --starter-changes`;
+  return [
+    `The starter of ${name} has changed since you began. Your code is as you left it.`,
+    `To see what's new: ${npmRun(root, "diff")} -- ${name} --starter-changes`,
+  ].join("\n");
 }
 
 function hashTexts(files: Starter): Tree {

@@ -86,7 +86,8 @@ function printStep(id: string, step: number, showMe: boolean, json: boolean | un
   const patch = createPatch(before, after);
   if (json) return printJson("diff", { exercise: id, beside: "checkpoint", step, patch });
 
-  const offer = `to take this code, with a backup of yours: ${npmRun(root, "reset")} -- ${shortName(root, id)} --checkpoint ${step}`;
+  const command = `${npmRun(root, "reset")} -- ${shortName(root, id)} --checkpoint ${step}`;
+  const offer = `to take this code, with a backup of yours: ${command}`;
   print(`${bold(`Step ${step}: ${title}`)}\n${colourPatch(patch)}${dim(offer)}\n`);
 }
 
@@ -98,7 +99,8 @@ function allowReference(id: string, showMe: boolean): void {
   if (isSolved) return;
   if (!showMe)
     throw new Error(
-      `you have not solved ${id} yet. For a hint: ${npmRun(root, "hint")} -- ${shortName(root, id)}. To see the reference anyway, add --show-me; your progress will record that you looked`,
+      `you have not solved ${id} yet. For a hint: ${npmRun(root, "hint")} -- ${shortName(root, id)}. ` +
+        "To see the reference anyway, add --show-me; your progress will record that you looked",
     );
 
   recordReferenceShown(root, id);

@@ -166,9 +166,11 @@ export class WatchSession {
   }
 
   private showPage(): void {
+    const drawPage = this.openPage(this.state.page);
+    const drawStatus = () => drawOrExplain(() => this.describeStatus() ?? "");
     this.screen.show({
-      drawBody: this.openPage(this.state.page),
-      drawFooter: (columns) => [this.describeStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
+      drawBody: (room) => drawOrExplain(() => drawPage(room)),
+      drawFooter: (columns) => [drawStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
     });
   }
 
@@ -292,6 +294,15 @@ export class WatchSession {
     this.view = this.createView();
     this.grades = this.startGrading();
     this.showPage();
+  }
+}
+
+/** Drawing reads the course's files, which may be missing halfway through an update or a checkout. */
+function drawOrExplain(draw: () => string): string {
+  try {
+    return draw();
+  } catch (error) {
+    return yellow(describeError(error));
   }
 }
 
