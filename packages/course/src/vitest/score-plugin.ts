@@ -1,8 +1,6 @@
-/** The Vite plugin that adds the workbook's parts to Vitest: the score, and in the UI the status banner and the pages of failing runs. */
-import type { AddressInfo } from "node:net";
 import type { Plugin } from "vitest/config";
 import type { Vitest } from "vitest/node";
-import { runPagesPath, serveRunPage } from "./run-pages.ts";
+import { findUiOrigin, runPagesPath, serveRunPage } from "./run-pages.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { bannerPath, serveBanner } from "./ui-banner.ts";
 import { patchUiPage } from "./ui-page.ts";
@@ -19,10 +17,6 @@ export function scorePlugin(): Plugin {
       if (instances.has(vitest.vite.middlewares)) return;
       instances.set(vitest.vite.middlewares, vitest);
       vitest.config.reporters.push(new Scoreboard(vitest), { onTestRunStart: () => provideRunPages(vitest) });
-      // Vitest reruns nothing when a file is deleted, which would leave the results of code that is gone.
-      vitest.vite.watcher.on("unlink", (file) => {
-        if (vitest.config.watch && /[\\/]src[\\/]/.test(file)) vitest.watcher.onFileChange(file);
-      });
     },
     configureServer({ middlewares }) {
       middlewares.use((request, response, next) => {
@@ -39,12 +33,11 @@ export function scorePlugin(): Plugin {
 }
 
 /** Tells the workers the URL of the run pages. The port is only known once the UI listens. */
-function provideRunPages({ config, vite, projects }: Vitest): void {
-  const address = vite.httpServer?.address() as AddressInfo | null | undefined;
-  if (!config.ui || !address) return;
-  const host = address.address === "127.0.0.1" ? address.address : "localhost";
-  for (const project of projects) {
+function provideRunPages(vitest: Vitest): void {
+  const origin = findUiOrigin(vitest);
+  if (origin === undefined) return;
+  for (const project of vitest.projects) {
     const { grade } = project.getProvidedContext();
-    if (grade) project.provide("grade", { ...grade, runsAt: `http://${host}:${address.port}${runPagesPath}` });
+    if (grade) project.provide("grade", { ...grade, runsAt: origin + runPagesPath });
   }
 }

@@ -1,9 +1,10 @@
 /** What the panes of a lesson show: the open tab, the part in the Lesson tab, and the step that the reader works on. */
-import { computed, ref, shallowRef, watch } from "vue";
+import { computed, type Ref, ref, shallowRef, watch } from "vue";
 import type { SelectedEvent } from "../runs/selected-event.ts";
 import type { Workbench } from "../workbench.ts";
 import type { LessonPart } from "./lesson-parts.ts";
 import { LessonPosition } from "./lesson-position.ts";
+import { useNextExperiment } from "./next-experiment.ts";
 
 /** Only a phone has a tab for the code. */
 export type Tab = "lesson" | "code" | "result" | "rules";
@@ -21,12 +22,17 @@ export class LessonPanes {
   readonly lessonEvent = shallowRef<SelectedEvent>();
   /** The style sheet shows one pane at a time from this width down. */
   readonly phone = matchMedia("(max-width: 860px)");
+  readonly nextExperiment: Readonly<Ref<LessonPart | undefined>>;
   private readonly lastPart = shallowRef<LessonPart>();
   private lastVisitedStep: LessonPart | undefined;
+  /** The step that was open when another program saved the files that are being graded. */
+  private stepAtSave: LessonPart | undefined;
 
   /** Call this from a component's `setup`, which then owns the watchers. */
-  constructor() {
+  constructor(exercise: string) {
     const { position, bench } = this;
+    this.nextExperiment = useNextExperiment(exercise, position, () => bench.value?.results.isSolved.value === true);
+
     watch([position.part, position.anchor], () => this.followPosition(), { flush: "sync" });
     watch([position.part, bench], () => this.followStep(), { flush: "sync" });
     this.watchGrades();
@@ -50,6 +56,11 @@ export class LessonPanes {
     this.tab.value = tab;
   }
 
+  /** Moves on to the learner's step when the grade ends, as a watch does. They may not be at the page to click. */
+  followGrade(): void {
+    this.stepAtSave = this.step.value;
+  }
+
   /** On a phone, the editor is in a tab of its own. */
   showCode(): void {
     if (this.phone.matches) this.showTab("code");
@@ -68,6 +79,20 @@ export class LessonPanes {
     this.bench.value?.results.viewStep(steps.value.indexOf(this.step.value));
   }
 
+  private catchUp(): void {
+    const results = this.bench.value?.results;
+    const hasStayed = this.stepAtSave === this.step.value;
+    this.stepAtSave = undefined;
+    if (!results || !hasStayed || results.wasCancelled.value) return;
+
+    // A step that has just passed says so, and introduces the next.
+    const isNextOpen = results.steps.value[results.openIndex.value - 1] === results.viewedStep.value;
+    if (isNextOpen && results.feedback.value?.next !== "fix") return;
+
+    this.open(this.findOpenStep(), "replaceState");
+    this.showTab("result");
+  }
+
   /** A grade belongs to a step, so it returns there. The Result tab opens as soon as the grade has something to say. */
   private watchGrades(): void {
     const isGrading = computed(() => Boolean(this.bench.value?.isGrading.value));
@@ -83,7 +108,7 @@ export class LessonPanes {
       if (hasBegun) this.showTab("result");
     });
     watch(isGrading, (hasBegun) => {
-      if (!hasBegun) return;
+      if (!hasBegun) return this.catchUp();
       awaitsNews = true;
       if (this.position.part.value?.kind === "step") return;
       const tab = this.tab.value === "rules" ? "lesson" : this.tab.value;
