@@ -1,6 +1,6 @@
 /**
- * A conservative syntactic purity check of a submission. It passes if the code is deterministic, and has no module state
- * that `ModuleSnapshot` would miss. Then unchanged modules needn't be evaluated again.
+ * A conservative syntactic purity check of a submission. It passes if the code is deterministic, and has no module
+ * state that `ModuleSnapshot` would miss. Then unchanged modules needn't be evaluated again.
  */
 import type { AnyNode, Class, Node, Program, Statement } from "acorn";
 import { full } from "acorn-walk";

@@ -1,8 +1,8 @@
 /**
- * Free-variable analysis that exposes what closures and classes hide. The checker merges two histories that leave a node
- * in equal states, so it must see everything reachable from the node's fields, and neither captured variables nor
- * private fields can be read from outside. So each is registered with a hook, together with a function that reads it.
- * A function that isn't registered keeps its node's states apart.
+ * Free-variable analysis that exposes what closures and classes hide. The checker merges two histories that leave a
+ * node in equal states, so it must see everything reachable from the node's fields, and neither captured variables nor
+ * private fields can be read from outside. So each is registered with a hook, together with a function that reads it. A
+ * function that isn't registered keeps its node's states apart.
  */
 import type { AnyNode, Class, MemberExpression, Node, Program } from "acorn";
 import { full, fullAncestor } from "acorn-walk";

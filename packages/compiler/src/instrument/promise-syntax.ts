@@ -1,6 +1,6 @@
 /**
- * Lists the ways to make or wait for a promise that the checker understands besides `async` and `await`, and routes them
- * through the harness's promise graph. If a program uses any other, none of its waiting states are merged.
+ * Lists the ways to make or wait for a promise that the checker understands besides `async` and `await`, and routes
+ * them through the harness's promise graph. If a program uses any other, none of its waiting states are merged.
  */
 import type { AnyNode, MemberExpression, Program } from "acorn";
 import { full } from "acorn-walk";

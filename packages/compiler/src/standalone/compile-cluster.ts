@@ -1,4 +1,7 @@
-/** The compiler's pipeline for a cluster in any project: slices its file, bundles what is left, and instruments all of it. */
+/**
+ * The compiler's pipeline for a cluster in any project: slices its file, bundles what is left, and instruments all of
+ * it.
+ */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, resolve } from "node:path";
@@ -93,7 +96,10 @@ export async function compileCluster(origin: ClusterOrigin, isSearch: boolean): 
 
 type Scopes = ReturnType<typeof analyze>;
 
-/** True for the two constructs whose state `SharedState` can't watch, and the one built-in that can read the clock unnoticed. */
+/**
+ * True for the two constructs whose state `SharedState` can't watch, and the one built-in that can read the clock
+ * unnoticed.
+ */
 function hidesState({ scopes, globalScope }: Scopes): boolean {
   const usedByClasses = scopes.flatMap(({ type, through }) => (type === "class" ? through : []));
   const classCapturesLocal = usedByClasses.some(({ resolved }) => resolved && isLocal(resolved.scope));

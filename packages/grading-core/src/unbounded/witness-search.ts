@@ -1,7 +1,7 @@
 /**
  * Looks for a witness, a run that reaches a `sometimes` goal, after an unfinished search and its random runs have seen
- * none. What a sample has missed is no failure, but code that does nothing must not pass either. So this has a budget of
- * its own, and stops at the first witness.
+ * none. What a sample has missed is no failure, but code that does nothing must not pass either. So this has a budget
+ * of its own, and stops at the first witness.
  */
 import type { Exploration } from "@workbook/explorer";
 import { always, type Cluster, type Executor, isSame, none } from "@workbook/harness";
