@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
 import { release, tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { basename, delimiter, dirname, join, normalize } from "node:path";
 import { seccompFilter } from "./seccomp.ts";
 
 /**
@@ -102,7 +102,8 @@ function bubblewrapLaunch(extraArgs: readonly string[] = [], flags = childFlags(
     ...["--uid", nobody, "--gid", nobody, "--hostname", "submission"],
     ...["--cap-drop", "ALL"],
     ...["--seccomp", "5"],
-    ...[...visibleFiles].flatMap((file) => ["--ro-bind", file, file]),
+    ...[...visibleFiles].flatMap((file) => ["--ro-bind", file, normalize(file)]),
+    ...libraryPathArgs(sharedObjects()),
     ...["--ro-bind", realpathSync(process.execPath), "/node"],
     ...extraArgs,
     ...["--remount-ro", "/", "--chdir", "/"],
@@ -142,6 +143,17 @@ function sharedObjects(): readonly string[] {
     nodeLibraries = (sharedObjects ?? []).filter((file) => file.startsWith("/") && !file.endsWith(".node"));
   }
   return nodeLibraries;
+}
+
+/**
+ * The sandbox has neither the loader's cache nor Node's own path, relative to which a build like conda-forge's finds
+ * its libraries. So the loader is told their folders, except for its own and the C library's, which it knows.
+ */
+export function libraryPathArgs(libraries: readonly string[]): string[] {
+  const folderOf = (file: string) => dirname(normalize(file));
+  const systemFolders = libraries.filter((file) => /^(libc\.|ld-)/.test(basename(file))).map(folderOf);
+  const folders = new Set(libraries.map(folderOf).filter((folder) => !systemFolders.includes(folder)));
+  return folders.size === 0 ? [] : ["--setenv", "LD_LIBRARY_PATH", [...folders].join(":")];
 }
 
 let prlimitFiles: readonly string[] | undefined;

@@ -11,7 +11,7 @@ import { ask, pingPong } from "@workbook/compiler/internal/test/fixtures/steps";
 import { toy, toyCourse } from "@workbook/compiler/internal/test/fixtures/toy-course";
 import { createTempFolder, isUnix } from "@workbook/test-kit";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { launchAt } from "../src/confinement.ts";
+import { launchAt, libraryPathArgs } from "../src/confinement.ts";
 import { childExecutor, endIdleChildren } from "../src/open-executor.ts";
 import { addAppArmorHint, findCause } from "../src/start-process.ts";
 
@@ -55,6 +55,14 @@ describe.runIf(isUnix)("a process for a submission (needs Unix)", () => {
     expect(flagFor("older-node")).toEqual(["--experimental-permission"]);
     expect(flagFor("newer-node")).toEqual(["--permission"]);
   });
+});
+
+test.runIf(isUnix)("the sandbox's loader searches the folders of Node's own libraries (needs Unix)", () => {
+  const system = ["/lib/gnu/libc.so.6", "/lib/gnu/libm.so.6", "/lib64/ld-linux-x86-64.so.2"];
+  const own = ["/conda/bin/../lib/libnode.so.147", "/conda/bin/../lib/./libuv.so.1", "/opt/icu/libicuuc.so.78"];
+
+  expect(libraryPathArgs(system)).toEqual([]);
+  expect(libraryPathArgs([...own, ...system])).toEqual(["--setenv", "LD_LIBRARY_PATH", "/conda/lib:/opt/icu"]);
 });
 
 describe("a refusal", () => {
