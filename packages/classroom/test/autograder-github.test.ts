@@ -16,6 +16,8 @@ const template = join(import.meta.dirname, "../src/autograder/files/github/grade
 const gh = `#!/usr/bin/env bash
 case "$2" in
   repos/class/gone/*) exit 1 ;;
+  repos/class/quiet/*/comments | repos/class/closed/*/comments | repos/class/closed/issues) exit 1 ;;
+  */issues) echo "$2" | tee --append "$STAND/told" ;;
   */commits/HEAD) echo c1 ;;
   */commits/c1/statuses*) cat "$STAND/last" ;;
   */tarball/c1) echo archive ;;
@@ -60,7 +62,8 @@ function run({ repositories, last = "new", state = "failure" }: Given) {
   };
   const { stdout, status } = spawnSync("bash", [join(home, "grade.sh")], { env, encoding: "utf8" });
   const told = existsSync(join(home, "told")) ? readFileSync(join(home, "told"), "utf8").trim().split("\n") : [];
-  return { stdout, status, told: told.map((line) => line.split(" ")[0]) };
+  const description = /description=(.*) --silent/.exec(told.at(-1) ?? "")?.[1];
+  return { stdout, status, description, told: told.map((line) => line.split(" ")[0]) };
 }
 
 const toldOf = (name: string) => [`repos/${name}/statuses/c1`, `repos/${name}/commits/c1/comments`];
@@ -84,6 +87,17 @@ describe.runIf(process.platform === "linux")("the script for GitHub", () => {
     expect(run(fault).told).toEqual(toldOf("class/ann"));
     expect(run({ ...fault, last: "error not graded" }).told).toEqual(toldOf("class/ann").slice(0, 1));
     expect(run({ ...fault, last: "error not graded", state: "success" }).told).toEqual(toldOf("class/ann"));
+  });
+
+  test("opens an issue if commit comments are turned off", () => {
+    const told = ["repos/class/quiet/statuses/c1", "repos/class/quiet/issues"];
+    expect(run({ repositories: "class/quiet\n" })).toMatchObject({ status: 0, told });
+  });
+
+  test("fails if GitHub refuses the issue too, and posts the feedback in a later run", () => {
+    const { status, description } = run({ repositories: "class/closed\n" });
+    expect([status, description]).toEqual([1, expect.stringContaining("40 of 100 points")]);
+    expect(run({ repositories: "class/ann\n", last: `failure ${description}` }).told).toEqual(toldOf("class/ann"));
   });
 
   test("fails if the token reaches no repository, and only then", () => {

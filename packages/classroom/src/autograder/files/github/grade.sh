@@ -4,6 +4,7 @@ set -uo pipefail
 
 name="workbook/{{task}}"
 main=packages/classroom/src/autograder/run/main.ts
+unposted=", feedback not posted"
 here=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp --directory)
 # Students' code can run as another user, who must not read the requirements. They are in .git, too.
@@ -27,6 +28,7 @@ last_grade() {
 # Succeeds if a commit needs no further grading. After the deadline, another one shows students what the first one hid.
 is_final() {
   case "$1" in
+    *"$unposted") false ;;
     "failure "*", more after "*) [ "$(date +%s)" -le "$(date --date "${1##* after }" +%s)" ] ;;
     "failure "* | "success "*) true ;;
     *) false ;;
@@ -34,6 +36,19 @@ is_final() {
 }
 
 warn() { echo "::warning title=$1::$2"; }
+
+post_status() {
+  gh api "repos/$1/statuses/$2" --raw-field "state=$3" --raw-field "context=$name" --raw-field "description=$4" --silent
+}
+
+# A repository or an organization can turn commit comments off. The feedback then becomes an issue.
+post_feedback() {
+  local repository=$1 commit=$2 file=$3 url
+  gh api "repos/$repository/commits/$commit/comments" --field "body=@$file" --silent && return
+  url=$(gh api "repos/$repository/issues" --raw-field "title=$name: feedback on ${commit:0:7}" \
+    --field "body=@$file" --jq .html_url) && [ -n "$url" ] || return
+  warn "$repository" "refused the comment, so the feedback is in $url"
+}
 
 # Grades a commit, and posts the result.
 grade_commit() {
@@ -46,11 +61,17 @@ grade_commit() {
   echo "::notice title=$repository::$description"
   echo "| $repository | $(cat "$place/results/row") |" >>"$GITHUB_STEP_SUMMARY"
   # Without a status, the next run would grade the commit again, and repeat the comment.
-  gh api "repos/$repository/statuses/$commit" --raw-field "state=$state" --raw-field "context=$name" \
-    --raw-field "description=$description" --silent || return
+  post_status "$repository" "$commit" "$state" "$description" || return
   # A persistent failure is reported only once.
-  [[ $state == error && $before == error* ]] ||
-    gh api "repos/$repository/commits/$commit/comments" --field "body=@$place/results/comment.md" --silent
+  [[ $state == error && $before == error* && $before != *"$unposted" ]] && return
+  post_feedback "$repository" "$commit" "$place/results/comment.md" && return
+
+  echo "::error title=$repository::GitHub refused the feedback, so the student sees only the points." \
+    "Allow commit comments in the settings of the repository and its organization, or let the token write issues." \
+    "The next run tries again."
+  exit_code=1
+  # GitHub limits a description to 140 characters.
+  post_status "$repository" "$commit" "$state" "${description:0:110}$unposted"
 }
 
 # Extracts owner/name from the start of each line, which may be a URL.
@@ -58,6 +79,7 @@ mapfile -t repositories < <(tr --delete '\r' <"$here/repositories.txt" |
   sed --regexp-extended --quiet 's,^\s*(https://github\.com/)?([^#/[:space:]]+/[^#/[:space:]]+).*,\2,p' | sed 's,\.git$,,')
 printf '| repository | points | missed |\n| --- | --- | --- |\n' >>"$GITHUB_STEP_SUMMARY"
 reached=0
+exit_code=0
 for repository in "${repositories[@]}"; do
   if ! commit=$(gh api "repos/$repository/commits/HEAD" --jq .sha) || ! before=$(last_grade "$repository" "$commit"); then
     warn "$repository" "has no commits, or the token can't access it"
@@ -74,3 +96,4 @@ if [ "$reached" = 0 ] && [ "${#repositories[@]}" != 0 ]; then
   fi
   exit 1
 fi
+exit "$exit_code"
