@@ -12,7 +12,7 @@ import { createTempFolder, folderWith, writeFiles } from "@workbook/test-kit";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { publishInto } from "../src/commands/handout.ts";
 import { blackBoxManifest, buildBlackBoxFiles } from "../src/handout/black-boxes.ts";
-import { describeSelection, learnerReadme } from "../src/handout/edition-readme.ts";
+import { describeSelection, learnerReadme, replacedParts } from "../src/handout/edition-readme.ts";
 import { isForLearners, learnerLock, learnerManifest, listTrackedFiles } from "../src/handout/learner-edition.ts";
 import { root } from "../src/installation.ts";
 
@@ -108,9 +108,12 @@ describe("a handout", () => {
     expect(describeSelection(textOf("README.md"), exercises, true)).toContain(`in which you implement ${promise}`);
   });
 
-  it("isn't written if the README has lost a paragraph that learners must not get", () => {
-    const renamed = textOf("README.md").replace("**For instructors:**", "**For teachers:**");
-    expect(() => learnerReadme(renamed)).toThrow('README.md no longer contains "**For instructors:**"');
+  it("finds every part that it replaces in the course's own README", () => {
+    expect(replacedParts.filter((part) => !textOf("README.md").includes(part))).toEqual([]);
+  });
+
+  it("keeps a README that an instructor has rewritten, and adds its note", () => {
+    expect(learnerReadme("# CS 451\n\nWelcome.\n")).toMatch(/^# CS 451\n\nWelcome.\n\n## What this edition/);
   });
 
   it("its package.json and lock file know no solution", () => {

@@ -24,23 +24,21 @@ const topics = {
 /** The opening words of paragraphs that refer to files that learners don't have. */
 const droppedParagraphs = ["The reference solutions and the answers", "**For instructors:**"];
 
-/**
- * The course's README without the parts that learners don't have, and with a note that says so.
- * @throws Error when the README no longer has a part that gets replaced
- */
+/** What an edition replaces. An instructor may rewrite any of it, so only the course's own test insists on it. */
+export const replacedParts = [
+  pagesHeading,
+  selfTestLine,
+  topics.text,
+  ...droppedParagraphs.map((start) => `\n\n${start}`),
+];
+
+/** The course's README without the parts that learners don't have, and with a note that says so. */
 export function learnerReadme(text: string): string {
-  for (const part of [pagesHeading, selfTestLine, topics.text, ...droppedParagraphs.map((start) => `\n\n${start}`)])
-    if (!text.includes(part))
-      throw new Error(
-        `README.md no longer contains "${part.trim()}", which a learner's edition replaces: update edition-readme.ts to match`,
-      );
   const isKept = (paragraph: string) => !droppedParagraphs.some((start) => paragraph.startsWith(start));
-  return text
-    .split("\n\n")
-    .filter(isKept)
-    .join("\n\n")
-    .replace(selfTestLine, "")
-    .replace(pagesHeading, `${editionNote}${pagesHeading}`);
+  const readme = text.split("\n\n").filter(isKept).join("\n\n").replace(selfTestLine, "");
+
+  if (!readme.includes(`\n${pagesHeading}`)) return `${readme.trimEnd()}\n\n${editionNote.trimEnd()}\n`;
+  return readme.replace(`\n${pagesHeading}`, `\n${editionNote}${pagesHeading}`);
 }
 
 /** The note about the selection is inserted before this marker. */
