@@ -1,4 +1,5 @@
 /** Edits `class.json` for the command line's options, preserving the instructor's formatting and comments. */
+
 import { existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
 import { findRoot } from "@workbook/grading";
@@ -12,11 +13,15 @@ import {
   People,
   parseClassTime,
   readClassSettings,
+  readHistory,
+  readRoster,
   readText,
   type Student,
   saveFile,
   studentNamed,
   taskNamed,
+  updateHistory,
+  withAliases,
   writtenJson,
   zoneHere,
 } from "@workbook/intake/internal";
@@ -40,7 +45,7 @@ export interface SettingsChange {
 }
 
 /** The tasks as the file has them, under the instructor's names. */
-type WrittenTasks = Readonly<Record<string, { readonly extensions?: object } | null>>;
+type WrittenTasks = Readonly<Record<string, { readonly extensions?: Record<string, unknown> | undefined } | null>>;
 
 /** A new value for a setting. An empty string removes the setting, and `undefined` leaves it alone. */
 type Edit = readonly [path: JSONPath, value: unknown];
@@ -52,6 +57,7 @@ type Edit = readonly [path: JSONPath, value: unknown];
 export function changeSettings(folder: ClassFolder, change: SettingsChange): void {
   const { due, worth, student, column, late, lateCap } = change;
   const id = findTaskId(folder, change.task);
+  restoreTask(folder, id);
 
   editSettings(folder, (tasks) => {
     const key = findTaskKey(folder, tasks, id) ?? id;
@@ -72,8 +78,18 @@ export function changeSettings(folder: ClassFolder, change: SettingsChange): voi
   });
 }
 
+function restoreTask(folder: ClassFolder, id: string): void {
+  const removed = readHistory(folder).removedTasks[id];
+  if (!removed) return;
+
+  editSettings(folder, (tasks) => (findTaskKey(folder, tasks, id) ? [] : [[["tasks", id], removed]]));
+  updateHistory(folder, ({ removedTasks }) => {
+    delete removedTasks[id];
+  });
+}
+
 /**
- * Removes a task from the settings. Its submissions, notes and manual grades stay, so adding it again restores them.
+ * Removes a task. Its settings, submissions, notes and manual grades are kept, so adding it again restores them.
  * @returns the task's id
  * @throws Error when the class doesn't have the task, or has no other
  */
@@ -85,6 +101,10 @@ export function removeTask(folder: ClassFolder, task: string): string {
     if (key === undefined) throw new Error(`the class has no task ${id}, so there is nothing to remove`);
     if (Object.keys(tasks).length === 1)
       throw new Error(`${id} is the class's only task; add the right one in the same command, as in --task 02`);
+
+    updateHistory(folder, ({ removedTasks }) => {
+      removedTasks[id] = { ...tasks[key] };
+    });
     return [[["tasks", key], ""]];
   });
   return id;
@@ -92,6 +112,10 @@ export function removeTask(folder: ClassFolder, task: string): string {
 
 /** Removes all extensions of a student. */
 export function removeExtensions(folder: ClassFolder, students: readonly Student[], student: string): void {
+  updateHistory(folder, ({ removedTasks }) => {
+    for (const task of Object.values(removedTasks))
+      for (const name of listExtensionKeys(task, students, student)) delete task.extensions?.[name];
+  });
   editSettings(folder, (tasks) =>
     Object.entries(tasks).flatMap(([key, task]) =>
       listExtensionKeys(task, students, student).map((name): Edit => [["tasks", key, "extensions", name], ""]),
@@ -135,11 +159,22 @@ function findTaskKey(folder: ClassFolder, tasks: WrittenTasks, id: string): stri
 }
 
 /** Finds the name under which the file has a student's extension, or else the student's id. */
-function findExtensionKey({ roster }: ClassFolder, task: WrittenTasks[string] | undefined, student: string): string {
-  const students = listedIn(roster);
-  const id = studentNamed(students, student)?.id;
-  if (!id) throw new Error(`${roster} has no student ${student}; use the id, the email address or the full name`);
-  return listExtensionKeys(task, students, id)[0] ?? id;
+function findExtensionKey(folder: ClassFolder, task: WrittenTasks[string] | undefined, student: string): string {
+  const id = requireStudent(folder, student);
+  return listExtensionKeys(task, withAliases(folder, listedIn(folder.roster)), id)[0] ?? id;
+}
+
+/** Finds the id of an enrolled student, also by an earlier name or address. */
+export function requireStudent(folder: ClassFolder, name: string): string {
+  const id = studentNamed(
+    withAliases(
+      folder,
+      readRoster(folder.roster, () => {}),
+    ),
+    name,
+  )?.id;
+  if (!id) throw new Error(`${folder.roster} has no student ${name}; use the id, the email address or the full name`);
+  return id;
 }
 
 function listExtensionKeys(task: WrittenTasks[string] | undefined, students: readonly Student[], id: string): string[] {

@@ -1,27 +1,36 @@
 /** Expands the paths that an instructor gives, works out which assignment each download is from, and collects them all. */
-import { existsSync, realpathSync, statSync, utimesSync } from "node:fs";
+
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { exerciseIds, findRoot } from "@workbook/grading";
 import {
+  type Arrival,
   type Attempt,
   type ClassFolder,
   type ClassSettings,
+  type CollectedSubmission,
   type Collection,
-  collectClass,
+  collectDelivery,
   collectionSchema,
+  createSourceTest,
   exerciseOf,
   findTaskById,
+  findUpload,
   grouped,
+  listArrivals,
   listUploads,
   namesAt,
   readClassSettings,
   readData,
   taskCalled,
+  unique,
+  updateHistory,
   writeData,
 } from "@workbook/intake/internal";
-import { type Download, downloadsOf, listWorkFrom, type Unused } from "./downloads.ts";
+import type { Unused } from "./downloads.ts";
 import { findNamedTask } from "./exports/worksheet.ts";
+import { listAttempts } from "./grade/make-gradebook.ts";
 import { readSubmissions } from "./submission-times.ts";
 
 const root = findRoot(import.meta.dirname);
@@ -61,6 +70,8 @@ function matchPattern(path: string): string[] {
     .filter((file) => existsSync(file));
 }
 
+type StoredDownload = ReturnType<typeof listArrivals>[number];
+
 /** The names of the uploads in earlier downloads. */
 type PastUploads = ReadonlyMap<string, readonly string[]>;
 
@@ -69,7 +80,7 @@ type PastUploads = ReadonlyMap<string, readonly string[]>;
  * so neither the upload names nor that option can decide alone.
  */
 function findAssignment(
-  { path, at, task: defaultTask }: Download,
+  { path, at, task: defaultTask }: StoredDownload,
   uploads: string[],
   history: PastUploads,
   settings: ClassSettings,
@@ -102,12 +113,14 @@ function findAssignment(
 }
 
 /** Lists the downloads of submissions, each with the id of its default task. Those of a task that the class no longer has are left out. */
-function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]): Download[] {
-  return downloadsOf(folder).flatMap((download) => {
-    const { kind, task: name } = download;
+function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]): StoredDownload[] {
+  const downloads = listArrivals(folder).filter(({ kind, path }) => kind === "works" && existsSync(path));
+  return downloads.flatMap((download) => {
+    const { task: name, student, hash } = download;
+    const wasClaimed = student === undefined && downloads.some((one) => one.student && one.hash === hash);
     // A number that two tasks share dates from when the class had only the first.
     const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
-    return kind === "works" && (name === undefined || task) ? { ...download, task } : [];
+    return !wasClaimed && (name === undefined || task) ? { ...download, task } : [];
   });
 }
 
@@ -117,112 +130,110 @@ function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]):
  */
 export async function collectDownloads(folder: ClassFolder, onStudent: (id: string) => void): Promise<Unused[]> {
   const settings = readClassSettings(folder.settings, () => {});
-  const { assigned, unused } = await assignDownloads(folder, settings);
+  const { assigned, unused } = await assignDownloads(folder, settings, relinkCollection(folder));
   if (assigned.length === 0) return unused;
 
-  const collections: { tasks: string[]; strangers: Collection["strangers"] }[] = [];
-  for (const { from, task, isAssignment } of assigned) {
-    const { submissions, strangers } = await collectClass(folder.dir, from, onStudent, task, isAssignment);
-    collections.push({ tasks: submissions.flatMap((one) => (one.source.startsWith(from) ? one.task : [])), strangers });
+  const collections: { key: string; covers: Coverage; strangers: Collection["strangers"] }[] = [];
+  for (const download of assigned) {
+    const { submissions, strangers } = await collectDelivery(folder, download, onStudent);
+    collections.push({ key: download.key, covers: findCoverage(download, submissions), strangers });
   }
+  updateHistory(folder, ({ downloads }) => {
+    for (const { key, covers } of collections) downloads[key]!.covers = covers;
+  });
 
   const why = 'is the worksheet of another assignment; if it is for this class, add --column "NAME OF ASSIGNMENT"';
   for (const { table, task } of readSubmissions(folder).worksheets)
     if (!task) unused.push({ file: table.file, code: "other-worksheet", why });
 
   // A later download for the same task supersedes an earlier one.
-  const strangers = collections.flatMap(({ tasks, strangers }, index) => {
-    const laterTasks = collections.slice(index + 1).flatMap((one) => one.tasks);
+  const strangers = collections.flatMap(({ covers: { tasks }, strangers }, index) => {
+    const laterTasks = collections.slice(index + 1).flatMap(({ covers }) => (covers.students ? [] : covers.tasks));
     const isSuperseded = tasks.length > 0 && tasks.every((task) => laterTasks.includes(task));
     return isSuperseded ? [] : strangers;
   });
-  const snapshots = assigned.filter(({ isAssignment }) => isAssignment);
-  writeData(folder.collected, {
-    ...boundUploadTimes(readData(folder.collected, collectionSchema), snapshots),
-    strangers,
-  });
-
-  // Date the collection to the last download, not to this command: a student may have submitted since.
-  const lastDownloadTime = new Date(Math.max(...assigned.map(({ at }) => at)));
-  utimesSync(folder.collected, lastDownloadTime, lastDownloadTime);
+  writeData(folder.collected, { ...readData(folder.collected, collectionSchema), strangers });
   return unused;
 }
 
+type Coverage = NonNullable<Arrival["covers"]>;
+
+/** If a class submits on a platform, only that platform's download can show that a student has submitted nothing. */
+function findCoverage(
+  { path, from, student }: StoredDownload & { from: string },
+  submissions: readonly CollectedSubmission[],
+): Coverage {
+  const attempts = submissions.flatMap(listAttempts);
+  const own = attempts.filter(createSourceTest(path));
+  const tasks = unique(own.map(({ task }) => task));
+
+  const isUpload = ({ source }: Attempt) => findUpload(source) !== undefined;
+  const bypassesPlatform = !own.some(isUpload) && attempts.some((one) => tasks.includes(one.task) && isUpload(one));
+  const isPersonal = student !== undefined || own.some((one) => one.isEmailed || one.source === from);
+  return isPersonal || bypassesPlatform ? { tasks, students: unique(own.map((one) => one.student)) } : { tasks };
+}
+
+/** Points the attempts at their downloads, in case the class has moved, and dates those of earlier versions. */
+function relinkCollection(folder: ClassFolder): CollectedSubmission[] {
+  if (!existsSync(folder.collected) || !existsSync(folder.downloads)) return [];
+
+  const collection = readData(folder.collected, collectionSchema);
+  const submissions = [...collection.submissions, ...(collection.inactive ?? [])];
+  const downloads = listArrivals(folder).map(({ at, path }) => ({ at, holds: createSourceTest(path) }));
+  const home = realpathSync(folder.downloads);
+
+  for (const submission of submissions) {
+    let nextArrival = Number.POSITIVE_INFINITY;
+    for (const work of [...(submission.attempts ?? []), submission].reverse()) {
+      const at = downloads.find(({ holds }) => holds(work))?.at;
+      if (at === undefined) continue;
+
+      work.source = work.source.replace(/^.*downloads(?=[/\\]works[/\\][\da-f]{12})/, () => home);
+      nextArrival = Math.min(nextArrival, Date.parse(work.uploaded?.before ?? "") || at);
+      if (submission.status === "collected") work.arrived ??= nextArrival;
+    }
+  }
+
+  writeData(folder.collected, collection);
+  return submissions;
+}
+
 /** Finds the task of each download that can be collected. */
-async function assignDownloads(folder: ClassFolder, settings: ClassSettings) {
+async function assignDownloads(
+  folder: ClassFolder,
+  settings: ClassSettings,
+  collected: readonly CollectedSubmission[],
+) {
   const tasks = Object.keys(settings.tasks);
   const downloads = listSubmissionDownloads(folder, tasks);
   const history = new Map<string, string[]>();
   const remember = (task: string, uploads: string[]) => history.set(task, [...(history.get(task) ?? []), ...uploads]);
-  const emptiedWork = listEmptiedWork(folder, downloads);
-  const assigned: Snapshot[] = [];
+  const assigned = [];
   const unused: Unused[] = [];
 
   for (const download of downloads) {
-    const { path, at } = download;
-    if (isEmptied(download)) {
-      for (const { task, upload } of emptiedWork.filter((one) => one.path === path)) remember(task, [upload]);
+    const { path } = download;
+    const from = realpathSync(path);
+    if (isEmptied(path)) {
+      const attempts = collected.flatMap(listAttempts).filter(createSourceTest(path));
+      for (const { task, source } of attempts) remember(task, [source.slice(from.length + 1)]);
       continue;
     }
 
-    const from = realpathSync(path);
     const uploads = await listUploads(from);
     const target = uploads.length === 0 ? undefined : findAssignment(download, uploads, history, settings);
     const isAssignment = target !== undefined && tasks.includes(target);
-    const task = isAssignment ? target : download.task;
-    // Its work would replace newer work, which can't be collected again.
-    const isOutdated = emptiedWork.some((one) => one.at > at && one.task === (task ?? one.task));
 
     if (target !== undefined && !isAssignment && downloads.length > 1)
       unused.push({ file: path, code: "unknown-task", why: `is for ${target}, which the class does not have yet` });
-    else if (isOutdated)
-      unused.push({ file: path, why: "is older than the work that the class has; download it again" });
-    else assigned.push({ task, isAssignment, from, at, uploads });
+    else assigned.push({ ...download, task: isAssignment ? target : download.task, isAssignment, from });
     if (isAssignment) remember(target, uploads);
   }
   return { assigned, unused };
 }
 
 /** Forgetting a student empties the archives, and leaves what was collected from them. */
-function isEmptied({ path }: Download): boolean {
+function isEmptied(path: string): boolean {
   const stats = statSync(path);
   return stats.isFile() && stats.size === 0;
-}
-
-function listEmptiedWork({ collected }: ClassFolder, downloads: readonly Download[]) {
-  const emptied = existsSync(collected) ? downloads.filter(isEmptied) : [];
-  const submissions = emptied.length === 0 ? [] : readData(collected, collectionSchema).submissions;
-  return emptied.flatMap((download) => listWorkFrom(download, submissions).map((work) => ({ ...download, ...work })));
-}
-
-/** A download with its task, and the uploads that the assignment had at the time. */
-interface Snapshot {
-  readonly task: string | undefined;
-  /** Whether it's a platform's download of that task's assignment, in which nothing counts for another task. */
-  readonly isAssignment: boolean;
-  /** The download's path. */
-  readonly from: string;
-  readonly at: number;
-  readonly uploads: readonly string[];
-}
-
-/** Notes between which downloads each late upload arrived. Canvas doesn't give its time, but its name has a unique number. */
-function boundUploadTimes(collection: Collection, snapshots: readonly Snapshot[]): Collection {
-  const withBounds = <Work extends Attempt>(work: Work): Work => {
-    const own = work.markedLate && snapshots.find(({ from }) => work.source.startsWith(join(from, "/")));
-    const upload = own?.uploads.map((path) => basename(path)).find((name) => work.source.includes(`/${name}`));
-    if (!own || upload === undefined) return work;
-
-    const series = snapshots.filter(({ task }) => task === own.task);
-    const first = series.findIndex(({ uploads }) => uploads.some((path) => basename(path) === upload));
-    const previous = series[first - 1];
-    const before = new Date(series[first]!.at).toISOString();
-    return { ...work, uploaded: { ...(previous && { after: new Date(previous.at).toISOString() }), before } };
-  };
-
-  const submissions = collection.submissions.map((one) => ({
-    ...withBounds(one),
-    ...(one.attempts && { attempts: one.attempts.map(withBounds) }),
-  }));
-  return { ...collection, submissions };
 }

@@ -1,27 +1,15 @@
-/**
- * Classifies an instructor's downloads by content, and stores a copy of each, so that the class can be rebuilt after any change even if the
- * original is gone.
- */
-import {
-  constants,
-  copyFileSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  utimesSync,
-} from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+/** Classifies an instructor's downloads by content, and imports those that belong to the class. */
+
+import { existsSync, readFileSync, statSync, utimesSync } from "node:fs";
+import { basename, join } from "node:path";
 import { findRoot } from "@workbook/grading";
 import { plural } from "@workbook/harness/internal";
 import {
   type ClassFolder,
-  type CollectedSubmission,
   expandTaskName,
+  findEditTime,
   isParticipant,
+  isRosterEdited,
   isSameId,
   isTests,
   knownStudents,
@@ -30,7 +18,10 @@ import {
   namesAt,
   People,
   readClassSettings,
+  readHistory,
   readRoster,
+  recordAliases,
+  resolveAliases,
   type Student,
   saveFile,
   sharesDeadline,
@@ -40,91 +31,11 @@ import {
   taskWithin,
   workFinder,
 } from "@workbook/intake/internal";
-import { renameWithRetry } from "@workbook/launcher/internal/files";
-import { type GradebookKind, readDownloaded } from "./exports/downloaded-table.ts";
-import { listAttempts } from "./grade/make-gradebook.ts";
-import { sha256 } from "./grade/results.ts";
+import { readDownloaded } from "./exports/downloaded-table.ts";
+import { type Download, downloadsOf, findArrival, storeDownload } from "./store-download.ts";
 import { describeOtherClass, describeRejection, explainTables } from "./unused-tables.ts";
 
 const root = findRoot(import.meta.dirname);
-
-/** A download. */
-export interface Download {
-  /** A platform's gradebook, a grading worksheet of Moodle, a list of students, or submissions. */
-  readonly kind: GradebookKind | "worksheet" | "list" | "works";
-  /** The copy in the class's folder. For a folder, it is a link. */
-  readonly path: string;
-  /** The time of the download, in milliseconds since 1970. */
-  readonly at: number;
-  /** The default task for work whose name doesn't identify one, such as `01` or `01-tests`. */
-  readonly task?: string | undefined;
-}
-
-/** Lists the downloads that a class has kept, the oldest first. */
-export function downloadsOf({ downloads }: ClassFolder): Download[] {
-  const kinds = namesAt(downloads).filter((name) => !name.includes(".")) as Download["kind"][];
-  const entries = kinds.flatMap((kind) =>
-    namesAt(join(downloads, kind)).flatMap((id) =>
-      namesAt(join(downloads, kind, id)).map((name) => statDownload(join(downloads, kind, id, name), kind)),
-    ),
-  );
-  // Skip dangling links.
-  return entries.filter(({ path }) => existsSync(path)).sort((a, b) => a.at - b.at || (a.path < b.path ? -1 : 1));
-}
-
-function statDownload(path: string, kind: Download["kind"]): Download {
-  const [, ...task] = basename(dirname(path)).split("_");
-  return { kind, path, at: lstatSync(path).mtimeMs, task: task.join("-") || undefined };
-}
-
-/** Lists the collected attempts that came from a stored archive, each with the name of its upload. */
-export function listWorkFrom({ path }: Download, submissions: readonly CollectedSubmission[]) {
-  // The class's folder may have moved since.
-  const storedName = join(basename(dirname(path)), basename(path));
-
-  return submissions.flatMap(listAttempts).flatMap(({ student, task, source }) => {
-    const [, upload] = source.split(storedName);
-    return upload === undefined ? [] : { student, task, upload: upload.slice(1) };
-  });
-}
-
-function findStoredCopy({ downloads }: ClassFolder, kind: Download["kind"], file: string) {
-  const stats = statSync(file);
-  const identity = stats.isDirectory() ? resolve(file) : `${basename(file)} ${stats.size} ${Math.round(stats.mtimeMs)}`;
-  const hash = sha256(identity, 12);
-  return { stats, hash, storedId: namesAt(join(downloads, kind)).find((id) => id.startsWith(hash)) };
-}
-
-/**
- * Stores a download. A folder's contents can change, so it is linked instead of copied, and always counts as new.
- * @param task the default task. The first one given sticks, because later commands pass all files again for other tasks.
- * @returns nothing if it is already stored
- */
-function storeDownload(folder: ClassFolder, kind: Download["kind"], file: string, task?: string): Download[] {
-  const { downloads } = folder;
-  const { stats, hash, storedId } = findStoredCopy(folder, kind, file);
-  const idWithTask = task && `${hash}_${shortNameOf(task)}${isTests(task) ? "_tests" : ""}`;
-  const id = storedId?.includes("_") ? storedId : (idWithTask ?? hash);
-  const path = join(downloads, kind, id, basename(file));
-
-  const isUpToDate = storedId === id && !stats.isDirectory();
-  if (isUpToDate) return [];
-
-  // The earlier entry is a link, or was stored without the task.
-  if (storedId !== undefined) rmSync(join(downloads, kind, storedId), { recursive: true, force: true });
-  mkdirSync(dirname(path), { recursive: true });
-
-  if (stats.isDirectory()) symlinkSync(resolve(file), path, "junction");
-  else {
-    // Copy, then rename, so that an interruption leaves no partial file.
-    const part = join(downloads, `${hash}.part`);
-    copyFileSync(file, part, constants.COPYFILE_FICLONE);
-    utimesSync(part, stats.atime, stats.mtime);
-    renameWithRetry(part, path);
-  }
-
-  return [statDownload(path, kind)];
-}
 
 /** A file that was not used. */
 export interface Unused {
@@ -173,10 +84,14 @@ export function takeTables(folder: ClassFolder, files: readonly string[], task?:
     : downloadsOf(folder).findLast(({ kind }) => kind === "works")?.task;
 
   const storedTables = tables.flatMap(({ kind, file }) => {
-    if (sharesStudents(folder, file)) return storeDownload(folder, kind!, file, kind === "list" ? since : undefined);
+    unused.push(...explainCopy(folder, file));
+    if (sharesStudents(folder, file))
+      return storeDownload(folder, kind!, file, { task: kind === "list" ? since : undefined });
     unused.push({ file, code: "other-class", why: describeOtherClass(folder, file) });
     return [];
   });
+
+  recordAliases(folder);
   return { notes: [...notes, ...updateRoster(folder, storedTables)], unused };
 }
 
@@ -210,10 +125,10 @@ function importSettings(folder: ClassFolder, file: string): string[] {
   if (schema === undefined) return [];
 
   const target = schema === "class" ? folder.settings : folder.grader;
-  const isOwnCopyNewer = existsSync(target) && statSync(target).mtimeMs >= statSync(file).mtimeMs;
+  const isOwnCopyNewer = existsSync(target) && findEditTime(folder, target) >= statSync(file).mtimeMs;
   if (isOwnCopyNewer) return [];
 
-  copyFileSync(file, target);
+  saveFile(target, readFileSync(file));
   return [`${basename(target)}: taken from ${file}`];
 }
 
@@ -228,14 +143,14 @@ function chooseFirstRoster(tables: readonly ClassifiedFile[]): ClassifiedFile | 
   throw new Error(`${names} could each be the class list; run the command with only the right one first`);
 }
 
-const isGroupList = ({ header }: ClassifiedFile) => header?.includes("canvas_group_id") === true;
+const isGroupList = ({ header }: ClassifiedFile) =>
+  header?.some((title) => title.toLowerCase() === "canvas_group_id") === true;
 const namesTask = (file: string) => taskWithin(basename(file)) !== undefined;
 
-/** Preserves the modification time, which later shows whether the copy has been edited. */
-function copyRoster({ roster }: ClassFolder, file: string): void {
-  const { atime, mtime } = statSync(file);
+/** Preserves the modification time, which the history records as the age of the list. */
+function copyRoster({ roster }: ClassFolder, file: string, at = statSync(file).mtimeMs): void {
   saveFile(roster, readFileSync(file));
-  utimesSync(roster, atime, mtime);
+  utimesSync(roster, new Date(at), new Date(at));
 }
 
 /** Whether a table and the roster share at least half of their students. Otherwise it is from another course. */
@@ -249,8 +164,8 @@ function sharesStudents({ roster }: ClassFolder, file: string): boolean {
   return sharedStudents.length * 2 >= Math.min(students.length, tableStudents.length);
 }
 
-/** Replaces the roster with a newer list that has different students, and reports who joined and who left. */
-function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[] {
+/** Finds the table among the new ones that should be the class list. */
+function findNewerList(folder: ClassFolder, tables: readonly Download[]): Download | undefined {
   const roster = classifyTable(folder.roster);
   const hasOwnWorksheet = downloadsOf(folder).some(({ kind, path }) => kind === "worksheet" && namesTask(path));
   // The worksheet of another assignment, and a list of groups, may have only some of the students.
@@ -260,14 +175,21 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
       : isGroupList(roster) || !isGroupList(classifyTable(path));
   const lists = tables.filter((one) => ["list", roster.kind].includes(one.kind) && isFull(one));
   const list = lists.sort((a, b) => b.at - a.at)[0];
-  if (!list) return [];
+  if (!list) return undefined;
 
   // The instructor may import an older list after a newer one.
   const hasNewerList = downloadsOf(folder).some((one) => one.kind === list.kind && one.at > list.at && isFull(one));
-  if (hasNewerList) return [];
+  return hasNewerList ? undefined : list;
+}
+
+/** Replaces the roster with a newer list that has different students, and reports who joined and who left. */
+function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[] {
+  const list = findNewerList(folder, tables);
+  if (!list) return [];
 
   const before = readRoster(folder.roster, () => {});
-  const after = listedIn(list.path);
+  const { aliases } = readHistory(folder);
+  const after = resolveAliases(listedIn(list.path), aliases);
 
   // These ids change between lists: Moodle's numbers, and email local parts that another student now shares.
   const isDerived = ({ id, email }: Student) => isParticipant(id) || (email && id.startsWith(email.split("@")[0]!));
@@ -276,7 +198,11 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
   const lacks = (students: readonly Student[], student: Student) => !students.some((one) => isSame(one, student));
   const joiners = after.filter((one) => lacks(before, one));
   const leavers = before.filter((one) => lacks(after, one));
-  if (after.length === 0 || joiners.length + leavers.length === 0) return [];
+  const isRenamed = ({ id, name, email }: Student) =>
+    aliases.some(({ student }) => student === id) &&
+    before.some((old) => old.id === id && (old.name !== name || old.email !== email));
+  const renamed = list.kind === classifyTable(folder.roster).kind ? after.filter(isRenamed) : [];
+  if (after.length === 0 || joiners.length + leavers.length + renamed.length === 0) return [];
 
   const people = new People(knownStudents(folder.roster));
   const renumbered = joiners.find(({ name, email = "" }) => "student" in people.find({ name, marks: [email] }));
@@ -287,12 +213,15 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
 
   const describe = (prefix: string, students: readonly Student[], advice = "") =>
     students.length === 0 ? [] : [`${prefix} ${students.map(({ id, name }) => `${name} (${id})`).join(", ")}${advice}`];
-  const isUntouched = downloadsOf(folder).some(({ at }) => Math.abs(at - statSync(folder.roster).mtimeMs) < 1000);
   const keptNote = `${folder.roster} was edited by hand, so it was kept; it is missing`;
-  if (!isUntouched) return describe(keptNote, joiners, ". Add these students there");
+  if (isRosterEdited(folder)) return describe(keptNote, joiners, ". Add these students there");
 
-  copyRoster(folder, list.path);
-  return [...describe("new in the class list:", joiners), ...describe("no longer in the class list:", leavers)];
+  copyRoster(folder, list.path, list.at);
+  return [
+    ...describe("new in the class list:", joiners),
+    ...describe("no longer in the class list:", leavers),
+    ...describe("has a new name or address:", renamed),
+  ];
 }
 
 /**
@@ -322,26 +251,32 @@ export async function importSubmissions(folder: ClassFolder, files: readonly str
     const isEssay = uploads.length > 1 && uploads.every((name) => /\.(pdf|docx?|odt)$/i.test(name));
     // Our own feedback archives look like downloads.
     const isFeedback = /-feedback\.zip$/.test(file);
-
-    if (isEssay || isFeedback || !(await holdsWork(file))) unused.push({ file });
-    else if (containsCourseRepos(file)) kept.push(...storeDownload(folder, "works", file));
-    else if (ambiguousTask && !findStoredCopy(folder, "works", file).storedId)
-      unused.push({ file, code: "code-or-tests", why });
-    else {
-      if (taskName !== undefined) releaseFromRemovedTask(folder, file, tasks);
-      kept.push(...storeDownload(folder, "works", file, task));
+    if (isEssay || isFeedback || !(await holdsWork(file))) {
+      unused.push({ file });
+      continue;
     }
+
+    const known = findArrival(folder, file);
+    const isLive = uploads.length === 0 && statSync(file).isDirectory();
+    // A download that was passed for a task by mistake can count for another, once that task has been removed.
+    const replacesTask = taskName !== undefined && !tasks.some((one) => taskCalled(known?.task ?? "", [one]) === one);
+
+    if (containsCourseRepos(file)) kept.push(...storeDownload(folder, "works", file, { isLive }));
+    else if (ambiguousTask && !known) unused.push({ file, code: "code-or-tests", why });
+    else kept.push(...storeDownload(folder, "works", file, { task, replacesTask, isLive }));
+    unused.push(...explainCopy(folder, file));
   }
 
   return { kept, unused };
 }
 
-/** Lets a download that was passed for a task by mistake count for another, once that task has been removed. */
-function releaseFromRemovedTask(folder: ClassFolder, file: string, tasks: readonly string[]): void {
-  const { storedId = "" } = findStoredCopy(folder, "works", file);
-  const [, ...name] = storedId.split("_");
-  const isRemoved = name.length > 0 && !tasks.some((task) => taskCalled(name.join("-"), [task]) === task);
-  if (isRemoved) rmSync(join(folder.downloads, "works", storedId), { recursive: true });
+/** A known file with a new date is usually a copy, but a platform can also send the same bytes twice. */
+function explainCopy(folder: ClassFolder, file: string): Unused[] {
+  const known = findArrival(folder, file);
+  if (!known?.hasNewDate || known.student !== undefined || known.isForgotten) return [];
+
+  const date = new Date(known.at).toISOString().slice(0, 10);
+  return [{ file, why: `is the same as your download of ${date}; if you really downloaded it again, rename it` }];
 }
 
 /** Whether a folder has students' clones of the whole course. Those hold every task, each dated by its commits. */

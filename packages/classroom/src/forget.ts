@@ -1,14 +1,19 @@
 /** Deletes a student's data from a class, and keeps everything that the other students' grades depend on. */
-import { existsSync, lstatSync, realpathSync, rmSync, statSync, utimesSync } from "node:fs";
+
+import { existsSync, lstatSync, realpathSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import {
   type ClassFolder,
   type CollectedSubmission,
   classFolder,
   collectionSchema,
+  createSourceTest,
+  findEditTime,
+  findUpload,
   isInRoster,
   type KnownStudent,
   knownStudents,
+  listArrivals,
   listedIn,
   namesAt,
   People,
@@ -16,10 +21,10 @@ import {
   readEveryone,
   rosterWithout,
   saveFile,
+  updateHistory,
   writeData,
 } from "@workbook/intake/internal";
 import { removeExtensions } from "./change-settings.ts";
-import { type Download, downloadsOf, listWorkFrom } from "./downloads.ts";
 import { listExported, writeExports } from "./exports/tables.ts";
 import { gradebookSchema, readOverrides } from "./grade/gradebook.ts";
 import { graderHash } from "./grade/grader-hash.ts";
@@ -27,6 +32,7 @@ import { listAttempts } from "./grade/make-gradebook.ts";
 import { resultKey } from "./grade/results.ts";
 import { readClass } from "./graded-class.ts";
 import { type Note, readNotes, removeNotes } from "./notes.ts";
+import { readPublished, updatePublished } from "./published.ts";
 
 /** One deletion, with its description. */
 export interface Forgetting {
@@ -51,24 +57,32 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   const collection = existsSync(folder.collected) ? readData(folder.collected, collectionSchema) : undefined;
   const grades = gradebook?.grades.filter(isOther) ?? [];
   const submissions = collection?.submissions.filter(isOther) ?? [];
+  const inactive = collection?.inactive?.filter(isOther);
+  const attempts = [...(collection?.submissions ?? []), ...(collection?.inactive ?? [])].flatMap(listAttempts);
   const overrides = readOverrides(folder.overrides).filter(isOther);
 
   // Keep the results behind other students' published grades, and those that their next grading would reuse.
-  const reusedKeys = listReusedKeys(root, submissions, readNotes(folder).filter(isOther));
+  const reusedKeys = listReusedKeys(root, [...submissions, ...(inactive ?? [])], readNotes(folder).filter(isOther));
   const neededFiles = new Set([...grades.map(({ key }) => key), ...reusedKeys].map((key) => `${key}.json`));
   const results = namesAt(folder.results).filter((name) => !neededFiles.has(name));
   const editedCopies = namesAt(folder.edited).filter((name) => name === student || name.endsWith(".csv"));
 
   return [
     plan(folder.settings, "extensions", () => removeExtensions(folder, everyone, student)),
+    { what: `${folder.history}: other names, and emailed work`, carryOut: () => removeFromHistory(folder, student) },
+    plan(folder.published, "earlier grades", () => removeFromPublished(folder, student)),
     plan(folder.gradebook, "grades", (file) => writeData(file, { ...gradebook, grades })),
-    plan(folder.collected, "what was collected", (file) => rewrite(file, toJson({ ...collection, submissions }, 1))),
-    plan(folder.overrides, "manual grades", (file) => saveFile(file, overrides.map((one) => toJson(one)).join(""))),
-    plan(folder.notes, "comments and notes", () => removeNotes(folder, student)),
-    ...downloadsOf(folder).map((one) =>
-      one.kind === "works" ? planWorks(one, student, collection?.submissions) : planTable(one, student, everyone),
+    plan(folder.collected, "what was collected", (file) => writeData(file, { ...collection, submissions, inactive })),
+    plan(folder.overrides, "manual grades", (file) =>
+      saveFile(file, overrides.map((one) => `${JSON.stringify(one)}\n`).join("")),
     ),
-    planRows(folder.roster, "the roster's row", student),
+    plan(folder.notes, "comments and notes", () => removeNotes(folder, student)),
+    ...listArrivals(folder)
+      .filter(({ path }) => existsSync(path))
+      .map((one) =>
+        one.kind === "works" ? planWorks(folder, one, student, attempts) : planTable(one, student, everyone),
+      ),
+    planRows(folder.roster, "the roster's row", student, (_, contents) => rewriteRoster(folder, contents)),
     plan(join(folder.submissions, student), "submissions"),
     plan(join(folder.attempts, student), "earlier attempts"),
     ...editedCopies.map((name) => plan(join(folder.edited, name), "a copy of what you had edited")),
@@ -89,27 +103,41 @@ function plan(path: string, what: string, change = (file: string) => rmSync(file
   return existsSync(path) ? [{ what: `${path}: ${what}`, carryOut: () => change(path) }] : [];
 }
 
-function toJson(data: unknown, indent?: number): string {
-  return `${JSON.stringify(data, null, indent)}\n`;
+function removeFromHistory(folder: ClassFolder, student: string): void {
+  updateHistory(folder, (history) => {
+    history.aliases = history.aliases.filter((one) => one.student !== student);
+    for (const [key, { at, hash, covers, student: sender }] of Object.entries(history.downloads)) {
+      if (sender === student) history.downloads[key] = { at, hash, isForgotten: true };
+      if (covers?.students) covers.students = covers.students.filter((id) => id !== student);
+    }
+  });
 }
 
-/** Keeps the file's date, which says when something was downloaded, and whether the roster was edited. */
-function rewrite(file: string, contents: string | Buffer): void {
-  const { atime, mtime } = statSync(file);
-  saveFile(file, contents);
-  utimesSync(file, atime, mtime);
+/** The settings name the students with extensions. The next command records them again. */
+function removeFromPublished(folder: ClassFolder, student: string): void {
+  const grades = readPublished(folder).grades?.filter((one) => one.student !== student);
+  updatePublished(folder, { grades, settings: undefined });
 }
+
+/** The roster keeps its age, which decides whether its groups or those of a later list count. */
+function rewriteRoster(folder: ClassFolder, contents: string | Buffer): void {
+  const date = new Date(findEditTime(folder, folder.roster));
+  saveFile(folder.roster, contents);
+  utimesSync(folder.roster, date, date);
+}
+
+type StoredDownload = ReturnType<typeof listArrivals>[number];
 
 /** The rows are found now, because the ids in a table depend on the files that are about to be deleted. */
-function planRows(table: string, what: string, id: string): Forgetting[] {
+function planRows(table: string, what: string, id: string, save = saveFile): Forgetting[] {
   if (!isInRoster(table, id)) return [];
 
   const contents = rosterWithout(table, id);
-  return plan(table, what, () => rewrite(table, contents));
+  return plan(table, what, () => save(table, contents));
 }
 
 /** A table holds the other students' times, extensions and groups, and their upload is made from it. */
-function planTable({ path, kind }: Download, student: string, everyone: readonly KnownStudent[]): Forgetting[] {
+function planTable({ path, kind }: StoredDownload, student: string, everyone: readonly KnownStudent[]): Forgetting[] {
   if (listedIn(path).length === 0) {
     // The worksheet of an anonymous assignment names nobody.
     return kind === "worksheet" ? [] : plan(path, "a table in which the student's row can't be found");
@@ -121,20 +149,29 @@ function planTable({ path, kind }: Download, student: string, everyone: readonly
   return planRows(path, "the student's row", row?.id ?? student);
 }
 
-/** The others' work has been collected, so an empty file can stand in for an archive. Its date still says which work had arrived. */
+/** The others' work has been collected, so an empty file can stand in for an archive. */
 function planWorks(
-  download: Download,
+  folder: ClassFolder,
+  download: StoredDownload,
   student: string,
-  submissions: readonly CollectedSubmission[] = [],
+  attempts: readonly CollectedSubmission[],
 ): Forgetting[] {
-  const { path } = download;
+  const { key, path, at, hash, covers, student: sender } = download;
+  if (sender !== undefined) return sender === student ? plan(path, "emailed work") : [];
   if (lstatSync(path).isSymbolicLink())
     return plan(realpathSync(path), "your own folder, which stays as it is; delete the student's work there", () => {});
 
-  const owners = listWorkFrom(download, submissions);
-  const isOwn = owners.length > 0 && owners.every((one) => one.student === student);
-  if (isOwn) return plan(path, "a download with only this student's work");
-  return plan(path, "the contents of a download for the whole class", () => rewrite(path, ""));
+  const owners = attempts.filter(createSourceTest(path));
+  const isFromPlatform = !covers?.students && owners.some(({ source }) => findUpload(source));
+  const isOwn = owners.length > 0 && owners.every((one) => one.student === student) && !isFromPlatform;
+  if (!isOwn) return plan(path, "the contents of a download for the whole class", () => saveFile(path, ""));
+
+  return plan(path, "a download with only this student's work", () => {
+    rmSync(path);
+    updateHistory(folder, ({ downloads }) => {
+      downloads[key] = { at, hash, isForgotten: true };
+    });
+  });
 }
 
 function listReusedKeys(root: string, submissions: readonly CollectedSubmission[], notes: readonly Note[]): string[] {

@@ -1,6 +1,3 @@
-/** The read model of a graded class. All reports and exports get a student's standing in a task from `getStanding`. */
-import { existsSync, statSync } from "node:fs";
-import { join } from "node:path";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -47,7 +44,6 @@ export function readClass(dir: string, unpublished?: Gradebook) {
   });
 
   const results = new Results(folder.results);
-  const collectedAt = statSync(folder.collected).mtimeMs;
   const resultOf = memoize((key: string) => {
     const result = results.get(key);
     return result && applyWeights(result, gradebook.weights?.[result.task]);
@@ -60,14 +56,6 @@ export function readClass(dir: string, unpublished?: Gradebook) {
     tasks: Object.keys(settings.tasks),
     /** The collected submission of a student for a task, if there is one. */
     submissionOf,
-    /** The time of the last collection, in milliseconds since 1970. */
-    collectedAt,
-    /** When a task's submissions were last downloaded. Without stored downloads, the time of the last collection. */
-    downloadedAt: memoize((task: string) => {
-      const taskSubmissions = collection.submissions.filter((one) => one.task === task && one.source !== "");
-      const times = taskSubmissions.map(({ source }) => submissions.downloadTime(source));
-      return existsSync(join(folder.downloads, "works")) ? Math.max(...times) : collectedAt;
-    }),
     gradebook: { ...gradebook, grades },
     /** The grade of a student for a task, if there is one. */
     gradeOf: createLookup(grades),
@@ -143,7 +131,7 @@ function findGap(data: ClassData, student: string, task: string): Gap | undefine
   if (Date.now() <= deadlineMs) return "not due";
 
   // The student may have submitted between the download and the deadline.
-  if (data.downloadedAt(task) <= deadlineMs) return "not collected since due";
+  if (data.downloadedAt(task, student) <= deadlineMs) return "not collected since due";
   if (grade?.status === "refused") return "refused";
   return grade === undefined || data.isOld(grade) ? "not graded" : undefined;
 }

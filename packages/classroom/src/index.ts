@@ -40,8 +40,6 @@ export { changeSettings, type SettingsChange } from "./change-settings.ts";
 export { collectDownloads } from "./collect-downloads.ts";
 export type { CsvManner } from "./compat/names-and-keys.ts";
 export {
-  type Download,
-  downloadsOf,
   importSubmissions,
   type Taken,
   takeTables,
@@ -89,6 +87,7 @@ export { commentOn } from "./report/clusters.ts";
 export { instructorSite } from "./report/page.ts";
 export { handInText } from "./report/student-page.ts";
 export { writeReport } from "./report/write-report.ts";
+export { type Download, downloadsOf } from "./store-download.ts";
 
 // Earlier names, which keep working.
 

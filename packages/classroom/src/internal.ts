@@ -3,22 +3,27 @@
 export {
   expandTaskName,
   grouped,
+  isTests,
   listedIn,
   namesAt,
   parseClassTime,
   readEveryone,
   saveFile,
+  sharesDeadline,
   shortNameOf,
+  updateHistory,
 } from "@workbook/intake/internal";
-export { removeTask } from "./change-settings.ts";
+export { removeTask, requireStudent } from "./change-settings.ts";
 export { expandDownloads } from "./collect-downloads.ts";
 export { saveEditedSubmissions } from "./edited-submissions.ts";
+export { isEmailedWork, requireCollected, storeEmailedWork } from "./emailed-work.ts";
 export { requireClassGrader } from "./grade/grade-class.ts";
 export { isKept, rememberEarlierResults } from "./grader-changes.ts";
 export * from "./index.ts";
 export { groupByGrade, listFalls } from "./needs-attention.ts";
-export { acceptUnmatched, updateNotes } from "./notes.ts";
+export { acceptUnmatched, listManualTimes, updateNotes } from "./notes.ts";
 export { isOutdated, type Publication, publishClass, type Revision } from "./publish.ts";
+export { readPublished, updatePublished } from "./published.ts";
 export { solutionsPage } from "./report/sources.ts";
 export { reviewPage } from "./report/write-report.ts";
 export { readSubmissions } from "./submission-times.ts";

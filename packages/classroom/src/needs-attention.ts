@@ -3,6 +3,7 @@
  * grade depends on anything but the behavior of code that was clearly submitted on time. Work that is clearly late or clearly missing
  * isn't listed.
  */
+
 import { relative } from "node:path";
 import { findRoot } from "@workbook/grading";
 import { formatRelease } from "@workbook/grading/course";
@@ -23,15 +24,17 @@ import {
 } from "@workbook/intake/internal";
 import { DateTime } from "luxon";
 import { hasBecomeStricter } from "./compat/unrecorded-editions.ts";
+import { recoverGrades } from "./compat/unrecorded-grades.ts";
 import type { FilledColumn, ReturnedTable } from "./exports/fill-table.ts";
 import { describeLoadFailure } from "./exports/results-files.ts";
 import { fillKeptTables } from "./exports/uploads.ts";
 import { parseNumber } from "./exports/worksheet.ts";
 import type { Grade } from "./grade/gradebook.ts";
-import { computeLateness, listAttempts } from "./grade/make-gradebook.ts";
+import { computeLateness, createLookup, listAttempts } from "./grade/make-gradebook.ts";
 import { type ClassData, listGradeStandings } from "./graded-class.ts";
 import { type Fall, findFall, isKept } from "./grader-changes.ts";
-import { changeOf, isAccepted, readAcceptedUnmatched } from "./notes.ts";
+import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "./notes.ts";
+import { type PublishedGrade, readPublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { createCopyDetector } from "./report/copies.ts";
 import { countedAttempt, readCountedFiles } from "./report/student-page.ts";
@@ -60,6 +63,7 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
 
   const { filled } = fillKeptTables(data);
   const columns = filled.flatMap(({ columns, absent }) => columns.map((one) => ({ ...one, absent })));
+  const recordOf = createLookup(readPublished(classFolder(data.dir)).grades ?? recoverGrades(data.gradebook, data));
   const detectorFor = memoize((task: string) => createCopyDetector(root, task));
 
   const studentIssues = standings.flatMap((one) => {
@@ -71,7 +75,7 @@ export function lookAt(data: ClassData): (Look & { readonly reason: Reason })[] 
       ...(fall ? [fall] : []),
       ...checkEdition(one, data, fall),
       ...checkGrade(one, data, groups.get(fileKey(one))!),
-      ...checkUpload(one, columns, [fall, changeOf(note)]),
+      ...checkUpload(one, columns, recordOf(student, task)?.values),
     ];
     if (!grade.override)
       reasons.push(...checkWork(one), ...checkMissing(one, data), ...checkTime(one, data), ...checkAttempts(one, data));
@@ -165,17 +169,18 @@ function* checkEdition(standing: GradeStanding, data: ClassData, fall: Fall | un
 }
 
 function* checkUpload(
-  { student, task }: GradeStanding,
+  { student, task, grade }: GradeStanding,
   columns: readonly (FilledColumn & Pick<ReturnedTable, "absent">)[],
-  changes: readonly (Reason | undefined)[],
+  published: PublishedGrade["values"] = [],
 ): Reasons {
   const matches = columns.filter((one) => one.task === task);
-  for (const { replaced, capped = [], scale = { from: 1, to: 1 } } of matches) {
-    // If the platform has the grade from before a change, the change already says that it is replaced.
+  for (const { replaced, capped = [], scale } of matches) {
+    const outOf = scale?.to ?? grade.worth;
+    // The points were rounded to hundredths on both scales.
     const isPublished = (cell: string) =>
-      changes.some(
-        (change) =>
-          change?.code === "changed" && Math.abs(parseNumber(cell)! - (change.from * scale.to) / scale.from) < 0.01,
+      published.some(
+        ({ points, worth }) =>
+          points !== null && Math.abs(parseNumber(cell)! / outOf - points / worth) < 0.005 / outOf + 0.005 / worth,
       );
 
     for (const { before, after } of replaced.filter((one) => one.student === student && !isPublished(one.before)))
@@ -242,22 +247,35 @@ function* checkMissing({ student, task, grade, gap }: GradeStanding, data: Class
 function* checkTime({ student, task, grade, submission }: GradeStanding, data: ClassData): Reasons {
   if (grade.status !== "graded" || !submission) return;
   const row = data.rowFor(student, task);
-  const { tasks, late } = data.settings;
+  const { late } = data.settings;
   if (row?.isDraft) yield { code: "draft", status: row.status };
 
   const attempt = countedAttempt(submission, grade);
-  const { hash, source, handedIn = "", markedLate } = attempt;
-  if (data.noteFor(student, task)?.handedIn?.hash === hash) return;
+  const { hash } = attempt;
+  if (findManualTime(data.noteFor(student, task), hash)) return;
 
   if (row?.handedIn && row.handedIn !== submission.handedIn) {
-    yield { code: "attempts-differ" };
-    return;
+    // Emailed work, and files that were submitted again, rightly have another time than Moodle's latest upload.
+    const hasOwnTime =
+      data.rowsFor(student, task).some(({ handedIn }) => handedIn === submission.handedIn) ||
+      listAttempts(submission).some((one) => one.isEmailed && one.hash === submission.hash);
+    const isDownloaded = Date.parse(row.handedIn) <= data.downloadedAt(task);
+    if (!hasOwnTime || !isDownloaded) yield { code: "attempts-differ" };
+    if (!attempt.isEmailed) return;
   }
 
   const isLatenessFree = late.percentADay === 0 && late.closedAfterDays === undefined;
   if (isLatenessFree) return;
 
-  const due = tasks[task]?.due;
+  if (!attempt.isEmailed) yield* checkLateness(attempt, grade, data);
+  else if (grade.lateDays > 0 || grade.isTimeUnknown) yield { code: "emailed-time", isLate: grade.lateDays > 0, hash };
+}
+
+function* checkLateness(attempt: Attempt, grade: Grade, data: ClassData): Reasons {
+  const { student, task } = grade;
+  const { source, handedIn = "", markedLate } = attempt;
+  const row = data.rowFor(student, task);
+  const due = data.settings.tasks[task]?.due;
   const ownDue = settingsFor(data.settings, student).tasks[task]?.due;
   const isAfter = (ms: number, deadline?: string) => deadline !== undefined && ms > lastOnTime(deadline, 0);
   const isLate = grade.lateDays > 0;

@@ -5,13 +5,16 @@ import * as z from "zod";
 import { parseChange, wasAcceptedAsSentence } from "./compat/former-reasons.ts";
 import { isSameReason, type Reason, reasonSchema } from "./reasons.ts";
 
+const timeSchema = z.strictObject({ at: z.iso.datetime({ offset: true }), hash: z.string() });
 const noteSchema = z.strictObject({
   student: z.string(),
   task: z.string(),
   /** A comment for the student's page. */
   comment: z.string().optional(),
   /** A submission time that the instructor entered. It applies only to the work with this hash. */
-  handedIn: z.strictObject({ at: z.iso.datetime({ offset: true }), hash: z.string() }).optional(),
+  handedIn: timeSchema.optional(),
+  /** The times that the instructor entered for other attempts. */
+  otherTimes: z.array(timeSchema).optional(),
   /** The last change since the grade was first published. */
   change: z.string().optional(),
   /** The same change as a code with data. It counts only while there is a `change`. */
@@ -59,6 +62,14 @@ export function readAcceptedUnmatched(folder: ClassFolder): string[] {
 export function acceptUnmatched(folder: ClassFolder, sources: readonly string[]): void {
   const acceptedUnmatched = [...readAcceptedUnmatched(folder), ...sources];
   if (sources.length > 0) writeData(folder.notes, { ...readNotesFile(folder), acceptedUnmatched });
+}
+
+export function listManualTimes(note: Note | undefined) {
+  return [note?.otherTimes ?? [], note?.handedIn ?? []].flat();
+}
+
+export function findManualTime(note: Note | undefined, hash: string): string | undefined {
+  return listManualTimes(note).find((time) => time.hash === hash)?.at;
 }
 
 export function changeOf(note: Note | undefined): Reason | undefined {

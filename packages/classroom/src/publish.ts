@@ -1,14 +1,24 @@
 /** Where every change to a class ends: the gradebook is saved, and everything that shows a grade is derived from it. */
+
 import { existsSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { type ClassFolder, readData, writeData } from "@workbook/intake";
-import { findExportedGrades } from "./exports/tables.ts";
+import { recoverGrades } from "./compat/unrecorded-grades.ts";
 import { fillTables } from "./exports/uploads.ts";
 import { type Grade, type Gradebook, gradebookSchema } from "./grade/gradebook.ts";
-import { withFinalPoints } from "./grade/make-gradebook.ts";
-import { type ClassData, exportedPoints, getStanding, isResubmitted, readClass } from "./graded-class.ts";
+import { createLookup, withFinalPoints } from "./grade/make-gradebook.ts";
+import {
+  type ClassData,
+  exportedPoints,
+  getStanding,
+  isResubmitted,
+  listGradeStandings,
+  readClass,
+} from "./graded-class.ts";
 import { findFall, findOrigin, isKept } from "./grader-changes.ts";
 import { lookAt } from "./needs-attention.ts";
-import { type Note, updateNotes } from "./notes.ts";
+import { isAccepted, type Note, updateNotes } from "./notes.ts";
+import { type PublishedGrade, readPublished, updatePublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
 import { writeReport } from "./report/write-report.ts";
 
@@ -26,9 +36,11 @@ export type Publication = Awaited<ReturnType<typeof publishClass>>;
 export async function publishClass(root: string, folder: ClassFolder, revision: Revision) {
   const published = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema) : undefined;
   const current = readClass(folder.dir, revision.gradebook);
+  const record = readGradeRecord(folder, published, current);
 
   // Save the notes first, so that an interruption can't lose the record of a change.
-  updateNotes(folder, published ? noteChanges(published, current) : []);
+  updateNotes(folder, noteChanges(record, published, current));
+  updatePublished(folder, { grades: addGrades(record, current) });
   writeData(folder.gradebook, current.gradebook);
 
   const report = writeReport(root, folder.dir);
@@ -43,27 +55,63 @@ export async function publishClass(root: string, folder: ClassFolder, revision: 
 /** Whether a deadline or a time that was edited in a file has changed a grade since it was published. */
 export function isOutdated(folder: ClassFolder): boolean {
   const published = readData(folder.gradebook, gradebookSchema);
-  const notes = noteChanges(published, readClass(folder.dir, published));
-  return notes.some(({ changeReason }) => changeReason?.code === "changed");
+  const current = readClass(folder.dir, published);
+  const notes = noteChanges(readGradeRecord(folder, published, current), published, current);
+  return notes.some(({ changeReason }) => changeReason && changeReason.code !== "new-work-after-override");
 }
 
-function noteChanges(published: Gradebook, current: ClassData): Note[] {
-  const wasExported = findExportedGrades(current.dir);
+function readGradeRecord(folder: ClassFolder, published: Gradebook | undefined, current: ClassData): PublishedGrade[] {
+  return readPublished(folder).grades ?? (published ? recoverGrades(published, current) : []);
+}
 
-  return published.grades.flatMap((old): Note | [] => {
-    const { student, task } = old;
-    const wasPending = old.final === 0 && !wasExported(old);
-    const hasEarlierChange = current.noteFor(student, task)?.change !== undefined;
+function addGrades(record: readonly PublishedGrade[], current: ClassData): PublishedGrade[] {
+  const recordOf = createLookup(record);
+  const grades = listGradeStandings(current).map((standing) => {
+    const { student, task, grade } = standing;
+    const value = { points: exportedPoints(standing) ?? null, worth: grade.worth };
+    const others = recordOf(student, task)?.values.filter((one) => !isDeepStrictEqual(one, value)) ?? [];
+    return { student, task, values: [...others, value] };
+  });
+  return [...grades, ...record.filter(({ student, task }) => !current.gradeOf(student, task))];
+}
+
+function noteChanges(record: readonly PublishedGrade[], published: Gradebook | undefined, current: ClassData): Note[] {
+  const recordOf = createLookup(record);
+  const oldGradeOf = createLookup(published?.grades ?? []);
+  const publishedTasks = new Set(record.map(({ task }) => task));
+
+  return current.gradebook.grades.flatMap((grade): Note | [] => {
+    const { student, task } = grade;
+    const from = recordOf(student, task)?.values.at(-1)?.points ?? undefined;
+    const staysEmpty = from === undefined && getStanding(current, student, task).gap !== undefined;
+    if (staysEmpty || !publishedTasks.has(task)) return [];
+
     // Filling in an empty grade is no change, unless it had points before it became empty.
-    if (wasPending && (!hasEarlierChange || getStanding(current, student, task).gap)) return [];
-
-    const changeReason = explainChange(old, published, current);
-    if (!changeReason) return wasPending ? { student, task, change: undefined } : [];
+    const hadPoints = from !== undefined || current.noteFor(student, task)?.change !== undefined;
+    const old = oldGradeOf(student, task);
+    const explanation = hadPoints && old && published ? explainChange(old, published, current) : undefined;
+    const changeReason =
+      explanation?.code === "changed" ? explanation : (findLoss(from, grade, current) ?? explanation);
+    if (!changeReason) return [];
 
     // Once a grade has changed, what the instructor accepted about it no longer applies.
     const change = describeReason(changeReason).why;
     return { student, task, change, changeReason, accepted: undefined, acceptedReasons: undefined };
   });
+}
+
+/** The last guard. It compares only the numbers, so a loss is listed even if nothing explains it. */
+function findLoss(from: number | undefined, grade: Grade, current: ClassData): Reason | undefined {
+  const standing = getStanding(current, grade.student, grade.task);
+  const to = exportedPoints(standing);
+  if (from === undefined)
+    return to === 0 ? { code: "now-zero", isMissing: grade.status === "missing" && !grade.override } : undefined;
+
+  const fall = findFall(grade, current);
+  const isListed = fall && !isAccepted(current.noteFor(grade.student, grade.task), fall);
+  return (to ?? 0) < from && !isListed
+    ? { code: "changed", from, to: standing.gap ?? grade.final, by: "other" }
+    : undefined;
 }
 
 function explainChange(old: Grade, published: Gradebook, current: ClassData): Reason | undefined {

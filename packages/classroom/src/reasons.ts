@@ -48,6 +48,7 @@ const causes = {
   submission: "a new submission arrived",
   settings: "a deadline, a time or a setting changed",
   regrade: "it was graded again",
+  other: "it is lower than when it was last published",
   edit: "gradebook.json was edited, but each run computes it anew; set a grade with --points instead",
 };
 
@@ -60,6 +61,12 @@ const makeUpForEdition =
 
 const texts = {
   changed: describeChange,
+  "now-zero": ({ isMissing }: { isMissing: boolean }) => [
+    `changed from empty to 0${isMissing ? ": no download has a submission" : ""}`,
+    isMissing
+      ? "if the student has submitted, download the submissions again; or give an extension with --due"
+      : checkPage,
+  ],
   "edition-differs": ({ requirements, detail }: EditionLoss) => [
     `loses points on ${requirements.join(", ")}, which differed in the student's edition${detail && `, version ${detail}`}`,
     makeUpForEdition,
@@ -136,6 +143,10 @@ const texts = {
   "lateness-unconfirmed": ({ platform }: { platform: string }) => [
     `is late according to its file dates, which ${platform} does not confirm`,
     enterTime,
+  ],
+  "emailed-time": ({ isLate }: { isLate: boolean; hash: string }) => [
+    `the emailed work ${isLate ? "is late according to its file dates" : "has no date, so it does not count as late"}`,
+    "to let another time count, enter it with --handed-in",
   ],
   unmatched: ({ source, problem }: { source: string; problem: Problem }) => {
     const [fact, advice = ""] = toMessage(problem);

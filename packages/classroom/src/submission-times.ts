@@ -1,33 +1,36 @@
 /** Overlays the best known submission times on the collected work: the instructor's, then Moodle's worksheets, then the collector's. */
-import { statSync } from "node:fs";
+
 import {
   type Attempt,
   type ClassFolder,
+  type CollectedSubmission,
   collectionSchema,
   exerciseOf,
   grouped,
+  isEarlier,
   readClassSettings,
   readData,
   readRoster,
   settingsFor,
   sharesDeadline,
-} from "@workbook/intake";
-import { downloadsOf } from "./downloads.ts";
+  withAliases,
+} from "@workbook/intake/internal";
+import { readDownloadTimes } from "./download-times.ts";
 import { readDownloaded } from "./exports/downloaded-table.ts";
 import { findWorksheetTask, readRecords } from "./exports/worksheet.ts";
 import { createLookup } from "./grade/make-gradebook.ts";
-import { readNotes } from "./notes.ts";
+import { findManualTime, type Note, readNotes } from "./notes.ts";
+import { downloadsOf } from "./store-download.ts";
 
 type WorksheetRow = ReturnType<typeof readRecords>[0];
 
 /** A worksheet and submissions downloaded within this time of each other show the same state of Moodle. */
 const sameSessionMs = 10 * 60_000;
-const storedDownloadPath = /^.*[/\\]downloads[/\\]works[/\\]\w+[/\\][^/\\]+/;
 
 /** Reads the settings, the students and the collected work, with the times and extensions that Moodle and the instructor know. */
 export function readSubmissions(folder: ClassFolder) {
   const settings = readClassSettings(folder.settings);
-  const students = readRoster(folder.roster);
+  const students = withAliases(folder, readRoster(folder.roster));
   const context = { settings, students, collection: readData(folder.collected, collectionSchema) };
   const worksheets = downloadsOf(folder).flatMap(({ kind, path, at }) => {
     const table = kind === "worksheet" && readDownloaded(path);
@@ -41,24 +44,14 @@ export function readSubmissions(folder: ClassFolder) {
     rows.get(`${id} ${task}`) ?? rows.get(`${id} ${sharesDeadline(settings, task) ? exerciseOf(task) : task}`) ?? [];
 
   const noteFor = createLookup(readNotes(folder));
-  const collectedAt = statSync(folder.collected).mtimeMs;
-  /** When a source was downloaded. If the download isn't stored, the time of the last collection. */
-  const downloadTime = (source: string) =>
-    statSync(storedDownloadPath.exec(source)?.[0] ?? "", { throwIfNoEntry: false })?.mtimeMs ?? collectedAt;
+  const times = readDownloadTimes(folder, context.collection);
   const rowFor = (student: string, task: string) => rowsFor(student, task).at(-1);
 
   for (const submission of context.collection.submissions) {
-    const { student, task, attempts = [], status } = submission;
-    const manualTime = noteFor(student, task)?.handedIn;
+    const { student, task, status } = submission;
+    if (status === "collected") dateAttempts(submission, rowsFor(student, task), noteFor(student, task), times);
+
     const extension = rowFor(student, task)?.extension;
-
-    for (const [index, work] of status === "collected" ? [...attempts, submission].entries() : []) {
-      const moodleTime = findTime(rowsFor(student, task), work, downloadTime(work.source), index > 0);
-      const handedIn = work.hash === manualTime?.hash ? manualTime.at : moodleTime;
-      if (handedIn) Object.assign(work, { handedIn, markedLate: undefined });
-      else if (predatesItsTime(work)) work.handedIn = work.uploaded?.before;
-    }
-
     const due = extension && settingsFor(settings, student).tasks[task]?.due;
     const isExtended = due && Date.parse(extension) > Date.parse(due);
     if (isExtended) {
@@ -73,15 +66,48 @@ export function readSubmissions(folder: ClassFolder) {
     worksheets,
     /** A student's row for a task in the newest Moodle worksheet. */
     rowFor,
+    /** The student's rows in all worksheets, the oldest first. */
+    rowsFor,
     /** The instructor's note on a student's grade for a task. */
     noteFor,
-    downloadTime,
+    ...times,
   };
 }
 
-/** Canvas's mark dates work to just after the deadline. If that has moved, the work may have been downloaded before it. */
-function predatesItsTime({ handedIn = "", uploaded }: Attempt): boolean {
-  return Date.parse(uploaded?.before ?? "") < Date.parse(handedIn);
+/** Gives each attempt the instructor's time, or else the earliest one that is known for its files. */
+function dateAttempts(
+  submission: CollectedSubmission,
+  rows: readonly WorksheetRow[],
+  note: Note | undefined,
+  { downloadTime, downloadedAt }: ReturnType<typeof readDownloadTimes>,
+): void {
+  const attempts = [...(submission.attempts ?? []), submission];
+  const uploads = attempts.filter(({ isEmailed }) => !isEmailed);
+
+  for (const [index, work] of uploads.entries()) {
+    const { source, arrived = downloadTime(source) } = work;
+    const handedIn = findTime(rows, work, arrived, index > 0) ?? findTime(rows, work, downloadTime(source), index > 0);
+    if (handedIn) Object.assign(work, { handedIn, markedLate: undefined });
+    else if (work.markedLate) boundUploadTime(work, downloadedAt(submission.task, "", arrived - 1), arrived);
+  }
+
+  for (const work of attempts) {
+    for (const twin of attempts.filter(({ hash }) => hash === work.hash))
+      if (isEarlier(twin, work) || (work.isEmailed && work.handedIn === undefined))
+        Object.assign(work, { handedIn: twin.handedIn, markedLate: twin.markedLate, uploaded: twin.uploaded });
+
+    const handedIn = findManualTime(note, work.hash);
+    if (handedIn) Object.assign(work, { handedIn, markedLate: undefined });
+  }
+}
+
+/** Canvas doesn't say when a late upload arrived, but that was between two downloads. */
+function boundUploadTime(work: Attempt, afterMs: number, beforeMs: number): void {
+  const toIso = (ms: number) => new Date(ms).toISOString();
+  work.uploaded ??= { ...(afterMs > 0 && { after: toIso(afterMs) }), before: toIso(beforeMs) };
+
+  // The mark dates work to just after the deadline. If that has moved, the work may have been downloaded before it.
+  if (Date.parse(work.uploaded.before) < Date.parse(work.handedIn ?? "")) work.handedIn = work.uploaded.before;
 }
 
 /** Finds the time that Moodle recorded for an attempt. A worksheet from before or after the download can show another attempt. */

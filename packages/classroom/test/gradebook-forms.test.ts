@@ -134,3 +134,23 @@ it("a table of another platform is refused", () => {
     "is not a Moodle gradebook: no column is one of its assignments; export it again, or, if it is from Canvas",
   );
 });
+
+const spellings = {
+  "in lower case": (title: string) => title.toLowerCase(),
+  "in upper case": (title: string) => title.toUpperCase(),
+  "with spaces around them": (title: string) => title.replace(/[^"]+/, " $& "),
+};
+
+it.each(platforms.flatMap((platform) => Object.entries(spellings).map((entry) => [platform, ...entry] as const)))(
+  "%s: headers %s give the same grades",
+  (platform, _, spell) => {
+    const fill = (text: string) => {
+      const cells = text.replace(/(?<=\|)<([^<>|]*)>[^<>|]*>/g, "$1");
+      writeFileSync(file, cells.replaceAll("|", ",").replaceAll("¦", "|"));
+      return readFileSync(returned[platform]().file, "utf8").split("\n").slice(1);
+    };
+
+    const original = gradebooks[platform]!;
+    expect(fill(original.replace(/.+/, (header) => header.split("|").map(spell).join("|")))).toEqual(fill(original));
+  },
+);

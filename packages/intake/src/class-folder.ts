@@ -1,5 +1,6 @@
 /** Paths within a class directory. All of a class's state is stored there as plain files. */
-import { join } from "node:path";
+import { existsSync, lstatSync, readlinkSync, realpathSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 
 /** The paths within a class directory. */
 export type ClassFolder = Readonly<ReturnType<typeof classFolder>>;
@@ -34,10 +35,23 @@ export function classFolder(dir: string) {
     comments: join(dir, "comments.json"),
     /** Notes on individual grades: comments, submission times and changes. */
     notes: join(dir, "notes.json"),
+    /** When each download arrived, and other facts that are recorded once. */
+    history: join(dir, "history.json"),
+    /** Every grade that was published. */
+    published: join(dir, "published.json"),
     report: join(dir, "report"),
     /** Files for other systems. */
     exports: join(dir, "exports"),
     /** Copies of the instructor's downloads, by kind. */
     downloads: join(dir, "downloads"),
   };
+}
+
+/** Returns a test for whether work came from a stored download, even if the class's folder has moved since. */
+export function createSourceTest(download: string): (work: { readonly source: string }) => boolean {
+  const storedName = join(basename(dirname(download)), basename(download));
+  if (!lstatSync(download).isSymbolicLink()) return ({ source }) => source.includes(storedName);
+
+  const target = existsSync(download) ? realpathSync(download) : readlinkSync(download);
+  return ({ source }) => join(source, "/").startsWith(join(target, "/"));
 }

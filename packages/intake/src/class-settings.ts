@@ -7,6 +7,7 @@ import * as z from "zod";
 import { type ClassFolder, classFolder } from "./class-folder.ts";
 import { studentNamed } from "./collect/people.ts";
 import { filesBelow } from "./files.ts";
+import { withAliases } from "./history.ts";
 import { memoize } from "./lists.ts";
 import { createInputError } from "./problems/input-error.ts";
 import { hasOffset, parseDateTime, withOffset } from "./read/date-time.ts";
@@ -167,7 +168,7 @@ export function expandTaskName({ settings }: ClassFolder, name: string): string 
 
 /** Resolves students by id, email or name. An unknown student is only a warning, because they may have left the class. */
 function createStudentResolver(roster: string, log: Log) {
-  const loadStudents = memoize(listedIn);
+  const loadStudents = memoize((file: string) => withAliases(classFolder(dirname(file)), listedIn(file)));
   return (name: string, task: string) => {
     const student = studentNamed(loadStudents(roster), name);
     const id = student?.id ?? normalizeId(name.trim());

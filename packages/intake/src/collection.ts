@@ -20,6 +20,10 @@ export const attemptSchema = z.strictObject({
   markedLate: z.literal(true).optional(),
   /** For work that is marked as late: the times of the last download without this upload, and of the first one with it. */
   uploaded: z.strictObject({ after: z.iso.datetime().optional(), before: z.iso.datetime() }).optional(),
+  /** The time of the first download with this attempt, in milliseconds since 1970. */
+  arrived: z.number().optional(),
+  /** The work reached the instructor on its own, and not in a download for the class. */
+  isEmailed: z.literal(true).optional(),
   /** SHA-256 of the paths and contents of the files; empty without files. */
   hash: z.string(),
   files: z.array(takenFileSchema),
@@ -53,6 +57,8 @@ export const collectionSchema = z.strictObject({
   schema: z.literal("workbook.collected/1"),
   /** One submission for each student and task, in the order of the roster and of the tasks. */
   submissions: z.array(collectedSubmissionSchema),
+  /** The work of students and tasks that the class no longer has. It counts again if they return. */
+  inactive: z.array(collectedSubmissionSchema).optional(),
   /** Sources that belong to no student of the roster. */
   strangers: z.array(z.strictObject({ source: z.string(), why: z.string(), reason: problemSchema.optional() })),
 });

@@ -1,12 +1,16 @@
 /** File helpers for the class directory: writes that survive a crash or a full disk and explain their errors, and listings. */
 
+import { createHash } from "node:crypto";
 import {
+  closeSync,
   existsSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   readFileSync,
+  readSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -100,4 +104,19 @@ export function filesBelow(dir: string, part = ""): string[] {
 /** Reads all files below a folder, by path; none if there is no such folder. */
 export function contentsOf(folder: string): Map<string, Buffer> {
   return new Map(filesBelow(folder).map((path) => [path, readFileSync(join(folder, path))]));
+}
+
+/** Hashes the name and the contents of a file, or of a folder's files. A download may not fit in memory. */
+export function hashFile(path: string): string {
+  const hash = createHash("sha256").update(basename(path));
+  const chunk = Buffer.allocUnsafe(2 ** 16);
+
+  for (const part of filesBelow(path)) {
+    hash.update(`\0${part}\0`);
+    const descriptor = openSync(join(path, part), "r");
+    for (let size = readSync(descriptor, chunk); size > 0; size = readSync(descriptor, chunk))
+      hash.update(chunk.subarray(0, size));
+    closeSync(descriptor);
+  }
+  return hash.digest("hex").slice(0, 32);
 }

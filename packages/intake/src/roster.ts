@@ -5,6 +5,7 @@ import { dirname, resolve } from "node:path";
 import * as z from "zod";
 import { classFolder } from "./class-folder.ts";
 import { namesAt } from "./files.ts";
+import { type Alias, readHistory, withAliases } from "./history.ts";
 import { grouped, unique } from "./lists.ts";
 import { createInputError } from "./problems/input-error.ts";
 import { hasNameColumn, isCanvas, type ListedStudent, parseStudents } from "./read/class-list.ts";
@@ -41,6 +42,8 @@ export interface KnownStudent extends Student {
   /** Platform-assigned numbers: a Canvas user id, or a Moodle participant number. */
   readonly numbers?: readonly { readonly platform: string; readonly number: string }[];
   readonly groups?: readonly string[];
+  /** Other names and addresses that the student has had. */
+  readonly aliases?: readonly Alias[];
 }
 
 /**
@@ -123,7 +126,7 @@ export function knownStudents(file: string): KnownStudent[] {
   const { roster, settings } = classFolder(dirname(file));
   const isRoster = resolve(file) === resolve(roster) && existsSync(settings);
 
-  return listed.map(({ id, name: shownName, isNameless, family, email, logins, handles, groups, cells }) => {
+  const students = listed.map(({ id, name: shownName, isNameless, family, email, logins, handles, groups, cells }) => {
     // In another table, an id in place of the name would contradict the roster's name.
     const name = isNameless && !isRoster ? "" : shownName;
     const numbers = isCanvas(list)
@@ -134,6 +137,7 @@ export function knownStudents(file: string): KnownStudent[] {
     );
     return { id: normalizeId(id), name, family, email, logins: loginIds, handles, groups, numbers };
   });
+  return withAliases(classFolder(dirname(file)), students);
 }
 
 /** Says by which column a table identifies its students, for a message. */
@@ -165,11 +169,23 @@ function parseRoster(file: string, text: string, log?: Log) {
   if (isJson) throw createInputError("not-a-table", `${file} is JSON, not a table; save the class list as CSV`);
 
   const list = withFileName(file, () => findHeader(parseCandidateTables(text)));
-  const all = disambiguateByDomain(withFileName(file, () => parseStudents(list, log)));
+  const rows = disambiguateByDomain(withFileName(file, () => parseStudents(list, log)));
+  const all = resolveAliases(rows, readHistory(classFolder(dirname(file))).aliases);
 
   const used = readIdsInUse(file);
   const enrolledRows = all.filter(({ withdrawal }) => !withdrawal);
   return { list, all, used, listed: keepExistingIds(enrolledRows, used).map(nameById) };
+}
+
+/** A student keeps their id even if it came from an address that has changed. */
+export function resolveAliases<Row extends Pick<Student, "id" | "name">>(
+  rows: readonly Row[],
+  aliases: readonly Alias[],
+): Row[] {
+  return rows.map((row) => {
+    const alias = aliases.find(({ id, name }) => name === row.name && id === normalizeId(row.id));
+    return alias ? { ...row, id: alias.student } : row;
+  });
 }
 
 /** A student without a name goes by their id, which is their login unless the list has numbers. */

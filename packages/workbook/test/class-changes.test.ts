@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { appendFileSync, existsSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { code, course, first, gradebook, onCanvas, second, secondTask, type, zip } from "./class-course.ts";
@@ -70,9 +70,7 @@ test("a manual grade that is taken back isn't reported as a new one", async () =
 
 test("an edit of an upload or of the gradebook is pointed out", async () => {
   const { dir, edit, read, update } = await gradedCourse();
-  const inAMinute = new Date(Date.now() + 60_000);
   appendFileSync(join(dir, "exports", "canvas-gradebook.csv"), "by hand");
-  utimesSync(join(dir, "exports", "canvas-gradebook.csv"), inAMinute, inAMinute);
   edit("gradebook.json", '"final": 10', '"final": 15');
 
   const { problems, reasons } = await update();
@@ -92,7 +90,7 @@ test("`export` after an edit of the deadline updates the upload too, and later r
   expect(read("exports/moodle.csv")).toContain(";12,5\n");
 });
 
-test("a 0 that an edit of the deadline empties is listed, until it's a 0 again", async () => {
+test("a 0 that an edit of the deadline empties is listed, and so is its return to 0", async () => {
   const { download, edit, update } = await gradedCourse();
   download(11, { "Grades (1).csv": gradebook(["", "", ""]) }, 1);
   await update();
@@ -100,7 +98,7 @@ test("a 0 that an edit of the deadline empties is listed, until it's a 0 again",
   edit("class.json", "2020-03-10", "2020-03-15");
   expect((await update()).reasons()[2]).toMatchObject([{ code: "changed", from: 0, to: "not collected since due" }]);
   edit("class.json", "2020-03-15", "2020-03-10");
-  expect((await update()).reasons()[2]).toEqual([]);
+  expect((await update()).reasons()[2]).toEqual([{ code: "now-zero", isMissing: true }]);
 });
 
 test("a table that only `export` has filled in is removed with a message when a grade changes", async () => {
@@ -153,6 +151,6 @@ test("a student who has left can be forgotten by name, and an older download the
   expect([existsSync(join(dir, "submissions", "502")), read("class.json").includes("502")]).toEqual([false, false]);
 
   download(9, { "early.zip": await uploads([30], 8000, 8) });
-  const { points, unused } = await update();
-  expect([points(), unused]).toMatchObject([[20], [{ why: expect.stringContaining("is older than") }]]);
+  const { points, grades } = await update();
+  expect([points(), grades[0]?.attempt?.of]).toEqual([[20], 2]);
 });

@@ -45,6 +45,8 @@ export function readDownloaded(file: string, tell: Log = () => {}) {
 
   /** The unquoted cells. They aren't trimmed, because the platform compares them with its own values. */
   const rows = lines.map(({ cells }) => cells.map(unquote));
+  if (rows[0]) rows[0] = restoreCanvasHeader(rows[0]);
+  const header = rows[0]?.map((title) => title.trim()) ?? [];
   const { encoding, text: rawText } = readMarkedText(file);
 
   /**
@@ -65,7 +67,31 @@ export function readDownloaded(file: string, tell: Log = () => {}) {
     return encoded({ encoding, text: (rawText.startsWith("\ufeff") ? "\ufeff" : "") + outputLines.join("") });
   };
 
-  return { file, rows, header: rows[0] ?? [], kind: detectTableKind(rows), separator, bytes };
+  return { file, rows, header, kind: detectTableKind([header, ...rows.slice(1)]), separator, bytes };
+}
+
+/** The columns by which Canvas's import identifies a student. */
+export const canvasPersonColumns = [
+  "Student",
+  "LastName",
+  "FirstName",
+  "ID",
+  "SIS User ID",
+  "SIS Login ID",
+  "Integration ID",
+  "Root Account",
+  "Section",
+];
+
+const foldTitle = (title = "") => title.trim().toLowerCase();
+
+/** Gives a Canvas gradebook its own spelling back. A typed list with "student" and "id" has no assignments. */
+function restoreCanvasHeader(header: string[]): string[] {
+  const restored = header.map(
+    (title) => canvasPersonColumns.find((one) => foldTitle(one) === foldTitle(title)) ?? title.trim(),
+  );
+  const hasAssignment = restored.some((title) => platforms.canvas.gradebook.assignment.test(title));
+  return hasAssignment && isGradebookOf("canvas", restored) ? restored : header;
 }
 
 /** Splits a text into rows, preserving each cell's quotes and each line ending. */
@@ -187,7 +213,7 @@ export function findAssignmentColumns(table: DownloadedTable, form: GradebookFor
 
 /** Moodle can export an assignment several times: points first, then other formats and comments. Only the first is used. */
 function parseAssignments({ rows, header, separator }: DownloadedTable, form: GradebookForm) {
-  const limits = form.limits && rows.find(([name = ""]) => name.includes(form.limits!));
+  const limits = form.limits && rows.find(([name = ""]) => foldTitle(name).includes(foldTitle(form.limits)));
   const itemOf = (name: string) => name.replace(/\([^()\d]*\)\s*$/, "");
   return header.flatMap((name, index) => {
     const { title, outOf, shown = "" } = form.assignment.exec(name)?.groups ?? {};
@@ -227,7 +253,7 @@ export function chooseColumns<Assignment extends Column & { readonly title: stri
     columns.filter(({ name, title }) => {
       const [, inBrackets, afterPipe] = /(?:\((\d+)\)|\|(\d+))\s*$/.exec(name) ?? [];
       const bareName = name.replace(/\s*\([^()]*\)\s*$/, "");
-      return [name.trim(), bareName.trim(), title.trim(), inBrackets, afterPipe].includes(choice.trim());
+      return [name, bareName, title, inBrackets, afterPipe].some((one) => one && foldTitle(one) === foldTitle(choice));
     });
 
   const usedColumns = [...choices.values()].flatMap(findColumns);

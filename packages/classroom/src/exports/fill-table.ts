@@ -10,6 +10,7 @@ import {
 import { type ClassData, exportedPoints, getStanding, worthOf } from "../graded-class.ts";
 import {
   type Column,
+  canvasPersonColumns,
   chooseColumns,
   type DownloadedTable,
   findAssignmentColumns,
@@ -115,13 +116,11 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
 
   const gradeIndexes = [...columnByTask.values()].map(({ index }) => index);
   const idIndex = table.header.indexOf("ID");
-  const isKept = (index: number) => gradeIndexes.includes(index) || canvasPerson.test(table.header[index] ?? "");
+  const isKept = (index: number) =>
+    gradeIndexes.includes(index) || canvasPersonColumns.includes(table.header[index] ?? "");
   const numbers = [...students].map(([row, student]) => [student, { number: row[idIndex]!, name: "" }] as const);
   return { ...filledTable, bytes: table.bytes(form.reads, isKept), participants: new Map(numbers) };
 }
-
-/** The columns by which Canvas's import identifies a student. */
-const canvasPerson = /^(Student|LastName|FirstName|ID|SIS (User|Login) ID|Integration ID|Root Account|Section)$/;
 
 /**
  * Parses per-task arguments such as `01=Homework 1 (4711)`.

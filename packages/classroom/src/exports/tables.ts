@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { classFolder, filesBelow, readCanvasIds, type Student, saveFile } from "@workbook/intake/internal";
 import { stringify } from "csv-stringify/sync";
 import { create } from "xmlbuilder2";
-import type { Grade } from "../grade/gradebook.ts";
 import { roundPoints } from "../grade/make-gradebook.ts";
 import {
   type ClassData,
@@ -16,7 +15,6 @@ import {
   type Standing,
   worthOf,
 } from "../graded-class.ts";
-import { readDownloaded } from "./downloaded-table.ts";
 import { gradescopeResults, prairieLearnResults, type VisibleRecord } from "./results-files.ts";
 
 /** Renders a format's files, by path within the exports folder. */
@@ -192,28 +190,6 @@ function gradeTable(data: ClassData, form?: CsvForm): string {
     "out of": ({ task }) => worthOf(data, task),
   };
   return renderTable(columns, listStandings(data), { ...form, marked: true });
-}
-
-/**
- * Returns a test for whether a grade had points when it was last exported. The gradebook can't tell a 0 from an empty grade, because that
- * depends on the deadlines of the time.
- */
-export function findExportedGrades(dir: string): (grade: Grade) => boolean {
-  const [header = [], ...rows] = readGradeTable(dir);
-  const cellOf = (row: readonly string[], column: string) => row[header.indexOf(column)]?.replace(/^'/, "");
-
-  const filledRows = rows.filter((row) => cellOf(row, "counts"));
-  const keys = new Set(filledRows.map((row) => `${cellOf(row, "student")} ${cellOf(row, "task")}`));
-  return ({ student, task }) => keys.has(`${student} ${task}`);
-}
-
-/** The table may be missing, or a spreadsheet may have saved something else under its name. */
-function readGradeTable(dir: string): string[][] {
-  try {
-    return readDownloaded(join(classFolder(dir).exports, "grades.csv")).rows;
-  } catch {
-    return [];
-  }
 }
 
 /** A table for Moodle's gradebook import. The instructor maps its columns there. */

@@ -1,14 +1,25 @@
 /** Writes the files that an instructor uploads: downloaded tables with grades filled in, and feedback archives. */
-import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
+
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { findRoot } from "@workbook/grading";
-import { type ClassFolder, classFolder, filesBelow, findUpload, platforms, saveFile } from "@workbook/intake/internal";
+import {
+  type ClassFolder,
+  classFolder,
+  filesBelow,
+  findUpload,
+  hashFile,
+  platforms,
+  saveFile,
+} from "@workbook/intake/internal";
 import { ZipFile } from "yazl";
-import { downloadsOf } from "../downloads.ts";
+import { isNewerThanLastRun } from "../compat/unrecorded-grades.ts";
 import { type ClassData, getStanding, readClass, type Standing } from "../graded-class.ts";
+import { readPublished, updatePublished } from "../published.ts";
 import { findClusters } from "../report/clusters.ts";
 import { studentPage } from "../report/student-page.ts";
+import { downloadsOf } from "../store-download.ts";
 import { type GradebookKind, gradebookKinds, readDownloaded } from "./downloaded-table.ts";
 import {
   type FilledTable,
@@ -19,7 +30,7 @@ import {
   type ReturnOptions,
 } from "./fill-table.ts";
 import { listExported, writeExports } from "./tables.ts";
-import { findNamedTask, findParticipants } from "./worksheet.ts";
+import { findNamedTask, findParticipants, findPlatformSource } from "./worksheet.ts";
 
 /** A file to upload, with instructions. */
 export interface Upload {
@@ -66,16 +77,15 @@ function listUploadFiles({ exports }: ClassFolder): string[] {
   return names.flatMap((name) => filesBelow(exports, name)).map((path) => join(exports, path));
 }
 
-/** Copying a class gives its files slightly different dates. */
-const sameRunMs = 10_000;
-
-/** Saves the tables that are newer than `grades.csv`, which each run writes last. Returns a message for each. */
-function saveEditedUploads({ exports, edited }: ClassFolder, files: readonly string[]): string[] {
-  const lastRunMs = statSync(join(exports, "grades.csv"), { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
-  const editedFiles = files.filter((file) => file.endsWith(".csv") && statSync(file).mtimeMs > lastRunMs + sameRunMs);
+/** Saves the tables that have changed since they were written. Returns a message for each. */
+function saveEditedUploads(folder: ClassFolder, files: readonly string[]): string[] {
+  const { tables = {} } = readPublished(folder);
+  const isEdited = (file: string) =>
+    basename(file) in tables ? tables[basename(file)] !== hashFile(file) : isNewerThanLastRun(folder, file);
+  const editedFiles = files.filter((file) => file.endsWith(".csv") && isEdited(file));
 
   return editedFiles.map((file) => {
-    const copy = join(edited, basename(file));
+    const copy = join(folder.edited, basename(file));
     saveFile(copy, readFileSync(file));
     return `${file} was changed after the last run, and each run replaces it. Your version is in ${copy}; to change a grade for good, use --points`;
   });
@@ -162,11 +172,13 @@ export function returnToMoodle(
 }
 
 function writeTables(dir: string, tables: readonly FilledTable[]): ReturnedTable[] {
+  const folder = classFolder(dir);
   return tables.map(({ file: name, bytes, ...table }, index) => {
     // Moodle writes a table for each group.
     const number = tables.slice(0, index + 1).filter(({ file }) => file === name).length;
-    const file = join(classFolder(dir).exports, number === 1 ? name : name.replace(/(?=\.csv$)/, `-${number}`));
+    const file = join(folder.exports, number === 1 ? name : name.replace(/(?=\.csv$)/, `-${number}`));
     saveFile(file, bytes);
+    updatePublished(folder, { tables: { ...readPublished(folder).tables, [basename(file)]: hashFile(file) } });
     return { file, ...table };
   });
 }
@@ -228,7 +240,12 @@ async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], 
  * feedback under that file's name. So the feedback on a zip archive is a zip archive [app/models/assignment.rb of github.com/instructure/canvas-lms].
  */
 function nameForCanvas({ submission }: Standing, user: string): string | false {
-  const { platform, who = "", number, upload = "" } = findUpload(submission?.source ?? "") ?? {};
+  const {
+    platform,
+    who = "",
+    number,
+    upload = "",
+  } = findUpload(submission ? findPlatformSource(submission) : "") ?? {};
   return platform === "Canvas" && `${who.replace(/[^_]+$/, user)}_${number}_${upload.replace(/(?<!\.zip)$/i, ".html")}`;
 }
 

@@ -2,10 +2,13 @@
  * Reads Moodle's grading worksheet: its assignment, its students, and each submission's status. Each assignment has its own participant
  * numbers [mod/assign/gradingtable.php of github.com/moodle/moodle].
  */
+
 import { basename } from "node:path";
 import {
   type ClassSettings,
+  type CollectedSubmission,
   type Collection,
+  findUpload,
   listColumns,
   parseClassTime,
   roleOf,
@@ -96,11 +99,16 @@ function parseLastDate(text: string | undefined, settings: ClassSettings): strin
   }
 }
 
+/** The source of the latest attempt that came through a platform, where the feedback goes even for emailed work. */
+export function findPlatformSource({ source, attempts = [] }: CollectedSubmission): string {
+  return [...attempts.map((one) => one.source), source].findLast(findUpload) ?? source;
+}
+
 /** Extracts each student's participant number and name from the paths of Moodle's uploads. */
 export function findParticipants({ collection }: Pick<WorksheetContext, "collection">, task: string) {
   return new Map(
     collection.submissions.flatMap((one) => {
-      const [, name, number] = /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(one.source) ?? [];
+      const [, name, number] = /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(findPlatformSource(one)) ?? [];
       return one.task === task && name && number ? [[one.student, { number, name }] as const] : [];
     }),
   );

@@ -7,6 +7,7 @@ import { problemsOf } from "../compat/stored-sentences.ts";
 import { grouped, unique, uniqueValues } from "../lists.ts";
 import { type Problem, storeProblems, storeReason } from "../problems/problem.ts";
 import { createTaskFinder, exerciseOf, isTests } from "../read/task-name.ts";
+import { type Delivery, mergeAttempts } from "./attempt-order.ts";
 import { readEdition } from "./edition.ts";
 import type { Entry } from "./entries.ts";
 import { byName, escapePath, fileNameOf, folderOf, isGiven, isSourceName } from "./file-names.ts";
@@ -23,7 +24,7 @@ import {
 } from "./select-files.ts";
 import type { OpenedSource, Source, WorkLocation } from "./source.ts";
 import { guessTask, matchStarterFile, type Starter, type TaskCatalog } from "./starter.ts";
-import { keepAttempts, revertMisattributed, syncFolder } from "./stored-attempts.ts";
+import { listAttempts, revertMisattributed, storeAttempts, syncFolder } from "./stored-attempts.ts";
 
 type SourceToRead = OpenedSource & { readonly source: Source };
 
@@ -39,6 +40,8 @@ export interface CollectRequest {
   readonly ofClass?: ClassFolder;
   /** The submission from the previous collection. */
   readonly earlier?: CollectedSubmission | undefined;
+  /** When the sources were downloaded; by default, just now. */
+  readonly delivery?: Delivery;
 }
 
 /** Work for the task from one location. */
@@ -71,22 +74,35 @@ export async function collectOne(
     return emptySubmission(emptyRequest, isNotStarted(best) ? problems : [...problems, noSourceProblem], best.leftOut);
   }
 
-  const downgradeReason = earlier && explainIfWorse(earlier, best, starter);
-  if (downgradeReason) return keepEarlier(earlier, [...problems, downgradeReason]);
-
-  problems.push(...describeChoice(best, others));
-  if (best.isStarter) problems.push({ code: "unchanged-starter" });
+  const choice = describeChoice(best, others);
+  if (best.isStarter) choice.push({ code: "unchanged-starter" });
   const leftOut = [...best.leftOut, ...unrelated].slice(0, maxReported);
-  const latest = toAttempt({ ...best, leftOut, problems: [...problems, ...best.problems] });
+  const newest = { ...best, leftOut, problems: [...problems, ...choice, ...best.problems] };
 
   // A platform's download can include all of a student's attempts.
   const isComplete = (one: Candidate) => rankOf(one) === 0 && !one.location.isSpare;
-  const olderAttempts = isComplete(best) ? others.filter(isComplete).reverse() : [];
-  const incoming = { attempts: [...olderAttempts.map(toAttempt), latest], contents: olderAttempts };
+  const older = ofClass && isComplete(best) ? others.filter(isComplete).reverse() : [];
+  return addAttempts({ ...request, earlier }, older, newest, problems);
+}
 
-  const attempts = ofClass ? keepAttempts(ofClass, { student, task, earlier }, incoming) : [];
-  syncFolder(request.folder, best.contents);
-  return { student, task, status: "collected", ...latest, ...(attempts.length > 0 && { attempts }) };
+/** Adds work to a student's attempts, unless it's worse than the attempt before it. */
+function addAttempts(request: CollectRequest, older: Candidate[], newest: Candidate, problems: readonly Problem[]) {
+  const { student, task, tasks, ofClass, earlier, delivery = { at: Date.now() } } = request;
+  const known = earlier?.status === "collected" ? listAttempts(earlier) : [];
+  const incoming = [...older, newest];
+  const { attempts, position } = mergeAttempts(known, incoming.map(toAttempt), delivery);
+
+  const isLatest = position === attempts.length - 1;
+  const previous = isLatest ? known.at(-1) : attempts[position - 1];
+  const downgrade = previous && explainIfWorse(previous, newest, tasks.starterOf(task));
+  if (earlier && downgrade) return isLatest ? keepEarlier(earlier, [...problems, downgrade]) : earlier;
+
+  const submission: CollectedSubmission = { student, task, status: "collected", ...attempts.at(-1)! };
+  if (attempts.length > 1) submission.attempts = attempts.slice(0, -1);
+
+  if (ofClass) storeAttempts(ofClass, submission, earlier, incoming);
+  else syncFolder(request.folder, newest.contents);
+  return submission;
 }
 
 function toAttempt({ location, hash, files, lacks, leftOut, time, problems, edition }: Candidate): Attempt {
@@ -96,6 +112,7 @@ function toAttempt({ location, hash, files, lacks, leftOut, time, problems, edit
     files,
     leftOut,
     ...(edition && { edition }),
+    ...(location.source.isEmailed && { isEmailed: true as const }),
     ...time,
     ...storeProblems([...problems, ...time.problems]),
   };
@@ -108,12 +125,15 @@ function emptySubmission(
   problems: Problem[],
   leftOut: Attempt["leftOut"],
 ) {
-  const { student, task, tasks, earlier, source } = request;
+  const { student, task, tasks, earlier, source, delivery } = request;
   const status = problems.length === 0 ? "missing" : "refused";
 
   // A download for one task says nothing about the others.
   const isForOtherTask = (tasks.told ?? task) !== task;
   if (earlier && status === "missing" && isForOtherTask) return earlier;
+
+  const isOutdated = delivery && delivery.at < (earlier?.arrived ?? 0) && !delivery.isFolder;
+  if (earlier && isOutdated) return earlier;
 
   const isEarlierBetter = earlier?.status === "collected" || (earlier?.status === "refused" && status === "missing");
   if (isEarlierBetter) return keepEarlier(earlier, problems);
@@ -131,11 +151,11 @@ function keepEarlier(earlier: CollectedSubmission, problems: readonly Problem[])
 
 /** Explains why new work doesn't replace earlier work: a student may resubmit one file, or upload the whole course for the next task. */
 function explainIfWorse(
-  earlier: CollectedSubmission,
+  earlier: Attempt,
   { location, lacks, isStarter, hash }: Candidate,
   starter: Starter,
 ): Problem | undefined {
-  if (earlier.status !== "collected" || earlier.hash === hash) return undefined;
+  if (earlier.hash === hash) return undefined;
   if (isStarter) return { code: "newer-is-starter", path: location.path };
 
   const wasComplete = [...starter.keys()].every((file) => earlier.files.some(({ path }) => path === file));

@@ -1,25 +1,27 @@
 /** Collects a class: copies the source files of each submission and reports all other files. It never runs student code. */
 
 import { existsSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exerciseIds, findExercises, findRoot } from "@workbook/grading";
 import { type ClassFolder, classFolder } from "../class-folder.ts";
 import { type ClassSettings, readClassSettings, settingsFor, sharesDeadline, zoneOf } from "../class-settings.ts";
 import { type CollectedSubmission, type Collection, collectionSchema } from "../collection.ts";
 import { problemsOf } from "../compat/stored-sentences.ts";
-import { filesBelow, writeData } from "../files.ts";
+import { writeData } from "../files.ts";
+import { findEditTime, listArrivals, updateHistory } from "../history.ts";
 import { grouped, memoize, unique } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { describeProblem, type Problem, storeProblems, storeReason } from "../problems/problem.ts";
 import { readData } from "../read/json.ts";
 import { decodePath } from "../read/path-encoding.ts";
-import { exerciseOf, isTests, taskCalled } from "../read/task-name.ts";
+import { exerciseOf, findTaskById, isTests, taskCalled } from "../read/task-name.ts";
 import { type KnownStudent, knownStudents, readIdsInUse, readRoster, type Student } from "../roster.ts";
+import type { Delivery } from "./attempt-order.ts";
 import { findOwners, type MatchContext, rejectNameCollisions } from "./attribution.ts";
 import { collectOne } from "./collect-one.ts";
 import { Unpacker } from "./download.ts";
-import { findSources, holdsWork } from "./find-sources.ts";
+import { findSources, holdsWork, mayBelongTo } from "./find-sources.ts";
 import { People } from "./people.ts";
 import { type Attribution, isSource, isUnmatched, openSource, type Source, type Unmatched } from "./source.ts";
 import { readStarter, type TaskCatalog } from "./starter.ts";
@@ -44,18 +46,43 @@ export async function collectClass(
   isAssignment = false,
 ): Promise<Collection> {
   const folder = classFolder(dir);
+  const at = Date.now();
+  const collection = await collectDelivery(folder, { from, at, task: defaultTask, isAssignment }, onStudent);
+
+  if (existsSync(folder.history))
+    updateHistory(folder, (history) => {
+      history.collectedAt = at;
+    });
+  return collection;
+}
+
+interface DeliveryToCollect extends Delivery {
+  readonly from: string;
+  readonly task: string | undefined;
+  readonly isAssignment: boolean;
+  /** The student whose work this is, whatever its name says. */
+  readonly student?: string | undefined;
+}
+
+/** Does the work of `collectClass`, for a download whose time is known. */
+export async function collectDelivery(folder: ClassFolder, given: DeliveryToCollect, onStudent: (id: string) => void) {
   const settings = readClassSettings(folder.settings);
-  const unpacker = new Unpacker(dir, zoneOf(settings));
+  const unpacker = new Unpacker(folder.dir, zoneOf(settings));
 
   try {
-    const context = { folder, settings, tasks: resolveTasks(settings, defaultTask, isAssignment) };
-    const scan = await scanDownload(from, context, unpacker);
+    const context = { folder, settings, tasks: resolveTasks(settings, given.task, given.isAssignment) };
+    const scan = await scanDownload({ ...given, isFolder: statSync(given.from).isDirectory() }, context, unpacker);
 
     const collection: Collection = { schema: "workbook.collected/1", submissions: [], strangers: scan.strangers };
     for (const id of scan.ids) {
       onStudent(id);
       collection.submissions.push(...(await collectStudent(id, scan, context)));
     }
+
+    const ids = new Set(scan.ids);
+    const isActive = ({ student, task }: CollectedSubmission) => ids.has(student) && task in settings.tasks;
+    const inactive = [...scan.earlier.values()].flat().filter((one) => one.status === "collected" && !isActive(one));
+    if (inactive.length > 0) collection.inactive = inactive;
 
     const storedCollection = unpacker.toArchivePaths(collection);
     writeData(folder.collected, storedCollection);
@@ -70,6 +97,12 @@ export function workFinder(folder: ClassFolder): (path: string) => Promise<boole
   const settings = readClassSettings(folder.settings, () => {});
   const context = createMatchContext({ folder, settings, tasks: resolveTasks(settings, undefined) });
   return (path) => holdsWork(path, context);
+}
+
+/** Whether a file or folder can be taken as this student's own work. */
+export function isWorkOf(folder: ClassFolder, student: string, path: string): Promise<boolean> {
+  const settings = readClassSettings(folder.settings, () => {});
+  return mayBelongTo(student, path, createMatchContext({ folder, settings, tasks: resolveTasks(settings, undefined) }));
 }
 
 interface CollectContext {
@@ -117,21 +150,20 @@ function omitDropped(unmatched: readonly Unmatched[], context: CollectContext, p
 }
 
 /** Reads the students with their groups for a task. Groups change during a course, so a list for a later task is the last resort. */
-function readGroups({ roster, downloads }: ClassFolder, task = "99"): KnownStudent[] {
+function readGroups(folder: ClassFolder, task = "99"): KnownStudent[] {
   const hasGroups = (students: KnownStudent[]) => students.some(({ groups }) => groups?.some(Boolean));
-  const students = knownStudents(roster);
+  const students = knownStudents(folder.roster);
 
-  const lists = filesBelow(downloads, "list")
-    .map((path) => ({ file: join(downloads, path), since: /^list\/[^_/]+_(\d\d)/.exec(path)?.[1] ?? "" }))
-    .map(({ file, since }) => ({ since, at: statSync(file).mtimeMs, listed: knownStudents(file) }))
-    .filter(({ listed }) => hasGroups(listed))
-    .sort((a, b) => a.at - b.at);
+  const lists = listArrivals(folder)
+    .filter(({ kind }) => kind === "list")
+    .map(({ path, at, task: since = "" }) => ({ since: since.slice(0, 2), at, listed: knownStudents(path) }))
+    .filter(({ listed }) => hasGroups(listed));
 
   const list = lists.findLast(({ since }) => since <= task) ?? lists[0];
   if (!list) return students;
 
   // The instructor may have edited the groups in the roster since.
-  const isRosterNewer = hasGroups(students) && statSync(roster).mtimeMs > lists.at(-1)!.at + 1000;
+  const isRosterNewer = hasGroups(students) && findEditTime(folder, folder.roster) > lists.at(-1)!.at + 1000;
   if (isRosterNewer) return students;
 
   const people = new People(students);
@@ -139,32 +171,54 @@ function readGroups({ roster, downloads }: ClassFolder, task = "99"): KnownStude
   return students.map((one) => ({ ...one, groups: groups.get(one.id) ?? [] }));
 }
 
-/** Attributes everything in a download to students, and loads the previous collection. It doesn't read any submission. */
-async function scanDownload(from: string, { folder, settings, tasks }: CollectContext, unpacker: Unpacker) {
-  const top = statSync(from).isDirectory() ? { path: from, unread: [] } : await unpacker.open(from);
+/** Unpacks a download if needed, and finds the student of everything in it. */
+async function attributeDownload(
+  { from, isFolder, student }: DeliveryToCollect,
+  students: readonly Student[],
+  context: MatchContext,
+  unpacker: Unpacker,
+) {
+  if (student !== undefined) {
+    const task = findTaskById(basename(from), context.known);
+    const attributions: Attribution[] = [{ student, path: from, task, isEmailed: true }];
+    return { path: from, unread: [], attributions };
+  }
+
+  const top = isFolder ? { path: from, unread: [] } : await unpacker.open(from);
   if ("reason" in top) throw new Error(`${decodePath(from)} ${describeProblem(top.reason)}`);
 
+  const rosterSources = students.flatMap((one) => resolveRosterSource(one, top.path) ?? []);
+  const assignedPaths = new Set(rosterSources.map(({ path }) => path));
+  const matches = await findSources(top.path, from, { ...context, unpacker, assignedPaths });
+  return { ...top, attributions: [...rosterSources, ...rejectNameCollisions(matches, context)] };
+}
+
+/** Attributes a download, and loads the previous collection. It doesn't read any submission. */
+async function scanDownload(
+  delivery: DeliveryToCollect,
+  { folder, settings, tasks }: CollectContext,
+  unpacker: Unpacker,
+) {
   const students = readRoster(folder.roster);
   const ids = students.map(({ id }) => id);
   const context = createMatchContext({ folder, settings, tasks });
 
-  const rosterSources = students.flatMap((student) => resolveRosterSource(student, top.path) ?? []);
-  const assignedPaths = new Set(rosterSources.map(({ path }) => path));
-  const matches = await findSources(top.path, from, { ...context, unpacker, assignedPaths });
-  const attributions: Attribution[] = [...rosterSources, ...rejectNameCollisions(matches, context)];
+  const { attributions, ...top } = await attributeDownload(delivery, students, context, unpacker);
   const sources = attributions.filter(isSource);
   const unmatched = omitDropped(attributions.filter(isUnmatched), { folder, settings, tasks }, context.people);
 
-  const previous = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
+  const stored = existsSync(folder.collected) ? readData(folder.collected, collectionSchema) : undefined;
+  const { submissions: previous = [], inactive = [] } = stored ?? {};
   // A rejection based on a source's name expires when the source is read again, possibly under a new name.
   const isReadAgain = (source: string, task: string) =>
     source.startsWith(join(top.path, "/")) && (tasks.told ?? task) === task;
   const keptSubmissions = unpacker
-    .toTempPaths(previous)
+    .toTempPaths([...previous, ...inactive])
     .filter(({ status, source, task }) => status !== "refused" || !isReadAgain(source, task));
 
   return {
     ids,
+    delivery,
     sources: grouped(sources, ({ student }) => student),
     earlier: grouped(keptSubmissions, ({ student }) => student),
     byPath: grouped(attributions, ({ path }) => decodePath(path)),
@@ -229,7 +283,8 @@ async function collectStudent(student: string, scan: DownloadScan, { folder, set
     const mayHoldTask = canHold(task, tasks, settings);
     const sources = mayHoldTask ? openedSources : [];
     const unattributed = mayHoldTask ? scan.unattributed : [];
-    const submission = await collectOne({ student, task, tasks, deadline, earlier, ...folders }, sources);
+    const request = { student, task, tasks, deadline, earlier, delivery: scan.delivery, ...folders };
+    const submission = await collectOne(request, sources);
     submissions.push(refuseIfUnmatched(submission, unattributed, tasks.told));
   }
   return submissions;

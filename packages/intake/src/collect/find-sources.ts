@@ -46,7 +46,7 @@ export async function findSources(top: string, inputPath: string, search: Search
   // The path may itself be one student's resubmission. A bare number doesn't count, because it could be an assignment's.
   const namesStudent = ["name", "whole", "group"].includes(findOwners(inputPath, search).by);
   const ownSources = namesStudent ? attributeByName(inputPath, [], search).filter((one) => "student" in one) : [];
-  return ownSources.length > 0 ? ownSources : items;
+  return ownSources.length > 0 ? ownSources.map((one) => ({ ...one, isEmailed: !one.isDownload })) : items;
 }
 
 /**
@@ -190,6 +190,15 @@ export async function holdsWork(path: string, context: MatchContext): Promise<bo
   const isRelevant = (name: string) =>
     name === gradescopeMetadataFile || context.files.has(name) || findTaskById(name, context.ofClass);
   return names.some(isRelevant) || findNamedStudents(names, context).length > 0;
+}
+
+/** Whether a file or folder can be one student's work: it's no download for the class, and names nobody else. */
+export async function mayBelongTo(student: string, path: string, context: MatchContext): Promise<boolean> {
+  const names = statKind(path) === "archive" ? await listArchiveNames(path) : listNestedNames(path);
+  if (names.includes(gradescopeMetadataFile) || (await listUploads(path)).length > 0) return false;
+
+  const owners = findNamedStudents([basename(path)], context);
+  return owners.includes(student) || [...owners, ...findNamedStudents(names, context)].every((id) => id === student);
 }
 
 /** Lists the uploads in one assignment's download, packed or not. Returns nothing for any other file or folder. */

@@ -42,13 +42,17 @@ type LoginKind = "login" | "handle";
 /** Short numbers keep their zeros, because they may be task numbers. */
 const stripLeadingZeros = (mark: string) => mark.replace(/^0+(?=[1-9]\d{3,}$)/, "");
 
-function toIndexEntry({ email = "", logins = [], ...student }: KnownStudent) {
+function toIndexEntry({ email = "", logins = [], aliases = [], ...student }: KnownStudent) {
+  const otherMarks = aliases.map((alias) => alias.email);
   return {
     ...student,
     email,
+    names: [student.name, ...aliases.map(({ name }) => name)],
     /** If the roster has a login for the student, a different login means a different person. */
     hasLogin: logins.some((login) => /^[^@]*\p{L}[^@]*$/u.test(login) && !isParticipant(login)),
-    marks: [student.id, ...logins, ...(student.handles ?? []), email].map(normalizeWords).filter(Boolean),
+    marks: [student.id, ...logins, ...(student.handles ?? []), email, ...otherMarks]
+      .map(normalizeWords)
+      .filter(Boolean),
   };
 }
 type IndexedStudent = ReturnType<typeof toIndexEntry>;
@@ -74,7 +78,7 @@ export class People {
     };
 
     this.#byId = grouped(entries, ({ id }) => id);
-    this.#byName = indexBy((one) => (isUnnamed(one) ? [one.name, one.id] : [one.name]).flatMap(listNameVariants));
+    this.#byName = indexBy((one) => (isUnnamed(one) ? [...one.names, one.id] : one.names).flatMap(listNameVariants));
     this.#byMark = indexBy(({ marks }) => marks.map(stripLeadingZeros));
     this.#byMailbox = indexBy(({ hasLogin, handles, email }) =>
       hasLogin || handles ? [] : [normalizeWords(email.replace(/@.*/, ""))],

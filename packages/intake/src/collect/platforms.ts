@@ -63,7 +63,7 @@ export const platforms = {
       /^(?<who>.+) - (?<day>(?:\p{L}+\.? \d{1,2}|\d{1,2}\.? \p{L}+\.?),? \d{4}) (?<hour>\d{1,2})[-.]?(?<minute>\d\d)(?: (?<half>[AP]M))?(?: - (?<upload>.+))?$/u,
     ],
     gradebook: {
-      assignment: /^(?<title>.*?)\s*Points Grade\s*(?:<.*?MaxPoints:(?<outOf>[\d.,]+).*>)?\s*$/s,
+      assignment: /^(?<title>.*?)\s*Points Grade\s*(?:<.*?MaxPoints:(?<outOf>[\d.,]+).*>)?\s*$/is,
       points: "Points grade",
       import: "in Brightspace, choose Grades, Enter Grades, Import",
     },
@@ -82,7 +82,7 @@ export const platforms = {
       /^(?<who>[^_]+_(?<late>LATE_)?[^_]+)_(?<number>\d+)_(?<upload>.+)$/,
     ],
     gradebook: {
-      assignment: /^(?!.*(Current|Final|Override) (Score|Points|Grade))(?<title>.*?)\s*\(\d+\)\s*$/s,
+      assignment: /^(?!.*(Current|Final|Override) (Score|Points|Grade))(?<title>.*?)\s*\(\d+\)\s*$/is,
       points: "Points",
       import: "in Canvas, choose Grades, Import",
       limits: "Points Possible",

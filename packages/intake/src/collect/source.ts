@@ -28,6 +28,8 @@ export interface Source extends DownloadItem, Partial<Pick<UploadName, "isDownlo
   readonly isDatedTogether?: boolean;
   /** Orders the attempts that the platform distinguishes. Later attempts have higher numbers. */
   readonly attempt?: number | undefined;
+  /** Whether the instructor passed this work on its own. */
+  readonly isEmailed?: boolean;
   readonly person?: PlatformUser | undefined;
   /** The reason why nothing can be collected from this source. */
   readonly unclear?: Problem;

@@ -14,53 +14,34 @@ export function filesOf(folder: ClassFolder, { student, task, hash }: CollectedS
 }
 
 /**
- * Stores all attempts but the latest. Call it before the latest attempt's files replace those of the previous collection.
+ * Stores the files of a submission's attempts.
  *
- * @param earlier the submission from the previous collection
- * @param incoming the attempts in the new sources, the oldest first, and the contents of all but the latest
- * @returns the attempts to list, the oldest first
+ * @param earlier the submission from the previous collection, whose files are stored already
+ * @param incoming the files in the new sources
  */
-export function keepAttempts(
+export function storeAttempts(
   folder: ClassFolder,
-  { student, task, earlier }: { student: string; task: string; earlier: CollectedSubmission | undefined },
-  incoming: { readonly attempts: readonly Attempt[]; readonly contents: readonly SelectedFiles[] },
-): Attempt[] {
-  const isReadAgain = (old: Attempt) => incoming.attempts.some((one) => isSameAttempt(old, one));
-  const oldAttempts = earlier?.status === "collected" ? listAttempts(earlier) : [];
-  const keptAttempts = dropDuplicates([...oldAttempts.filter((one) => !isReadAgain(one)), ...incoming.attempts]);
+  submission: CollectedSubmission,
+  earlier: CollectedSubmission | undefined,
+  incoming: readonly SelectedFiles[],
+): void {
+  const { student, task, hash: latest, attempts = [] } = submission;
+  const olderHashes = new Set(attempts.map(({ hash }) => hash).filter((hash) => hash !== latest));
 
-  // The latest attempt's files are under `submissions/`, and need no second copy.
-  const latestHash = incoming.attempts.at(-1)?.hash;
-  const hashesToStore = new Set(keptAttempts.map(({ hash }) => hash).filter((hash) => hash !== latestHash));
-
-  for (const hash of hashesToStore) {
-    const target = folder.attempt(student, task, hash);
-    const incomingFiles = incoming.contents.find((one) => one.hash === hash)?.contents;
-    const wasLatest = hash === earlier?.hash;
-
-    // In any other case, an earlier collection has stored the files.
-    if (incomingFiles) syncFolder(target, incomingFiles);
-    else if (wasLatest) syncFolder(target, contentsOf(folder.submission(student, task)));
+  // The latest comes last, because it replaces files that may have to be moved first.
+  for (const hash of [...olderHashes, latest]) {
+    const target = filesOf(folder, submission, hash);
+    const origin = filesOf(folder, earlier ?? submission, hash);
+    const contents = incoming.find((one) => one.hash === hash)?.contents;
+    if (contents || origin !== target) syncFolder(target, contents ?? contentsOf(origin));
   }
 
   // The files of an attempt that is no longer listed may be another student's, so they must not stay.
-  const storedHashes = namesAt(join(folder.attempts, student, task));
-  const obsoleteHashes = storedHashes.filter((hash) => !hashesToStore.has(hash));
+  const obsoleteHashes = namesAt(join(folder.attempts, student, task)).filter((hash) => !olderHashes.has(hash));
   for (const hash of obsoleteHashes) rmSync(folder.attempt(student, task, hash), { recursive: true, force: true });
-
-  return keptAttempts;
 }
 
-/** A folder or a repository can hold different attempts over time, so the source alone doesn't identify one. */
-function isSameAttempt(old: Attempt, current: Attempt): boolean {
-  if (old.source !== current.source) return false;
-
-  // Such a time is a guess that depends on the deadline, which may have changed.
-  const hasGuessedTime = [old, current].some(({ handedIn, markedLate }) => handedIn === undefined || markedLate);
-  return hasGuessedTime ? old.hash === current.hash : old.handedIn === current.handedIn;
-}
-
-function listAttempts({ student, task, status, attempts = [], ...latest }: CollectedSubmission): Attempt[] {
+export function listAttempts({ student, task, status, attempts = [], ...latest }: CollectedSubmission): Attempt[] {
   return [...attempts, latest];
 }
 
@@ -91,18 +72,6 @@ export function revertMisattributed(
 
   const status = isLatestMisattributed ? "collected" : submission.status;
   return { student, task, status, ...last, ...(attempts.length > 0 && { attempts }) };
-}
-
-/** Drops consecutive duplicates, keeping the earliest submission time of each. The result excludes the latest attempt. */
-function dropDuplicates(attempts: readonly Attempt[]): Attempt[] {
-  const latest = attempts.at(-1)!;
-  const history = attempts.slice(0, -1).filter(({ hash }, index) => hash !== attempts[index - 1]?.hash);
-
-  // The same files, submitted earlier, remain an attempt of their own, because they may have been on time.
-  const last = history.at(-1);
-  const isEarlier = last?.handedIn && latest.handedIn && Date.parse(last.handedIn) < Date.parse(latest.handedIn);
-  const duplicatesLatest = last?.hash === latest.hash && !isEarlier;
-  return duplicatesLatest ? history.slice(0, -1) : history;
 }
 
 /** Replaces a folder's files only if they differ, because comparing thousands of files is faster than rewriting them. */

@@ -1,9 +1,11 @@
-/** What the class's stored downloads of tables add to the roster: the platforms' numbers for its students, and who has dropped the course. */
+/** What a class's stored tables add to the roster: the platforms' numbers, other names, and who has left. */
 
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import type { ClassFolder } from "../class-folder.ts";
-import { filesBelow, namesAt } from "../files.ts";
-import { type KnownStudent, knownStudents } from "../roster.ts";
+import { namesAt } from "../files.ts";
+import { type Alias, listArrivals, readHistory, updateHistory, withAliases } from "../history.ts";
+import { uniqueValues } from "../lists.ts";
+import { type KnownStudent, knownStudents, resolveAliases } from "../roster.ts";
 import { People } from "./people.ts";
 
 /** A Canvas user id, or a Moodle participant number for one assignment. */
@@ -14,7 +16,7 @@ export interface PlatformNumber {
 }
 
 export function readPlatformNumbers(folder: ClassFolder, people: People): PlatformNumber[] {
-  return [...knownStudents(folder.roster), ...readTables(folder, ["canvas", "worksheet"])].flatMap((one) => {
+  return [...knownStudents(folder.roster), ...readTables(folder, ["canvas", "worksheet"]).flat()].flatMap((one) => {
     const student = people.idOf(one);
     return student === undefined ? [] : (one.numbers ?? []).map((number) => ({ student, ...number }));
   });
@@ -23,9 +25,10 @@ export function readPlatformNumbers(folder: ClassFolder, people: People): Platfo
 /** Lists the students whose work was collected earlier, and who are no longer in the roster under any id. */
 export function readDroppedStudents(folder: ClassFolder, people: People): KnownStudent[] {
   const collectedIds = new Set(namesAt(folder.submissions));
-  const kinds = namesAt(folder.downloads).filter((kind) => kind !== "works" && !kind.includes("."));
-  const dropped = readTables(folder, kinds).filter((one) => collectedIds.has(one.id) && !people.idOf(one));
-  return [...new Map(dropped.map((one) => [one.id, one])).values()];
+  const dropped = resolveAliases(readTables(folder).flat(), readHistory(folder).aliases).filter(
+    (one) => collectedIds.has(one.id) && !people.idOf(one),
+  );
+  return withAliases(folder, [...new Map(dropped.map((one) => [one.id, one])).values()]);
 }
 
 /** Lists the roster's students, and those who have dropped the course. */
@@ -34,11 +37,44 @@ export function readEveryone(folder: ClassFolder): KnownStudent[] {
   return [...students, ...readDroppedStudents(folder, new People(students))];
 }
 
-function readTables({ downloads }: ClassFolder, kinds: readonly string[]): KnownStudent[] {
-  const tables = kinds.flatMap((kind) => filesBelow(downloads, kind));
-  return tables.flatMap((table) => {
+/** Records each new name or address under which a table lists a student. The platform's number links the two. */
+export function recordAliases(folder: ClassFolder): void {
+  const everyone = new Map(readEveryone(folder).map((one) => [one.id, one]));
+  const people = new People([...everyone.values()]);
+  const keyOf = ({ platform, number }: Omit<PlatformNumber, "student">) => `${platform} ${number}`;
+  const holders = new Map(readPlatformNumbers(folder, people).map((one) => [keyOf(one), one.student]));
+
+  const aliases = readTables(folder).flatMap((rows) => {
+    const matches = rows.map((row) => people.idOf(row));
+    return rows.flatMap((row, index): Alias[] => {
+      const match = matches[index];
+      const isKnown = match !== undefined && people.named(row.name).includes(match);
+      if (isKnown || row.name === "") return [];
+
+      const holder = row.numbers?.map((one) => holders.get(keyOf(one))).find((id) => !matches.includes(id));
+      const student = everyone.get(match ?? holder ?? "");
+      return student
+        ? [student, row].map(({ id, name, email = "" }) => ({ student: student.id, id, name, email }))
+        : [];
+    });
+  });
+
+  updateHistory(folder, (history) => {
+    history.aliases = uniqueValues([...history.aliases, ...aliases]);
+  });
+}
+
+/** Whether the roster differs from every table that the instructor has passed. */
+export function isRosterEdited(folder: ClassFolder): boolean {
+  const roster = readFileSync(folder.roster);
+  return !listArrivals(folder).some(({ kind, path }) => kind !== "works" && roster.equals(readFileSync(path)));
+}
+
+function readTables(folder: ClassFolder, kinds?: readonly string[]): KnownStudent[][] {
+  const tables = listArrivals(folder).filter(({ kind }) => kinds?.includes(kind) ?? kind !== "works");
+  return tables.map(({ path }) => {
     try {
-      return knownStudents(join(downloads, table));
+      return knownStudents(path);
     } catch {
       return []; // The table of an anonymous assignment has no names.
     }

@@ -17,7 +17,7 @@ type Fields = Row & Readonly<Record<Role, string>>;
 export function isCanvas({ header: { cells } }: ClassList): boolean {
   // Without SIS columns, only the assignments distinguish an export from a hand-typed list.
   const isExport = /^student,id,section,.*(\(\d+\)|(current|final) score)/i.test(cells.join());
-  return isExport || (cells.includes("ID") && cells.some((cell) => /\bSIS\b/.test(cell)));
+  return isExport || (cells.some((cell) => /^id$/i.test(cell)) && cells.some((cell) => /\bSIS\b/i.test(cell)));
 }
 
 /** Whether a list has a column for names. GitHub Classroom has them, if at all, among its identifiers. */

@@ -1,8 +1,10 @@
 /** What happens during a term. Each action changes the model, and types the command that an instructor would. */
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { lookAt, readClass } from "@workbook/classroom";
 import fc from "fast-check";
 import { expect } from "vitest";
+import { contentsOf } from "../../../intake/src/files.ts";
 import { changeGrader, day, first, names, prepareResults } from "../class-course.ts";
 import { inThisProcess } from "../command.ts";
 import type { Model, Student } from "./model.ts";
@@ -42,16 +44,96 @@ const nameOf = ({ index }: Student) => names[index]!;
 const dateOf = (number: number) => day(number).toISOString().slice(0, 10);
 
 async function download(model: Model, course: Course, concerns?: Student): Promise<Outcome> {
+  // After an email, time has passed, so the download can show that others have missed their deadline.
+  const isCurrent = model.lastDownload === model.today || model.platform === "git";
   await course.download();
   const output = await type("class", course, ...course.inputs);
-  return { output, concerns, causeFor: () => (model.platform === "git" ? "submission" : "settings") };
+  return {
+    output,
+    concerns: isCurrent ? concerns : undefined,
+    causeFor: () => (model.platform === "git" ? "submission" : "settings"),
+  };
 }
 
 async function decide(student: Student, cause: "override" | "settings", output: Promise<string>): Promise<Outcome> {
   return { output: await output, concerns: student, causeFor: () => cause };
 }
 
+/** Checks that the grades, their late days and the list of students to look at stay the same. */
+async function expectNoChange(course: Course, act: () => Promise<string>): Promise<Outcome> {
+  const observe = () => [readFileSync(join(course.dir, "exports/grades.csv"), "utf8"), lookAt(readClass(course.dir))];
+  const before = observe();
+  const output = await act();
+  expect(observe()).toEqual(before);
+  return { output, causeFor: () => "settings" };
+}
+
+const slips = [
+  ["--points", "16/30", "--reason", "ill"],
+  ["--handed-in", "soon"],
+  ["--remove-task", "05"],
+  ["--jobs", "0"],
+];
+
 const actions = {
+  async email(action, model, course) {
+    const student = pick(model.enrolled, action)!;
+    const output = await type(
+      "class",
+      course,
+      await course.email(student, action.points),
+      "--student",
+      nameOf(student),
+    );
+    return { output, concerns: student, causeFor: () => "submission" };
+  },
+
+  /** Work that was once on time stays on time. */
+  async submitSameFiles(action, model, course) {
+    const student = model.students[action.who % 2]!;
+    const original = student.uploads.at(-1)!;
+    if (model.platform === "git") return undefined;
+
+    student.uploads.push({ ...original, day: ++model.today, original });
+    return download(model, course);
+  },
+
+  async rename(action, model, course) {
+    pick(model.enrolled, action)!.isRenamed = true;
+    return download(model, course);
+  },
+
+  async uploadAndDownload(_, model, course) {
+    const path = model.platform === "moodle" ? `moodle/${first}.csv` : "canvas-gradebook.csv";
+    const table = readFileSync(join(course.dir, "exports", path), "utf8");
+    const rows = table.trimEnd().split("\n").slice(-model.enrolled.length);
+
+    for (const [index, student] of model.enrolled.entries())
+      student.platformGrade = rows[index]!.replace(/"[^"]*"/g, "").split(",")[4]!;
+    return download(model, course);
+  },
+
+  passAgain: (_, __, course) => expectNoChange(course, () => type("class", course, course.copyDownloads())),
+
+  copyClass: (_, __, course) =>
+    expectNoChange(course, () => {
+      course.copyClass();
+      return type("class", course);
+    }),
+
+  async slip(action, model, course) {
+    const student = pick(model.enrolled, action)!;
+    const attachment = await course.email({ ...student, downloaded: new Set() }, 10);
+    const options = ["--student", nameOf(student), "--due", dateOf(40), "--accept", ...slips[action.days - 1]!];
+    const readFiles = () => [...contentsOf(course.dir)].map(([path, bytes]) => [path, bytes.toString("latin1")]);
+    const before = readFiles();
+
+    const { code } = await inThisProcess("class", course.dir, attachment, ...options);
+    expect([code, readFiles()]).toEqual([1, before]);
+    rmSync(attachment);
+    return undefined;
+  },
+
   async submit(action, model, course) {
     const student = pick(model.enrolled, action)!;
     // Only Git has both attempts if there is no download between them.

@@ -50,7 +50,10 @@ export function expectUploadsToAgree({ model, course, read, grades }: View): voi
     const cells = findRow(upload, new RegExp(`[ ,]${number},`));
     const ownTable = findRow(read("exports/moodle.csv"), new RegExp(`,${course.idOf(student)},`));
     const cell = `${grade ?? ""}`;
-    expect([cells[4], ownTable.at(-1)], `the tables of ${names[student.index]}`).toEqual([cell, cell]);
+    // An empty grade leaves the platform's alone, except that it clears a 0 on Canvas.
+    const isCleared = platform === "canvas" && student.platformGrade === "0";
+    const uploaded = cell || (isCleared ? "" : (student.platformGrade ?? ""));
+    expect([cells[4], ownTable.at(-1)], `the tables of ${names[student.index]}`).toEqual([uploaded, cell]);
 
     const [, page] = pages.find(([name]) => name.includes(`_${number}_`)) ?? [];
     const html = page && (platform === "moodle" ? page : unzipSync(page)["feedback.html"]!);
@@ -66,6 +69,8 @@ export function expectOthersUnchanged({ grades }: View, before: Grades, { concer
 export function expectChangesListed({ grades, reasonsFor }: View, before: Grades, outcome: Outcome): void {
   for (const [student, grade] of grades) {
     const from = before.get(student);
+    const isNewZero = before.has(student) && from === undefined && grade === 0;
+    if (isNewZero) expect(outcome.output.replace(/\s+/g, " ")).toContain("changed from empty to 0");
     if (from === undefined || from === grade) continue;
 
     const by = outcome.causeFor(student);
@@ -103,13 +108,20 @@ export function expectUnusedWorkListed({ model, grades, reasonsFor }: View): voi
   }
 }
 
+/** Nobody types a grade into the model's platform, and all of its uploads belong to students. */
+export function expectNoFalseAlarms({ grades, reasonsFor }: View): void {
+  const codes = [...grades.keys()].flatMap(reasonsFor).map(({ code }) => code);
+  const falseAlarms = ["upload-replaces", "not-in-upload", "attempts-differ", "refused", "remark"];
+  expect(codes.filter((code) => falseAlarms.includes(code))).toEqual([]);
+}
+
 export function expectNoTraceOfTheForgotten({ model, course }: View): void {
   const forgotten = model.students.filter(({ isForgotten }) => isForgotten);
   const files = forgotten.length === 0 ? [] : [...contentsOf(course.dir)];
 
   for (const { index } of forgotten) {
     const [given, family] = names[index]!.split(" ");
-    const name = new RegExp(`${given} ${family}|${family}(, )?${given}`, "i");
+    const name = new RegExp(`${given} (${family}|Moss)|(${family}|Moss)(, )?${given}`, "i");
     expect(files.flatMap(([path, text]) => (name.test(text.toString("latin1")) ? path : []))).toEqual([]);
   }
 }

@@ -7,6 +7,8 @@ export interface Upload {
   readonly day: number;
   /** Out of 100. */
   readonly points: number;
+  /** The upload that first had the same files. */
+  readonly original?: Upload;
 }
 
 export interface Student {
@@ -15,13 +17,16 @@ export interface Student {
   isEnrolled: boolean;
   isForgotten: boolean;
   readonly uploads: Upload[];
-  /** The uploads that were in one of the instructor's downloads. */
+  /** The uploads that were in one of the instructor's downloads, and emailed work. */
   readonly downloaded: Set<Upload>;
   extension?: number | undefined;
   moodleExtension?: number;
   /** Out of 20. */
   manualGrade?: number | undefined;
   comment?: string;
+  isRenamed?: boolean;
+  /** The grade that the instructor has uploaded. */
+  platformGrade?: string;
 }
 
 export class Model {
@@ -36,6 +41,7 @@ export class Model {
     downloaded: new Set(),
   }));
   today = 7;
+  lastDownload = 0;
   deadline = 10;
   hasDeadlineMoved = false;
   maxPoints = 100;
@@ -67,7 +73,7 @@ export class Model {
     if (student.manualGrade !== undefined) return student.manualGrade;
 
     const upload = this.countedUpload(student);
-    const isCollectedSinceDue = this.platform === "git" || this.today > this.dueFor(student);
+    const isCollectedSinceDue = this.platform === "git" || this.lastDownload > this.dueFor(student);
     if (!upload) return isCollectedSinceDue ? 0 : undefined;
 
     const lateDays = Math.min(10, Math.max(0, upload.day - this.dueFor(student)));

@@ -1,9 +1,10 @@
 /** Turns the model into what an instructor downloads from Canvas or Moodle, or clones with Git. */
 
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { writeFiles } from "@workbook/test-kit";
+import { filesBelow } from "../../../intake/src/files.ts";
 import {
   code,
   course,
@@ -11,6 +12,7 @@ import {
   first,
   gradebook,
   moodleDay,
+  names,
   onCanvas,
   onMoodle,
   type Row,
@@ -20,7 +22,7 @@ import {
 import type { Model, Student, Upload } from "./model.ts";
 
 export class Course {
-  readonly dir: string;
+  dir: string;
   readonly #model: Model;
   readonly #files = course();
   readonly #clones = join(this.#files.dir, "..", "clones");
@@ -50,6 +52,27 @@ export class Course {
     this.#commit(student, filesOf(student, upload));
   }
 
+  /** Returns the attachment, whose name doesn't say whose it is. */
+  async email(student: Student, points: number): Promise<string> {
+    const upload = { day: ++this.#model.today, points };
+    student.downloaded.add(upload);
+
+    const name = `${first} (${upload.day}).zip`;
+    this.#files.download(upload.day, { [name]: await zip(filesOf(student, upload), upload.day) });
+    return join(this.#files.downloads, name);
+  }
+
+  /** Goes on with a copy of the class in another place. */
+  copyClass(): void {
+    const original = this.dir;
+    this.dir = copyWithoutDates(original);
+    rmSync(original, { recursive: true });
+  }
+
+  copyDownloads(): string {
+    return join(copyWithoutDates(this.#files.downloads), "*");
+  }
+
   /** A commit that changes none of the student's code. */
   updateCourse(student: Student): void {
     const text = `// ${++this.#model.today}`;
@@ -62,6 +85,7 @@ export class Course {
 
   async download(): Promise<void> {
     const model = this.#model;
+    model.lastDownload = model.today;
     const number = ++this.#downloadCount;
     const files: Record<string, string | Buffer> = { [`Grades-DS-Warm-up (${number}).csv`]: this.#table() };
 
@@ -70,11 +94,11 @@ export class Course {
       const upload = student.uploads.at(-1);
       if (!upload) continue;
 
-      student.downloaded.add(upload);
+      student.downloaded.add(upload.original ?? upload);
       const isLate = upload.day > model.deadline;
       const canvasName = onCanvas(student.index, "work.zip", 100 * upload.day, isLate);
       const name = model.platform === "canvas" ? canvasName : onMoodle(student.index, "work.zip");
-      uploads[name] = await zip(filesOf(student, upload), upload.day);
+      uploads[rename(student, name)] = await zip(filesOf(student, upload.original ?? upload), upload.day);
     }
     if (model.platform !== "git") files[`submissions (${number}).zip`] = await zip(uploads, model.today);
 
@@ -84,9 +108,14 @@ export class Course {
 
   #table(): string {
     const { platform, students } = this.#model;
-    const text = platform === "moodle" ? worksheet(students.map(toRow)) : gradebook(students.map(() => ""));
+    const text =
+      platform === "moodle"
+        ? worksheet(students.map(toRow))
+        : gradebook(students.map((one) => one.platformGrade ?? ""));
     const lines = text.trimEnd().split("\n");
-    const rows = lines.splice(-students.length).filter((_, index) => students[index]?.isEnrolled);
+    const rows = lines
+      .splice(-students.length)
+      .flatMap((row, index) => (students[index]?.isEnrolled ? rename(students[index], row) : []));
     return [...lines, ...rows, ""].join("\n");
   }
 
@@ -104,13 +133,31 @@ export class Course {
   }
 }
 
+/** The copy's files are dated in the reverse order of their names, a minute apart. */
+function copyWithoutDates(folder: string): string {
+  const copy = `${folder}-copy`;
+  cpSync(folder, copy, { recursive: true });
+
+  for (const [index, path] of filesBelow(copy).entries()) {
+    const date = new Date(day(99).getTime() - index * 60_000);
+    utimesSync(join(copy, path), date, date);
+  }
+  return copy;
+}
+
+/** Gives a row or the name of an upload the student's new family name and address. */
+function rename({ index, isRenamed }: Student, text: string): string {
+  const [, family = ""] = names[index]!.split(" ");
+  return isRenamed ? text.replace(new RegExp(family, "i"), "Moss").replace(`s${index}@`, `moss${index}@`) : text;
+}
+
 /** No two uploads have the same files. */
 function filesOf({ index }: Student, upload: Upload) {
   return { ...code(upload.points), [`${first}/src/customer.ts`]: `// ${index} on ${upload.day}` };
 }
 
-function toRow({ uploads, moodleExtension }: Student): Row {
+function toRow({ uploads, moodleExtension, platformGrade: grade = "" }: Student): Row {
   const on = uploads.at(-1)?.day ?? 0;
   const extension = moodleExtension === undefined ? "" : ` - Extension granted until: ${moodleDay(moodleExtension)}`;
-  return { on, status: `${on === 0 ? "No submission" : "Submitted for grading"}${extension}` };
+  return { on, grade, status: `${on === 0 ? "No submission" : "Submitted for grading"}${extension}` };
 }

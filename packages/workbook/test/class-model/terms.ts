@@ -29,6 +29,7 @@ export async function checkTerms(platform: Platform, runs: { seed: number; numRu
         invariants.expectChangesListed(view, grades, outcome);
         invariants.expectEntriesToCount(view);
         invariants.expectUnusedWorkListed(view);
+        invariants.expectNoFalseAlarms(view);
         invariants.expectNoTraceOfTheForgotten(view);
       } catch (cause) {
         throw new Error(`after action ${step + 1}, ${action.kind}: ${(cause as Error).message}`, { cause });

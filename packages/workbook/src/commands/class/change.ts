@@ -1,14 +1,18 @@
 /** The path that every command takes to change a class: lock it, record the change, and publish the grades. */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClassFolder, Publication, Revision } from "@workbook/classroom/internal";
 import { yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
+import { watchSettings } from "./changed-settings.ts";
 import { createPrinter, displayPath, formatLines } from "./messages.ts";
+import { takeSnapshot } from "./snapshot.ts";
 import { publicationText } from "./summary.ts";
 
 /**
- * @param record writes the change to the class's files; it returns `undefined` if nothing is to be published
+ * @param record writes the change to the class's files; it returns `undefined` if nothing is to be published.
+ * If it throws, the class is left as it was.
  * @returns nothing if the class has no grades yet
  */
 export async function changeClass(
@@ -22,8 +26,21 @@ export async function changeClass(
   let listEdits: ReturnType<typeof classroom.saveEditedSubmissions> = () => [];
 
   try {
-    listEdits = classroom.saveEditedSubmissions(folder);
-    const revision = await record(folder);
+    const describeSettings = await watchSettings(folder);
+    const rollBack = takeSnapshot(folder);
+    let revision: Revision | undefined;
+    try {
+      classroom.updateHistory(folder);
+      const listSavedEdits = classroom.saveEditedSubmissions(folder);
+      revision = await record(folder);
+      listEdits = listSavedEdits;
+    } catch (error) {
+      rollBack();
+      throw error;
+    }
+
+    classroom.updateHistory(folder);
+    createPrinter(options)(describeSettings());
     const hasGrades = revision?.gradebook !== undefined || existsSync(folder.gradebook);
     if (!revision || !hasGrades) return undefined;
 

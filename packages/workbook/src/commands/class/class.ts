@@ -15,10 +15,10 @@ import { changeClass } from "./change.ts";
 import type { KeepOptions } from "./changed-grader.ts";
 import { addFormatOptions, type FormatOptions, toCsvForm, toFormats } from "./export.ts";
 import { addGradingOptions, type ClassOptions, gradeClass } from "./grade-class.ts";
-import { createPrinter, displayPath, formatLines } from "./messages.ts";
+import { createPrinter, displayPath, formatLines, type Print } from "./messages.ts";
 import { acceptGrades, recordStudentChanges, type StudentOptions } from "./override.ts";
 import { commentOnCluster } from "./report.ts";
-import { ensureSettings, type SettingsOptions } from "./settings.ts";
+import { confirmClassOptions, ensureSettings, resolveTask, type SettingsOptions } from "./settings.ts";
 import { differencesText } from "./summary.ts";
 
 interface Options extends ClassOptions, SettingsOptions, StudentOptions, KeepOptions, FormatOptions {
@@ -32,7 +32,10 @@ export function classCommand(): Command {
       "Grade a class: pass the files you downloaded from your platform, then upload the tables this command fills in. Run it again after any change.",
     )
     .argument("<CLASS>", "the class folder, such as ../class; created if it doesn't exist")
-    .argument("[FILES...]", "downloads, or their folder: the class list or gradebook, and the submissions")
+    .argument(
+      "[FILES...]",
+      "downloads, or their folder: the class list or gradebook, and the submissions; with --student, work that the student has emailed",
+    )
     .option(
       "--task <NN>",
       "the task that the next options apply to, such as 01, or 01-tests for the students' own tests; also the default for submissions that don't name one",
@@ -45,7 +48,7 @@ export function classCommand(): Command {
       "--column <NAME>",
       'its assignment in the gradebook, as in "Homework 1", if the name does not identify the task',
     )
-    .option("--remove-task <NN>", "remove a task from the class; adding it again restores its grades")
+    .option("--remove-task <NN>", "remove a task from the class; adding it again restores its settings and grades")
     .option("--student <NAME>", "the student that --due and the next options apply to, by id, email address or name")
     .option("--points <N>", 'a manual grade for this student, such as 16/20 or 80%; "" removes it')
     .option("--reason <TEXT>", "the reason for these points, which the student can read")
@@ -64,17 +67,25 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
   const { classFolder, expandDownloads, exportClass } = await import("@workbook/classroom/internal");
   const folder = classFolder(resolve(dir));
   requireClass(folder, dir);
-  requireCompleteOptions(options);
+  requireCompleteOptions(options, paths);
   const formats = await toFormats(options.format ?? (options.excel ? ["grades"] : []));
   const files = await expandDownloads(paths);
+  await confirmClassOptions(options);
 
   const isNew = !existsSync(folder.dir);
   mkdirSync(folder.dir, { recursive: true });
   let imported: ImportResult | undefined;
   const publication = await changeClass(dir, options, async () => {
     if (options.accept) await acceptGrades(folder, options);
-    imported = await importFiles(folder, files, options);
-    return revise(folder, imported, options);
+
+    // Nothing is reported as done while an option can still be rejected.
+    const messages: string[] = [];
+    imported = await importFiles(folder, files, options, (text) => messages.push(text));
+    const decided = await recordDecisions(folder, options, (text) => messages.push(text));
+    createPrinter(options)(messages.join(""));
+
+    const gradebook = await revise(folder, imported, options);
+    return gradebook && { gradebook, decided };
   }).finally(() => {
     const isAbandoned = isNew && !existsSync(folder.roster);
     if (isAbandoned) rmSync(folder.dir, { recursive: true });
@@ -91,15 +102,14 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
 }
 
 /** Rejects options that would be ignored. */
-function requireCompleteOptions(options: Options): void {
-  const { student, cluster, due, points, reason, comment, handedIn, accept, keepGrades } = options;
+function requireCompleteOptions(options: Options, paths: readonly string[]): void {
+  const { student, cluster, points, reason, comment, handedIn } = options;
 
   const hasStudent = student !== undefined;
   const hasCluster = cluster !== undefined;
   const hasComment = comment !== undefined;
   const needsStudent = handedIn !== undefined || (hasComment && !hasCluster);
   const lacksReason = points !== "" && !reason?.trim();
-  const hasStudentOption = (due ?? points ?? comment ?? handedIn ?? accept ?? keepGrades) !== undefined;
 
   if (hasCluster && (!hasComment || hasStudent))
     throw new Error('--cluster needs --comment TEXT, and no --student; --comment "" removes the comment');
@@ -108,8 +118,14 @@ function requireCompleteOptions(options: Options): void {
     throw new Error('--points needs --student NAME and --reason "…"; the student can read the reason');
   if (reason !== undefined && points === undefined)
     throw new Error("--reason needs --points; for a remark that changes no grade, use --comment");
-  if (hasStudent && !hasStudentOption)
-    throw new Error("--student needs --due DATE for an extension, or --points, --comment, --handed-in or --accept");
+  if (hasStudent && !hasStudentOption(options) && paths.length === 0)
+    throw new Error(
+      "--student needs --due DATE for an extension, or --points, --comment, --handed-in, --accept or a FILE",
+    );
+}
+
+function hasStudentOption({ due, points, comment, handedIn, accept, keepGrades }: Options): boolean {
+  return (due ?? points ?? comment ?? handedIn ?? accept ?? keepGrades) !== undefined;
 }
 
 /** Rejects a folder that isn't a class. If the user leaves it out, the first file of a glob takes its place. */
@@ -130,45 +146,83 @@ interface ImportResult {
   readonly unused: readonly Unused[];
 }
 
+const isTable = (file: string) => /\.(csv|tsv|txt|xlsx?|ods|numbers|json)$/i.test(file);
+
 /** Stores the files, applies the options to the settings, and collects all downloads again. */
-async function importFiles(folder: ClassFolder, files: readonly string[], options: Options): Promise<ImportResult> {
-  const { collectDownloads, importSubmissions, requireClassGrader, takeTables } = await import(
+async function importFiles(
+  folder: ClassFolder,
+  files: readonly string[],
+  options: Options,
+  print: Print,
+): Promise<ImportResult> {
+  const { collectDownloads, importSubmissions, requireClassGrader, requireCollected, takeTables } = await import(
     "@workbook/classroom/internal"
   );
-  const print = createPrinter(options);
   const task = options.student === undefined ? options.task : undefined;
 
-  const isTable = (file: string) => /\.(csv|tsv|txt|xlsx?|ods|numbers|json)$/i.test(file);
   const { notes, unused: unusedTables } = takeTables(folder, files.filter(isTable), task);
   print(formatLines(...notes));
-  await ensureSettings(folder, options, unusedText(unusedTables));
+  await ensureSettings(folder, options, unusedText(unusedTables), print);
 
-  const submissions = files.filter((file) => !isTable(file));
+  const email = await importEmailedWork(folder, files, options);
+  const submissions = email ? [] : files.filter((file) => !isTable(file));
   const { kept, unused } = await importSubmissions(folder, submissions, task);
-  if (kept.length > 0 || existsSync(folder.collected)) requireClassGrader(root, folder);
+  if (email || kept.length > 0 || existsSync(folder.collected)) requireClassGrader(root, folder);
   const leftovers = await collectDownloads(folder, (id) => setStatusLine(id));
   setStatusLine("");
+  if (email) requireCollected(folder, email.path, email.student);
 
   const collected = kept.flatMap(({ path }) => (leftovers.some(({ file }) => file === path) ? [] : basename(path)));
+  if (email?.isNew) collected.push(...files.map((file) => basename(file)));
   const isInputFile = ({ file }: Unused) => files.some((inputFile) => basename(inputFile) === basename(file));
   const result = { notes, collected, unused: [...unusedTables, ...unused, ...leftovers.filter(isInputFile)] };
   print(unusedText(result.unused) + formatLines(...collected.map((name) => `collected: ${name}`)));
   return result;
 }
 
-/** Records the instructor's decisions, and grades what is new. Returns nothing before the first submissions, and if interrupted. */
-async function revise(folder: ClassFolder, imported: ImportResult, options: Options): Promise<Revision | undefined> {
+/** Beside `--student`, one archive or folder, or some source files, are that student's work. */
+async function importEmailedWork(folder: ClassFolder, files: readonly string[], options: Options) {
+  const classroom = await import("@workbook/classroom/internal");
+  if (options.student === undefined || files.length === 0) return undefined;
+
+  const student = classroom.requireStudent(folder, options.student);
+  if (files.some(isTable) || !(await classroom.isEmailedWork(folder, files, student))) {
+    if (hasStudentOption(options)) return undefined;
+    throw new Error(
+      `--student takes only the work of ${options.student}: one archive or folder that names no other student, or source files. For the class's downloads, leave out --student`,
+    );
+  }
+
+  // The work names its exercise, but one archive has both the code and the tests.
+  const settings = classroom.readClassSettings(folder.settings, () => {});
+  const tasks = Object.keys(settings.tasks);
+  const isAmbiguous = tasks.some((one) => classroom.isTests(one) && !classroom.sharesDeadline(settings, one));
+  const needsTask = options.task !== undefined || tasks.length === 1 || isAmbiguous;
+  const task = needsTask ? await resolveTask(folder, options.task) : undefined;
+  if (task && !tasks.includes(task)) throw new Error(`the class has no task ${task}; add it first, without --student`);
+  return { student, ...(await classroom.storeEmailedWork(folder, files, student, task)) };
+}
+
+/** Records the options about a student or a cluster. Returns the grade that they have decided on, if any. */
+async function recordDecisions(folder: ClassFolder, options: Options, print: Print): Promise<Revision["decided"]> {
   const { student, cluster, comment, points, handedIn } = options;
+  if (!existsSync(folder.collected)) {
+    if ((points ?? comment ?? handedIn) === undefined) return undefined;
+    throw new Error("the class has no submissions yet, so this was not saved; pass the submissions first");
+  }
+
+  if (cluster !== undefined) print(await commentOnCluster(folder.dir, cluster, comment ?? ""));
+  return student === undefined ? undefined : recordStudentChanges(folder, student, options);
+}
+
+/** Grades what is new. Returns nothing before the first submissions, and if interrupted. */
+async function revise(folder: ClassFolder, imported: ImportResult, options: Options): Promise<Revision["gradebook"]> {
   const print = createPrinter(options);
   if (!existsSync(folder.collected)) {
-    if ((points ?? comment ?? handedIn) !== undefined)
-      throw new Error("the class has no submissions yet, so this was not saved; pass the submissions first");
     print("The class is ready. After the deadline, download all submissions and pass that file to this command.\n");
     return undefined;
   }
 
-  if (cluster !== undefined) print(await commentOnCluster(folder.dir, cluster, comment ?? ""));
-  const decided = student === undefined ? undefined : await recordStudentChanges(folder, student, options);
   const graded = await gradeClass(folder, options);
   if (!graded) return undefined;
 
@@ -178,10 +232,11 @@ async function revise(folder: ClassFolder, imported: ImportResult, options: Opti
 
   const hasNewFiles = imported.notes.length + imported.collected.length > 0;
   const hasNewGrades = changes.some(({ before, after }) => before || after?.status !== "missing");
-  const hasOption = (options.due ?? student ?? cluster ?? options.accept) !== undefined;
+  const { due, worth, late, lateCap, column, student, cluster, accept } = options;
+  const hasOption = (due ?? worth ?? late ?? lateCap ?? column ?? student ?? cluster ?? accept) !== undefined;
   const subject = hasOption || published?.grader !== gradebook.grader ? "No grade" : "Nothing";
   if (!hasNewGrades && !hasNewFiles) print(`${subject} has changed since the last run.\n`);
-  return { gradebook, decided };
+  return gradebook;
 }
 
 function toJsonReport(publication: Publication | undefined) {

@@ -78,22 +78,28 @@ export type StudentOptions = Partial<
 
 /** Records `--points`, `--handed-in` and `--comment`. Returns the grade that the options have decided on, if any. */
 export async function recordStudentChanges(folder: ClassFolder, studentQuery: string, options: StudentOptions) {
-  const { parseClassTime, readSubmissions, updateNotes } = await import("@workbook/classroom/internal");
+  const { listManualTimes, parseClassTime, readSubmissions, updateNotes } = await import(
+    "@workbook/classroom/internal"
+  );
   const { due, points, reason, comment, handedIn } = options;
+  if ((due ?? points ?? comment ?? handedIn) === undefined) return undefined;
+
   const task = await resolveTask(folder, options.task);
   const key = { student: await findStudent(task, studentQuery, folder), task };
 
-  const { collection, settings } = readSubmissions(folder);
+  const { collection, settings, noteFor } = readSubmissions(folder);
   const { hash } = collection.submissions.find(matches(key))!;
   if (handedIn && !hash)
     throw new Error(`--handed-in: ${studentQuery} has no submission for ${task}; pass its download first`);
   const time = handedIn ? { at: parseClassTime(handedIn, settings), hash } : undefined;
+  const otherTimes = listManualTimes(noteFor(key.student, task)).filter((one) => one.hash !== hash);
 
   if (points !== undefined) {
     const given = { ...key, reason: reason?.trim() || "taken back", by: userInfo().username };
     await recordOverride(folder, given, points || undefined, await readWorth(task, folder));
   }
-  if (handedIn !== undefined) updateNotes(folder, [{ ...key, handedIn: time }]);
+  if (handedIn !== undefined)
+    updateNotes(folder, [{ ...key, handedIn: time, otherTimes: otherTimes[0] && otherTimes }]);
   if (comment !== undefined) updateNotes(folder, [{ ...key, comment }]);
   return (points ?? due ?? handedIn) === undefined ? undefined : key;
 }
@@ -134,18 +140,15 @@ export async function findGradeFilter({ dir, tasks }: ClassData, options: Studen
 }
 
 /** Finds the id of a student whose work was collected. The student may have left the class since. */
-async function findStudent(task: string, studentQuery: string, { collected, roster }: ClassFolder): Promise<string> {
-  const { collectionSchema, readData, readRoster, studentNamed } = await import("@workbook/classroom");
-  const { submissions } = readData(collected, collectionSchema);
+async function findStudent(task: string, studentQuery: string, folder: ClassFolder): Promise<string> {
+  const { collectionSchema, readData, requireStudent } = await import("@workbook/classroom/internal");
+  const { submissions } = readData(folder.collected, collectionSchema);
   const ids = submissions.filter((one) => one.task === task).map(({ student }) => student);
   if (ids.includes(studentQuery)) return studentQuery;
 
-  const students = readRoster(roster, () => {});
-  const id = studentNamed(students, studentQuery)?.id;
-  if (id !== undefined && ids.includes(id)) return id;
-  if (id === undefined)
-    throw new Error(`${roster} has no student ${studentQuery}; use the id, the email address or the full name`);
-  throw new Error(`${collected} has no ${id} with ${task}; if the class has this task, collect it first`);
+  const id = requireStudent(folder, studentQuery);
+  if (ids.includes(id)) return id;
+  throw new Error(`${folder.collected} has no ${id} with ${task}; if the class has this task, collect it first`);
 }
 
 async function readWorth(task: string, { settings }: ClassFolder): Promise<number> {

@@ -5,8 +5,9 @@ import { homedir } from "node:os";
 import { createInterface } from "node:readline/promises";
 import type { ClassFolder } from "@workbook/classroom";
 import { shortName } from "@workbook/grading/course";
+import { yellow } from "../../colours.ts";
 import { root } from "../../installation.ts";
-import { createPrinter, displayPath, formatLines } from "./messages.ts";
+import { createPrinter, displayPath, formatLines, type Print } from "./messages.ts";
 
 /** Options that change the settings. */
 export interface SettingsOptions {
@@ -26,6 +27,7 @@ export async function ensureSettings(
   folder: ClassFolder,
   options: SettingsOptions,
   unusedFilesText: string,
+  print: Print,
 ): Promise<void> {
   const isTerminal = canAsk(options);
   if (!existsSync(folder.roster)) {
@@ -49,13 +51,13 @@ export async function ensureSettings(
   const { readClassSettings, removeTask } = await import("@workbook/classroom/internal");
   if (options.removeTask !== undefined) {
     const task = removeTask(folder, options.removeTask);
-    createPrinter(options)(`removed the task ${task}, with its deadline and extensions\n`);
+    print(`removed the task ${task}, which --task ${options.removeTask} restores with its settings and grades\n`);
   }
   if (!isNew) return;
 
   const { timeZone } = readClassSettings(folder.settings, () => {});
   const advice = `settings: ${displayPath(folder.settings)}. Deadlines are in the time zone ${timeZone}, which you can change there.`;
-  createPrinter(options)(formatLines(advice));
+  print(formatLines(advice));
 }
 
 async function applyOptions(folder: ClassFolder, options: SettingsOptions): Promise<void> {
@@ -63,10 +65,12 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions): Prom
   const settingsOptions = [student ? undefined : options.task, due, worth, late, lateCap, column];
   if (settingsOptions.every((one) => one === undefined)) return;
 
-  const { changeSettings, shortNameOf } = await import("@workbook/classroom/internal");
+  const { changeSettings, readClassSettings } = await import("@workbook/classroom/internal");
   // Accept `01=Homework 1`, the form that `export` takes and that the message about an ambiguous gradebook suggests.
   const [, columnTask, name] = /^(\d\d(?:-[\w-]+)?)=(.+)$/s.exec(column ?? "") ?? [];
-  const task = await resolveTask(folder, options.task ?? columnTask);
+  const isForAllTasks = (options.task ?? due ?? worth ?? column) === undefined;
+  const [anyTask] = isForAllTasks ? Object.keys(readClassSettings(folder.settings, () => {}).tasks) : [];
+  const task = await resolveTask(folder, options.task ?? columnTask ?? anyTask);
 
   changeSettings(folder, {
     task,
@@ -77,10 +81,33 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions): Prom
     lateCap: lateCap === undefined ? undefined : parseNumber("--late-cap", lateCap),
     student: due === undefined ? undefined : student,
   });
-  if (student === undefined || due === undefined) return;
+}
 
-  const taskName = `${shortNameOf(task)}${/tests$/i.test(task) ? "-tests" : ""}`;
-  createPrinter(options)(formatLines(`extension for ${student}, task ${taskName}: ${due || "none"}`));
+/**
+ * Beside `--student`, an option for the whole class is probably a slip. A script gets a warning instead of a question.
+ * @throws Error when the instructor declines
+ */
+export async function confirmClassOptions(options: SettingsOptions): Promise<void> {
+  const { student, worth, late, lateCap, column, removeTask } = options;
+  const values = {
+    "--worth": worth,
+    "--late": late,
+    "--late-cap": lateCap,
+    "--column": column,
+    "--remove-task": removeTask,
+  };
+  const flags = Object.entries(values).flatMap(([flag, value]) => (value === undefined ? [] : flag));
+  if (student === undefined || flags.length === 0) return;
+
+  const warning = formatLines(
+    `${flags.join(" and ")} ${flags.length === 1 ? "applies" : "apply"} to the whole class, not only to ${student}.`,
+    "For one student, give an extension with --due, or set the grade with --points.",
+  );
+  createPrinter(options)(yellow(warning));
+  if (!canAsk(options) || process.env["CI"]) return;
+
+  const answer = await ask("Change it for the whole class? [y/N]");
+  if (!/^y(es)?$/i.test(answer)) throw new Error("nothing was changed");
 }
 
 /** The id of the task that the options refer to. `--task` is optional in a class with only one. */

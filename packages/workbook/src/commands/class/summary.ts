@@ -51,11 +51,11 @@ export function canvasPenaltyText({ columns, absent }: ReturnedTable, { grades }
 /** Reasons for empty grades that apply to a whole exercise. */
 const pendingReasons: Readonly<Partial<Record<Gap, string>>> = {
   "not due": "no grade yet, because the task is not due",
-  "not collected since due": "no grade yet; download this task's submissions now that the deadline has passed",
+  "not collected since due": "no grade yet; download this task's submissions",
 };
 
 /** One line per exercise, plus lines for late work and pending grades. */
-function summaryText({ gradebook, tasks }: ClassData, empty: readonly EmptyGrade[]): string {
+function summaryText({ gradebook, tasks, settings }: ClassData, empty: readonly EmptyGrade[]): string {
   const pendingGrades = empty.filter(({ why }) => pendingReasons[why] !== undefined);
   const isPending = ({ student, task }: Pick<Grade, "student" | "task">) =>
     pendingGrades.some((one) => one.student === student && one.task === task);
@@ -63,7 +63,8 @@ function summaryText({ gradebook, tasks }: ClassData, empty: readonly EmptyGrade
   const lines = tasks.flatMap((task) =>
     (Object.keys(pendingReasons) as Gap[]).flatMap((why) => {
       const count = pendingGrades.filter((one) => one.task === task && one.why === why).length;
-      return count === 0 ? [] : `${bold(task)}  ${plural(count, "student")}: ${pendingReasons[why]}\n`;
+      const when = why !== "not due" && settings.tasks[task]?.due ? " now that the deadline has passed" : "";
+      return count === 0 ? [] : `${bold(task)}  ${plural(count, "student")}: ${pendingReasons[why]}${when}\n`;
     }),
   );
 

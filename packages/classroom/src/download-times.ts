@@ -1,0 +1,39 @@
+/** Answers from a class's history when work was downloaded, and how recently a student's work was looked for. */
+import {
+  type ClassFolder,
+  type Collection,
+  createSourceTest,
+  listArrivals,
+  memoize,
+  readHistory,
+} from "@workbook/intake/internal";
+
+export function readDownloadTimes(folder: ClassFolder, { submissions }: Collection) {
+  const { collectedAt = Number.NEGATIVE_INFINITY } = readHistory(folder);
+  const downloads = listArrivals(folder)
+    .filter(({ kind }) => kind === "works")
+    .map((one) => ({ ...one, holds: createSourceTest(one.path) }));
+  const findDownload = (source: string) => downloads.findLast(({ holds }) => holds({ source }));
+
+  // The command `collect` doesn't keep what it reads.
+  const wasCollectedDirectly = memoize(
+    (task: string) =>
+      downloads.every(({ covers }) => covers?.students) ||
+      submissions.some((one) => one.task === task && one.source !== "" && !findDownload(one.source)),
+  );
+
+  return {
+    /** The time of the last collection, in milliseconds since 1970. */
+    collectedAt: Math.max(collectedAt, ...downloads.map(({ at }) => at)),
+    /** When a source was downloaded. If the download isn't stored, the time of the last collection. */
+    downloadTime: (source: string) => findDownload(source)?.at ?? Math.max(0, collectedAt),
+    /** The time of the last download that would have had a student's work; without a student, everyone's. */
+    downloadedAt(task: string, student = "", before = Number.POSITIVE_INFINITY): number {
+      const times = downloads
+        .filter(({ covers }) => covers?.tasks.includes(task) && (covers.students?.includes(student) ?? true))
+        .map(({ at }) => at);
+      if (wasCollectedDirectly(task)) times.push(collectedAt);
+      return Math.max(...times.filter((at) => at < before));
+    },
+  };
+}

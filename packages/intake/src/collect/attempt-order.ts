@@ -1,0 +1,95 @@
+/**
+ * Merges the attempts in a download into those that a class has. An attempt is known by its content, and takes its
+ * place from the first download that had it. So downloads can be read in any order, and any number of times.
+ */
+import type { Attempt } from "../collection.ts";
+import { findUpload } from "./platforms.ts";
+
+/** How work has reached the class. */
+export interface Delivery {
+  /** The time of the download, in milliseconds since 1970. */
+  readonly at: number;
+  /** A folder can change after that time. */
+  readonly isFolder?: boolean;
+}
+
+/**
+ * @param incoming the oldest first, like `known`
+ * @returns all attempts, the oldest first, and the position of the download's newest one
+ */
+export function mergeAttempts(known: readonly Attempt[], incoming: readonly Attempt[], delivery: Delivery) {
+  const last = incoming.at(-1)!;
+  const newest = { ...last, arrived: findArrival(last, known, delivery) };
+  const older = incoming.slice(0, -1).map((one) => {
+    const arrivals = known.filter(({ hash }) => hash === one.hash).map(arrivalOf);
+    return { ...one, arrived: Math.min(newest.arrived, ...arrivals) };
+  });
+
+  const added = [...older, newest];
+  const merged = [...known.filter((old) => !added.some((one) => isReadAgain(old, one, delivery))), ...added];
+  const isRepeated = (one: Attempt, index: number) => merged.slice(index + 1).some((next) => repeats(next, one));
+  const attempts = sortAttempts(merged.filter((one, index) => !isRepeated(one, index)));
+  return { attempts, position: attempts.indexOf(newest) };
+}
+
+const arrivalOf = ({ arrived = 0 }: Attempt) => arrived;
+const timeOf = ({ handedIn = "" }: Attempt) => Date.parse(handedIn);
+
+function findArrival(work: Attempt, known: readonly Attempt[], delivery: Delivery): number {
+  const hasSameSource = ({ source }: Attempt) => source === work.source;
+  const changesInPlace = delivery.isFolder && !findUpload(work.source) && known.some(hasSameSource);
+  const at = changesInPlace ? Date.now() : delivery.at;
+
+  const peers = known.filter((one) => (work.isEmailed ? hasSameSource(one) : !one.isEmailed) && arrivalOf(one) <= at);
+  const twin = peers.findLast(({ hash }) => hash === work.hash);
+  if (!twin) return at;
+
+  const isResubmitted = peers.slice(peers.indexOf(twin) + 1).some((between) => isReturnTo(twin, between, work));
+  return isResubmitted ? at : arrivalOf(twin);
+}
+
+/** Whether the student has really gone back to the files of `twin`, after submitting others in between. */
+function isReturnTo(twin: Attempt, between: Attempt, work: Attempt): boolean {
+  const upload = findUpload(work.source);
+  if (!upload) return between.source === work.source || (twin.source !== work.source && timeOf(work) > timeOf(twin));
+
+  const stamp = upload.number ?? upload.clock;
+  const original = findUpload(twin.source);
+  if (stamp !== undefined) return stamp !== (original?.number ?? original?.clock);
+  // Moodle's names don't tell uploads apart, but a download always has the current one.
+  return findUpload(between.source)?.platform === upload.platform;
+}
+
+/** A folder or a repository can hold different attempts over time, so the source alone doesn't identify one. */
+function isReadAgain(old: Attempt, current: Attempt, { isFolder }: Delivery): boolean {
+  if (old.source !== current.source) return false;
+  if (!isFolder && old.hash === current.hash && old.arrived === current.arrived) return true;
+
+  // Such a time is a guess that depends on the deadline, which may have changed.
+  const hasGuessedTime = [old, current].some(({ handedIn, markedLate }) => handedIn === undefined || markedLate);
+  return hasGuessedTime ? old.hash === current.hash : old.handedIn === current.handedIn;
+}
+
+/** The same files with an earlier time keep their own entry, because they may have been on time. */
+function repeats(current: Attempt, old: Attempt): boolean {
+  return old.hash === current.hash && arrivalOf(old) === arrivalOf(current) && !isEarlier(old, current);
+}
+
+/** Whether an attempt is known to have been submitted before another. */
+export function isEarlier(left: Attempt, right: Attempt): boolean {
+  if (left.handedIn === undefined) return !left.markedLate && !left.isEmailed && right.markedLate === true;
+  return timeOf(left) < timeOf(right);
+}
+
+/** Sorts by arrival. But an upload that was made before an emailed fix stays before it, whenever it's downloaded. */
+function sortAttempts(attempts: readonly Attempt[]): Attempt[] {
+  const byArrival = attempts.toSorted((a, b) => arrivalOf(a) - arrivalOf(b));
+  const sorted = byArrival.filter(({ isEmailed }) => !isEmailed);
+
+  for (const email of byArrival.filter(({ isEmailed }) => isEmailed)) {
+    const sentAt = timeOf(email) || arrivalOf(email);
+    const previous = sorted.findLastIndex((one) => arrivalOf(one) <= arrivalOf(email) || timeOf(one) < sentAt);
+    sorted.splice(previous + 1, 0, email);
+  }
+  return sorted;
+}

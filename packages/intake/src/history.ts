@@ -1,0 +1,94 @@
+/**
+ * The facts that a class records once, in `history.json`, because its other files can't tell them later: when each
+ * download arrived, whom it covered, and the names that students have had. So a copy of a class needs no file dates.
+ */
+import { existsSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import * as z from "zod";
+import type { ClassFolder } from "./class-folder.ts";
+import { recoverDownloads } from "./compat/file-dates.ts";
+import { hashFile, namesAt, writeData } from "./files.ts";
+import { readData } from "./read/json.ts";
+
+const arrivalSchema = z.strictObject({
+  /** In milliseconds since 1970, like all times in this file. */
+  at: z.number(),
+  /** The hash of each file's name and contents. A folder that students or Git keep changing has none. */
+  hash: z.string().optional(),
+  /** The default task, such as `01` or `01-tests`. */
+  task: z.string().optional(),
+  /** The student who sent this work to the instructor. */
+  student: z.string().optional(),
+  /** Whose work it would contain, had they submitted any. Without `students`, that's everyone's. */
+  covers: z.strictObject({ tasks: z.array(z.string()), students: z.array(z.string()).optional() }).optional(),
+  /** `forget` has deleted the file, and passing it again mustn't bring it back. */
+  isForgotten: z.literal(true).optional(),
+});
+export type Arrival = z.infer<typeof arrivalSchema>;
+
+const aliasSchema = z.strictObject({ student: z.string(), id: z.string(), name: z.string(), email: z.string() });
+/** How a table has listed the student whose work is stored under the id `student`. */
+export type Alias = z.infer<typeof aliasSchema>;
+
+const historySchema = z.strictObject({
+  schema: z.literal("workbook.history/1"),
+  /** By their folder in `downloads`, such as `works/3512163b6cd1_01`. */
+  downloads: z.record(z.string(), arrivalSchema),
+  aliases: z.array(aliasSchema),
+  /** When work was last collected from a place that the class doesn't keep. */
+  collectedAt: z.number().optional(),
+  /** When the files that the instructor may edit got their contents, by name. */
+  edits: z.record(z.string(), z.strictObject({ hash: z.string(), at: z.number() })),
+  /** The settings of removed tasks as `class.json` had them, by id. */
+  removedTasks: z.record(z.string(), z.looseObject({ extensions: z.record(z.string(), z.unknown()).optional() })),
+});
+type History = z.infer<typeof historySchema>;
+
+export function readHistory({ history, collected }: ClassFolder): History {
+  if (existsSync(history)) return readData(history, historySchema);
+
+  const collectedAt = statSync(collected, { throwIfNoEntry: false })?.mtimeMs;
+  return { schema: "workbook.history/1", downloads: {}, aliases: [], collectedAt, edits: {}, removedTasks: {} };
+}
+
+/** Applies a change. It also records what only file dates say so far, which migrates an earlier version's class. */
+export function updateHistory(folder: ClassFolder, change?: (history: History) => void): void {
+  const history = readHistory(folder);
+  for (const { key, kind, path, ...arrival } of listArrivals(folder)) history.downloads[key] = arrival;
+  for (const file of [folder.roster, folder.settings, folder.grader].filter(existsSync))
+    history.edits[basename(file)] = { hash: hashFile(file), at: findEditTime(folder, file) };
+
+  change?.(history);
+  writeData(folder.history, historySchema.parse(history));
+}
+
+/** Lists the stored downloads, the oldest first. A linked folder may be gone. */
+export function listArrivals(folder: ClassFolder) {
+  const { downloads } = readHistory(folder);
+  const foldersAt = (path: string) => namesAt(join(folder.downloads, path)).filter((name) => !name.includes("."));
+  const files = foldersAt("")
+    .flatMap((kind) => foldersAt(kind).map((id) => ({ kind, key: `${kind}/${id}` })))
+    .flatMap((one) => {
+      const name = namesAt(join(folder.downloads, one.key)).findLast((name) => name !== ".DS_Store");
+      return name === undefined ? [] : { ...one, path: join(folder.downloads, one.key, name) };
+    });
+
+  const unrecorded = files.filter(({ key }) => !downloads[key]);
+  const arrivals: History["downloads"] = { ...recoverDownloads(folder, unrecorded), ...downloads };
+  return files.map((one) => ({ ...one, ...arrivals[one.key]! })).sort((a, b) => a.at - b.at);
+}
+
+/** When the roster, the settings or the grader lock last changed. */
+export function findEditTime(folder: ClassFolder, file: string): number {
+  const edit = readHistory(folder).edits[basename(file)];
+  return edit?.hash === hashFile(file) ? edit.at : statSync(file).mtimeMs;
+}
+
+/** Adds the other names and addresses by which `People` should know each student. */
+export function withAliases<One extends { readonly id: string }>(folder: ClassFolder, students: readonly One[]): One[] {
+  const all = readHistory(folder).aliases;
+  return students.map((one) => {
+    const aliases = all.filter(({ student }) => student === one.id);
+    return aliases.length === 0 ? one : { ...one, aliases };
+  });
+}

@@ -1,0 +1,136 @@
+/**
+ * What a class remembers, in sequences that the model-based test doesn't make.
+ *
+ * @module-tag thorough
+ */
+import { rmSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { classFolder, downloadsOf } from "@workbook/classroom";
+import { writeFiles } from "@workbook/test-kit";
+import { expect, test, vi } from "vitest";
+import {
+  code,
+  course,
+  day,
+  first,
+  gradebook,
+  onCanvas,
+  onMoodle,
+  secondTask,
+  type,
+  worksheet,
+  zip,
+} from "./class-course.ts";
+import { inThisProcess } from "./command.ts";
+
+// Hashing the real grader would take most of each command's time.
+vi.mock(import("../../classroom/src/grade/grader-hash.ts"), async (importOriginal) => ({
+  ...(await importOriginal()),
+  graderHash: () => "grader",
+}));
+
+async function annsUpload(points: number, packed: number): Promise<Buffer> {
+  return zip({ [onCanvas(0, "work.zip", 100 * packed, packed > 10)]: await zip(code(points), packed) });
+}
+
+/** Ann has 10 points. Bo and Cy have none yet, because the download is from before the deadline. */
+async function earlyCourse() {
+  const made = course();
+  made.download(9, { "Grades.csv": gradebook(["", "", ""]), "submissions.zip": await annsUpload(50, 8) });
+  await made.update();
+  return made;
+}
+
+test("an emailed fix counts even if the older upload is first downloaded afterwards", async () => {
+  const { dir, downloads, download, update } = course();
+  download(9, { "Grades.csv": gradebook(["", ""]) });
+  await update();
+  download(11, { "fix.zip": await zip(code(100), 10) });
+  expect((await type(dir, join(downloads, "fix.zip"), "--student", "Ann Lee")).points()).toEqual([20, null]);
+
+  download(12, { "submissions.zip": await annsUpload(50, 8) });
+  const { points, reasons, uploads } = await update();
+  expect([points(), reasons()]).toEqual([
+    [20, 0],
+    [[], [{ code: "now-zero", isMissing: true }]],
+  ]);
+  expect(uploads.at(-1)?.file).toContain("feedback.zip");
+});
+
+test("emailed source files count without a date, and one of two is rejected", async () => {
+  const { dir, downloads, download } = await earlyCourse();
+  download(12, code(100, first, ""));
+
+  const partial = await inThisProcess("class", dir, join(downloads, "shop.ts"), "--student", "Ann Lee");
+  expect(partial).toMatchObject({ code: 1, err: expect.stringContaining("customer.ts") });
+
+  const { points, reasons } = await type(dir, join(downloads, "*.ts"), "--student", "Bo Ek");
+  expect([points(), reasons()[1]]).toMatchObject([[10, 20, null], [{ code: "emailed-time", isLate: false }]]);
+});
+
+test.each(["502.zip", "late/502.zip"])("%s doesn't show that other students have missed the deadline", async (path) => {
+  const { dir, downloads } = await earlyCourse();
+  writeFiles(downloads, { [path]: await zip(code(100)) });
+  expect((await type(dir, join(downloads, path.split("/")[0]!))).points()).toEqual([10, 20, null]);
+});
+
+test("a student on Moodle can go back to earlier files, which keep their first time", async () => {
+  const { download, update } = course();
+  for (const [on, points] of [
+    [8, 100],
+    [9, 50],
+    [12, 100],
+  ] as const) {
+    const submissions = await zip({ [onMoodle(0, "work.zip")]: await zip(code(points), 7) }, on);
+    download(on, { [`Grades-Warm-up (${on}).csv`]: worksheet([{ on }]), [`work (${on}).zip`]: submissions }, 1);
+    expect((await update()).points()).toEqual([points / 5]);
+  }
+});
+
+test("a removed task returns with its settings and its work, even if its download was emptied", async () => {
+  const { dir, download, update } = await earlyCourse();
+  await update("--student", "Ann Lee", "--due", "2020-03-12");
+  await inThisProcess("forget", dir, "Cy Roy", "--yes");
+  download(21, { "next.zip": await zip({ [onCanvas(1, "coordinator.ts")]: "// earns 50" }) });
+  await type(dir, join(dir, "../Downloads/next.zip"), ...secondTask, "--remove-task", "00");
+
+  const { points, err } = await type(dir, "--task", "00");
+  expect(points()).toEqual([10, null]);
+  expect(err).toContain("extensions.501: none → 2020-03-12");
+});
+
+test("a grade that has fallen while the student was off the class list is listed", async () => {
+  const { download, update } = await earlyCourse();
+  download(9, { "Grades (1).csv": gradebook(["", "", ""]).replace(/"Lee.*\n/, "") }, 1);
+  await update("--worth", "10");
+  download(9, { "Grades (2).csv": gradebook(["", "", ""]) }, 2);
+
+  expect((await update()).reasons()[0]).toEqual([{ code: "changed", from: 10, to: 5, by: "other" }]);
+});
+
+test("in a script, a class's option beside --student applies with a warning, and needs no task", async () => {
+  const { dir } = await earlyCourse();
+  await type(dir, ...secondTask);
+
+  const { err } = await type(dir, "--student", "Ann Lee", "--accept", "--late", "0");
+  expect(err).toContain("--late applies to the whole class");
+  expect(err).toContain("setting late.percentADay: 10 → 0");
+});
+
+test.each([
+  ["with its file dates", [9, 10]],
+  ["whose file dates are out of order", [10, 9]],
+])("a class of version 0.3.0 %s keeps its grades, and then needs no dates", async (_, days) => {
+  const { dir, download, read, update } = await earlyCourse();
+  download(10, { "later.zip": await annsUpload(100, 10) });
+  await update();
+
+  const archives = downloadsOf(classFolder(dir)).filter(({ kind }) => kind === "works");
+  for (const name of ["history.json", "published.json"]) rmSync(join(dir, name), { force: true });
+  writeFiles(dir, { "collected.json": read("collected.json").replace(/,\s*"arrived": [\d.]+/g, "") });
+
+  for (const dates of [days, [30, 20]]) {
+    for (const [index, { path }] of archives.entries()) utimesSync(path, day(dates[index]!), day(dates[index]!));
+    expect((await type(dir)).points()).toEqual([20, null, null]);
+  }
+});
