@@ -18,6 +18,7 @@ import {
   findTaskById,
   findUpload,
   grouped,
+  hasSameContents,
   listArrivals,
   listUploads,
   namesAt,
@@ -223,10 +224,12 @@ async function assignDownloads(
     const uploads = await listUploads(from);
     const target = uploads.length === 0 ? undefined : findAssignment(download, uploads, history, settings);
     const isAssignment = target !== undefined && tasks.includes(target);
+    // A download that repeats an earlier one byte for byte has nothing newer.
+    const { at } = downloads.find(({ hash }) => uploads.length > 0 && hasSameContents(hash, download.hash)) ?? download;
 
     if (target !== undefined && !isAssignment && downloads.length > 1)
       unused.push({ file: path, code: "unknown-task", why: `is for ${target}, which the class does not have yet` });
-    else assigned.push({ ...download, task: isAssignment ? target : download.task, isAssignment, from });
+    else assigned.push({ ...download, task: isAssignment ? target : download.task, isAssignment, from, at });
     if (isAssignment) remember(target, uploads);
   }
   return { assigned, unused };

@@ -108,7 +108,7 @@ export function contentsOf(folder: string): Map<string, Buffer> {
 
 /** Hashes the name and the contents of a file, or of a folder's files. A download may not fit in memory. */
 export function hashFile(path: string): string {
-  const hash = createHash("sha256").update(basename(path));
+  const hash = createHash("sha256");
   const chunk = Buffer.allocUnsafe(2 ** 16);
 
   for (const part of filesBelow(path)) {
@@ -118,5 +118,10 @@ export function hashFile(path: string): string {
       hash.update(chunk.subarray(0, size));
     closeSync(descriptor);
   }
-  return hash.digest("hex").slice(0, 32);
+  return `${hash.digest("hex").slice(0, 32)}-${createHash("sha256").update(basename(path)).digest("hex").slice(0, 8)}`;
+}
+
+/** Compares two results of `hashFile`, ignoring the names. */
+export function hasSameContents(left: string | undefined, right: string | undefined): boolean {
+  return left !== undefined && left.split("-")[0] === right?.split("-")[0];
 }

@@ -10,7 +10,7 @@ export { listUploads } from "./collect/find-sources.ts";
 export { findUpload } from "./collect/platforms.ts";
 export { isRosterEdited, readEveryone, recordAliases } from "./collect/stored-tables.ts";
 export { problemsOf, reasonOf, toStoredSentence, updatePhrases } from "./compat/stored-sentences.ts";
-export { hashFile, saveFile } from "./files.ts";
+export { hashFile, hasSameContents, saveFile } from "./files.ts";
 export { type Arrival, findEditTime, listArrivals, readHistory, updateHistory, withAliases } from "./history.ts";
 export * from "./index.ts";
 export { memoize, unique } from "./lists.ts";

@@ -1,9 +1,9 @@
 /** Downloads of platforms are collected as they are, without unpacking. */
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { writeFiles, zipOf } from "@workbook/test-kit";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it } from "vitest";
 import { classFolder, collectClass } from "../src/index.ts";
 import { describeProblem } from "../src/problems/problem.ts";
 import { below, classOf, tarOf, task, work } from "./hand-in.ts";
@@ -31,8 +31,7 @@ it.each(["submissions.zip", "submissions.tar.gz"])("%s gives what its unpacked f
   await (name.endsWith("zip") ? zipOf(archive, files) : tarOf(archive, files));
   const unpacked = join(from, name.replace(/\..*/, ""));
   writeFiles(unpacked, files);
-  const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now());
-  onTestFinished(() => clock.mockRestore());
+  for (const path of [archive, unpacked]) utimesSync(path, new Date("2026-12-02"), new Date("2026-12-02"));
   const expected = await collectClass(classOf(roster, [task], "2026-12-01T12:00:00Z").dir, unpacked);
   const collection = await collectClass(dir, archive);
   const known = JSON.parse(JSON.stringify(expected), (_, value) =>

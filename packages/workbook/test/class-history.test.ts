@@ -3,7 +3,7 @@
  *
  * @module-tag thorough
  */
-import { rmSync, utimesSync } from "node:fs";
+import { readFileSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { classFolder, downloadsOf } from "@workbook/classroom";
 import { writeFiles } from "@workbook/test-kit";
@@ -61,8 +61,8 @@ test("emailed source files count without a date, and one of two is rejected", as
   const { dir, downloads, download } = await earlyCourse();
   download(12, code(100, first, ""));
 
-  const partial = await inThisProcess("class", dir, join(downloads, "shop.ts"), "--student", "Ann Lee");
-  expect(partial).toMatchObject({ code: 1, err: expect.stringContaining("customer.ts") });
+  const partial = await inThisProcess("class", dir, join(downloads, "customer.ts"), "--student", "Ann Lee");
+  expect(partial).toMatchObject({ code: 1, err: expect.stringContaining("shop.ts") });
 
   const { points, reasons } = await type(dir, join(downloads, "*.ts"), "--student", "Bo Ek");
   expect([points(), reasons()[1]]).toMatchObject([[10, 20, null], [{ code: "emailed-time", isLate: false }]]);
@@ -75,7 +75,7 @@ test.each(["502.zip", "late/502.zip"])("%s doesn't show that other students have
 });
 
 test("a student on Moodle can go back to earlier files, which keep their first time", async () => {
-  const { download, update } = course();
+  const { downloads, download, update } = course();
   for (const [on, points] of [
     [8, 100],
     [9, 50],
@@ -85,6 +85,9 @@ test("a student on Moodle can go back to earlier files, which keep their first t
     download(on, { [`Grades-Warm-up (${on}).csv`]: worksheet([{ on }]), [`work (${on}).zip`]: submissions }, 1);
     expect((await update()).points()).toEqual([points / 5]);
   }
+
+  download(13, { "copy of the second.zip": readFileSync(join(downloads, "work (9).zip")) });
+  expect((await update()).points()).toEqual([20]);
 });
 
 test("a removed task returns with its settings and its work, even if its download was emptied", async () => {

@@ -46,12 +46,14 @@ export async function collectClass(
   isAssignment = false,
 ): Promise<Collection> {
   const folder = classFolder(dir);
-  const at = Date.now();
+  const known = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
+  // Whatever its date, what is collected last is the newest.
+  const at = known.reduce((latest, { arrived = 0 }) => Math.max(latest, arrived), statSync(from).mtimeMs);
   const collection = await collectDelivery(folder, { from, at, task: defaultTask, isAssignment }, onStudent);
 
   if (existsSync(folder.history))
     updateHistory(folder, (history) => {
-      history.collectedAt = at;
+      history.collectedAt = Date.now();
     });
   return collection;
 }
@@ -222,6 +224,7 @@ async function scanDownload(
     sources: grouped(sources, ({ student }) => student),
     earlier: grouped(keptSubmissions, ({ student }) => student),
     byPath: grouped(attributions, ({ path }) => decodePath(path)),
+    isEmailed: sources.some(({ isEmailed }) => isEmailed),
     hasMarks: sources.some(({ isLate }) => isLate),
     strangers: [...unmatched, ...top.unread].map(({ source, reason }) => ({ source, ...storeReason(reason) })),
     /** Work that wasn't attributed to any student. */
@@ -276,6 +279,11 @@ async function collectStudent(student: string, scan: DownloadScan, { folder, set
   const submissions: CollectedSubmission[] = [];
   for (const [task, { due }] of Object.entries(settingsFor(settings, student).tasks)) {
     const earlier = earlierSubmissions.find((one) => one?.task === task);
+    if (earlier && scan.isEmailed && openedSources.length === 0) {
+      submissions.push(earlier);
+      continue;
+    }
+
     const isExtended = due !== settings.tasks[task]?.due;
     const deadline = { due, isExtended, late: settings.late, hasMarks: scan.hasMarks };
     const folders = { folder: folder.submission(student, task), ofClass: folder };

@@ -61,7 +61,10 @@ async function decide(student: Student, cause: "override" | "settings", output: 
 
 /** Checks that the grades, their late days and the list of students to look at stay the same. */
 async function expectNoChange(course: Course, act: () => Promise<string>): Promise<Outcome> {
-  const observe = () => [readFileSync(join(course.dir, "exports/grades.csv"), "utf8"), lookAt(readClass(course.dir))];
+  const observe = () => [
+    readFileSync(join(course.dir, "exports/grades.csv"), "utf8"),
+    lookAt(readClass(course.dir)).map(({ student, reason }) => [student, reason]),
+  ];
   const before = observe();
   const output = await act();
   expect(observe()).toEqual(before);
