@@ -27,3 +27,4 @@ export { readPublished, updatePublished } from "./published.ts";
 export { solutionsPage } from "./report/sources.ts";
 export { reviewPage } from "./report/write-report.ts";
 export { readSubmissions } from "./submission-times.ts";
+export { abbreviateTask } from "./store-download.ts";

@@ -46,7 +46,7 @@ export async function ensureSettings(
         'the class needs a task and its deadline. Add them to the same command, as in: --task 01 --due "2026-12-01 23:59" --worth 20',
       );
     await askForTask(folder);
-  } else await applyOptions(folder, options);
+  } else await applyOptions(folder, options, print);
 
   const { readClassSettings, removeTask } = await import("@workbook/classroom/internal");
   if (options.removeTask !== undefined) {
@@ -60,12 +60,12 @@ export async function ensureSettings(
   print(formatLines(advice));
 }
 
-async function applyOptions(folder: ClassFolder, options: SettingsOptions): Promise<void> {
+async function applyOptions(folder: ClassFolder, options: SettingsOptions, print: Print): Promise<void> {
   const { due, worth, late, lateCap, column, student } = options;
   const settingsOptions = [student ? undefined : options.task, due, worth, late, lateCap, column];
   if (settingsOptions.every((one) => one === undefined)) return;
 
-  const { changeSettings, readClassSettings } = await import("@workbook/classroom/internal");
+  const { abbreviateTask, changeSettings, readClassSettings } = await import("@workbook/classroom/internal");
   // Accept `01=Homework 1`, the form that `export` takes and that the message about an ambiguous gradebook suggests.
   const [, columnTask, name] = /^(\d\d(?:-[\w-]+)?)=(.+)$/s.exec(column ?? "") ?? [];
   const isForAllTasks = (options.task ?? due ?? worth ?? column) === undefined;
@@ -81,6 +81,8 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions): Prom
     lateCap: lateCap === undefined ? undefined : parseNumber("--late-cap", lateCap),
     student: due === undefined ? undefined : student,
   });
+  if (student !== undefined && due !== undefined)
+    print(formatLines(`extension for ${student}, task ${abbreviateTask(task)}: ${due || "none"}`));
 }
 
 /**
