@@ -1,7 +1,7 @@
 /**
  * Lists the students who need the instructor's attention. The invariant: a student is listed, with a reason and a next step, whenever the
  * grade depends on anything but the behavior of code that was clearly submitted on time. Work that is clearly late or clearly missing
- * isn't listed.
+ * is listed only if the grade has changed.
  */
 
 import { relative } from "node:path";

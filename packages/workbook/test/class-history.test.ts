@@ -2,6 +2,7 @@
  * What a class remembers, in sequences that the model-based test doesn't make.
  *
  * @module-tag thorough
+ * @module-tag release
  */
 import { readFileSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
@@ -88,6 +89,15 @@ test("a student on Moodle can go back to earlier files, which keep their first t
 
   download(13, { "copy of the second.zip": readFileSync(join(downloads, "work (9).zip")) });
   expect((await update()).points()).toEqual([20]);
+});
+
+test("a new student with the number of one who has left isn't a renamed one, if all numbers have changed", async () => {
+  const { download, update } = course();
+  download(9, { "Grades-Warm-up.csv": worksheet([{}, {}, {}, {}]) });
+  await update();
+  download(10, { "Grades-Warm-up (1).csv": worksheet([{}, {}, {}, {}, {}], 700).replace(/.*Di Wu.*\n/, "") });
+
+  expect((await update()).err).toContain("new in the class list: Eva Novak");
 });
 
 test("a removed task returns with its settings and its work, even if its download was emptied", async () => {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import type { ClassFolder } from "../class-folder.ts";
 import { namesAt } from "../files.ts";
 import { type Alias, listArrivals, readHistory, updateHistory, withAliases } from "../history.ts";
-import { uniqueValues } from "../lists.ts";
+import { grouped, unique, uniqueValues } from "../lists.ts";
 import { type KnownStudent, knownStudents, resolveAliases } from "../roster.ts";
 import { People } from "./people.ts";
 
@@ -42,16 +42,21 @@ export function recordAliases(folder: ClassFolder): void {
   const everyone = new Map(readEveryone(folder).map((one) => [one.id, one]));
   const people = new People([...everyone.values()]);
   const keyOf = ({ platform, number }: Omit<PlatformNumber, "student">) => `${platform} ${number}`;
-  const holders = new Map(readPlatformNumbers(folder, people).map((one) => [keyOf(one), one.student]));
+  const numbers = grouped(readPlatformNumbers(folder, people), keyOf);
+  const holdersOf = (row: KnownStudent) =>
+    unique((row.numbers ?? []).flatMap((one) => numbers.get(keyOf(one)) ?? []).map(({ student }) => student));
 
   const aliases = readTables(folder).flatMap((rows) => {
     const matches = rows.map((row) => people.idOf(row));
+    // If tables give one number to different students, their numbers prove nothing.
+    const hasStableNumbers = rows.every((row) => holdersOf(row).length <= 1);
+
     return rows.flatMap((row, index): Alias[] => {
       const match = matches[index];
       const isKnown = match !== undefined && people.named(row.name).includes(match);
       if (isKnown || row.name === "") return [];
 
-      const holder = row.numbers?.map((one) => holders.get(keyOf(one))).find((id) => !matches.includes(id));
+      const holder = holdersOf(row).find((id) => hasStableNumbers && !matches.includes(id));
       const student = everyone.get(match ?? holder ?? "");
       return student
         ? [student, row].map(({ id, name, email = "" }) => ({ student: student.id, id, name, email }))

@@ -57,7 +57,8 @@ export function expectUploadsToAgree({ model, course, read, grades }: View): voi
 
     const [, page] = pages.find(([name]) => name.includes(`_${number}_`)) ?? [];
     const html = page && (platform === "moodle" ? page : unzipSync(page)["feedback.html"]!);
-    if (html) expect(Buffer.from(html).toString()).toContain(`${first}: ${grade} of 20`);
+    const heading = grade === undefined ? "not graded yet" : `${grade} of 20`;
+    if (html) expect(Buffer.from(html).toString()).toContain(`${first}: ${heading}`);
   }
 }
 

@@ -34,7 +34,7 @@ export function classCommand(): Command {
     .argument("<CLASS>", "the class folder, such as ../class; created if it doesn't exist")
     .argument(
       "[FILES...]",
-      "downloads, or their folder: the class list or gradebook, and the submissions; with --student, work that the student has emailed",
+      "downloads, or their folder: the class list or gradebook, and the submissions; with --student, emailed work",
     )
     .option(
       "--task <NN>",
@@ -189,7 +189,8 @@ async function importEmailedWork(folder: ClassFolder, files: readonly string[], 
   if (files.some(isTable) || !(await classroom.isEmailedWork(folder, files, student))) {
     if (hasStudentOption(options)) return undefined;
     throw new Error(
-      `--student takes only the work of ${options.student}: one archive or folder that names no other student, or source files. For the class's downloads, leave out --student`,
+      `--student takes only the work of ${options.student}: one archive or folder that names no other student, ` +
+        "or source files. For the class's downloads, leave out --student",
     );
   }
 
