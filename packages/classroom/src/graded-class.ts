@@ -1,3 +1,4 @@
+/** The read model of a graded class. Reports and exports get a student's standing in a task from `getStanding`. */
 import {
   type ClassSettings,
   type CollectedSubmission,
