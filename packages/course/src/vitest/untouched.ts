@@ -1,3 +1,4 @@
+/** Tells from an exercise's files alone that a grade would find nothing but `todo`s. */
 import type { RequirementRecord } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import { describeTodo } from "@workbook/grading/report-text";

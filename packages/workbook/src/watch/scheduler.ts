@@ -1,3 +1,4 @@
+/** Decides when a watch grades: whenever an exercise's files change, and one grade at a time. */
 import { listGradedFolders } from "@workbook/course/internal/graded-files";
 import { type SourceWatcher, watchSources } from "@workbook/course/internal/watch-sources";
 import type { GradeSettings } from "@workbook/grading";
