@@ -26,5 +26,5 @@ export { isOutdated, type Publication, publishClass, type Revision } from "./pub
 export { readPublished, updatePublished } from "./published.ts";
 export { solutionsPage } from "./report/sources.ts";
 export { reviewPage } from "./report/write-report.ts";
-export { readSubmissions } from "./submission-times.ts";
 export { abbreviateTask } from "./store-download.ts";
+export { readSubmissions } from "./submission-times.ts";

@@ -74,7 +74,7 @@ const combinationLock = defineCluster("lock", ({ digits, needsRestart = false, i
     node: (ctx: Context) => ({
       dialed: "",
       onStart: () => (needsRestart === ctx.restarted ? setTimers(ctx) : undefined),
-      onTimer(name: string) {
+      onTimer(this: { dialed: string }, name: string) {
         this.dialed += name;
         if (!isIdle) ctx.emit("dialed");
         if (this.dialed === digits) ctx.decide("commit");

@@ -1,4 +1,3 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code.
 /**
  * A grammar of nodes, for differential testing. A wrong merge only shows if the outcome of a race is kept in one place
  * for a while and then has an effect, so most productions carry a value across a wait.
@@ -6,6 +5,7 @@
  * In a production, `$E` is any expression and `$S` any statement. `$P` is a place that can be assigned, and `$O` an
  * object with a field `v`; those two stay the same within one production. `searches.ts` explains `ASK` and `WAIT`.
  */
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code.
 import fc from "fast-check";
 import type { Program } from "./searches.ts";
 

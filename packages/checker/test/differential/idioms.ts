@@ -1,5 +1,5 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code.
 /** Everyday idioms, and shrunk programs on which a search once went wrong. `searches.ts` explains their form. */
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code.
 import type { Program } from "./searches.ts";
 
 const start = (body: string) => `async onStart() { ${body} }`;

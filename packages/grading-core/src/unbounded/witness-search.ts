@@ -73,9 +73,10 @@ async function search({ cluster, executor, provided, signal }: WitnessQuery, spe
 
   const budget = new WorkBudget();
   const share = budget.allowSearch();
-  const properties = { always: watchers, eventually: [], possible: [], nonBlocking: false };
+  const { nonBlocking: _nonBlocking, ...conditions } = spec;
+  const properties = { always: watchers, eventually: [], possible: [] };
   const options = {
-    ...spec,
+    ...conditions,
     ...properties,
     bound: { states: share },
     executor: { execute },
