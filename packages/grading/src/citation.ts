@@ -10,7 +10,7 @@ import type { PropertyFailure } from "@workbook/harness/internal";
 import { findCitedPhrase } from "./compat/cited-phrases.ts";
 import { matchesGlob, occursIn } from "./event-patterns.ts";
 import { findGuarantee } from "./guarantees.ts";
-import { listEvents } from "./run-events.ts";
+import { listEvents, type RunEvent } from "./run-events.ts";
 
 /** A row of an exercise's citation table. The first row that matches a failing run applies. In its patterns, `*` stands for any text. */
 export interface CitationRow {
@@ -97,13 +97,15 @@ export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure
 
 function findRow(citations: readonly CitationRow[], { id, run }: Failure): CitationRow | undefined {
   const violation = run?.violation ?? { property: "", sentence: "" };
-  const runEvents = run ? listEvents(run) : [];
-  return citations.find(
-    (row) =>
-      (row.requirements?.includes(id) ?? true) &&
-      matchesViolation(row, violation) &&
-      occursIn(row.events ?? [], runEvents),
-  );
+  const rows = citations.filter((row) => (row.requirements?.includes(id) ?? true) && matchesViolation(row, violation));
+  const findIn = (events: readonly RunEvent[]) => rows.find((row) => occursIn(row.events ?? [], events));
+
+  const row = findIn(run ? listEvents(run) : []);
+  const loopFrom = run?.violation?.loopFrom;
+  if (!run || loopFrom === undefined || row?.rules.length !== 0) return row;
+
+  // A livelock shows one turn of its loop, but a row may ask for an event that happens twice.
+  return findIn(listEvents({ ...run, steps: [...run.steps, ...run.steps.slice(loopFrom)] })) ?? row;
 }
 
 function matchesViolation(row: CitationRow, { property, sentence, code, data }: PropertyFailure): boolean {
