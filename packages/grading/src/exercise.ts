@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { homeOf } from "@workbook/compiler/target";
 import { InvalidFileError, JsonLines, parseJsonFile } from "@workbook/harness/json-file";
-import { isInside } from "@workbook/launcher/internal/files";
+import { isInside } from "@workbook/launcher/internal/paths";
 import * as z from "zod";
 import type { Lesson } from "./feedback.ts";
 import { resolveTypedPath } from "./shell-folder.ts";

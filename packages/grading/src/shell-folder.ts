@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { homeOf } from "@workbook/compiler/target";
-import { isInside } from "@workbook/launcher/internal/files";
+import { isInside } from "@workbook/launcher/internal/paths";
 
 /** npm runs a script in its package's folder, and says where the command was typed. */
 function findShellFolder(root: string): string {

@@ -9,5 +9,4 @@ export function renameWithRetry(from: string, to: string): void;
 /** Copies a file or a folder, following links. On Windows, the `cpSync` of Node.js 22 crashes on a path that isn't ASCII. */
 export function copyRecursive(from: string, to: string): void;
 
-/** True if the path is the folder or lies below it, however the two are spelled. */
-export function isInside(folder: string, path: string): boolean;
+export { isInside } from "./paths.js";

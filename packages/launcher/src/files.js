@@ -1,7 +1,7 @@
 /** File operations that behave alike on Linux, macOS and Windows. Documented in files.d.ts. */
 import { copyFileSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, isAbsolute, join, relative, sep } from "node:path";
+import { dirname, join } from "node:path";
 
 // They're defined there because that script must work without any other file.
 export const { isInUse, renameWithRetry } = createRequire(import.meta.url)("../setup/finish-update.cjs");
@@ -16,8 +16,4 @@ export function copyRecursive(from, to) {
   for (const name of readdirSync(from)) copyRecursive(join(from, name), join(to, name));
 }
 
-export function isInside(folder, path) {
-  const relativePath = relative(folder, path);
-  const isOnOtherDrive = isAbsolute(relativePath);
-  return !isOnOtherDrive && relativePath.split(sep)[0] !== "..";
-}
+export { isInside } from "./paths.js";
