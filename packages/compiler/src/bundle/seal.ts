@@ -2,7 +2,8 @@
 import { type AnyNode, type Literal, type MemberExpression, type Node, parse } from "acorn";
 import { fullAncestor } from "acorn-walk";
 import { transform } from "esbuild";
-import { isHandlerName } from "../analysis/syntax-index.ts";
+import { fieldName, identifierName, isHandlerName } from "../analysis/syntax-index.ts";
+import { frameName } from "../instrument/async-frames.ts";
 import { hookSuffix } from "../instrument/insertions.ts";
 import type { Bundle } from "./compile.ts";
 
@@ -44,9 +45,8 @@ function findIdentifiers({ code, tick }: Bundle): Identifiers {
 
   fullAncestor(parse(code, { ecmaVersion: "latest", allowReturnOutsideFunction: true }), (node, _, ancestors) => {
     const current = node as AnyNode;
-    const parent = ancestors.at(-2) as AnyNode | undefined;
     if (current.type === "Literal" && typeof current.value === "string") {
-      if (parent && isMetadataCall(parent, tick)) literals.push(current);
+      if (isMetadata(current, ancestors as AnyNode[], tick)) literals.push(current);
       else sharedProperties.add(current.value);
     }
 
@@ -74,12 +74,21 @@ function keyText(key: Node): string {
   return name ?? String(value);
 }
 
-/** True for a generated call that passes names or locations: of a class, or of captured or live variables. */
-function isMetadataCall(node: AnyNode, tick: string): boolean {
-  if (node.type !== "CallExpression") return false;
-  const { callee } = node;
-  if (callee.type === "Identifier") return callee.name === "__name" || callee.name === tick + hookSuffix.captures;
-  return callee.type === "MemberExpression" && keyText(callee.object) === tick + hookSuffix.awaits;
+/** True for a generated literal with a location, or with the name of a class, a variable or a private field. */
+function isMetadata(literal: Literal, ancestors: readonly AnyNode[], tick: string): boolean {
+  const call = ancestors.findLast((ancestor) => ancestor.type === "CallExpression");
+  // A label that begins with a colon names nothing, and keeps its closure out of diagrams.
+  if (!call || String(literal.value).startsWith(":")) return false;
+
+  const { callee } = call;
+  const hook = identifierName(callee.type === "MemberExpression" ? callee.object : callee);
+  const method = fieldName(callee);
+  const position = call.arguments.indexOf(literal);
+
+  if (hook === tick + hookSuffix.captures) return position > 0 || method === "privates";
+  if (hook === frameName(tick + hookSuffix.awaits))
+    return method === "on" ? position > 0 : method === "iterate" && position === 1;
+  return hook === tick + hookSuffix.moduleValues || (hook === "__name" && position > 0);
 }
 
 /** Replaces each name in a comma-separated list by a number that is consistent across the bundle. */
