@@ -73,4 +73,9 @@ async function openDashboard(servers: Servers): Promise<void> {
   // Imported lazily, because it is only needed on a terminal.
   const { runDashboard } = await import("../dashboard/dashboard.ts");
   await runDashboard(servers, stop.signal);
+
+  // The UI's Vitest shares this process, and sets its exit code for a run that fails, or that quitting cuts short.
+  process.once("exit", () => {
+    if (!stop.signal.aborted) process.exitCode = 0;
+  });
 }
