@@ -63,6 +63,8 @@ export interface PlayedCode {
   judge(run: RecordedRun): Promise<JudgedRun>;
   /** The nodes that crash and restart in the exercise's searches. Default: all. */
   readonly crashBudgets?: Pick<Faults, "crashes" | "restarts">;
+  /** Marks the events that the broken rule's pattern matches. */
+  mark?(run: Trace): Trace;
 }
 
 /** Fault budgets that a reader won't exhaust. */
@@ -71,7 +73,7 @@ const anyFault: Faults = { ...none, crashes: 9, restarts: 9, drops: 9, duplicate
 /** Plays a run for a page. */
 export async function playRun(code: PlayedCode, request: RunRequest): Promise<PlayedRun> {
   const { trace, ...rest } = await makeRun(code, request);
-  return { run: narrateRun(trace), ...rest };
+  return { run: narrateRun(code.mark?.(trace) ?? trace), ...rest };
 }
 
 /**

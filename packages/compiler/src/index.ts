@@ -46,5 +46,6 @@ export {
   type Follower,
   findSourceLine,
   type ReplayResult,
+  replayOn,
   replayRun,
 } from "./load/replay.ts";

@@ -40,6 +40,8 @@ const requirementSchema = z.looseObject({
   version: z.string().optional(),
   /** A failure's place in the order of showing; see `Diagnosis`. */
   plainness: z.number().optional(),
+  /** Equal for failures with the same verdict. */
+  verdictKey: z.string().optional(),
 });
 
 const exerciseSchema = z.looseObject({
@@ -159,8 +161,8 @@ function findLesson(root: string, exercise: string): Lesson {
 
 function toVerdict(lesson: Lesson, record: RequirementRecord, version: string): StoredVerdict {
   const { status, points, outOf, message, trace, visibility } = record;
-  const plainness = status === "failed" || status === "error" ? diagnose(lesson, record).plainness : undefined;
-  const verdict = { status, points, outOf, message, trace, version, plainness };
+  const { plainness, verdictKey } = status === "failed" || status === "error" ? diagnose(lesson, record) : {};
+  const verdict = { status, points, outOf, message, trace, version, plainness, verdictKey };
   return visibility === "hidden" ? { ...verdict, visibility } : verdict;
 }
 

@@ -3,5 +3,7 @@
 export { parseFields } from "./analysis/fields.ts";
 export { findClassName } from "./analysis/roles.ts";
 export { findNodesAtFault, isStuck } from "./analysis/verdict.ts";
+export { CodeFrames } from "./text/code-frames.ts";
+export type { NotedLine } from "./words/path-notes.ts";
 export { labelRun } from "./words/run-labels.ts";
 export { describeSetup } from "./words/setup.ts";

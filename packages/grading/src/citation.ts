@@ -5,10 +5,10 @@
  */
 
 import type { RequirementRecord } from "@workbook/grading-core";
-import { rules as codeErrors } from "@workbook/harness";
+import { rules as codeErrors, type Trace } from "@workbook/harness";
 import type { PropertyFailure } from "@workbook/harness/internal";
 import { findCitedPhrase } from "./compat/cited-phrases.ts";
-import { matchesGlob, occursIn } from "./event-patterns.ts";
+import { findMatch, matchesGlob, occursIn } from "./event-patterns.ts";
 import { findGuarantee } from "./guarantees.ts";
 import { listEvents, type RunEvent } from "./run-events.ts";
 
@@ -86,6 +86,30 @@ export function cite(outline: Outline, failure: Failure): Citation {
   return { rules, hint, laterStep };
 }
 
+/**
+ * Notes in a failing run which of its steps the broken rule's pattern matches, so that every view can mark them.
+ *
+ * @param id the requirement that failed. Without it, the rows for particular requirements don't apply
+ */
+export function markCitedSteps({ citations = [] }: Outline, run: Trace, id = ""): Trace {
+  if (!run.violation) return run;
+  const row = findRow(citations, { id, run });
+  if (!row?.events || row.rules.length === 0) return run;
+
+  const { length } = run.steps;
+  const { loopFrom = length } = run.violation;
+  const steps = findMatch(row.events, listEvents(run)) ?? findMatch(row.events, listEvents(repeatLoop(run))) ?? [];
+  const inFirstTurn = steps.map((step) => (step < length ? step : step - length + loopFrom));
+  const citedSteps = [...new Set(inFirstTurn)].sort((left, right) => left - right);
+  return citedSteps.length === 0 ? run : { ...run, violation: { ...run.violation, citedSteps } };
+}
+
+/** The same for the run of a record, if it has failed with one. */
+export function withCitedSteps(readOutline: () => Outline, record: RequirementRecord): RequirementRecord {
+  const { status, run, id } = record;
+  return status === "failed" && run ? { ...record, run: markCitedSteps(readOutline(), run, id) } : record;
+}
+
 /** The rules whose faulty behavior occurs in a run, whichever property that run violates. */
 export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure): number[] {
   if (!run) return [];
@@ -95,17 +119,20 @@ export function listSuspectedRules({ citations = [] }: Outline, { run }: Failure
   return [...new Set(rows.flatMap(({ rules }) => rules))];
 }
 
-function findRow(citations: readonly CitationRow[], { id, run }: Failure): CitationRow | undefined {
+function findRow(citations: readonly CitationRow[], { id, run }: Pick<Failure, "id" | "run">): CitationRow | undefined {
   const violation = run?.violation ?? { property: "", sentence: "" };
   const rows = citations.filter((row) => (row.requirements?.includes(id) ?? true) && matchesViolation(row, violation));
   const findIn = (events: readonly RunEvent[]) => rows.find((row) => occursIn(row.events ?? [], events));
 
   const row = findIn(run ? listEvents(run) : []);
-  const loopFrom = run?.violation?.loopFrom;
-  if (!run || loopFrom === undefined || row?.rules.length !== 0) return row;
+  if (run?.violation?.loopFrom === undefined || row?.rules.length !== 0) return row;
+  return findIn(listEvents(repeatLoop(run))) ?? row;
+}
 
-  // A livelock shows one turn of its loop, but a row may ask for an event that happens twice.
-  return findIn(listEvents({ ...run, steps: [...run.steps, ...run.steps.slice(loopFrom)] })) ?? row;
+/** A livelock shows one turn of its loop, but a row may ask for an event that happens twice. */
+function repeatLoop(run: Trace): Trace {
+  const turn = run.steps.slice(run.violation?.loopFrom ?? run.steps.length);
+  return { ...run, steps: [...run.steps, ...turn] };
 }
 
 function matchesViolation(row: CitationRow, { property, sentence, code, data }: PropertyFailure): boolean {

@@ -18,6 +18,8 @@ interface Pattern {
 interface PartialMatch {
   /** The index of its last event. */
   readonly end: number;
+  /** The step of each of its events. */
+  readonly steps: readonly number[];
   readonly bindings: Bindings;
 }
 
@@ -34,6 +36,11 @@ function toRegExpSource(glob: string): string {
 
 /** True if the events contain a match of the patterns, in their order. */
 export function occursIn(sources: readonly string[], events: readonly RunEvent[]): boolean {
+  return findMatch(sources, events) !== undefined;
+}
+
+/** The indexes of the steps in which the patterns match, or `undefined` if they don't. */
+export function findMatch(sources: readonly string[], events: readonly RunEvent[]): number[] | undefined {
   const patterns = sources.map(parsePattern);
 
   // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is shorter.
@@ -47,7 +54,7 @@ export function occursIn(sources: readonly string[], events: readonly RunEvent[]
     }
   }
 
-  stages[0]!.matches.set("", { end: -1, bindings: {} });
+  stages[0]!.matches.set("", { end: -1, steps: [], bindings: {} });
   for (const index of events.keys()) {
     for (let number = stages.length - 2; number >= 0; number--) {
       for (const match of advance(stages[number]!, events, index))
@@ -57,9 +64,11 @@ export function occursIn(sources: readonly string[], events: readonly RunEvent[]
 
   const { matches, forbidden } = stages.at(-1)!;
   const absent = patterns.filter(({ prefix }) => prefix === "never");
-  return [...matches.values()].some(
+  const wholeMatches = [...matches.values()].filter(
     ({ end, bindings }) => !hasAny(forbidden, events.slice(end + 1), bindings) && !hasAny(absent, events, bindings),
   );
+  const latest = wholeMatches.sort((left, right) => left.end - right.end).at(-1);
+  return latest && [...new Set(latest.steps)];
 }
 
 interface Stage {
@@ -83,10 +92,12 @@ function advance({ awaited, forbidden, matches }: Stage, events: readonly RunEve
   const isGapClean = (end: number, bindings: Bindings) =>
     forbidden.length === 0 || !hasAny(forbidden, events.slice(end + 1, index), bindings);
 
-  return [...matches.values()].filter(mayFollow).flatMap(({ end, bindings }) =>
+  // The last event only stands for the end of the run.
+  const newSteps = index === events.length - 1 ? [] : [event.step];
+  return [...matches.values()].filter(mayFollow).flatMap(({ end, steps, bindings }) =>
     bind(awaited, event, bindings)
       .filter((extended) => isGapClean(end, extended))
-      .map((extended) => ({ end: index, bindings: extended })),
+      .map((extended) => ({ end: index, steps: [...steps, ...newSteps], bindings: extended })),
   );
 }
 

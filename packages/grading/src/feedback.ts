@@ -6,6 +6,7 @@
  */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { describeSlip } from "@workbook/grading-core/internal";
+import { stepsAfterStarts } from "@workbook/harness";
 import { cite, listSuspectedRules, type Outline } from "./citation.ts";
 import {
   failedToLoad,
@@ -27,6 +28,7 @@ import {
   type Result,
 } from "./position.ts";
 
+export { type CauseLine, formatCauseLine, listCauseLines } from "./cause-lines.ts";
 export { failedToLoad, findFailureToShow, findStage, isVague } from "./plainest.ts";
 export { findCurrentStep, findReachedStep, type History } from "./position.ts";
 export { describeProof, summarizeProof } from "./proof.ts";
@@ -48,6 +50,8 @@ export interface Lesson extends Outline {
 export interface Diagnosis {
   /** The broken rule, two if the run can't tell them apart, or none if it doesn't tell. */
   readonly rules: readonly number[];
+  /** The numbers of the events that the rule's pattern matched, as in the diagram. The start is 0. */
+  readonly events?: readonly number[] | undefined;
   /** The names of the hints: one, or one for each of two rules. */
   readonly hints: readonly string[];
   /** The broken guarantee as a sentence, if no rule is cited. */
@@ -58,6 +62,8 @@ export interface Diagnosis {
   readonly suspects?: readonly number[] | undefined;
   /** Of two failures, the one with the lower number is easier to understand. */
   readonly plainness: number;
+  /** Equal for runs that violate the same property in the same way. Absent without a run. */
+  readonly verdictKey?: string | undefined;
 }
 
 /** A requirement's record, which has its diagnosis if it no longer has its run. */
@@ -69,7 +75,7 @@ export interface CitedRule {
 }
 
 /** A failure, explained. */
-export interface Explanation extends Pick<Diagnosis, "guarantee"> {
+export interface Explanation extends Pick<Diagnosis, "guarantee" | "events"> {
   /** Its `message` is the verdict, and its `run` the counterexample. */
   readonly record: Graded;
   /** The step or the rule that it concerns. Without one, the requirement's title has to do. */
@@ -90,19 +96,37 @@ export interface LessonPosition {
   readonly warning: string | undefined;
 }
 
-export interface Feedback {
-  /** What the learner should do: fix the `failure`, write the code for the `todo`, or move on, because everything passes. */
-  readonly next: "fix" | "write" | "move on";
+/** What the learner should do `next`, with what they need for it. */
+export type Feedback = FixFeedback | WriteFeedback | MoveOnFeedback;
+
+/** The one failure that a grade shows. */
+export interface ShownFailure extends Explanation {
+  /** Why it isn't one of the step to fix, if it isn't. */
+  readonly aside: string | undefined;
+  /** The ids of the other requirements that violate the same property. */
+  readonly sameCause: readonly string[];
+}
+
+export interface FixFeedback {
+  readonly next: "fix";
   /** Absent if all visible requirements pass. */
   readonly position: LessonPosition | undefined;
-  /** The one failure to show. It can wait if the next action is to write. */
-  readonly failure: Explanation | undefined;
-  /** Why the failure isn't one of the step to fix, if it isn't. */
-  readonly aside: string | undefined;
-  /** The ids of the other requirements that probably fail for the same reason. */
-  readonly sameCause: readonly string[];
+  readonly failure: ShownFailure;
+}
+
+interface WriteFeedback {
+  readonly next: "write";
+  readonly position: LessonPosition | undefined;
   /** The first requirement that has run into a `todo`, in the step to fix if that has one. */
-  readonly todo: Graded | undefined;
+  readonly todo: Graded;
+  /** A failure of another step, which can wait. */
+  readonly failure: ShownFailure | undefined;
+}
+
+interface MoveOnFeedback {
+  readonly next: "move on";
+  readonly position: LessonPosition | undefined;
+  readonly failure?: undefined;
 }
 
 /** Follows the question of a `todo`. A learner who has written the answer next to it sees no other sign of progress. */
@@ -123,23 +147,36 @@ export function createFeedback(lesson: Lesson, records: readonly Graded[], histo
   const isInStepToFix = ({ id }: Graded) => stepToFix !== undefined && Object.hasOwn(stepToFix.requirements, id);
   const todos = records.filter(({ status }) => status === "not-started");
   const todo = todos.find(isInStepToFix) ?? todos[0];
-  if (!shown)
-    return { next: todo ? "write" : "move on", position, failure: undefined, aside: undefined, sameCause: [], todo };
+  if (!shown) return todo ? { next: "write", position, todo, failure: undefined } : { next: "move on", position };
+
+  const failure = { ...explain(lesson, shown), sameCause: listSameCause(shown, records) };
+  const owner = describeOwner(steps, shown);
+  const isElsewhere = stepToFix !== undefined && !isInStepToFix(shown);
+  if (isElsewhere && todo && isInStepToFix(todo)) {
+    const aside = `This run belongs to ${owner}, so it can wait.`;
+    return { next: "write", position, todo, failure: { ...failure, aside } };
+  }
 
   const numberToFix = stepToFix ? steps.indexOf(stepToFix) + 1 : 0;
-  const isElsewhere = stepToFix !== undefined && !isInStepToFix(shown);
-  const canWait = isElsewhere && todos.some(isInStepToFix);
-  const owner = describeOwner(steps, shown);
-  const passedOver = `This run is from ${owner}, because those of step ${numberToFix} don't show the broken rule.`;
   const isPassedOver = isElsewhere && findStage(steps, shown) > numberToFix;
-  const passedOverAside = isPassedOver ? passedOver : undefined;
-  const aside = canWait ? `This run belongs to ${owner}, so it can wait.` : passedOverAside;
+  const reason = explainPassingOver(lesson, shown, records.filter(isInStepToFix));
+  const aside = isPassedOver ? `This run is from ${owner}, because those of step ${numberToFix} ${reason}.` : undefined;
 
-  const explanation = explain(lesson, shown);
   const isRegression = !isElsewhere && position?.brokenSteps.includes(numberToFix) && shown.fault !== "unfinished";
   const regression = `You're at step ${position?.number}, but step ${numberToFix} no longer passes`;
-  const failure = isRegression ? { ...explanation, heading: regression } : explanation;
-  return { next: canWait ? "write" : "fix", position, failure, aside, sameCause: listSameCause(shown, records), todo };
+  return {
+    next: "fix",
+    position,
+    failure: { ...failure, aside, heading: isRegression ? regression : failure.heading },
+  };
+}
+
+/** What is wrong with the runs of the step to fix, if a later one is shown. */
+function explainPassingOver(lesson: Lesson, shown: Graded, ownRecords: readonly Graded[]): string {
+  const { verdictKey, rules } = diagnose(lesson, shown);
+  const isAsClear = (own: Diagnosis) => own.verdictKey === verdictKey && (!isVague(own) || rules.length === 0);
+  const lostByLength = verdictKey !== undefined && ownRecords.some((record) => isAsClear(diagnose(lesson, record)));
+  return lostByLength ? "are much longer" : "don't show the broken rule";
 }
 
 function describeOwner(steps: Lesson["steps"], { id, visibility }: Graded): string {
@@ -193,7 +230,7 @@ function findHorizon(lesson: Lesson, records: readonly Graded[], history: Histor
 }
 
 function listStandings(lesson: Lesson, records: readonly Graded[]): (Standing & { readonly record: Graded })[] {
-  return records.map((record) => ({ ...record, record, plainness: diagnose(lesson, record).plainness }));
+  return records.map((record) => ({ ...record, ...diagnose(lesson, record), record }));
 }
 
 /** Failures that violate the same property usually share a fix, and so do searches that don't terminate. */
@@ -245,11 +282,27 @@ export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
   const plainness = rankPlainness(record, citation.rules.length > 0);
   const needsSuspects = isVague({ plainness }) && record.status === "failed";
   const suspects = needsSuspects ? listSuspectedRules(lesson, record) : undefined;
-  const diagnosis = { ...citation, hints: [...new Set(hints)], suspects, plainness };
+  const violation = record.run?.violation;
+  const verdictKey = violation && `${violation.property}: ${violation.code}`;
+  const diagnosis = {
+    ...citation,
+    hints: [...new Set(hints)],
+    events: listCitedEvents(record),
+    suspects,
+    plainness,
+    verdictKey,
+  };
 
   known.set(record, diagnosis);
   diagnoses.set(lesson, known);
   return diagnosis;
+}
+
+function listCitedEvents({ run }: Graded): number[] | undefined {
+  if (!run?.violation?.citedSteps) return undefined;
+
+  const startCount = run.steps.length - stepsAfterStarts(run.steps.map(({ choice }) => choice));
+  return [...new Set(run.violation.citedSteps.map((step) => Math.max(0, step + 1 - startCount)))];
 }
 
 /** The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first that does. */
@@ -267,6 +320,7 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
     rules: diagnosis.rules.map((number) => ({ number, text: lesson.rules[`rule-${number}`] ?? "" })),
     hints: diagnosis.hints.flatMap((name) => lesson.hints.find((hint) => hint.name === name) ?? []),
     guarantee: diagnosis.guarantee,
+    events: diagnosis.events,
     slips: record.slips?.map(describeSlip) ?? [],
   };
 }

@@ -12,23 +12,34 @@ export interface Standing {
   readonly status?: RequirementRecord["status"] | undefined;
   /** A failure's {@link rankPlainness}. */
   readonly plainness?: number | undefined;
+  /** Equal for failures with the same verdict. */
+  readonly verdictKey?: string | undefined;
 }
 
-/** The kinds of failures, the plainest first. Ranks are stored with grades, so the first five keep their places. */
-const kinds = [
-  "does not load",
-  "cited invariant",
-  "cited stuck run",
-  "cited livelock",
-  "error in the code",
-  "uncited invariant",
-  "uncited stuck run",
-  "uncited livelock",
-  "cited without a run",
-  "uncited without a run",
-  "no verdict",
-] as const;
-type Kind = (typeof kinds)[number];
+interface Kind {
+  /** What the failure has to show: a kind of run, only a message, or that the code doesn't load or has no verdict. */
+  readonly shows: "invariant" | "stuck run" | "livelock" | "code error" | "message" | "load error" | "no verdict";
+  /** Absent where the failure needs no rule to explain it. */
+  readonly citesRule?: boolean;
+}
+
+/** The kinds of failures, the plainest first. Ranks are stored with grades, so the kinds keep their places. */
+const kinds: readonly Kind[] = [
+  { shows: "load error" },
+  { shows: "invariant", citesRule: true },
+  { shows: "stuck run", citesRule: true },
+  { shows: "livelock", citesRule: true },
+  { shows: "code error" },
+  { shows: "invariant", citesRule: false },
+  { shows: "stuck run", citesRule: false },
+  { shows: "livelock", citesRule: false },
+  { shows: "message", citesRule: true },
+  { shows: "message", citesRule: false },
+  { shows: "no verdict" },
+];
+
+/** A run with more steps than fit a screen gives way to one with the same verdict and at most half as many. */
+const longRun = { minSteps: 30, maxRivalShare: 1 / 2 };
 
 /** More events than any run has. */
 const kindWeight = 2 ** 32;
@@ -46,37 +57,46 @@ export function failedToLoad({
 
 /** Orders failures by their kind, and then by the length of their runs. The number can be stored without the run. */
 export function rankPlainness(failure: Failure, citesRule: boolean): number {
-  return kinds.indexOf(classify(failure, citesRule)) * kindWeight + (failure.run?.steps.length ?? 0);
+  const shows = classify(failure, citesRule);
+  const rank = kinds.findIndex((kind) => kind.shows === shows && (kind.citesRule ?? citesRule) === citesRule);
+  return rank * kindWeight + (failure.run?.steps.length ?? 0);
 }
 
-function classify(failure: Failure, citesRule: boolean): Kind {
+function classify(failure: Failure, citesRule: boolean): Kind["shows"] {
   const { status, run } = failure;
-  const citation = citesRule ? "cited" : "uncited";
   if (!run && status !== "failed") return "no verdict";
-  if (!run) return failedToLoad(failure) ? "does not load" : `${citation} without a run`;
+  if (!run) return failedToLoad(failure) ? "load error" : "message";
 
   const { violation } = run;
-  if (!citesRule && codeErrors.some((name) => name === violation?.property)) return "error in the code";
-  if (violation?.loopFrom !== undefined) return `${citation} livelock`;
+  if (!citesRule && codeErrors.some((name) => name === violation?.property)) return "code error";
+  if (violation?.loopFrom !== undefined) return "livelock";
   const isStuck = !violation || violation.waits || classifyMiss(violation);
-  return isStuck ? `${citation} stuck run` : `${citation} invariant`;
+  return isStuck ? "stuck run" : "invariant";
 }
 
 function kindOf({ plainness = 0 }: Pick<Standing, "plainness">): Kind {
-  return kinds[Math.floor(plainness / kindWeight)] ?? "no verdict";
+  return kinds[Math.floor(plainness / kindWeight)] ?? { shows: "no verdict" };
+}
+
+function countSteps({ plainness = 0 }: Standing): number {
+  return plainness % kindWeight;
 }
 
 /** True for a failure that names neither a rule nor a line of the code. */
 export function isVague(failure: Pick<Standing, "plainness">): boolean {
-  return kindOf(failure).startsWith("uncited");
+  return kindOf(failure).citesRule === false;
 }
 
 function lacksRun(failure: Standing): boolean {
-  return kindOf(failure).endsWith("without a run");
+  return kindOf(failure).shows === "message";
 }
 
 function citesRuleInRun(failure: Standing): boolean {
-  return kindOf(failure).startsWith("cited") && !lacksRun(failure);
+  return kindOf(failure).citesRule === true && !lacksRun(failure);
+}
+
+function isRunning({ status }: Standing): boolean {
+  return status === undefined;
 }
 
 /** The number of the step that lists a requirement, or 0 if none does. */
@@ -104,7 +124,6 @@ export function findFailureToShow<T extends Standing>(
   standings: readonly T[],
   horizon = 0,
 ): T | undefined {
-  const isRunning = ({ status }: T) => status === undefined;
   // Within a stage, a requirement that is still running may yet be the plainest.
   const rank = (standing: T) => (isRunning(standing) ? -1 : (standing.plainness ?? 0));
   const candidates = standings
@@ -121,5 +140,22 @@ export function findFailureToShow<T extends Standing>(
   const withRun = lacksRun(first) ? candidates.find(mayAddRun) : undefined;
 
   const chosen = withRule ?? withRun ?? first;
-  return isRunning(chosen) ? undefined : chosen;
+  if (isRunning(chosen)) return undefined;
+
+  // While there's code to write, a later step may fail in the same way for that reason.
+  const hasTodo = standings.some(({ status }) => status === "not-started");
+  const rivals = candidates.filter((rival) => !hasTodo || findStage(steps, rival) <= findStage(steps, chosen));
+  return preferShortRun(chosen, rivals);
+}
+
+/** Returns `undefined` while a shorter run may still turn up. */
+function preferShortRun<T extends Standing>(chosen: T, candidates: readonly T[]): T | undefined {
+  const length = countSteps(chosen);
+  if (length < longRun.minSteps || chosen.verdictKey === undefined) return chosen;
+  if (candidates.some(isRunning)) return undefined;
+
+  const [shortest = chosen] = candidates
+    .filter((rival) => rival.verdictKey === chosen.verdictKey && countSteps(rival) <= length * longRun.maxRivalShare)
+    .sort((left, right) => countSteps(left) - countSteps(right));
+  return shortest;
 }

@@ -12,6 +12,7 @@ export {
 } from "./execution/captures.ts";
 export { notedPromises } from "./execution/host-environment.ts";
 export { rareCheck } from "./execution/intrinsics.ts";
+export { idlePathHooks, PathRecorder } from "./execution/path-recorder.ts";
 export { chain } from "./execution/promise-graph.ts";
 export type { Inspection } from "./execution/source.ts";
 export { hasKnownBase } from "./execution/state-identity.ts";
@@ -27,7 +28,7 @@ export {
   timedChoicesOf,
 } from "./model/choices.ts";
 export { ClusterModel, type ModelFollower, type ModelOptions } from "./model/cluster-model.ts";
-export { resultsEqual, stateKeyOf } from "./model/executor.ts";
+export { type PathEntry, resultsEqual, stateKeyOf } from "./model/executor.ts";
 export { FaultBudgets, type FaultLocation, leastFaults } from "./model/fault-budgets.ts";
 export { type InFlightOptions, type MessageInFlight, ModelNode } from "./model/in-flight.ts";
 export { addLateChoices, hasLateMessages, listLateCandidates, listLateSets } from "./model/late-messages.ts";
@@ -92,6 +93,7 @@ export {
   type TableDeclaration,
   type TablesByClass,
 } from "./spec/table-declarations.ts";
+export type { PathLine } from "./spec/trace.ts";
 export { listLiveVariables } from "./state/live-variables.ts";
 export { mayHoldOpaqueFunction, parseState, readClassName } from "./state/parse-state.ts";
 export { printState } from "./state/print-state.ts";

@@ -9,12 +9,14 @@ import type { Bundle } from "@workbook/compiler";
 import { bundleSource } from "@workbook/compiler";
 import {
   describeThrown,
+  type Executor,
   type Input,
   inProcessExecutor,
   type LiveExecutor,
   type LiveRun,
   Refusal,
   type StepRequest,
+  steppingExecutor,
 } from "@workbook/harness";
 import {
   type ChildCommand,
@@ -41,7 +43,7 @@ const readBufferBytes = 64 * 2 ** 10;
 let bundle: Bundle | undefined;
 /** The interned inputs of the open cluster. */
 let inputs: Input[] = [];
-let executor: LiveExecutor | undefined;
+let executor: LiveExecutor | Executor | undefined;
 const runs = new Map<number, LiveRun>();
 
 send(`${handshake}\n`);
@@ -80,10 +82,12 @@ async function runCommand(command: ChildCommand): Promise<void> {
     bundle = command.bundle;
     return;
   }
-  if (command.kind === "open") {
+  if (command.kind === "open" || command.kind === "replay") {
     runs.clear();
     inputs = [];
-    executor = bundle && inProcessExecutor(bundleSource(bundle, command.cluster), nodeHostEnvironment());
+    const recordsPaths = command.kind === "replay";
+    const createExecutor = recordsPaths ? steppingExecutor : inProcessExecutor;
+    executor = bundle && createExecutor(bundleSource(bundle, command.cluster, { recordsPaths }), nodeHostEnvironment());
     return;
   }
   if (command.kind === "end") {
@@ -118,7 +122,7 @@ async function executeBatch(requests: readonly ChildRequest[]): Promise<ChildRes
 
 async function executeOne(request: ChildRequest): Promise<ChildResponse> {
   try {
-    if ("run" in request && executor) {
+    if ("run" in request && executor && "begin" in executor) {
       const { run, node, input, fresh } = request;
       const liveRun = runs.get(run) ?? executor.begin({ fresh });
       runs.set(run, liveRun);

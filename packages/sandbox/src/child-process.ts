@@ -92,11 +92,11 @@ export class Child {
   }
 
   /** Opens a cluster of a bundle. The first call sends the bundle; later calls must name the same one. */
-  open(bundle: Bundle, cluster: ClusterCall): void {
+  open(bundle: Bundle, cluster: ClusterCall, kind: "open" | "replay" = "open"): void {
     if (!this.isLoaded) this.send({ kind: "load", bundle });
     this.isLoaded = true;
     this.inputs = new InputTable();
-    this.send({ kind: "open", cluster });
+    this.send({ kind, cluster });
   }
 
   /** Sends a command without waiting for a response. */

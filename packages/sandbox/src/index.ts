@@ -13,6 +13,7 @@ export {
   inChild,
   inProcess,
   openExecutor,
+  openReplayExecutor,
   type SubmissionExecutor,
 } from "./open-executor.ts";
 export { type Probe, probeLevels } from "./probe.ts";

@@ -6,10 +6,14 @@ import type { Failure, Input, LiveStep, NodeId, StepRequest, StepResult } from "
 /** The child's first line, sent before it sees any learner code. If it doesn't arrive, the machine is at fault. */
 export const handshake = "ready";
 
-/** A command to the child: first the bundle, then one of its clusters, then requests. `careful` turns batching off. */
+/**
+ * A command to the child: first the bundle, then one of its clusters, then requests. `replay` opens a cluster for the
+ * steps of a single run, and records their paths. `careful` turns batching off.
+ */
 export type ChildCommand =
   | { readonly kind: "load"; readonly bundle: Bundle }
   | { readonly kind: "open"; readonly cluster: ClusterCall }
+  | { readonly kind: "replay"; readonly cluster: ClusterCall }
   | {
       readonly kind: "execute";
       /** The inputs that haven't been sent since the cluster was opened. */

@@ -109,6 +109,31 @@ export function childExecutor(
   };
 }
 
+/** Creates an executor for the steps of one run, in order, in a child process. It needs a debug bundle. */
+export function openReplayExecutor(
+  bundle: Bundle,
+  cluster: ClusterCall,
+  level: SandboxLevel,
+): Pick<Required<LiveExecutor>, "execute" | "close"> {
+  let child: Child | undefined;
+  return {
+    async execute(requests) {
+      if (!child) {
+        child = await acquireChild(bundle, level, defaultTimeoutMs);
+        child.open(bundle, cluster, "replay");
+      }
+
+      // The child keeps its nodes alive, so it needs no history.
+      const nextSteps = requests.map((request) => ({ ...request, history: [] }));
+      return (await child.request(nextSteps, true)).map(unwrapResult);
+    },
+    async close() {
+      if (child) await releaseChild(child);
+      child = undefined;
+    },
+  };
+}
+
 /** If a batch gets no response, retries its requests one by one to find the culprit. A live run's state is lost with its process. */
 async function askWithRetry(
   getChild: () => Promise<Child>,
@@ -167,8 +192,8 @@ let idleChildren: Child[] = [];
 const keys = new WeakMap<Child, string>();
 
 /** Takes an idle child with the same submission and settings, or starts one. All other idle children are stopped. */
-async function acquireChild({ hash }: Bundle, level: SandboxLevel, timeoutMs: number): Promise<Child> {
-  const key = `${level} ${timeoutMs} ${hash}`;
+async function acquireChild({ hash, probes }: Bundle, level: SandboxLevel, timeoutMs: number): Promise<Child> {
+  const key = `${level} ${timeoutMs} ${hash} ${probes ? "debug" : "plain"}`;
   for (const child of idleChildren.filter((idleChild) => keys.get(idleChild) !== key)) void child.end();
   idleChildren = idleChildren.filter((idleChild) => keys.get(idleChild) === key && !idleChild.failure);
   const child = idleChildren.pop() ?? (await Child.start(timeoutMs, launchAt(level)));

@@ -51,6 +51,12 @@ const failureSchema = z.strictObject({
   thrown: sentence.optional(),
 });
 
+const pathEntrySchema = z.strictObject({
+  kind: z.enum(["visit", "true", "false", "resume", "effect", "onStart"]),
+  probe: z.number().int().nonnegative().optional(),
+  location: z.string().optional(),
+});
+
 const resultSchema = z.strictObject({
   effects: z.array(effectSchema),
   fields: z.string(),
@@ -67,6 +73,7 @@ const resultSchema = z.strictObject({
   printed: z.array(z.string()),
   failure: failureSchema.optional(),
   todo: z.string().optional(),
+  path: z.array(pathEntrySchema).optional(),
 }) satisfies z.ZodType<StepResult>;
 
 const stepFields = { effects: true, suspended: true, failure: true, todo: true } as const;

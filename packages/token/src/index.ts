@@ -69,6 +69,7 @@ function omitDetails({
   nodes: _nodes,
   subjects: _subjects,
   data: _data,
+  citedSteps: _citedSteps,
   ...violation
 }: TraceViolation): TraceViolation {
   return violation;

@@ -1,4 +1,5 @@
 /** Runs one grade, tells a listener how it goes, and saves the result. */
+
 import { readFeedback, recallHistory } from "@workbook/course/internal/feedback";
 import { readVersions, type Versions } from "@workbook/course/internal/graded-files";
 import { formatJson } from "@workbook/course/internal/json";
@@ -6,13 +7,16 @@ import { PassingRemarks } from "@workbook/course/internal/passing-remarks";
 import { recordGrade } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { announceStarterChange } from "@workbook/course/internal/update/original-starter";
+import { toHtml } from "@workbook/diagram";
 import { type GradeSettings, type RequirementRecord, reportSchema, targetIn } from "@workbook/grading";
 import { readExercise, readLesson, readRelease } from "@workbook/grading/course";
 import { isFinal, isSolved } from "@workbook/grading/feedback";
+import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import type { GradeRun } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import { writeAtomic } from "@workbook/launcher";
 import type { FinishedGrade, GradeListener } from "./grade-listener.ts";
+import { runPagePath } from "./grade-text.ts";
 import { root } from "./installation.ts";
 import { type GradeOptions, parseTargetOptions } from "./targets.ts";
 import type { WatchPreview } from "./watch/preview.ts";
@@ -94,14 +98,13 @@ export function listFeedback(settings: GradeSettings, { records: all }: GradeRun
 
 /** Writes the HTML pages that the report links to. */
 export async function writePages(settings: GradeSettings, { run }: FinishedGrade): Promise<void> {
-  for (const { feedback, target } of listFeedback(settings, run)) {
+  for (const { exercise, feedback } of listFeedback(settings, run)) {
     const failure = feedback.failure?.record;
-    if (!failure?.trace) continue;
+    if (!failure?.run) continue;
 
-    // Imported lazily, because most grades show no run.
-    const { writeRunPage } = await import("./commands/replay.ts");
-    // Code that was saved since the grade may not load. The next grade says so, and writes its own page.
-    await writeRunPage(failure.trace, target, failure.run?.violation).catch(() => {});
+    const page = toHtml(await addPathsAsGraded(failure.run, failure, settings));
+    const file = runPagePath(exercise);
+    save(file, () => writeAtomic(file, page));
   }
 }
 

@@ -120,9 +120,9 @@ export class GradePrinter implements GradeListener {
   }
 
   failure(feedback: Feedback): void {
-    if (this.listsAll) return;
+    if (this.listsAll || !feedback.failure) return;
 
-    this.enterExercise(feedback.failure!.record);
+    this.enterExercise(feedback.failure.record);
     this.printFailure(feedback);
     this.redrawSummary();
   }

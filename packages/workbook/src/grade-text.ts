@@ -6,7 +6,15 @@ import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeSetup } from "@workbook/diagram/internal";
 import { type RequirementRecord, replayCommand, type Target } from "@workbook/grading";
 import { npmRun, readLesson, shortName, stateFolder } from "@workbook/grading/course";
-import { type Explanation, explain, type Feedback, failedToLoad, todoAdvice } from "@workbook/grading/feedback";
+import {
+  type Explanation,
+  explain,
+  type Feedback,
+  failedToLoad,
+  listCauseLines,
+  type ShownFailure,
+  todoAdvice,
+} from "@workbook/grading/feedback";
 import {
   describeReplay,
   describeTodo,
@@ -84,20 +92,24 @@ function labelled(label: string, text: string): string {
   return `${`${label}:`.padEnd(10)}${text}`;
 }
 
-export function slipLines({ slips }: Explanation): string[] {
-  return slips.map((slip) => `${bold(yellow("Likely slip:"))} ${slip}`);
+export function slipLines(failure: Explanation): string[] {
+  const slips = listCauseLines(failure).filter(({ kind }) => kind === "slip");
+  return slips.map(({ label, text }) => `${bold(yellow(label))} ${text}`);
 }
 
 /** A failure's notes, and the rules of the lesson that it breaks with their hints, or else the broken guarantee. */
-function adviceLines({ record: { exercise, notes }, rules, hints, guarantee }: Explanation): string[] {
-  return [
-    ...notes.map((note) => dim(labelled("note", note))),
-    ...(guarantee ? [labelled("broken", guarantee)] : []),
-    ...rules.map((rule, index) =>
-      labelled(index === 0 ? "rule" : "or", `${rule.number}. ${rule.text} ${dim(`(${locateRule(exercise, rule)})`)}`),
-    ),
-    ...hints.map(({ name }) => labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name}`)),
-  ];
+function adviceLines(failure: Explanation): string[] {
+  const { exercise, notes } = failure.record;
+  const lines = notes.map((note) => dim(labelled("note", note)));
+
+  for (const line of listCauseLines(failure)) {
+    const text = `${bold(line.label)} ${line.text}`;
+    if (line.kind === "guarantee") lines.push(text);
+    if (line.kind === "rule") lines.push(`${text} ${dim(`(${locateRule(exercise, line)})`)}`);
+    if (line.kind === "hint")
+      lines.push(labelled("hint", `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${line.name}`));
+  }
+  return lines;
 }
 
 export function headingText({ heading, record }: Explanation): string {
@@ -109,9 +121,10 @@ export function headingText({ heading, record }: Explanation): string {
  * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run, where a terminal leaves
  * them in view. While the current step only has a `todo` left, a later step's failure is brief.
  */
-export function failureText({ next, failure, aside }: Feedback): string {
+export function failureText({ next, failure }: Feedback): string {
   if (!failure) return "";
 
+  const { aside } = failure;
   const { id, message, run } = failure.record;
   const briefLines = [aside, dim(`✗ ${id}: ${message}`)];
   const fullLines = () => [
@@ -143,23 +156,22 @@ export interface ExerciseGrade {
  */
 export function closingText(grade: ExerciseGrade): string {
   const { records, target, feedback, score } = grade;
-  const { next, failure, todo } = feedback;
+  const { next, failure } = feedback;
   const summary = `${summaryText(records)}\n${score}\n`;
   const followUps = failure && followUpLines(failure, grade).map((line) => `${indented(line, 2)}\n`);
   const opening = followUps ? `${followUps.join("")}\n` : "";
   if (next === "fix") return opening + summary + positionText(feedback);
 
   const debriefs = records.map((record) => formatDebrief(record).join("\n"));
-  const remarks = todo
-    ? [[...positionLines(feedback), describeTodo(root, todo, target), todoAdvice].join("\n")]
-    : [describeUnproved(records), ...debriefs];
+  const remarks =
+    next === "write"
+      ? [[...positionLines(feedback), describeTodo(root, feedback.todo, target), todoAdvice].join("\n")]
+      : [describeUnproved(records), ...debriefs];
   return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
 }
 
-function followUpLines(
-  { record, slips }: Explanation,
-  { records, target, feedback, typeErrors }: ExerciseGrade,
-): string[] {
+function followUpLines(failure: ShownFailure, { records, target, typeErrors }: ExerciseGrade): string[] {
+  const { record, slips } = failure;
   const { exercise, run, trace } = record;
   const failureCount = records.filter(({ status }) => status === "failed" || status === "error").length;
   const page = pathToFileURL(runPagePath(exercise)).href;
@@ -170,12 +182,12 @@ function followUpLines(
     ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
     ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),
     ...(trace ? [labelled("replay", describeReplay(root, record, target)), labelled("page", page)] : []),
-    ...sameCauseLines(feedback),
+    ...sameCauseLines(failure),
     ...(failureCount > 1 && !failedToLoad(record) ? [dim("To see every run, add --all.")] : []),
   ];
 }
 
-export function sameCauseLines({ sameCause }: Feedback): string[] {
+export function sameCauseLines({ sameCause }: ShownFailure): string[] {
   return sameCause.length > 0 ? [`For the same reason: ${sameCause.join(", ")}`] : [];
 }
 

@@ -13,6 +13,8 @@ export const hookSuffix = {
   measure: "Weighs",
   /** The array of function coverage flags. */
   coverage: "Ran",
+  /** The object that the probes of a debug bundle report to. */
+  path: "Path",
 } as const;
 
 /** Picks a name for the step counter that doesn't occur in the code. */

@@ -15,7 +15,14 @@ import {
   type Source,
   stepLimit,
 } from "@workbook/harness";
-import { awaits, captureHooks, type Inspection, rareCheck } from "@workbook/harness/internal";
+import {
+  awaits,
+  captureHooks,
+  type Inspection,
+  idlePathHooks,
+  PathRecorder,
+  rareCheck,
+} from "@workbook/harness/internal";
 import type { Bundle } from "../bundle/compile.ts";
 import { createErrorLocator } from "../bundle/source-map.ts";
 import { openCoverage } from "../instrument/function-coverage.ts";
@@ -45,6 +52,8 @@ export interface BundleHooks {
    * @param where finds the location: `coordinator.ts:31`
    */
   readonly entered?: (where: () => string | undefined) => boolean;
+  /** True to give each step's result its path. It needs a debug bundle. */
+  readonly recordsPaths?: boolean;
 }
 
 /**
@@ -53,20 +62,19 @@ export interface BundleHooks {
  * @throws Refusal (from `evaluate`) when the modules can't be evaluated
  * @throws Error (from `evaluate`) when the bundle has no cluster of that name
  */
-export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, entered }: BundleHooks = {}): Source {
-  // V8 keeps ten frames by default, so the harness's frames could push the submission's out of a stack trace.
-  Error.stackTraceLimit = Math.max(Error.stackTraceLimit, minStackFrames);
+export function bundleSource(bundle: Bundle, cluster: ClusterCall, hooks: BundleHooks = {}): Source {
   const scriptName = `submission-${bundle.hash.slice(0, 12)}.js`;
-  const sandbox = new Sandbox(createErrorLocator(bundle.map, scriptName), clock);
+  const sandbox = createSandbox(bundle, scriptName, hooks);
 
   let lastBindings: readonly ModuleBinding[] = [];
   const names = {
     ...shadowGlobals(sandbox),
     [harnessName]: harnessModule,
-    [bundle.tick]: entered ? createDebugTick(sandbox, entered) : sandbox.tick,
+    [bundle.tick]: hooks.entered ? createDebugTick(sandbox, hooks.entered) : sandbox.tick,
     [bundle.tick + hookSuffix.measure]: sandbox.weigh,
     [bundle.tick + hookSuffix.captures]: captureHooks,
     [bundle.tick + hookSuffix.awaits]: awaits,
+    ...(bundle.probes && { [bundle.tick + hookSuffix.path]: sandbox.path ?? idlePathHooks }),
     ...(bundle.parts && { [bundle.tick + hookSuffix.coverage]: openCoverage(bundle, cluster) }),
     [bundle.tick + hookSuffix.moduleValues]: (bindings: readonly ModuleBinding[]) => {
       lastBindings = bindings;
@@ -91,6 +99,15 @@ export function bundleSource(bundle: Bundle, cluster: ClusterCall, { clock, ente
     return renewed();
   };
   return { evaluate, check };
+}
+
+function createSandbox({ map, probes }: Bundle, scriptName: string, { clock, recordsPaths }: BundleHooks): Sandbox {
+  // V8 keeps ten frames by default, so the harness's frames could push the submission's out of a stack trace.
+  Error.stackTraceLimit = Math.max(Error.stackTraceLimit, minStackFrames);
+
+  const sandbox = new Sandbox(createErrorLocator(map, scriptName), clock);
+  if (recordsPaths && probes) sandbox.path = new PathRecorder(() => sandbox.locate(new Error("here")));
+  return sandbox;
 }
 
 type ModuleAccess = Pick<Evaluation, "renewal" | "inspect">;

@@ -1,8 +1,9 @@
-/** Replays a recorded run: each handler runs once, in the recorded order, and each step gets its source location. */
+/** Replays a recorded run: each handler runs once, in the recorded order, and each step gets its path. */
 import {
   type Choice,
   type Clock,
   type Cluster,
+  type Executor,
   type HostEnvironment,
   Refusal,
   Run,
@@ -12,10 +13,12 @@ import {
   type Trace,
   type TraceStep,
 } from "@workbook/harness";
+import type { PathEntry } from "@workbook/harness/internal";
 import type { Token } from "@workbook/token";
 import { departureFrom } from "@workbook/token/internal";
 import type { Bundle } from "../bundle/compile.ts";
 import { bundleSource, type ClusterCall } from "./bundle-source.ts";
+import { createPathReader } from "./step-path.ts";
 
 /** An observer of a replay, such as a debugger. */
 export interface Follower {
@@ -35,6 +38,9 @@ export interface ReplayResult {
   readonly departure?: string;
 }
 
+/** The part of a token that a replay needs. */
+type RecordedRun = Omit<Token, "exercise" | "target" | "version"> | Token;
+
 /** The timeout for a handler when no debugger is attached. */
 const stepTimeoutMs = 60_000;
 
@@ -45,42 +51,69 @@ const stepTimeoutMs = 60_000;
  */
 export async function replayRun(
   bundle: Bundle,
-  token: Token,
+  token: RecordedRun,
   host: HostEnvironment,
   follower?: Follower,
 ): Promise<ReplayResult> {
-  const { cluster, choices, network, crashCuts, violation } = token;
   const entries = new EntryTracker();
   const clock: Clock = { now: () => performance.now(), patienceMs: stepTimeoutMs };
-  const source = bundleSource(bundle, cluster, { ...(!follower && { clock }), entered: entries.onEnter });
-  const executor = steppingExecutor(source, host);
-  const stubCluster = { ...createStubCluster(cluster, source), labels: bundle.labels };
-  const run = new Run({ cluster: stubCluster, executor, network, crashCuts });
+  const hooks = follower ? { entered: entries.onEnter } : { clock };
+  const source = bundleSource(bundle, token.cluster, { ...hooks, recordsPaths: true });
 
-  const code: TraceStep["code"][] = [];
+  const stage: ReplayStage = {
+    executor: steppingExecutor(source, host),
+    nodes: source.evaluate().nodes,
+    beforeStep: (number) => entries.begin(number >= (follower?.pauseFrom ?? Infinity)),
+    afterStep: (step, number, run) => follower?.onStep(step, number, run.trace()),
+  };
+  return replayOn(stage, bundle, token);
+}
+
+/** Where the nodes of a replay run. The hooks get a step's number in the diagram. */
+interface ReplayStage {
+  readonly executor: Executor;
+  readonly nodes: readonly string[];
+  beforeStep?(number: number): void;
+  afterStep?(step: TraceStep, number: number, run: Run): void;
+}
+
+/** Replays a run on any executor. It runs none of the bundle's code itself, so the executor may be a sandboxed one. */
+export async function replayOn(stage: ReplayStage, bundle: Bundle, token: RecordedRun): Promise<ReplayResult> {
+  const { choices, network, crashCuts, violation } = token;
+  const pathEntries: PathEntry[] = [];
+  const execute: Executor["execute"] = async (requests) => {
+    const results = await stage.executor.execute(requests);
+    pathEntries.push(...(results[0]?.path ?? []));
+    return results;
+  };
+  const cluster = { ...withStubNodes(token.cluster, stage.nodes), labels: bundle.labels };
+  const run = new Run({ cluster, executor: { execute }, network, crashCuts });
+
+  const readPath = createPathReader(bundle);
+  const paths: ReturnType<typeof readPath>[] = [];
   let obstacle: string | undefined;
   for (const [index, choice] of choices.entries()) {
     const number = stepNumber(index, choices);
-    entries.begin(follower !== undefined && number >= follower.pauseFrom);
+    stage.beforeStep?.(number);
     const step = await run.perform(choice).catch((error) => explainImpossibleChoice(choice, run, error));
     if (typeof step === "string") {
       obstacle = step;
       break;
     }
 
-    code.push(findSourceLine(bundle, entries.location));
-    follower?.onStep(step, number, run.trace());
+    paths.push(readPath(pathEntries.splice(0), step));
+    stage.afterStep?.(step, number, run);
   }
 
   const trace = run.trace(obstacle === undefined ? violation : undefined);
-  const steps = trace.steps.map((step, index) => ({ ...step, ...(code[index] && { code: code[index] }) }));
+  const steps = trace.steps.map((step, index) => ({ ...step, ...paths[index] }));
   const divergenceIndex = departureFrom(token, steps);
   const departure = describeDivergence(token, steps.length, divergenceIndex, obstacle);
   const isSame = divergenceIndex === -1 && obstacle === undefined;
   return { trace: { ...trace, steps }, isSame, ...(departure !== undefined && { departure }) };
 }
 
-/** Tracks where each step first enters the submission's own code. */
+/** Tracks where each step first enters the submission's own code, so that a debugger can pause there. */
 export class EntryTracker {
   /** The entry location of the current step. */
   location: string | undefined;
@@ -113,7 +146,7 @@ function explainImpossibleChoice(choice: Choice, run: Run, error: unknown): stri
 }
 
 function describeDivergence(
-  { choices }: Token,
+  { choices }: RecordedRun,
   stepsDone: number,
   divergenceIndex = -1,
   obstacle?: string,
@@ -133,7 +166,11 @@ function describeDivergence(
 
 /** A cluster with stub nodes. The executor creates the real ones, so a run needs only their names. */
 export function createStubCluster(cluster: ClusterCall, source: Source): Cluster {
-  const nodes = Object.fromEntries(source.evaluate().nodes.map((id) => [id, () => ({})]));
+  return withStubNodes(cluster, source.evaluate().nodes);
+}
+
+function withStubNodes(cluster: ClusterCall, ids: readonly string[]): Cluster {
+  const nodes = Object.fromEntries(ids.map((id) => [id, () => ({})]));
   return { ...cluster, nodes, inFlightCap: Number.POSITIVE_INFINITY };
 }
 

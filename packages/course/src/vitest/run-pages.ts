@@ -2,18 +2,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout } from "node:timers/promises";
-import { replayRun } from "@workbook/compiler";
 import { toHtml, toSvg } from "@workbook/diagram";
 import { toOverviewSvg } from "@workbook/diagram/compact";
-import {
-  bundleSubmission,
-  type GradeSettings,
-  nodeHostEnvironment,
-  type RequirementRecord,
-  targetIn,
-} from "@workbook/grading";
+import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import type { Trace } from "@workbook/harness";
-import { decodeToken } from "@workbook/token";
 import type { TestCase, Vitest } from "vitest/node";
 
 /** The path of the pages of failing runs, to be followed by a run's token. */
@@ -32,7 +24,7 @@ export async function serveRunPage(vitest: Vitest, request: IncomingMessage, res
   const isPage = request.headers.accept?.includes("text/html") === true;
   const { grade } = test.project.getProvidedContext();
   const drawPicture = query === overviewQuery ? (run: Trace) => toOverviewSvg(run, overviewRoom) : toSvg;
-  const text = isPage ? toHtml(await replayWithSourceLines(record, record.run, grade)) : drawPicture(record.run);
+  const text = isPage ? toHtml(await addPathsAsGraded(record.run, record, grade)) : drawPicture(record.run);
   response.writeHead(200, { "content-type": isPage ? "text/html; charset=utf-8" : "image/svg+xml", vary: "accept" });
   response.end(text);
 }
@@ -48,20 +40,6 @@ async function findTest(vitest: Vitest, token: string): Promise<TestCase | undef
     if (match) return match;
   }
   return undefined;
-}
-
-/** Replays the graded run to add source lines. Falls back to the stored run if the code now behaves differently. */
-async function replayWithSourceLines(record: RequirementRecord, run: Trace, settings: GradeSettings): Promise<Trace> {
-  const token = decodeToken(record.trace);
-  const { exercise: exerciseId } = token;
-  try {
-    const target = targetIn(settings, exerciseId, record.target);
-    const bundle = await bundleSubmission({ root: settings.root, exerciseId, target, debug: true });
-    const { trace, departure } = await replayRun(bundle, token, nodeHostEnvironment());
-    return departure === undefined ? trace : run;
-  } catch {
-    return run;
-  }
 }
 
 /** The scheme, host and port of the UI; `undefined` if there is none, or it isn't listening yet. */

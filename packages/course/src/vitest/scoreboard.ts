@@ -2,7 +2,14 @@
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
-import { type Explanation, failedToLoad, isSolved, todoAdvice } from "@workbook/grading/feedback";
+import {
+  type Explanation,
+  failedToLoad,
+  formatCauseLine,
+  isSolved,
+  listCauseLines,
+  todoAdvice,
+} from "@workbook/grading/feedback";
 import { describeReplay, describeTodo, isCourseFile, locateVerdict } from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
@@ -176,7 +183,8 @@ export function describeScore({ exercise, records, isComplete }: Score): string 
  * @param run the lines of the failure's run, which go above its verdict
  */
 export function advise({ exercise, target, records, isComplete }: Score, run: readonly string[] = []): string[] {
-  const { next, position, failure, aside, todo } = readFeedback(records, target);
+  const feedback = readFeedback(records, target);
+  const { next, position, failure } = feedback;
   if (next === "move on") {
     if (!isSolved({ records, isComplete }) || !isOwnWork(target)) return [];
     const hiddenPoints = isHandout ? describeHiddenPoints(records) : undefined;
@@ -184,10 +192,10 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
   }
 
   const whereabouts = [position && `You are at ${position.step.replace(/^Step/, "step")}`, position?.warning];
-  if (!failure || next === "write")
-    return [...whereabouts, `To do: ${describeTodo(root, todo!, target)}`, todoAdvice].filter(isText);
+  if (next === "write")
+    return [...whereabouts, `To do: ${describeTodo(root, feedback.todo, target)}`, todoAdvice].filter(isText);
 
-  const { record, heading } = failure;
+  const { record, heading, aside } = failure;
   const location = locateVerdict(root, record, target);
   const fileLines = location ? [`File: ${location}`] : [];
   if (failedToLoad(record)) return [`${heading}: ${record.message}`, ...fileLines];
@@ -197,13 +205,8 @@ export function advise({ exercise, target, records, isComplete }: Score, run: re
 }
 
 /** The lines that follow a failure's verdict. */
-export function describeCause({ slips, rules, guarantee, hints }: Explanation): string[] {
-  return [
-    ...slips.map((slip) => `Likely slip: ${slip}`),
-    ...rules.map(({ number, text }, index) => `${index === 0 ? "Rule" : "Or rule"} ${number}. ${text}`),
-    guarantee && `Broken: ${guarantee}`,
-    ...hints.map(({ levels }) => `Hint: ${levels[0]}`),
-  ].filter(isText);
+export function describeCause(failure: Explanation): string[] {
+  return listCauseLines(failure).map(formatCauseLine);
 }
 
 /** The summary of a single exercise, with the run to fix. Vitest's own report has pushed that run off the screen. */
@@ -211,7 +214,7 @@ function summarize(score: Score, notes: readonly string[], { ui, watch }: Vitest
   const summaryWith = (run: readonly string[]) => [describeScore(score), ...advise(score, run), ...notes];
   const { next, failure } = readFeedback(score.records, score.target);
   // The UI shows the run as a picture.
-  if (ui || next !== "fix" || !failure?.record.run) return [...summaryWith([]), ""];
+  if (ui || next !== "fix" || !failure.record.run) return [...summaryWith([]), ""];
 
   const replay = describeReplay(root, failure.record, score.target);
   return fitSummary(summaryWith, failure.record.run, { replay, isWatching: watch });

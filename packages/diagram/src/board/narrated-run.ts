@@ -2,12 +2,13 @@
 import type { Trace, TraceStep } from "@workbook/harness";
 import { formatDuration } from "@workbook/harness/internal";
 import { describeChange } from "../analysis/changes.ts";
-import { findHandlersAtFault } from "../analysis/verdict.ts";
+import { findOpeningRow } from "../analysis/opening-row.ts";
 import { layOut } from "../layout/layout.ts";
 import type { Row } from "../layout/rows.ts";
 import { printable } from "../printable.ts";
 import { labelOf } from "../words/labels.ts";
 import { conclusion, narrate } from "../words/narration.ts";
+import { describePath, type NotedLine } from "../words/path-notes.ts";
 import { listRemarks } from "../words/setup.ts";
 import { summarizeRow } from "./row-summary.ts";
 import { listOwnChanges, type RunOnBoard, runOnBoard } from "./run.ts";
@@ -25,7 +26,9 @@ export interface RowDetails {
   readonly lanes: readonly number[];
   /** The lines at which the steps entered the nodes' own code, if a replay found them. */
   readonly code: readonly CodeLine[];
-  /** In the row at which the run fails, what to show instead of `code`: the last handler of each node at fault, and its row's number. */
+  /** The lines that the steps ran, if a replay found them. @internal */
+  readonly path?: readonly NotedLine[];
+  /** @deprecated It's never set: every row has the lines that it ran. @hidden */
   readonly cited?: readonly (CodeLine & { readonly number?: number })[];
   /** What a step of a learner's node has changed, by path. */
   readonly changes?: readonly string[];
@@ -44,6 +47,8 @@ export interface NarratedRun extends RunOnBoard {
   readonly tables?: readonly TableHistory[];
   /** Sentences about the inputs of the run, and the nodes that misbehave on purpose. */
   readonly remarks?: readonly string[];
+  /** The index of the row to select first, if the run has paths. @internal */
+  readonly openingRow?: number;
 }
 
 /** Builds the player's view model of a trace. */
@@ -58,35 +63,27 @@ export function narrateRun(trace: Trace): NarratedRun {
     const steps = row.steps.map((step) => trace.steps[step]!);
     const name = row.number === undefined ? "Start" : `Event ${row.number} of ${count}`;
     const changeLines = row.number === undefined ? [] : changes[row.steps[0]!]!.changes.map(describeChange);
+    const path = describePath(trace, row.steps);
     const details = {
       name: row.time === undefined ? name : `${name}, ${row.time}`,
       text: texts[index]!.text,
       lanes: activeLanes(row, trace),
       code: steps.flatMap(({ code }) => code ?? []),
+      ...(path.length > 0 && { path }),
       ...(changeLines.length === 0 ? {} : { changes: changeLines }),
       effects: listEffects(steps),
       printed: steps.flatMap(({ printed }) => printed ?? []),
     };
 
     if (violation?.row !== index) return { ...details, broken: [] };
-    return { ...details, broken: [violation.sentence, ...conclusion(trace).slice(1)], cited: citeCode(trace, rows) };
+    return { ...details, broken: [violation.sentence, ...conclusion(trace).slice(1)] };
   });
 
   const board = runOnBoard(trace);
   const summarizedRows = board.rows.map((row, index) => ({ ...row, summary: summarizeRow(layout, index) }));
-  return { ...board, rows: summarizedRows, told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
-}
-
-/** Nodes of one class often end in the same handler, which is cited once. */
-function citeCode(trace: Trace, rows: readonly Row[]): NonNullable<RowDetails["cited"]> {
-  const lines = findHandlersAtFault(trace)
-    .sort((left, right) => right - left)
-    .flatMap((step) => {
-      const code = trace.steps[step]?.code;
-      const number = rows.find(({ steps }) => steps.includes(step))?.number;
-      return code ? [number === undefined ? code : { ...code, number }] : [];
-    });
-  return lines.filter(({ place }, index) => lines.findIndex((line) => line.place === place) === index);
+  const run = { ...board, rows: summarizedRows, told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
+  const openingRow = findOpeningRow(trace, rows);
+  return openingRow === undefined ? run : { ...run, openingRow };
 }
 
 function listEffects(steps: readonly TraceStep[]): string[] {

@@ -10,5 +10,6 @@ const runs = [...document.querySelectorAll("template")];
 for (const { previousElementSibling: host, content } of runs) {
   const run = JSON.parse(content.textContent!) as NarratedRun;
   // A run that is alone on its page gets the whole window's key presses.
-  new RunPlayer(host as HTMLElement, run, runs.length === 1 ? { keys: window } : { isBrief: true });
+  const player = new RunPlayer(host as HTMLElement, run, runs.length === 1 ? { keys: window } : { isBrief: true });
+  if (run.openingRow !== undefined) player.open(run.openingRow + 1);
 }

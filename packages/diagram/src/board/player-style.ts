@@ -41,6 +41,14 @@ small{margin-left:8px;font-size:12px;font-weight:400;color:var(--soft)}
 .sentence{margin-top:10px;font:17px/1.4 "Iowan Old Style","Palatino Linotype",Palatino,"URW Palladio L",P052,Georgia,serif}
 .broken{margin-top:8px;font-weight:650;color:var(--bad)}
 .code{margin-top:10px;padding:6px 10px;background:var(--dawn);border-left:4px solid var(--now)}
+.path{margin-top:10px}
+.path p{position:relative;display:flex;flex-wrap:wrap;align-items:baseline;padding:0 6px 0 30px;border-left:4px solid transparent}
+.path span{position:absolute;left:0;width:26px;text-align:right;font-size:12px;line-height:18px;color:var(--soft)}
+.path code{font-size:12px;white-space:pre-wrap;padding-left:8ch;text-indent:-8ch}
+.path small{margin-left:auto;padding-left:12px;line-height:18px;color:var(--ink);font-style:italic}
+.path .ran{background:var(--dawn);border-color:var(--now)}
+.path .header{margin-top:4px}
+.path .header code,.path .cut small{font-weight:700}
 ol.effects{padding-left:20px}
 ul{list-style:none}
 ul.changes{margin-top:6px;color:var(--soft)}
@@ -59,12 +67,13 @@ summary{cursor:pointer;color:var(--soft)}
 .pane :is(.acts,.remarks,.broken),.bare :is(.tables,.beside){display:none}
 .pane .beside{max-height:96px;padding:0 12px 8px;overflow:auto;outline-offset:-3px}
 .pane:not(.bare){--limit:calc(var(--room) - 96px)}
-@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.printed){display:none}.pane details{margin-top:6px}}
+@container (max-width:899px){.pane :is(.sentence,.details>.changes,.details>.code,.details>.path,.details>.printed){display:none}.pane details{margin-top:6px}}
 @container (max-width:480px){.beside{padding:8px 12px 12px}.sentence{margin-top:6px;font-size:15px}}
 @container (min-width:900px){
 .pane .stage{--limit:var(--room)}
 .pane .beside{max-height:var(--room)}
 .player:not(.bare) .frame{display:grid;grid-template-columns:minmax(0,1fr) 380px}
+.player.has-paths:not(.bare) .frame{grid-template-columns:minmax(0,1fr) minmax(380px,48%)}
 .beside{max-height:var(--limit);overflow:auto;border-top:0;border-left:1px solid var(--line)}
 }
 @media print{.acts{display:none}.stage,.tables,.beside{max-height:none}}

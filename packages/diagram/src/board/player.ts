@@ -93,6 +93,7 @@ export class RunPlayer {
   show(run: NarratedRun, rows = run.rows.length): void {
     this.pause();
     this.run = run;
+    this.player.classList.toggle("has-paths", run.openingRow !== undefined);
     this.tables.load(run);
     this.remarks.textContent = (run.remarks ?? []).map(printable).join(" ");
     renderLegend(run, this.legend);
@@ -101,7 +102,7 @@ export class RunPlayer {
 
   /** Offers these moves at the "now" line, until the line is moved. */
   offer(moves: readonly Move[]): void {
-    const selected = this.options.pane ? this.rows - 1 : undefined;
+    const selected = this.options.pane || this.rows < this.line ? this.rows - 1 : undefined;
     this.window.show({ run: this.run, rows: this.line, moves, selected });
   }
 
@@ -130,6 +131,11 @@ export class RunPlayer {
     this.pause();
     const showsWholeRun = this.options.pane?.isPlayingOn() === false;
     this.goToRow(rows, showsWholeRun ? this.run.rows.length : rows);
+  }
+
+  /** Makes a row the current one, with the whole run above the line. @internal */
+  open(rows: number): void {
+    this.goToRow(rows, this.run.rows.length);
   }
 
   /** Shows or hides a pane's tables, its panel about the current row, and its legend. @internal */

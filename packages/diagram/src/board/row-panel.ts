@@ -3,8 +3,9 @@
 import type { Snapshot } from "../analysis/snapshots.ts";
 import { printable } from "../printable.ts";
 import { labelOf } from "../words/labels.ts";
+import type { NotedLine } from "../words/path-notes.ts";
 import { colourOf, html } from "./drawings.ts";
-import type { NarratedRun } from "./narrated-run.ts";
+import type { NarratedRun, RowDetails } from "./narrated-run.ts";
 
 export class RowPanel {
   private readonly details: HTMLElement;
@@ -23,13 +24,14 @@ export class RowPanel {
   /** Shows the last of a run's first `rows` rows. */
   show(run: NarratedRun, rows: number): void {
     const { details } = this;
-    const { text, broken, effects, printed, lanes } = run.told[rows - 1]!;
+    const row = run.told[rows - 1]!;
+    const { text, broken, effects, printed, lanes } = row;
 
     details.replaceChildren();
     for (const message of broken) html("p", { class: "broken" }, details, `✗ ${printable(message)}`);
     html("p", { class: "sentence" }, details, printable(text));
     renderChanges(run, rows - 1, details);
-    renderCode(run, rows - 1, details);
+    renderCode(row, details);
     renderList("ul", "Printed", printed, details);
 
     const onToggle = (isOpen: boolean) => {
@@ -63,16 +65,31 @@ function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLEleme
   for (const line of lines) html("li", {}, list, printable(line));
 }
 
-/** With the verdict, the code is that of the nodes at fault, which may have run it in an earlier row. */
-function renderCode({ rows, told }: NarratedRun, row: number, into: HTMLElement): void {
-  const { cited, code } = told[row]!;
-  const current = rows[row]!.number;
-  for (const { text, place, number } of cited ?? code.map((line) => ({ ...line, number: current }))) {
-    const line = html("p", { class: "code" }, into);
-    const when = number === undefined ? "at the start" : `in event ${number}`;
-    html("code", {}, line, printable(text));
-    html("small", {}, line, printable(number === current ? place : `${place}, ${when}`));
+/** The lines that the row ran. A run without paths may still know where its steps entered the code. */
+function renderCode({ path, code }: RowDetails, into: HTMLElement): void {
+  if (path) {
+    const frame = html("div", { class: "path", role: "group", "aria-label": "The lines that ran" }, into);
+    for (const line of path) renderPathLine(line, frame);
+    return;
   }
+
+  for (const { text, place } of code) {
+    const line = html("p", { class: "code" }, into);
+    html("code", {}, line, printable(text));
+    html("small", {}, line, printable(place));
+  }
+}
+
+function renderPathLine({ file, line, text, ran, startsFunction, note, isCut }: NotedLine, into: HTMLElement): void {
+  const row = html("p", {}, into);
+  row.classList.toggle("ran", ran);
+  row.classList.toggle("header", startsFunction);
+  row.classList.toggle("cut", isCut);
+
+  html("span", {}, row, String(line));
+  html("code", {}, row, printable(text.replaceAll("\t", "  ")));
+  if (note !== "") html("small", {}, row, printable(note));
+  if (startsFunction) html("small", {}, row, printable(`${file}:${line}`));
 }
 
 function renderList(kind: "ol" | "ul", title: string, items: readonly string[], into: HTMLElement): void {

@@ -35,7 +35,10 @@ const maxLanesGrowth = 1.35;
 export class CompactRun {
   private readonly layout: Layout;
   /** The most important first. */
-  private readonly ranked: readonly RankedRow[];
+  private readonly byImportance: readonly RankedRow[];
+  /** The same, with the selected row in front. */
+  private ranked: readonly RankedRow[];
+  private selectedRow: number | undefined;
   private readonly loopFrom: number;
   /** The columns for a mark and a number, the sign of a loop, and a time. */
   private readonly gutter: number;
@@ -44,12 +47,11 @@ export class CompactRun {
 
   constructor(trace: Trace) {
     this.layout = layOutForReader(trace);
-    const { rows, keyRows } = this.layout;
-    const isMarked = ({ row }: RankedRow) => keyRows?.has(row) === true;
+    const { rows } = this.layout;
     const isEmptyStart = ({ row }: RankedRow) =>
       rows.length > 1 && rows[row]!.number === undefined && rows[row]!.marks.length === 0;
-    const ranked = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
-    this.ranked = [...ranked.filter(isMarked), ...ranked.filter((row) => !isMarked(row))];
+    this.byImportance = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
+    this.ranked = this.byImportance;
     this.loopFrom = describeLoop(trace, this.layout)?.fromRow ?? Infinity;
     this.changes = listRowChanges(trace, this.layout);
 
@@ -60,6 +62,14 @@ export class CompactRun {
   /** The numbers of the events that matter most, which a reader must see. */
   listMarkedEvents(): number[] {
     return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
+  }
+
+  /** Points at a row in the drawings that follow, and keeps it in them. */
+  select(row: number | undefined): void {
+    const selected = this.byImportance.find((ranked) => ranked.row === row);
+    const others = this.byImportance.filter((ranked) => ranked !== selected);
+    this.ranked = selected ? [{ ...selected, isKey: true, isRequired: true }, ...others] : others;
+    this.selectedRow = row;
   }
 
   /** Draws at most `height` lines, or a single event if there's no room for more. */
@@ -164,6 +174,7 @@ export class CompactRun {
 
     lines[0]!.write(0, label.padStart(numberColumns), isViolating ? "violation" : "muted");
     lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
+    if (row === this.selectedRow) lines[0]!.write(numberColumns, "▶", "timer");
     if (row >= this.loopFrom) for (const line of lines) line.write(numberColumns + 1, "↻", "wait");
     return lines;
   }

@@ -48,8 +48,8 @@ export class FailureFinder {
       const isLost = this.ended.has(position) && !record;
       if (requirement.exercise !== exercise || isLost) return [];
 
-      const plainness = record && diagnose(lesson, record).plainness;
-      return [{ ...requirement, record, status: record?.status, plainness }];
+      const diagnosis = record && diagnose(lesson, record);
+      return [{ ...requirement, ...diagnosis, record, status: record?.status }];
     });
 
     const failure = findFailureToShow(lesson.steps, standings)?.record;

@@ -3,6 +3,8 @@ import { replayRun } from "@workbook/compiler";
 import { judgeRun, type RequirementRecord } from "@workbook/grading-core";
 import { nodeHostEnvironment } from "@workbook/sandbox";
 import { decodeToken } from "@workbook/token";
+import { markCitedSteps } from "../citation.ts";
+import { readExercise } from "../exercise.ts";
 import { loadBundle } from "../node-platform.ts";
 
 /** What has become of a failing run. One that `departs` can't be followed to its end, so only a search can tell. */
@@ -39,7 +41,8 @@ export async function retryFailure(
   const recorded = failure.run?.violation;
   const isMissedAgain = verdict.kind === "stuck" && verdict.property === recorded?.property;
   const isRepeated = isSame && (isMissedAgain || verdict.sentence === recorded?.sentence);
-  const run = { ...trace, violation: isRepeated ? recorded : verdict };
+  const outline = readExercise(requirement.claim.settings.root, failure.exercise);
+  const run = markCitedSteps(outline, { ...trace, violation: isRepeated ? recorded : verdict }, failure.id);
   const changes = isRepeated ? {} : { message: verdict.sentence, trace: "", notes: [] };
   return { outcome: "fails", failure: { ...failure, ...changes, run, slips: bundle.slips } };
 }

@@ -23,6 +23,8 @@ import {
 } from "@workbook/grading-core";
 import { locateError, RequirementIds } from "@workbook/grading-core/internal";
 import { endIdleChildren } from "@workbook/sandbox";
+import { withCitedSteps } from "../citation.ts";
+import { readExercise } from "../exercise.ts";
 import { provideBundles, receiveSlowness } from "../node-platform.ts";
 import type { Slowness } from "./grade-run.ts";
 import { type Retry, retryFailure } from "./retry-failure.ts";
@@ -175,7 +177,7 @@ async function reportTestCase(index: number): Promise<void> {
     wasStopped = true;
     report(partialRecord);
   });
-  if (!wasStopped) report(record);
+  if (!wasStopped) report(withCitedSteps(() => readExercise(testCase.settings.root, record.exercise), record));
 }
 
 async function checkRun({ run, target }: Extract<WorkerRequest, { kind: "judge run" }>): Promise<void> {

@@ -5,7 +5,7 @@ import { toText } from "@workbook/diagram";
 import { describeSetup } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading-core";
 import { readLesson, shortName } from "../exercise.ts";
-import { explain, failedToLoad } from "../feedback.ts";
+import { type CauseLine, explain, failedToLoad, formatCauseLine, listCauseLines } from "../feedback.ts";
 import { describeReplay, locateRule, maxReportLines } from "../report-text.ts";
 import { npmRun } from "../shell-folder.ts";
 
@@ -18,23 +18,26 @@ export function describeFailure(root: string, record: RequirementRecord, target:
   const { exercise, message, run, notes, trace } = record;
   if (failedToLoad(record)) return message;
 
-  const { heading, rules, hints, guarantee, slips } = explain(readLesson(root, exercise), record);
+  const explanation = explain(readLesson(root, exercise), record);
+  const { heading } = explanation;
+  const causes = listCauseLines(explanation);
+  const slips = causes.filter(({ kind }) => kind === "slip");
   const lines = [
     ...(run ? [`✗ ${message}`, ...describeSetup(run).map(({ topic, text }) => `${setupLabels[topic]} ${text}`)] : []),
     ...notes.map((note) => `Note:   ${note}`),
     ...(heading ? [heading] : []),
-    ...(guarantee ? [`Broken: ${guarantee}`] : []),
-    ...rules.map(
-      (rule, index) =>
-        `${index === 0 ? "Rule:" : "Or:  "}   ${rule.number}. ${rule.text} (${locateRule(exercise, rule)})`,
-    ),
-    ...hints.flatMap(({ name, levels }) => [
-      `Hint:   ${levels[0]}`,
-      `        For more: ${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${name} --level 2`,
-    ]),
+    ...causes.filter(({ kind }) => kind !== "slip").map((line) => addPointer(line, root, exercise)),
     ...(trace ? [`Replay: ${describeReplay(root, record, target)}`] : []),
   ];
 
-  const slipLines = slips.map((slip) => `Likely slip: ${slip}`).join("\n");
+  const slipLines = slips.map(formatCauseLine).join("\n");
   return [message, slipLines, run && toText(run, diagramSize), lines.join("\n")].filter(Boolean).join("\n\n");
+}
+
+/** A line, and where to read more. */
+function addPointer(line: CauseLine, root: string, exercise: string): string {
+  const text = formatCauseLine(line);
+  if (line.kind === "rule") return `${text} (${locateRule(exercise, line)})`;
+  if (line.kind !== "hint") return text;
+  return `${text}\n      For more: ${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${line.name} --level 2`;
 }

@@ -4,6 +4,7 @@
  * In an exercise's own project, `visible.test.ts` stands for the whole exercise: it has a suite for each step of the lesson. The hidden
  * requirements follow in a suite of their own, because they may need later steps and must not keep an earlier one red.
  */
+
 import { basename } from "node:path";
 import {
   createTestCases,
@@ -33,6 +34,7 @@ import {
   test,
   vi,
 } from "vitest";
+import { withCitedSteps } from "../citation.ts";
 import { readExercise, shortName } from "../exercise.ts";
 import { failedToLoad } from "../feedback.ts";
 import { describeTodo } from "../report-text.ts";
@@ -155,9 +157,10 @@ async function runAsTest(
   const { settings, graded } = testCase;
 
   // A cancelled test ends before its search does, so store the partial record immediately.
-  const record = await runTestCase(testCase, withSoftFailures(body, context), context.signal, (partialRecord) => {
+  const result = await runTestCase(testCase, withSoftFailures(body, context), context.signal, (partialRecord) => {
     meta.requirement = partialRecord;
   });
+  const record = withCitedSteps(() => readExercise(settings.root, result.exercise), result);
   meta.requirement = record;
 
   const losesPoints = record.status !== "passed" && record.outOf > 0;

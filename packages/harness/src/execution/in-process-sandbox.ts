@@ -6,6 +6,7 @@
 import { NoAnswer } from "../model/executor.ts";
 import { globalRejection } from "./alternatives.ts";
 import { inspect } from "./inspect.ts";
+import type { PathRecorder } from "./path-recorder.ts";
 import { type Failure, Refusal } from "./rules.ts";
 
 /** The maximum number of loop iterations and function calls in one step. A step that exceeds it counts as an infinite loop. */
@@ -48,6 +49,8 @@ export class Sandbox {
   broken: Failure | undefined;
   /** The maximum number of loop iterations and function calls that the running step may take. */
   limit = stepLimit;
+  /** Present in a replay. @internal */
+  path: PathRecorder | undefined;
   private ticks = 0;
   private printed: string[] = [];
   private characters = 0;
@@ -76,6 +79,7 @@ export class Sandbox {
     if (this.printed.length > 0) this.printed = [];
     this.characters = 0;
     this.isCapturing = true;
+    this.path?.beginStep();
   }
 
   /** Lines that the step printed. */

@@ -177,6 +177,8 @@ export class Incarnation {
   private buildResult(before: Fields | undefined): StepResult {
     this.evaluation.sandbox.assertWithinLimits(this.node);
 
+    // Reading the fields may run the node's code, which is no part of the step.
+    const path = this.evaluation.sandbox.path?.entries.slice();
     const { text, complete, opaque } = this.readFields();
     const effectiveText = hasLimits(this.evaluation.limits) ? this.readFields(this.evaluation.limits).text : text;
     const hasIrrelevantState = effectiveText !== text || this.clockUse === "ignored";
@@ -202,6 +204,7 @@ export class Incarnation {
       printed: this.evaluation.sandbox.output,
       failure: this.errors.failure,
       todo: this.errors.todo,
+      path,
     };
   }
 
@@ -237,7 +240,10 @@ export class Incarnation {
       evaluation: this.evaluation,
       seed,
       at,
-      effect: (effect) => this.recordEffect(effect),
+      effect: (effect) => {
+        this.recordEffect(effect);
+        this.evaluation.sandbox.path?.addEffect();
+      },
       readClock: () => {
         this.clockReads++;
         if (this.clockUse !== "read") this.clockUse = isTimeUnused() ? "ignored" : "read";
@@ -249,6 +255,7 @@ export class Incarnation {
     this.runHandler("constructor", () => {
       this.instance = this.evaluation.create(this.node, ctx);
     });
+    this.evaluation.sandbox.path?.beginOnStart();
     const onStart = this.findHandler("onStart");
     if (onStart) this.runHandler("onStart", onStart);
   }
@@ -303,6 +310,7 @@ export class Incarnation {
         `${name} handles a call but returned undefined; return a reply, such as null or "ok"`,
       );
     this.recordEffect({ kind: "reply", call, to, message: copyPlain(reply, "a reply") });
+    this.evaluation.sandbox.path?.addReply(reply);
   }
 
   /** Runs a handler, until it ends or is suspended. An error that it throws becomes this step's failure. */

@@ -56,6 +56,17 @@ export interface StepResult {
   readonly failure?: Failure | undefined;
   /** The prompt of the `todo` that the step reached. */
   readonly todo?: string | undefined;
+  /** The step's path through the code, in a replay. @internal */
+  readonly path?: readonly PathEntry[] | undefined;
+}
+
+/** One point on a step's path: a probe that it passed, an effect, or the end of the node's constructor. @internal */
+export interface PathEntry {
+  readonly kind: "visit" | "true" | "false" | "resume" | "effect" | "onStart";
+  /** An index into the bundle's probes. */
+  readonly probe?: number | undefined;
+  /** The line of an effect, such as `coordinator.ts:31`. */
+  readonly location?: string | undefined;
 }
 
 /** A text that is equal for two results only if they leave the same node; `undefined` if some state is hidden. */

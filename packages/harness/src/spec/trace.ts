@@ -95,6 +95,25 @@ export const tracedMessageSchema = z.object({
 /** A message of the run, whether it arrived or not. */
 export type TracedMessage = z.infer<typeof tracedMessageSchema>;
 
+const pathLineSchema = z.object({
+  file: z.string(),
+  line: z.number().int().positive(),
+  text: z.string(),
+  /** False for a line that is only a function's header. */
+  ran: z.boolean(),
+  startsFunction: z.boolean().optional(),
+  /** True if the step continued here, after an `await` of an earlier step. */
+  resumes: z.boolean().optional(),
+  /** The values that the line's conditions had. A loop's repetitions are left out. */
+  outcomes: z.array(z.boolean()).optional(),
+  /** The indexes of the step's effects that the line caused. */
+  effects: z.array(z.number().int().nonnegative()).optional(),
+  /** True if the node crashed before this line's next effect. */
+  isCut: z.boolean().optional(),
+});
+/** A line of the node's own code that a step reached. @internal */
+export type PathLine = z.infer<typeof pathLineSchema>;
+
 /** One step: the adversary's choice, and its consequences. */
 export const traceStepSchema = z.object({
   choice: choiceSchema,
@@ -116,6 +135,8 @@ export const traceStepSchema = z.object({
   failure: z.string().optional(),
   /** Where the step entered the node's own code, such as `coordinator.ts:31`, and the text of that line. Present in replays. */
   code: z.object({ place: z.string(), text: z.string() }).optional(),
+  /** The lines of the node's own code that the step ran, by function. Present in replays. */
+  path: z.array(pathLineSchema).optional(),
 });
 /** One step: the adversary's choice, and its consequences. */
 export type TraceStep = z.infer<typeof traceStepSchema>;
@@ -141,6 +162,8 @@ export const violationSchema = z.object({
     .optional(),
   /** The index of the step at which it broke. */
   step: z.number().int().nonnegative(),
+  /** The indexes of the steps that match the pattern of the lesson's broken rule. Absent in tokens. */
+  citedSteps: z.array(z.number().int().nonnegative()).readonly().optional(),
   /** Nodes that wait forever, and what each of them waits for, when the violation is one of liveness. */
   waits: z.array(z.object({ node: nodeId, for: z.string() })).optional(),
   /** How a goal was missed: the run is `stuck` without it, or no run reaches it (`unreached`). Absent for other violations, and in older traces. */

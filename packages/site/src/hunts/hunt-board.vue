@@ -61,9 +61,9 @@ function draw(): void {
   isSeeking = true;
 }
 
-/** The reader is the one to find the faulty line, so the verdict cites none: each event shows the line that it ran, or no code at all. */
-function prepareRun({ run }: PlayedRun): NarratedRun {
-  return { ...run, told: run.told.map(({ cited: _, code, ...row }) => ({ ...row, code: showsCode ? code : [] })) };
+/** The reader is the one to find the faulty line, so an event shows only where it entered the code, or nothing. */
+function prepareRun({ run: { openingRow: _row, ...run } }: PlayedRun): NarratedRun {
+  return { ...run, told: run.told.map(({ path: _path, code, ...row }) => ({ ...row, code: showsCode ? code : [] })) };
 }
 
 function onMove(choice: Choice): void {

@@ -43,6 +43,7 @@ export function surveyScreens(
 function readScreens(root: string, record: RequirementRecord, sizes: readonly Size[]) {
   const name = `${record.exercise.slice(0, 2)} ${record.target}`;
   const feedback = createFeedback(readLesson(root, record.exercise), [record]);
+  if (feedback.next !== "fix") throw new Error(`${name} has a run, but no failure`);
   const screen = new FailureScreen({ feedback, records: [record] });
 
   return sizes.map(({ columns, rows }) => {
@@ -51,7 +52,7 @@ function readScreens(root: string, record: RequirementRecord, sizes: readonly Si
     const text = stripVTControlCharacters(screen.draw(room));
     const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number));
     const hasMarkedEvents = screen.run!.listMarkedEvents().every((number) => shownEvents.includes(number));
-    return { name, hasMarkedEvents, defects: findDefects(text, feedback.failure!, room) };
+    return { name, hasMarkedEvents, defects: findDefects(text, feedback.failure, room) };
   });
 }
 

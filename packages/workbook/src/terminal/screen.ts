@@ -14,6 +14,8 @@ export interface View {
   drawBody(room: Size): string;
   /** The lines that always stay in view, below the text. */
   drawFooter(columns: number): string;
+  /** While it's offered, the arrow keys move it, and only the other keys scroll. */
+  readonly selection?: { isOffered(): boolean; move(distance: number): void };
 }
 
 export interface ScreenListener {
@@ -22,6 +24,8 @@ export interface ScreenListener {
   /** Receives what this process writes to stderr, which would otherwise land somewhere on the screen. */
   onStderr(text: string): void;
 }
+
+const arrowDistances = new Map(Object.entries({ up: -1, left: -1, down: 1, right: 1 }));
 
 const codes = {
   open: "\x1b[?1049h\x1b[?25l\x1b[?7l",
@@ -94,11 +98,15 @@ export class Screen {
     const height = Math.max(1, room - 1);
     this.offset = Math.max(0, Math.min(this.offset, lines.length - height));
     const position = `lines ${this.offset + 1} to ${this.offset + height} of ${lines.length}`;
-    return [...lines.slice(this.offset, this.offset + height), dim(`${position} · ↑↓ scroll · space next page`)];
+    const keys = this.view.selection?.isOffered() ? "home top" : "↑↓ scroll";
+    return [...lines.slice(this.offset, this.offset + height), dim(`${position} · ${keys} · space next page`)];
   }
 
   private readonly handleKey = (character: string | undefined, { name, ctrl }: Key): void => {
     const key = ctrl ? `ctrl-${name}` : (name ?? character ?? "");
+    const arrowDistance = arrowDistances.get(key);
+    if (arrowDistance && this.view.selection?.isOffered()) return this.view.selection.move(arrowDistance);
+
     const page = Math.max(1, readSize().rows - 4);
     const distances = new Map(
       Object.entries({ up: -1, down: 1, pageup: -page, pagedown: page, space: page, home: -Infinity, end: Infinity }),

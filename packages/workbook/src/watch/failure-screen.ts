@@ -2,7 +2,7 @@
 import { CompactRun, type FittedRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";
-import type { Explanation, Feedback } from "@workbook/grading/feedback";
+import { type FixFeedback, listCauseLines, type ShownFailure } from "@workbook/grading/feedback";
 import { sum } from "@workbook/grading-core";
 import { bold, dim, red, yellow } from "../colours.ts";
 import { headingText, listByStatus, sameCauseLines, slipLines } from "../grade-text.ts";
@@ -10,8 +10,7 @@ import { paint } from "../run-diagram.ts";
 import { type Size, wrapLines } from "../terminal/screen.ts";
 
 export interface FailureReport {
-  /** It has a failure. */
-  readonly feedback: Feedback;
+  readonly feedback: FixFeedback;
   /** The exercise's whole grade; absent while that is still running. */
   readonly records?: readonly RequirementRecord[] | undefined;
   /** What the learner must see whatever else is left out, such as a type error. */
@@ -25,21 +24,25 @@ type Extra = (typeof extras)[number];
 /** The lines that one paragraph may take. The full report has the rest. */
 const maxLines = { verdict: 4, note: 3, warning: 3 };
 
+/** Below this, the screen scrolls instead. */
+const minRunLines = 5;
+
 /** A failure that can be drawn at any size. */
 export class FailureScreen {
   readonly run: CompactRun | undefined;
   private readonly report: FailureReport;
-  private readonly failure: Explanation;
+  private readonly failure: ShownFailure;
 
   constructor(report: FailureReport) {
     this.report = report;
-    this.failure = report.feedback.failure!;
+    this.failure = report.feedback.failure;
     const { run } = this.failure.record;
     this.run = run && new CompactRun(run);
   }
 
   /** Shows as many extras as leave the run whole, and on its lanes. */
   draw(size: Size): string {
+    this.run?.select(undefined);
     const bare = this.drawWith(new Set(), size);
     for (let dropped = 0; bare.isWhole && dropped < extras.length; dropped++) {
       const { lines, isWhole, hasLanes } = this.drawWith(new Set(extras.slice(dropped)), size);
@@ -47,6 +50,15 @@ export class FailureScreen {
       if (isWhole && keepsLanes && lines.length <= size.rows) return lines.join("\n");
     }
     return bare.lines.join("\n");
+  }
+
+  /** Draws the run and its verdict in the room that some other lines leave. */
+  drawAbove(lines: readonly string[], { columns, rows }: Size, selectedRow?: number): string {
+    const below = [...this.drawVerdict(columns), "", ...lines];
+
+    this.run?.select(selectedRow);
+    const run = this.run?.draw(columns, Math.max(minRunLines, rows - below.length), paint);
+    return [...(run?.lines ?? []), ...below].join("\n");
   }
 
   private drawWith(shown: ReadonlySet<Extra>, { columns, rows }: Size): FittedRun {
@@ -68,7 +80,8 @@ export class FailureScreen {
 
   private drawHeading(shown: ReadonlySet<Extra>, columns: number): string[] {
     const { exercise, run } = this.failure.record;
-    const { records, feedback, warnings = [] } = this.report;
+    const { records, warnings = [] } = this.report;
+    const { aside } = this.failure;
     const points = records && !shown.has("score") ? `${describePoints(records)}. ` : "";
     const titles = [`${bold(exercise)}  ${points}`, points].map((start) => start + headingText(this.failure));
     const title = titles.find((one) => wrapLines(one, columns).length === 1) ?? titles.at(-1)!;
@@ -76,7 +89,7 @@ export class FailureScreen {
 
     return [
       ...clipLines(title, columns, 1),
-      ...(feedback.aside ? wrapLines(feedback.aside, columns) : []),
+      ...(aside ? wrapLines(aside, columns) : []),
       ...[...slipLines(this.failure), ...warnings.map(yellow)].flatMap((text) =>
         clipLines(text, columns, maxLines.warning),
       ),
@@ -85,13 +98,12 @@ export class FailureScreen {
   }
 
   private drawVerdict(columns: number): string[] {
-    const { record, rules, guarantee } = this.failure;
+    const { record } = this.failure;
     const loopNote = record.run?.violation?.loopFrom === undefined ? "" : " (↻)";
     const verdict = clipLines(bold(red(record.message + loopNote)), columns - 2, maxLines.verdict);
-    const advice = [
-      ...rules.map(({ number, text }, index) => `${bold(`${index === 0 ? "Rule" : "Or rule"} ${number}.`)} ${text}`),
-      ...(guarantee ? [`${bold("Broken:")} ${guarantee}`] : []),
-    ];
+    const advice = listCauseLines(this.failure)
+      .filter(({ kind }) => kind === "rule" || kind === "guarantee")
+      .map(({ label, text }) => `${bold(label)} ${text}`);
 
     return [
       ...verdict.map((line, index) => `${index === 0 ? bold(red("✗")) : " "} ${line}`),
@@ -107,7 +119,7 @@ export class FailureScreen {
     const { position } = feedback;
     const score = `${bold(`${describePoints(records)}.`)} ${position?.warning ?? ""}`.trimEnd();
     const lines = [
-      ...(shown.has("requirements") ? [...sameCauseLines(feedback), ...listByStatus(records)] : []),
+      ...(shown.has("requirements") ? [...sameCauseLines(this.failure), ...listByStatus(records)] : []),
       ...(shown.has("score") ? [score] : []),
     ];
     return lines.flatMap((line) => wrapLines(line, columns));

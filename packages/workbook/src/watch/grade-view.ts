@@ -4,7 +4,9 @@ import { findTypeErrorsInBackground } from "@workbook/course/internal/type-error
 import type { GradeSettings, RequirementRecord } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";
 import type { Feedback } from "@workbook/grading/feedback";
+import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import { isOwnWork } from "@workbook/grading-core";
+import type { Trace } from "@workbook/harness";
 import { bold, dim } from "../colours.ts";
 import type { FinishedGrade, GradeListener } from "../grade-listener.ts";
 import { listFeedback, type OnceOptions } from "../grade-once.ts";
@@ -13,6 +15,7 @@ import { retryTexts, slownessText, summaryText } from "../grade-text.ts";
 import { root } from "../installation.ts";
 import { indented } from "../print.ts";
 import type { Size } from "../terminal/screen.ts";
+import { EventScreen } from "./event-screen.ts";
 import { FailureScreen } from "./failure-screen.ts";
 
 export class GradeView implements GradeListener {
@@ -33,6 +36,7 @@ export class GradeView implements GradeListener {
   private typeErrors: readonly string[] = [];
   private stderr = "";
   private failureScreen: FailureScreen | undefined;
+  private readonly eventScreens = new WeakMap<Trace, EventScreen>();
   /** The texts by view and size. Drawing a long run takes a moment, and each second and each key redraws the screen. */
   private readonly drawn = new Map<string, string>();
 
@@ -57,7 +61,9 @@ export class GradeView implements GradeListener {
   }
 
   failure(feedback: Feedback): void {
-    const { exercise } = feedback.failure!.record;
+    if (!feedback.failure) return;
+
+    const { exercise } = feedback.failure.record;
     const isFirstOfSeveral = !this.isExerciseFixed && !this.feedback;
     if (exercise !== this.exercise && !isFirstOfSeveral) return;
 
@@ -95,6 +101,31 @@ export class GradeView implements GradeListener {
     const { failureScreen } = this;
     if (!failureScreen) return this.drawFullReport(room);
     return this.drawOnce(`failure ${room.columns}×${room.rows}`, () => failureScreen.draw(room));
+  }
+
+  /** True if the screen shows a run, whose events the arrow keys can select. */
+  get hasEvents(): boolean {
+    return this.failureScreen?.run !== undefined;
+  }
+
+  drawEvent(room: Size): string {
+    const events = this.openEvents();
+    return events && this.failureScreen ? events.draw(this.failureScreen, room) : this.draw(room);
+  }
+
+  /** The events of the shown run. The first call replays that run. */
+  openEvents(): EventScreen | undefined {
+    const record = this.feedback?.failure?.record;
+    if (!record?.run) return undefined;
+    if (this.eventScreens.has(record.run)) return this.eventScreens.get(record.run);
+
+    const events = new EventScreen();
+    this.eventScreens.set(record.run, events);
+    void addPathsAsGraded(record.run, record, this.settings).then((run) => {
+      events.load(run);
+      this.onChange();
+    });
+    return events;
   }
 
   drawFullReport({ columns }: Size): string {

@@ -25,7 +25,7 @@ export class WatchPreview {
     if (records.length === 0 || records.some(failedToLoad)) return;
 
     const { next, failure } = readFeedback(records, target);
-    this.lastFailure = next === "fix" ? failure?.record : undefined;
+    this.lastFailure = next === "fix" ? failure.record : undefined;
     this.lastRecords = records;
   }
 

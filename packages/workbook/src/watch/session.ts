@@ -32,9 +32,16 @@ const keyHelp = [
   ["d", "show how your code differs from the starter"],
   ["r", "reset your code to the starter, with a backup"],
   ["n", "go on to the next exercise"],
-  ["↑ ↓", "scroll a long text; space shows the next page"],
+  ["↑ ↓", "select an event of the run, and show the lines that it ran; or scroll a long text"],
+  ["space", "show the next page of a long text"],
   ["esc", "go back to the grade"],
   ["q", "go back, or quit"],
+] as const;
+
+const eventKeys = [
+  ["↑↓", "other events"],
+  ["h", "hint"],
+  ["q", "back"],
 ] as const;
 
 export interface DashboardContext {
@@ -171,7 +178,17 @@ export class WatchSession {
     this.screen.show({
       drawBody: (room) => drawOrExplain(() => drawPage(room)),
       drawFooter: (columns) => [drawStatus(), this.describeKeys(columns)].filter(Boolean).join("\n"),
+      selection: {
+        isOffered: () => this.view.hasEvents && ["grade", "event"].includes(this.state.page.name),
+        move: (distance) => this.selectEvent(distance),
+      },
     });
+  }
+
+  /** The first key only opens the code. */
+  private selectEvent(distance: number): void {
+    if (this.state.page.name === "event") this.view.openEvents()?.move(distance);
+    this.dispatch({ type: "select event" });
   }
 
   private openPage(page: Page): (room: Size) => string {
@@ -181,6 +198,8 @@ export class WatchSession {
     switch (page.name) {
       case "grade":
         return (room) => this.view.draw(room);
+      case "event":
+        return (room) => this.view.drawEvent(room);
       case "report":
         return (room) => this.view.drawFullReport(room);
       case "lesson": {
@@ -223,6 +242,7 @@ export class WatchSession {
   private describeKeys(columns: number): string {
     const { page } = this.state;
     const hasStrongerHint = page.name === "hint" && page.level < hintLevels && this.listHints().length > 0;
+    if (page.name === "event") return describeKeys(eventKeys, columns);
     if (page.name !== "grade")
       return describeKeys([...(hasStrongerHint ? [["h", "stronger hint"] as const] : []), ["q", "back"]], columns);
 
@@ -230,8 +250,9 @@ export class WatchSession {
     return describeKeys(
       [
         ["enter", "grade"],
-        ...(hasRun ? [["v", "view the run", "optional"] as const] : []),
+        ...(this.view.hasEvents ? [["↑↓", "code"] as const] : []),
         ["h", "hint", "optional"],
+        ...(hasRun ? [["v", "view the run", "optional"] as const] : []),
         ["l", "lesson", "optional"],
         ["a", "full report"],
         ["d", "diff", "optional"],
@@ -251,9 +272,9 @@ export class WatchSession {
 
   /** The hints for the failure to fix, or else that of the requirement with the `todo`. */
   private listHints() {
-    const { next, failure, todo } = this.view.feedback ?? {};
-    if (next === "fix") return failure!.hints;
-    return readHints(root, this.exercise).filter(({ name }) => name === todo?.hint);
+    const { feedback } = this.view;
+    if (feedback?.next !== "write") return feedback?.failure?.hints ?? [];
+    return readHints(root, this.exercise).filter(({ name }) => name === feedback.todo.hint);
   }
 
   private async viewRun(): Promise<void> {

@@ -1,9 +1,8 @@
-/** Editor decorations: error marks, and the events of a run on the handlers that they ran. */
-import { ensureSyntaxTree } from "@codemirror/language";
+/** Editor decorations: error marks, and the lines that a run's events ran. */
 import { type Diagnostic, forEachDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { type EditorState, StateEffect, StateField, type Text, type TransactionSpec } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
-import type { Handler } from "../runs/selected-event.ts";
+import type { RunLine } from "../runs/selected-event.ts";
 import { type SourceLocation, splitAtLocations } from "./source-locations.ts";
 
 export interface Mark {
@@ -39,53 +38,24 @@ export function replaceDiagnostics(
   return setDiagnostics(state, [...others, ...diagnostics]);
 }
 
-const setHandlers = StateEffect.define<DecorationSet>();
+const setRunLines = StateEffect.define<DecorationSet>();
 
-/** The marks on the handlers. They follow their lines through edits. */
-export const handlerMarks = StateField.define<DecorationSet>({
+/** The marks of a run. They follow their lines through edits. */
+export const runMarks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (decorations, { changes, effects }) =>
-    effects.find((effect) => effect.is(setHandlers))?.value ?? decorations.map(changes),
+    effects.find((effect) => effect.is(setRunLines))?.value ?? decorations.map(changes),
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** A transaction that numbers each handler with its events, and highlights the selected one. */
-export function showHandlers(state: EditorState, handlers: readonly Handler[]): TransactionSpec {
-  const { doc } = state;
-
-  const decorations = handlers
+/** A transaction that replaces them. */
+export function showRunLines({ doc }: EditorState, lines: readonly RunLine[]): TransactionSpec {
+  const decorations = lines
     .filter(({ line }) => line <= doc.lines)
-    .flatMap(({ line, note, isSelected }) => {
-      const head = Decoration.line({
-        class: isSelected ? "cm-running" : "cm-handler",
-        attributes: { "data-note": note },
-      });
-
-      const bodyLength = isSelected ? findLastLine(state, line) - line : 0;
-      const body = Array.from({ length: bodyLength }, (_, index) => doc.line(line + 1 + index).from);
-      return [head.range(doc.line(line).from), ...body.map((from) => handlerBody.range(from))];
-    });
-
-  return { effects: setHandlers.of(Decoration.set(decorations, true)) };
-}
-
-const handlerBody = Decoration.line({ class: "cm-running-body" });
-const functionNodes = new Set(["MethodDeclaration", "FunctionDeclaration", "ArrowFunction"]);
-
-/** The last line of the function that begins on a line. A handler that resumes after an `await` has only that line. */
-function findLastLine(state: EditorState, line: number): number {
-  const { from, to } = state.doc.line(line);
-  let end = to;
-
-  ensureSyntaxTree(state, state.doc.length)?.iterate({
-    from,
-    to,
-    enter: (node) => {
-      if (node.from >= from && functionNodes.has(node.name)) end = Math.max(end, node.to);
-    },
-  });
-
-  return state.doc.lineAt(end).number;
+    .map(({ line, kind, note }) =>
+      Decoration.line({ class: `cm-${kind}`, attributes: { "data-note": note } }).range(doc.line(line).from),
+    );
+  return { effects: setRunLines.of(Decoration.set(decorations, true)) };
 }
 
 /** The offset of a location, clamped to the text. */

@@ -9,8 +9,8 @@ import { Annotation, Compartment, EditorState, type Extension, Prec, StateField 
 import { Decoration, EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
-import type { Handler } from "../runs/selected-event.ts";
-import { handlerMarks, type Mark, showHandlers, showMarks, toOffset } from "./editor-marks.ts";
+import type { RunLine } from "../runs/selected-event.ts";
+import { type Mark, runMarks, showMarks, showRunLines, toOffset } from "./editor-marks.ts";
 import type { SourceLocation } from "./source-locations.ts";
 
 /** Colours are CSS variables, so the editor follows the site's light and dark themes. */
@@ -160,7 +160,7 @@ export class Editor {
   private readonly states = new Map<string, EditorState>();
   private path = "";
   private marks: readonly Mark[] = [];
-  private handlers: readonly Handler[] = [];
+  private runLines: readonly RunLine[] = [];
   private readonly language = new Compartment();
   private languageFor: (path: string) => Extension = () => [];
 
@@ -177,7 +177,8 @@ export class Editor {
       this.path = file.path;
       this.view.setState(this.states.get(file.path) ?? this.createState(file));
       this.setLanguage(this.languageFor);
-      const selected = this.handlers.find(({ path, isSelected }) => isSelected && path === file.path);
+      const ownLines = this.runLines.filter(({ path, kind }) => path === file.path && kind !== "handler");
+      const selected = ownLines.find(({ kind }) => kind === "running") ?? ownLines[0];
       if (selected) this.reveal(selected);
       else this.scrollTo(this.view.state.selection.main.head);
     }
@@ -188,7 +189,7 @@ export class Editor {
     if (changes) this.view.dispatch({ changes, annotations: fromStore.of(true) });
 
     this.mark(this.marks);
-    if (isNewFile) this.markHandlers(this.handlers);
+    if (isNewFile) this.markRunLines(this.runLines);
   }
 
   /** Adds the extensions of a language service, now and whenever a file is shown. */
@@ -209,11 +210,11 @@ export class Editor {
     return this.view.hasFocus;
   }
 
-  /** Replaces the marks on the handlers of all files. */
-  markHandlers(handlers: readonly Handler[]): void {
-    this.handlers = handlers;
-    const handlersInFile = handlers.filter(({ path }) => path === this.path);
-    this.view.dispatch(showHandlers(this.view.state, handlersInFile));
+  /** Replaces a run's marks in all files. */
+  markRunLines(runLines: readonly RunLine[]): void {
+    this.runLines = runLines;
+    const linesInFile = runLines.filter(({ path }) => path === this.path);
+    this.view.dispatch(showRunLines(this.view.state, linesInFile));
   }
 
   /** Scrolls to a location in the current file, and leaves the cursor where it is. */
@@ -269,7 +270,7 @@ export class Editor {
     const language = javascript({ typescript: true });
     const appearance = [
       lintGutter(),
-      handlerMarks,
+      runMarks,
       basicSetup,
       language,
       theme,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The line above the editor: a tab for each file, and the menu for all of them. */
 import { computed, ref } from "vue";
-import { locateEvent, type SelectedEvent } from "../runs/selected-event.ts";
+import type { SelectedEvent } from "../runs/selected-event.ts";
 import DropDown from "../widgets/drop-down.vue";
 import FileChanges from "../widgets/file-changes.vue";
 import type { Workbench } from "../workbench.ts";
@@ -24,13 +24,13 @@ const tabs = computed(() =>
     return showsAll.value || isOftenNeeded || file.path === path.value;
   }),
 );
-const handlerPath = computed(() => event && locateEvent(event)?.path);
+const filesThatRan = computed(() => new Set(event?.run.told[event.row]?.path?.map(({ file }) => file)));
 </script>
 
 <template>
   <div class="file-tabs">
     <div class="files" role="group" aria-label="Files">
-      <button v-for="file in tabs" :key="file.path" type="button" :class="{ runs: file.path === handlerPath && file.path !== path }" :aria-pressed="file.path === path" @click="path = file.path">
+      <button v-for="file in tabs" :key="file.path" type="button" :class="{ runs: filesThatRan.has(file.path) && file.path !== path }" :aria-pressed="file.path === path" @click="path = file.path">
         {{ file.path.replace(/^(given|test)\//, "") }}<span v-if="file.readOnly" class="visually-hidden"> (read-only)</span>
       </button>
       <button v-if="tabs.length < allFiles.length" type="button" @click="showsAll = true">more<span class="visually-hidden"> provided files</span></button>

@@ -2,7 +2,7 @@
 import { computed, type Ref, ref, watch } from "vue";
 import { type Files, withoutLabels } from "../files/drafts.ts";
 import { addLanguageService } from "../language/start.ts";
-import { listHandlers, locateEvent, type SelectedEvent } from "../runs/selected-event.ts";
+import { listRunLines, locateEvent, type SelectedEvent } from "../runs/selected-event.ts";
 import type { Workbench } from "../workbench.ts";
 import { Editor, type EditorFile, type EditorSettings } from "./editor.ts";
 import { createMarks } from "./editor-marks.ts";
@@ -74,7 +74,7 @@ export class OpenFiles {
     this.editor?.goTo(location);
   }
 
-  /** Marks the handlers of an event's run. Only an event that the learner has chosen switches files, and none moves the cursor. */
+  /** Marks the lines that an event ran. Only an event that the learner has chosen switches files, and none moves the cursor. */
   showEvent(event: SelectedEvent | undefined): void {
     const location = event && locateEvent(event);
     const isKnown = this.allFiles.value.some(({ path }) => path === location?.path);
@@ -84,7 +84,7 @@ export class OpenFiles {
       this.show();
     }
 
-    this.editor?.markHandlers(event ? listHandlers(event) : []);
+    this.editor?.markRunLines(event ? listRunLines(event) : []);
     if (location?.path === this.path.value && !isTyping) this.editor?.reveal(location);
   }
 

@@ -2,8 +2,10 @@
 
 import { attack, type Board, type Game, games, inspectRun } from "@workbook/adversary";
 import { type PlayedRun, playRun } from "@workbook/adversary/play";
+import { markCitedSteps, type Outline } from "@workbook/grading/citation";
 import { judgeRun, type RecordedRun } from "@workbook/grading-core";
 import { type CrashBudgets, findCrashBudgets } from "@workbook/grading-core/internal";
+import type { Trace } from "@workbook/harness";
 import type { GameResponse } from "../../adversary/rpc.ts";
 import { errorMessage } from "../../util.ts";
 import type { BundleResult, ToGrader } from "../messages.ts";
@@ -35,13 +37,16 @@ export async function play({ request, submission, version, inFlightCap }: PlayRe
 export async function replay(
   { submission, ...request }: Extract<ToGrader, { kind: "replay" }>,
   requirements: Parameters<typeof judgeRun>[0],
+  outline: Outline,
 ): Promise<PlayedRun> {
   if (submission.kind !== "bundle") throw new Error("your files couldn't be loaded");
 
   installPlatform(submission, () => {});
   const judge = (run: RecordedRun) => judgeRun(requirements, run);
   crashBudgets ??= await findCrashBudgets(requirements.map(({ body }) => body));
-  const code = { bundle: submission.bundle, surroundings: chooseHost(submission), judge, crashBudgets };
+  // In a hunt, the reader is the one to find out which events matter.
+  const mark = (run: Trace) => (request.faults ? run : markCitedSteps(outline, run));
+  const code = { bundle: submission.bundle, surroundings: chooseHost(submission), judge, crashBudgets, mark };
 
   const { messages, choices } = request;
   return messages && !choices ? retrySchedule(code, { ...request, messages }) : playRun(code, request);

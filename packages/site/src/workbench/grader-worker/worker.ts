@@ -1,6 +1,7 @@
 /** The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for. */
 import { formatLocation, locate, provideScriptNames } from "@workbook/compiler/browser";
 import { narrateRun } from "@workbook/diagram";
+import { withCitedSteps } from "@workbook/grading/citation";
 import { diagnose, type Lesson } from "@workbook/grading/feedback";
 import {
   createTestCases,
@@ -33,7 +34,7 @@ let lesson: Lesson = { steps: [], rules: {}, hints: [] };
 async function handle(message: ToGrader): Promise<void> {
   if (message.kind === "load") return load(message.exercise);
   if (message.kind === "grade") return gradeRequirement(message);
-  if (message.kind === "replay") return post({ kind: "replayed", played: await replay(message, testCases) });
+  if (message.kind === "replay") return post({ kind: "replayed", played: await replay(message, testCases, lesson) });
   if (message.kind === "play") return post({ kind: "played", response: await play(message) });
   installPlatform(message.submission, (text) => post({ kind: "progress", text }));
 }
@@ -107,7 +108,8 @@ function toRequirementInfo({ title, options: { id, points }, visibility }: TestC
 async function gradeRequirement({ index, depth }: Extract<ToGrader, { kind: "grade" }>): Promise<void> {
   const { claim, body } = testCases[index]!;
   const testCase = { ...claim, graded: { ...claim.graded, depth } };
-  const { run, ...record } = await runTestCase(testCase, body, new AbortController().signal);
+  const result = await runTestCase(testCase, body, new AbortController().signal);
+  const { run, ...record } = withCitedSteps(() => lesson, result);
   const isTimed = run?.steps.some(({ choice }) => choice.at !== undefined);
   const diagnosis = diagnose(lesson, { ...record, run });
   post({ kind: "graded", index, record, ...diagnosis, run: run && narrateRun(run), isTimed });

@@ -115,8 +115,8 @@ export class GradeState {
   });
   /** The result that the feedback asks the learner to work on. */
   readonly subject = computed(() => {
-    const { next, failure, todo } = this.feedback.value ?? {};
-    const subject = next === "fix" ? failure?.record : todo;
+    const feedback = this.feedback.value;
+    const subject = feedback?.next === "write" ? feedback.todo : feedback?.failure?.record;
     return subject && this.byId.get(subject.id);
   });
   /** The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the reader has open. */
@@ -249,7 +249,8 @@ export class GradeState {
   private findInViewedStep(): RequirementResult | undefined {
     const standings = (this.viewedStep.value?.requirements ?? this.requirements.value).map((requirement) => {
       const result = this.byId.get(requirement.id);
-      return { ...requirement, status: result?.record.status, plainness: result?.plainness };
+      const { record, plainness, verdictKey } = result ?? {};
+      return { ...requirement, status: record?.status, plainness, verdictKey };
     });
 
     const first = this.failures.value.find(({ record }) => standings.some(({ id }) => id === record.id));
@@ -292,6 +293,7 @@ export class GradeState {
 }
 
 function toGraded(result: RequirementResult): Graded {
-  const { record, rules = [], hints = [record.hint], guarantee, laterStep, suspects, plainness = 0 } = result;
-  return { ...record, diagnosis: { rules, hints, guarantee, laterStep, suspects, plainness } };
+  const { record, rules = [], hints = [record.hint], plainness = 0 } = result;
+  const { events, guarantee, laterStep, suspects, verdictKey } = result;
+  return { ...record, diagnosis: { rules, hints, events, guarantee, laterStep, suspects, plainness, verdictKey } };
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A failure in words: the verdict, the rule that it breaks, and a likely slip. */
-import { todoAdvice } from "@workbook/grading/feedback";
+import { listCauseLines, todoAdvice } from "@workbook/grading/feedback";
 import { computed } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";
 import type { RequirementResult } from "../messages.ts";
@@ -14,9 +14,10 @@ const { experiment, isGrading } = bench;
 const { explanation, feedback, stepsAhead, reached, brokenSteps } = bench.results;
 /** Says why the failure of a later step is shown. */
 const aside = computed(() => {
-  const { next, failure: own, aside } = feedback.value ?? {};
-  return next === "fix" && own?.record.id === failure.record.id ? aside : undefined;
+  const { next, failure: own } = feedback.value ?? {};
+  return next === "fix" && own?.record.id === failure.record.id ? own.aside : undefined;
 });
+const causes = computed(() => (explanation.value ? listCauseLines(explanation.value) : []));
 </script>
 
 <template>
@@ -24,15 +25,15 @@ const aside = computed(() => {
     <h2 class="message"><LinkedMessage :message="failure.record.message" @go="$emit('go', $event)" /></h2>
     <p v-if="failure.record.status === 'not-started'">{{ todoAdvice }}</p>
     <p v-if="!failure.record.trace" class="aside requirement">The requirement: <MessageText :text="failure.record.title" /></p>
-    <p v-for="(slip, index) in explanation?.slips" :key="index" class="slip">
-      <strong>Likely slip:</strong> <LinkedMessage :message="slip" @go="$emit('go', $event)" />
-    </p>
-    <template v-if="failure.record.status !== 'not-started'">
-      <p v-for="({ number, text }, index) in explanation?.rules" :key="number" class="rule">
-        <a :href="`#rule-${number}`">{{ index === 0 ? "Rule" : "Or rule" }} {{ number }}.</a> <MessageText :text="text" />
+    <template v-for="(line, index) in causes" :key="index">
+      <p v-if="line.kind === 'slip'" class="slip">
+        <strong>{{ line.label }}</strong> <LinkedMessage :message="line.text" @go="$emit('go', $event)" />
       </p>
+      <p v-else-if="line.kind === 'rule' && failure.record.status !== 'not-started'" class="rule">
+        <a :href="`#rule-${line.number}`">{{ line.label }}</a> <MessageText :text="line.text" />
+      </p>
+      <p v-else-if="line.kind === 'guarantee'" class="guarantee">{{ line.label }} <MessageText :text="line.text" /></p>
     </template>
-    <p v-if="explanation?.guarantee" class="guarantee">The broken guarantee: <MessageText :text="explanation.guarantee" /></p>
     <template v-if="!experiment">
       <p v-if="!isGrading && brokenSteps.length > 0" class="aside">You're at step {{ reached }}. {{ feedback?.position?.warning }}</p>
       <p v-if="stepsAhead" class="aside">This belongs to step {{ stepsAhead.own }}, and step {{ stepsAhead.current }} doesn't pass yet. Start there.</p>

@@ -4,7 +4,7 @@ import { type Move, type NarratedRun, RunPlayer } from "@workbook/diagram/board"
 import type { Choice } from "@workbook/harness";
 import { useData } from "vitepress";
 import { inject, onBeforeUnmount, onMounted, ref, watch } from "vue";
-import { eventListener, findOpeningRow } from "./selected-event.ts";
+import { eventListener } from "./selected-event.ts";
 
 /** `moves` can follow the first `rows` rows. Without them, the reader can't play on. */
 const props = defineProps<{
@@ -45,7 +45,9 @@ watch([showsTables, isEnlarged], () => player!.showDetails(showsTables.value || 
 
 function draw({ run, moves = [], rows = run.rows.length }: typeof props.shown): void {
   const json = JSON.stringify(run);
-  const target = isPlayingOn.value ? rows : hasChosen ? cursor : findOpeningRow(run) + 1;
+  const { openingRow = run.rows.length - 1 } = run;
+  const selected = hasChosen ? cursor : openingRow + 1;
+  const target = isPlayingOn.value ? rows : selected;
 
   isDrawing = true;
   player ??= createPlayer(run);

@@ -1,4 +1,4 @@
-/** The event that is selected on a board, and where the events of its run entered the learner's code. */
+/** The event that is selected on a board, and the lines of the learner's code that it ran. */
 import type { NarratedRun } from "@workbook/diagram/board";
 import type { InjectionKey } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";
@@ -21,21 +21,15 @@ export interface EventListener {
 
 export const eventListener: InjectionKey<EventListener> = Symbol("event listener");
 
-/** A line at which events entered the learner's code. */
-export interface Handler extends SourceLocation {
-  /** Their numbers, such as `14, 17`. */
+/** A line that a run marks in the editor. */
+export interface RunLine extends SourceLocation {
+  /** The selected event entered the code here, ran the line, or crashed before it; or other events entered here. */
+  readonly kind: "running" | "ran" | "cut" | "handler";
+  /** For the margin, such as `events 14, 17` or `sends ack to p1`. */
   readonly note: string;
-  readonly isSelected: boolean;
 }
 
 const maxListedEvents = 5;
-
-/** The last marked event that ran the learner's code. Failing that, it is the last event that did, or else the last of all. */
-export function findOpeningRow({ rows, told }: NarratedRun): number {
-  const withCode = [...rows.keys()].filter((row) => told[row]!.code.length > 0);
-  const marked = withCode.filter((row) => rows[row]!.isKey || rows[row]!.isAtFault);
-  return marked.at(-1) ?? withCode.at(-1) ?? rows.length - 1;
-}
 
 /** Where an event entered the learner's code, if it did. */
 export function locateEvent({ run, row }: SelectedEvent): SourceLocation | undefined {
@@ -43,7 +37,22 @@ export function locateEvent({ run, row }: SelectedEvent): SourceLocation | undef
   return place === undefined ? undefined : parsePlace(place);
 }
 
-export function listHandlers({ run, row: selectedRow }: SelectedEvent): Handler[] {
+/** The selected event's path, and the lines at which all events entered the code. */
+export function listRunLines(event: SelectedEvent): RunLine[] {
+  const lines = new Map(listHandlers(event).map((handler) => [`${handler.path}:${handler.line}`, handler]));
+
+  for (const { file, line, ran, isCut, note } of event.run.told[event.row]?.path ?? []) {
+    if (!ran && !isCut) continue;
+
+    const place = `${file}:${line}`;
+    const entry = lines.get(place);
+    if (entry?.kind === "running") lines.set(place, { ...entry, note: [entry.note, note].filter(Boolean).join(" · ") });
+    else lines.set(place, { path: file, line, kind: ran ? "ran" : "cut", note });
+  }
+  return [...lines.values()];
+}
+
+function listHandlers({ run, row: selectedRow }: SelectedEvent): RunLine[] {
   const rowsByPlace = new Map<string, Set<number>>();
   for (const [row, { code }] of run.told.entries())
     for (const { place } of code) rowsByPlace.set(place, (rowsByPlace.get(place) ?? new Set<number>()).add(row));
@@ -56,9 +65,11 @@ export function listHandlers({ run, row: selectedRow }: SelectedEvent): Handler[
     const shown = all.slice(end - maxListedEvents, end).map(nameRow);
     const list = [...(end > maxListedEvents ? ["…"] : []), ...shown, ...(end < all.length ? ["…"] : [])].join(", ");
 
-    const isSelected = rows.has(selectedRow);
-    const noun = all.length > 1 ? "events " : shown[0] === "start" ? "" : "event ";
-    return { ...parsePlace(place), note: isSelected ? noun + list : list, isSelected };
+    if (!rows.has(selectedRow)) return { ...parsePlace(place), kind: "handler", note: list };
+
+    const noun = all.length > 1 ? "events" : "event";
+    const isOnlyStart = all.length === 1 && shown[0] === "start";
+    return { ...parsePlace(place), kind: "running", note: isOnlyStart ? list : `${noun} ${list}` };
   });
 }
 

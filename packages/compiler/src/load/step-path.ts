@@ -1,0 +1,88 @@
+/** Turns what a step's probes have recorded into lines of source. The record may come from untrusted code. */
+import type { TraceStep } from "@workbook/harness";
+import type { PathEntry, PathLine } from "@workbook/harness/internal";
+import type { Bundle } from "../bundle/compile.ts";
+import type { Probe } from "../instrument/path-probes.ts";
+
+/** Returns a function that finds a step's path, and the line at which it entered the submission's code. */
+export function createPathReader({ texts = {}, probes = [] }: Bundle) {
+  const files = new Map(Object.entries(texts).map(([name, text]) => [name, text.split(/\r\n?|\n/)]));
+
+  return (entries: readonly PathEntry[], { effects }: TraceStep): Pick<TraceStep, "code" | "path"> => {
+    const builder = new PathBuilder(files, effects.length);
+    for (const entry of entries) {
+      builder.add(entry, probes[entry.probe ?? -1]);
+      if (builder.isCut) break;
+    }
+    return builder.finish();
+  };
+}
+
+class PathBuilder {
+  /** A handler runs to its end even if its node crashes in it, so a path ends at the first effect that didn't happen. */
+  isCut = false;
+  /** The lines by location, such as `coordinator.ts:31`. */
+  private readonly lines = new Map<string, PathLine>();
+  /** The same lines by the location of their function, in the order in which the step reached the functions. */
+  private readonly functions = new Map<string, PathLine[]>();
+  private entryLine: PathLine | undefined;
+  private awaitsEntry = true;
+  private nextEffect = 0;
+  private readonly files: ReadonlyMap<string, readonly string[]>;
+  private readonly effectCount: number;
+
+  constructor(files: ReadonlyMap<string, readonly string[]>, effectCount: number) {
+    this.files = files;
+    this.effectCount = effectCount;
+  }
+
+  add({ kind, location }: PathEntry, probe: Probe | undefined): void {
+    if (kind === "onStart") this.awaitsEntry = true;
+    else if (kind === "effect") this.addEffect(probe ? `${probe.file}:${probe.line}` : location);
+    else if (probe) this.addVisit(kind, probe);
+  }
+
+  finish(): Pick<TraceStep, "code" | "path"> {
+    if (!this.entryLine) return {};
+
+    const { file, line, text } = this.entryLine;
+    const path = [...this.functions.values()].flatMap((lines) => lines.sort((left, right) => left.line - right.line));
+    return { code: { place: `${file}:${line}`, text: text.trim() }, path };
+  }
+
+  private addVisit(kind: PathEntry["kind"], probe: Probe): void {
+    this.openLine(probe, probe.functionLine).startsFunction = true;
+    const line = this.openLine(probe, probe.line);
+    if (this.awaitsEntry) this.entryLine = line;
+    this.awaitsEntry = false;
+    if (probe.isEntry) return;
+
+    // An `await` that this step has reached itself didn't wait for another event.
+    if (kind === "resume" && !line.ran) line.resumes = true;
+    if (kind === "true" || kind === "false") line.outcomes = [...(line.outcomes ?? []), kind === "true"];
+    if (kind === "visit") for (const number of probe.moreLines) this.openLine(probe, number).ran = true;
+    line.ran = true;
+  }
+
+  /** An effect of provided code has no line, unless the submission has called that code in this step. */
+  private addEffect(location = ""): void {
+    const index = this.nextEffect++;
+    this.isCut = index >= this.effectCount;
+
+    const line = this.lines.get(location);
+    if (!line) return;
+    if (this.isCut) line.isCut = true;
+    else line.effects = [...(line.effects ?? []), index];
+  }
+
+  private openLine({ file, functionLine }: Probe, number: number): PathLine {
+    const known = this.lines.get(`${file}:${number}`);
+    if (known) return known;
+
+    const line = { file, line: number, text: this.files.get(file)?.[number - 1]?.trimEnd() ?? "", ran: false };
+    const functionLocation = `${file}:${functionLine}`;
+    this.lines.set(`${file}:${number}`, line);
+    this.functions.set(functionLocation, [...(this.functions.get(functionLocation) ?? []), line]);
+    return line;
+  }
+}

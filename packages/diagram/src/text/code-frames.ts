@@ -1,0 +1,79 @@
+/** The lines that each event of a run ran, as terminal text. */
+import type { Trace } from "@workbook/harness";
+import { findOpeningRow } from "../analysis/opening-row.ts";
+import { buildRows, type Row } from "../layout/rows.ts";
+import { clip, displayWidth, printable, wrap } from "../printable.ts";
+import { describePath, type NotedLine } from "../words/path-notes.ts";
+import { type Painter, TextLine } from "./text-chart.ts";
+
+/** The columns for a line's number and its bar. */
+const gutter = 7;
+/** The notes begin at this share of the width, if the code and the note allow. */
+const marginShare = 0.6;
+
+export class CodeFrames {
+  /** Each row's number in the diagram. The start is 0. */
+  readonly events: readonly number[];
+  /** The row to show first. */
+  readonly openingRow: number;
+  private readonly trace: Trace;
+  private readonly rows: readonly Row[];
+
+  /** @param trace a replay, which has paths */
+  constructor(trace: Trace) {
+    this.trace = trace;
+    this.rows = buildRows(trace);
+    this.events = this.rows.map(({ number = 0 }) => number);
+    this.openingRow = findOpeningRow(trace, this.rows) ?? this.rows.length - 1;
+  }
+
+  draw(row: number, width: number, paint?: Painter): string[] {
+    const { steps = [], number } = this.rows[row] ?? {};
+    const name = number === undefined ? "At the start" : `In event ${number}`;
+    const lines = wrap(`${name}, ${this.summarize(steps)}`, width).map((text) =>
+      new TextLine(width).write(0, text, "name"),
+    );
+
+    let indentation = 0;
+    for (const line of describePath(this.trace, steps)) {
+      const text = printable(line.text.replaceAll("\t", "  "));
+      const ownIndentation = text.length - text.trimStart().length;
+      if (line.startsFunction) indentation = ownIndentation;
+      lines.push(...drawLine({ ...line, text: text.slice(Math.min(indentation, ownIndentation)) }, width));
+    }
+    return lines.map((line) => line.toString(paint));
+  }
+
+  private summarize(indexes: readonly number[]): string {
+    const steps = indexes.flatMap((index) => this.trace.steps[index] ?? []);
+    const [first, ...others] = steps.filter(({ path }) => path);
+    if (!first) return "none of your code ran.";
+
+    const subject = others.length > 0 ? "the nodes" : printable(first.node ?? "");
+    return `${subject} ran the lines with ▌.${this.trace.violation ? " The bug may be elsewhere." : ""}`;
+  }
+}
+
+/** A note that doesn't fit beside its code goes below it. */
+function drawLine({ file, line, text, ran, startsFunction, note, isCut }: NotedLine, width: number): TextLine[] {
+  const location = startsFunction ? file : "";
+  const margin = printable([note && `← ${note}`, location].filter(Boolean).join("  "));
+  const isOnlyHeader = startsFunction && !ran;
+  const code = clip(text, Math.max(1, width - gutter - (isOnlyHeader ? displayWidth(margin) + 2 : 0)));
+  const first = new TextLine(width)
+    .write(0, String(line).padStart(gutter - 3), "muted")
+    .write(gutter - 2, ran ? "▌" : " ", "timer")
+    .write(gutter, code, ran || isCut ? undefined : "muted");
+  if (margin === "") return [first];
+
+  const noteStyle = note === "" ? "muted" : "send";
+  const style = isCut ? "name" : noteStyle;
+  const codeEnd = gutter + displayWidth(code) + 2;
+  const lastColumn = width - displayWidth(margin);
+  const column = Math.min(Math.floor(width * marginShare), lastColumn);
+  if (codeEnd <= lastColumn) return [first.write(Math.max(codeEnd, column), margin, style)];
+
+  const start = Math.max(gutter + 4, column);
+  const below = wrap(margin.replace("←", "↑"), Math.max(1, width - start));
+  return [first, ...below.map((part) => new TextLine(width).write(start, part, style))];
+}

@@ -1,0 +1,89 @@
+/** The lines that an event ran, each with the note for its margin. Every view of a path draws these. */
+import type { Trace } from "@workbook/harness";
+import { formatDuration, type PathLine } from "@workbook/harness/internal";
+import { labelRun, type TracedEffect } from "./run-labels.ts";
+
+/** A line of the learner's code in one event. */
+export interface NotedLine {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
+  /** False for a function's header, and for a line that a crash kept from doing anything. */
+  readonly ran: boolean;
+  readonly startsFunction: boolean;
+  /** Such as `false` or `true; sends ack to p1`. It may be empty. */
+  readonly note: string;
+  /** True if the node crashed at this line. */
+  readonly isCut: boolean;
+}
+
+/** A loop may have hundreds of effects, and the event's own text lists them. */
+const maxEffectsInNote = 3;
+
+/** The lines of a row's steps, by function. Nodes of one class start on the same lines, which appear once. */
+export function describePath(trace: Trace, steps: readonly number[]): NotedLine[] {
+  const lines = new Map<string, NotedLine>();
+  for (const step of steps) {
+    for (const pathLine of trace.steps[step]?.path ?? []) {
+      const { file, line, text, effects, startsFunction = false, isCut = false } = pathLine;
+      const location = `${file}:${line}`;
+      const notes = new Set([...(lines.get(location)?.note.split(" / ") ?? []), describeLine(trace, step, pathLine)]);
+
+      const note = [...notes].filter(Boolean).slice(0, maxEffectsInNote).join(" / ");
+      const ran = pathLine.ran && (!isCut || effects !== undefined);
+      lines.set(location, { file, line, text, ran, startsFunction, note, isCut });
+    }
+  }
+  return [...lines.values()];
+}
+
+function describeLine(trace: Trace, step: number, { resumes, outcomes = [], effects = [], isCut }: PathLine): string {
+  const parts = resumes ? ["resumes here"] : [];
+  if (outcomes.length > 0) parts.push(outcomes.join(", then "));
+
+  const actions = describeEffects(trace, step, effects);
+  parts.push(...actions.slice(0, maxEffectsInNote));
+  if (actions.length > maxEffectsInNote) parts.push(`${actions.length - maxEffectsInNote} more`);
+
+  if (isCut) parts.push(actions.length > 0 ? "╳ crashes before the next one" : "╳ crashes before this");
+  return parts.join("; ");
+}
+
+/** The effects have the labels that the diagram gives them. The same message to several nodes is one action. */
+function describeEffects(trace: Trace, step: number, indexes: readonly number[]): string[] {
+  const { node = "", effects = [] } = trace.steps[step] ?? {};
+  const receiversByAction = new Map<string, string[]>();
+  for (const effect of indexes.flatMap((index) => effects[index] ?? [])) {
+    const action = describeAction(effect, labelRun(trace).effect(effect, node, step)?.label ?? "");
+    const receivers = receiversByAction.get(action) ?? [];
+    receiversByAction.set(action, "to" in effect ? [...receivers, effect.to] : receivers);
+  }
+
+  return [...receiversByAction].map(([action, to]) => (to.length > 0 ? `${action} to ${to.join(", ")}` : action));
+}
+
+function describeAction(effect: TracedEffect, label: string): string {
+  switch (effect.kind) {
+    case "send":
+    case "call":
+      return `sends ${label}`;
+    case "reply":
+      return `replies ${label}`;
+    case "write":
+      return `writes ${label} (not forced)`;
+    case "force":
+      return `forces ${label || "its log"}`;
+    case "compact":
+      return "replaces its log";
+    case "decide":
+      return `decides ${effect.decision}`;
+    case "emit":
+      return `emits ${label}`.trimEnd();
+    case "setTimer":
+      return `sets timer ${effect.name}, ${formatDuration(effect.ms)}`;
+    case "cancelTimer":
+      return `cancels timer ${effect.name}`;
+    case "sleep":
+      return `sleeps ${formatDuration(effect.ms)}`;
+  }
+}

@@ -1,0 +1,44 @@
+/** The labelled lines that follow a failure's verdict. A front end decides only how they look. */
+
+/** The parts of an explanation that get a line. */
+interface Cause {
+  readonly slips: readonly string[];
+  readonly rules: readonly { readonly number: number; readonly text: string }[];
+  readonly events?: readonly number[] | undefined;
+  readonly guarantee?: string | undefined;
+  readonly hints: readonly { readonly name: string; readonly levels: readonly string[] }[];
+}
+
+/** A `label` includes its punctuation: `Likely slip:`, `Rule 1: events 2 and 4.` */
+export type CauseLine = { readonly label: string; readonly text: string } & (
+  | { readonly kind: "slip" | "guarantee" }
+  | { readonly kind: "rule"; readonly number: number }
+  | { readonly kind: "hint"; readonly name: string }
+);
+
+/** The likely slips, the broken rules or else the broken guarantee, and the first level of each hint. */
+export function listCauseLines({ slips, rules, events = [], guarantee, hints }: Cause): CauseLine[] {
+  const lines: CauseLine[] = slips.map((text) => ({ kind: "slip", label: "Likely slip:", text }));
+
+  for (const [index, { number, text }] of rules.entries()) {
+    const label = index === 0 ? `Rule ${number}${describeEvents(events)}.` : `Or rule ${number}.`;
+    lines.push({ kind: "rule", number, label, text });
+  }
+  if (guarantee) lines.push({ kind: "guarantee", label: "Broken:", text: guarantee });
+
+  for (const { name, levels } of hints) lines.push({ kind: "hint", name, label: "Hint:", text: levels[0] ?? "" });
+  return lines;
+}
+
+export function formatCauseLine({ label, text }: CauseLine): string {
+  return `${label} ${text}`;
+}
+
+/** Such as `: the start and events 2 and 4`. */
+function describeEvents(events: readonly number[]): string {
+  const numbers = events.filter((number) => number > 0).map(String);
+  const parts = events.includes(0) ? ["the start"] : [];
+  if (numbers.length > 0)
+    parts.push(`${numbers.length === 1 ? "event" : "events"} ${new Intl.ListFormat("en-GB").format(numbers)}`);
+  return parts.length === 0 ? "" : `: ${parts.join(" and ")}`;
+}

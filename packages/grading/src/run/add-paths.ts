@@ -1,0 +1,56 @@
+/**
+ * Internal: adds the lines that each event ran to a graded run, by replaying it. A grade itself records no paths.
+ *
+ * @packageDocumentation
+ */
+import { type Bundle, bundleSubmission, replayOn, replayRun } from "@workbook/compiler";
+import { type GradeSettings, type RequirementRecord, targetIn } from "@workbook/grading-core";
+import type { Trace } from "@workbook/harness";
+import { nodeHostEnvironment, openReplayExecutor, type SandboxLevel } from "@workbook/sandbox";
+import { hashOfSteps } from "@workbook/token/internal";
+
+/** Adds the paths to a run of a grade, and confines the code as that grade did. */
+export async function addPathsAsGraded(
+  run: Trace,
+  { exercise, target }: Pick<RequirementRecord, "exercise" | "target">,
+  settings: GradeSettings,
+): Promise<Trace> {
+  const { root, executor, level = "D" } = settings;
+  try {
+    const options = { root, exerciseId: exercise, target: targetIn(settings, exercise, target), debug: true };
+    return await addPaths(run, await bundleSubmission(options), executor === "child" ? level : "in-process");
+  } catch {
+    // Code that was saved since the grade may not load. The next grade says so.
+    return run;
+  }
+}
+
+/**
+ * Returns the run with each step's `code` and `path`. If the code no longer behaves as it did, the run stays as it is.
+ *
+ * @param bundle a debug bundle of the graded code
+ * @param where `in-process` for code that you trust, or else the level of the sandbox
+ * @throws Refusal when the code can't be loaded
+ */
+export async function addPaths(run: Trace, bundle: Bundle, where: SandboxLevel | "in-process"): Promise<Trace> {
+  const { cluster, network, crashCuts, steps, nodes } = run;
+  const recorded = {
+    cluster,
+    network,
+    crashCuts,
+    choices: steps.map(({ choice }) => choice),
+    hash: hashOfSteps(steps),
+  };
+
+  const executor = where === "in-process" ? undefined : openReplayExecutor(bundle, cluster, where);
+  const { trace, isSame } = executor
+    ? await replayOn({ executor, nodes }, bundle, recorded).finally(() => executor.close())
+    : await replayRun(bundle, recorded, nodeHostEnvironment());
+  if (!isSame) return run;
+
+  const stepsWithPaths = steps.map((step, index) => {
+    const { code, path } = trace.steps[index] ?? {};
+    return code ? { ...step, code, path } : step;
+  });
+  return { ...run, steps: stepsWithPaths };
+}
