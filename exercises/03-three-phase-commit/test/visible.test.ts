@@ -102,7 +102,7 @@ const unasked = eventually(
   (view) => notAborted(view) === undefined,
   (view) => ({
     code: "never-aborts",
-    sentence: `${notAborted(view)} is never asked for its vote, and never aborts`,
+    sentence: `${notAborted(view)} is never asked for its vote, and never aborts with ctx.decide`,
     nodes: [notAborted(view)!],
   }),
 );

@@ -29,7 +29,7 @@ export const adoptsTheDecision: Goal = eventually(
 
     return {
       code: "decision-ignored",
-      sentence: `${stuck.id} receives ${stuck.received}, but never decides`,
+      sentence: `${stuck.id} receives ${stuck.received}, but never decides (it never calls ctx.decide)`,
       nodes: [stuck.id],
     };
   },

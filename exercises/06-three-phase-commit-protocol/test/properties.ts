@@ -100,7 +100,7 @@ export const whoIsFreeAborts = eventually(
   "the abort of a participant that has promised nothing",
   promise,
   (state) => state !== "none, and back from a crash",
-  () => ({ code: "never-aborts", sentence: "p1 restarts without a Yes in its log, but never aborts", nodes: ["p1"] }),
+  () => ({ code: "never-aborts", sentence: "p1 restarts without a Yes in its log, but never aborts with ctx.decide", nodes: ["p1"] }),
 );
 
 /** A node that has decided still knows its decision after a crash. All other nodes may be down, so it could not ask. */
@@ -120,7 +120,7 @@ export function stillKnows(id: NodeId) {
     (state) => state !== "decided, and back from a crash",
     () => ({
       code: "decision-forgotten",
-      sentence: `${id} decided before it crashed, but never repeats that decision after restarting`,
+      sentence: `${id} decided before it crashed, but never repeats that decision with ctx.decide after restarting`,
       nodes: [id],
     }),
   );

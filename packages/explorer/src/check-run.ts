@@ -3,11 +3,12 @@
  * everything that can follow without further faults.
  */
 import { type Choice, type Cluster, canonical, type Executor, type Goal, type Plain, Run } from "@workbook/harness";
-import { endsWithout, nameWaitingHandler, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
+import { endsWithout, nameWaitingHandler, type PropertyFailure, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
 import { EffectiveState, retryAfterAudit } from "./cluster/audit.ts";
 import { ClusterSystem } from "./cluster/cluster-system.ts";
 import { toChoice } from "./cluster/counterexample.ts";
 import type { Monitors } from "./cluster/monitors.ts";
+import { nameUnforcedRecord } from "./cluster/unforced-records.ts";
 import { createMonitors, defaultStates, type ExploreOptions } from "./exploration.ts";
 import { isFaultFree, keyOf } from "./liveness/lasso.ts";
 import { checkLiveness } from "./liveness/liveness.ts";
@@ -67,13 +68,14 @@ class RunChecker {
       // While messages are held, a timer can fire either early or on time.
       const next = matches.find(({ move }) => "early" in choice && move.early === choice.early) ?? matches[0];
       if (!next) return undefined;
-      if (next.failure) return { ...next.failure, step };
+
+      await replay.perform(choice);
+      if (next.failure) return { ...(await this.explain(next.failure, replay)), step };
 
       if (!isFaultFree(next.move)) departures.clear();
       else if (!departures.has(keyOf(vector))) departures.set(keyOf(vector), step);
       vector = next.vector;
       for (const goal of missedGoals) if (this.isReached(goal, vector, search)) missedGoals.delete(goal);
-      await replay.perform(choice);
     }
 
     const verdict = run.judgesEnd ? await this.checkTerminal(vector, search, missedGoals, replay) : "holds";
@@ -108,13 +110,19 @@ class RunChecker {
     if (site) {
       const failure = nameWaitingHandler(site.describe?.(replay) ?? site.failure, replay.model);
       const { waits, kind } = site;
-      return { ...failure, step, ...(waits && { waits: [...waits] }), ...(kind && { kind }) };
+      return { ...(await this.explain(failure, replay)), step, ...(waits && { waits: [...waits] }), ...(kind && { kind }) };
     }
 
     const isTerminal = findings.end?.state === 0;
     const [missedGoal] = missedGoals;
     if (!isTerminal || !missedGoal) return "holds";
-    return { ...nameWaitingHandler(endsWithout(missedGoal.name), replay.model), step, kind: "unreached" };
+
+    const failure = nameWaitingHandler(endsWithout(missedGoal.name), replay.model);
+    return { ...(await this.explain(failure, replay)), step, kind: "unreached" };
+  }
+
+  private explain(failure: PropertyFailure, replay: Run): Promise<PropertyFailure> {
+    return nameUnforcedRecord(failure, replay, { ...this.options, cluster: this.cluster });
   }
 
   private isReached(goal: Goal, { words }: StateVector, { layout }: Search): boolean {

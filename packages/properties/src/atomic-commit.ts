@@ -80,15 +80,13 @@ function withExplanation(goal: Goal, explain: (view: ClusterView) => Diagnosis |
   return { ...goal, missing: (state) => diagnose(state)?.sentence, diagnose };
 }
 
-/** Names the nodes that have not decided: "p2 never decides". */
+/** Names the nodes that have not decided. A field may well hold a decision, so it also names the call that counts. */
 function describeUndecided(nodes: readonly NodeView[]): Diagnosis | undefined {
   const ids = nodes.filter(({ decision }) => decision === undefined).map(({ id }) => id);
   if (ids.length === 0) return undefined;
-  return {
-    code: "undecided",
-    sentence: `${listNodes(ids)} never ${ids.length === 1 ? "decides" : "decide"}`,
-    nodes: ids,
-  };
+
+  const clause = ids.length === 1 ? "never decides (it never calls ctx.decide)" : "never decide (they never call ctx.decide)";
+  return { code: "undecided", sentence: `${listNodes(ids)} ${clause}`, nodes: ids };
 }
 
 /**

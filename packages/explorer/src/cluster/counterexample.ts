@@ -17,6 +17,7 @@ import type { Continuation, ViolationSite } from "../search/findings.ts";
 import type { Move } from "../search/move.ts";
 import { UnsoundMerge } from "./audit.ts";
 import type { ClusterSystem } from "./cluster-system.ts";
+import { nameUnforcedRecord } from "./unforced-records.ts";
 
 /** The moves to a violation, and the property that they break. */
 export interface Evidence {
@@ -63,6 +64,7 @@ export async function buildCounterexample(
   if (describe && isAsPredicted) reported = describe(run);
   const missesGoal = kind !== undefined || waits !== undefined;
   if (missesGoal && isAsPredicted) reported = nameWaitingHandler(reported, run.model);
+  if (isAsPredicted) reported = await nameUnforcedRecord(reported, run, { ...conditions, cluster, executor });
 
   const { property, sentence } = reported;
   const step = Math.max(0, choices.length - 1);
