@@ -2,6 +2,7 @@
 
 export { type CrashBudgets, findCrashBudgets } from "./probes/crash-budgets.ts";
 export { describeSlip } from "./records/slip-text.ts";
+export { describeUnchecked } from "./records/unchecked-text.ts";
 export { locateError, provideFrameLocator, type StackFrame } from "./requirements/call-sites.ts";
 export { RequirementIds } from "./requirements/requirement-ids.ts";
 export { type SearchScope, scopeOfExploration } from "./searches/search-scope.ts";

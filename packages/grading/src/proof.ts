@@ -1,10 +1,10 @@
 /** What a passing grade has established, and how: read from the searches in the requirements' records. */
 
 import type { RequirementRecord } from "@workbook/grading-core";
-import type { SearchScope } from "@workbook/grading-core/internal";
+import { describeUnchecked, type SearchScope } from "@workbook/grading-core/internal";
 import { type BudgetName, describeFaultCount } from "@workbook/harness/internal";
 
-type PassedRecord = Pick<RequirementRecord, "title" | "searches" | "scopes" | "complete" | "unproved">;
+type PassedRecord = Pick<RequirementRecord, "title" | "searches" | "scopes" | "complete" | "unproved" | "unchecked">;
 type Exploration = Extract<SearchScope, { kind: "exploration" }>;
 
 export interface Proof {
@@ -19,6 +19,8 @@ export interface Proof {
   readonly examples: number;
   /** The requirements with a search that didn't finish. None of their searches counts as a proof. */
   readonly unproved: readonly { readonly title: string; readonly reason: string }[];
+  /** What the requirements were meant to check, and didn't. Each reason follows "Not checked:". */
+  readonly unchecked: readonly { readonly title: string; readonly reason: string }[];
 }
 
 export function summarizeProof(records: readonly PassedRecord[]): Proof {
@@ -37,18 +39,22 @@ export function summarizeProof(records: readonly PassedRecord[]): Proof {
     unproved: records.flatMap(({ title, complete, unproved }) =>
       complete ? [] : { title, reason: unproved ?? "the search did not finish." },
     ),
+    unchecked: records.flatMap(({ title, unchecked = [] }) =>
+      unchecked.map((gap) => ({ title, reason: describeUnchecked(gap) })),
+    ),
   };
 }
 
 /** What was checked for a requirement that passed, with a sentence for each kind of check. */
 export function describeProof(record: PassedRecord): string {
   const proof = summarizeProof([record]);
-  const { sampledEvents, examples, unproved } = proof;
+  const { sampledEvents, examples, unproved, unchecked } = proof;
 
   const sentences = describeSearches(proof);
   for (const { reason } of unproved) sentences.push(`Tested, not proved: ${reason}`);
   if (sampledEvents > 0) sentences.push(`Sampled ${formatCount(sampledEvents, "event")} in randomized simulations.`);
   if (examples > 0) sentences.push(`Ran ${formatCount(examples, "check")} on fixed schedules or inputs.`);
+  for (const { reason } of unchecked) sentences.push(`Not checked: ${reason}`);
   return sentences.join(" ") || "Its assertions hold. It needs no search.";
 }
 

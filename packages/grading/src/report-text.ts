@@ -18,6 +18,7 @@ import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "./commands.ts";
 import { shortName } from "./exercise.ts";
 import type { CitedRule } from "./feedback.ts";
+import { summarizeProof } from "./proof.ts";
 import { npmRun } from "./shell-folder.ts";
 import { isTestFile } from "./source-tests.ts";
 
@@ -33,6 +34,15 @@ export function formatDebrief({ debrief }: Pick<RequirementRecord, "debrief">): 
   const pad = (cell: string, column: number) =>
     column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column));
   return [debrief.caption, ...rows.map((row) => row.map(pad).join("  "))];
+}
+
+/** One line for each thing that a passed requirement was meant to check, and didn't. */
+export function formatUnchecked(records: readonly RequirementRecord[]): string[] {
+  return records.flatMap((record) =>
+    summarizeProof([record]).unchecked.map(
+      ({ reason }) => `${record.id}: not checked: ${reason} That costs no points.`,
+    ),
+  );
 }
 
 /** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */

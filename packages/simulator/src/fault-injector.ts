@@ -50,6 +50,8 @@ export interface Swarm extends NodeFaultChances {
   readonly outage: Latency;
   /** The nodes that never restart after a crash, whatever `outage` says. */
   readonly staysDown?: readonly NodeId[];
+  /** Gives every run exactly these probabilities, instead of a random fraction of each. Default: false. */
+  readonly exact?: boolean;
   /** The maximum number of faults of each kind in one run. Default: unlimited. */
   readonly atMost?: Readonly<Partial<Record<FaultKind, number>>>;
 }
@@ -114,7 +116,7 @@ function describeChances(swarm: Swarm): string[] {
   const kinds = [...injectedFaults.map(({ choice }) => choice), "slow", "relapse", "straggle"] as const;
   return kinds.flatMap((kind) => {
     const text = describeChance(chances[kind] ?? 0);
-    return text === undefined ? [] : [`${kind} up to ${text}`];
+    return text === undefined ? [] : [`${kind} ${swarm.exact ? "" : "up to "}${text}`];
   });
 }
 
@@ -161,8 +163,9 @@ export class FaultInjector {
   private readonly atMost: Swarm["atMost"];
 
   constructor(nodes: readonly NodeId[], latency: Latency, swarm: Swarm, random: RandomNumbers) {
+    const pickSeverity = () => (swarm.exact ? 1 : sampleSeverity(random));
     const sampleChances = (chance: Chance, scope: "nodes" | "links" = "nodes") =>
-      expandChance(chance, nodes, scope, sampleSeverity(random));
+      expandChance(chance, nodes, scope, pickSeverity());
 
     this.size = nodes.length;
     this.random = random;
@@ -171,7 +174,7 @@ export class FaultInjector {
     this.crashChances = sampleChances(swarm.crash);
     this.dropChances = sampleChances(swarm.drop, "links");
     this.duplicateChances = sampleChances(swarm.duplicate, "links");
-    this.partitionChance = nodes.length < 2 ? 0 : swarm.partition * sampleSeverity(random);
+    this.partitionChance = nodes.length < 2 ? 0 : swarm.partition * pickSeverity();
     this.slowLinks = sampleChances(swarm.slow, "links").map((chance) => (random.happens(chance) ? 1 : 0));
     this.otherFaults = nodeFaults.flatMap((name) => {
       const chance = swarm[name];

@@ -19,6 +19,7 @@ export type {
   SimulationConfig,
   SimulationProgress,
 } from "./simulation.ts";
+export type { Witness } from "./witness.ts";
 
 // For engines: the programs that check.
 

@@ -5,4 +5,5 @@ export { type Outlasted, type OutlastSpec, outlast, outlastConfig } from "./outl
 export { PropertyChecker } from "./property-checker.ts";
 export { simulateWith } from "./simulate.ts";
 export { showStuckRun } from "./stuck-run.ts";
+export type { Unchecked } from "./witness.ts";
 export { type SeedCoverage, WorkloadRunner } from "./workload-runner.ts";

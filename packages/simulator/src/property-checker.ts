@@ -10,6 +10,7 @@ import {
   type PropertyFailure as Violated,
 } from "@workbook/harness/internal";
 import type { RunClock } from "./run-clock.ts";
+import type { Witness } from "./witness.ts";
 
 export interface PropertyFailure extends Violated {
   /** True if the failure needs a very large number of similar events, so that shrinking gains nothing. */
@@ -26,6 +27,7 @@ export interface CheckedProperties {
   readonly late?: readonly Always[] | undefined;
   readonly sometimes?: readonly Goal[] | undefined;
   readonly eventually?: readonly Goal[] | undefined;
+  readonly witness?: Witness | undefined;
 }
 
 /** Maps input and effect kinds to the kinds of events that they produce. Other kinds aren't observable. */
@@ -64,6 +66,9 @@ export class PropertyChecker {
   violation: PropertyFailure | undefined;
   /** Names of the `sometimes` goals that were reached. */
   readonly reached = new Set<string>();
+  readonly witness: Witness | undefined;
+  /** How often the witness has been seen. */
+  sightings = 0;
   private readonly monitorRuns: readonly MonitorRun[];
   private readonly runsByEventKind: Partial<Record<Observed["kind"], MonitorRun[]>> = {};
   private readonly nodes: readonly NodeId[];
@@ -75,7 +80,7 @@ export class PropertyChecker {
 
   /** @param observer receives every event, including those that no property needs */
   constructor(
-    { always = [], late = [], sometimes = [], eventually = [] }: CheckedProperties,
+    { always = [], late = [], sometimes = [], eventually = [], witness }: CheckedProperties,
     nodes: readonly NodeId[],
     observer?: (event: Observed) => void,
   ) {
@@ -83,6 +88,7 @@ export class PropertyChecker {
     this.lateInvariants = late;
     this.eventually = eventually;
     this.observer = observer;
+    this.witness = witness;
 
     const monitors = new Set([...always, ...late, ...sometimes, ...eventually].map(({ monitor }) => monitor));
     this.monitorRuns = [...monitors].map((monitor) => ({
@@ -101,7 +107,7 @@ export class PropertyChecker {
     }
 
     const isWatched = (eventKind: Observed["kind"]) =>
-      observer !== undefined || this.runsByEventKind[eventKind] !== undefined;
+      observer !== undefined || witness !== undefined || this.runsByEventKind[eventKind] !== undefined;
     this.watchedInputs = new Set(inputEvents.filter(([, eventKind]) => isWatched(eventKind)).map(([kind]) => kind));
     this.watchedEffects = new Set(effectEvents.filter(([, eventKind]) => isWatched(eventKind)).map(([kind]) => kind));
 
@@ -121,6 +127,8 @@ export class PropertyChecker {
   /** Passes an event to the monitors that need it. */
   see(event: Observed, clock?: RunClock): void {
     this.observer?.(event);
+    if (this.witness?.matches(event)) this.sightings++;
+
     const monitorRuns = this.runsByEventKind[event.kind];
     if (monitorRuns === undefined) return;
 

@@ -24,6 +24,8 @@ export interface SeedResult {
   /** True if only the final check shows the violation: the second run, made to locate the violating step, took another path. */
   readonly wasFoundLate: boolean;
   readonly reachedGoals: ReadonlySet<string>;
+  /** How often the run saw its witness. */
+  readonly sightings: number;
   readonly todo: string | undefined;
   readonly events: number;
   readonly executions: number;
@@ -188,6 +190,7 @@ function summarizeRun(seed: number, ending: RunEnding, run: SimulatedRun, checke
     events,
     violation: lateViolation ?? checker.violation,
     reachedGoals: checker.reached,
+    sightings: checker.sightings,
     todo: cluster.todo,
     executions: cluster.executions,
     virtualMs: cluster.now,

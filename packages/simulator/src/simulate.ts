@@ -13,6 +13,7 @@ import {
   type Simulation,
   seedsOf,
 } from "./simulation.ts";
+import { checkWitness } from "./witness.ts";
 
 /**
  * Runs a cluster once per seed in virtual time, with random latencies and faults, and checks every run. To detect nondeterminism, the last
@@ -41,11 +42,13 @@ export async function simulateWith(
 
   const { samples } = batch;
   const reachedGoals = new Set(samples.flatMap((sample) => [...sample.reachedGoals]));
+  const sightings = samples.map((sample) => sample.sightings);
   return {
     outcome,
     setting: simulationSetting(cluster, options),
     ...(violation && { violation }),
     unreached: (options.sometimes ?? []).map(({ name }) => name).filter((name) => !reachedGoals.has(name)),
+    ...(options.witness && { unchecked: checkWitness(options.witness, sightings) }),
     todos: [...new Set(samples.flatMap(({ todo }) => todo ?? []))],
     notes: violation ? describeShrinking(violation) : [],
     coverage: summarizeCoverage(outcome, describeSampling(options), samples),

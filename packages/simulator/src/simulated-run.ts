@@ -18,6 +18,7 @@ import { RandomNumbers, spanOf } from "./random-numbers.ts";
 import { type Driver, type Recorder, SimulatedCluster } from "./simulated-cluster.ts";
 import type { CompleteConfig } from "./simulation.ts";
 import { isDownForGood } from "./time-limits.ts";
+import { maxWitnessEvents } from "./witness.ts";
 
 export interface RunSetup {
   readonly cluster: Cluster;
@@ -222,6 +223,8 @@ export class SimulatedRun implements Driver {
 
   /** Advances time to the next event, and begins the healing phase when it is due. */
   protected advance(): RunEnding | undefined {
+    if (this.injector.isActive && this.isWaitForWitnessOver) this.beginHealing(this.awakeMs);
+
     for (;;) {
       const next = this.queue.peek();
       const isHealingDue = this.injector.isActive && (!next || next.at >= this.config.faultsMs);
@@ -242,6 +245,11 @@ export class SimulatedRun implements Driver {
       this.moveTo(next);
       return this.stopReason;
     }
+  }
+
+  private get isWaitForWitnessOver(): boolean {
+    const { witness, sightings } = this.checker;
+    return witness !== undefined && (sightings >= (witness.times ?? 1) || this.events >= maxWitnessEvents);
   }
 
   /** The next event that isn't obsolete. */

@@ -3,6 +3,7 @@ import type { Always, Coverage, CrashCuts, Goal, LiveExecutor, SearchResult, Vio
 import { describeSwarm, type FaultCounts, hasFaults, type Swarm } from "./fault-injector.ts";
 import type { Observer } from "./property-checker.ts";
 import { describeLatency, type Latency } from "./random-numbers.ts";
+import type { Unchecked, Witness } from "./witness.ts";
 
 /** The network and fault model from which each seed generates a run. */
 export interface SimulationConfig {
@@ -54,6 +55,8 @@ export interface SimulateOptions extends SimulationConfig {
   readonly sometimes?: readonly Goal[];
   /** Liveness goals that must hold at the end of every run, once all faults have healed. */
   readonly eventually?: readonly Goal[];
+  /** Ends the faults once this has happened, or else at `faultsMs`. If no run gets there, it's "not checked". */
+  readonly witness?: Witness | undefined;
   /** Lets a run go on past `healingMs` while a goal is missing, for several times as many events, so that slow code passes. Default: false. */
   readonly waitsForGoals?: boolean;
   /** Shrinks a failing run, which takes most of the time. Default: true. */
@@ -162,4 +165,6 @@ export interface Simulation extends SearchResult {
   readonly coverage: SampledCoverage;
   /** Every run that counts, in the order of the seeds. */
   readonly runs: readonly RunSummary[];
+  /** What the runs were meant to check, and didn't. @internal */
+  readonly unchecked?: readonly Unchecked[];
 }

@@ -53,7 +53,8 @@ export async function outlastTarget(
 
   const search = async ([executor]: readonly TargetExecutor[]): Promise<Simulation> => {
     const { capacities: counts = [], durations: durationsMs = [] } = await platform().load(testCase);
-    const spec = { description, ...readExemptions(options), counts, durationsMs, faults: faultsByDepth[depth] };
+    const limits = { counts, durationsMs, refusals: options.refusals ?? [] };
+    const spec = { description, ...readExemptions(options), ...limits, faults: faultsByDepth[depth] };
 
     const { failure, ...result } = await outlast(cluster, { ...simulation, ...controls, executor: executor! }, spec);
     return { ...result, setting, notes: failure ? explainFailure(failure) : [] };

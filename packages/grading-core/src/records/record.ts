@@ -1,6 +1,8 @@
 /** Builds a requirement's record from its search log. A record is plain data, because it is sent between processes. */
 import type { Slip } from "@workbook/compiler";
 import type { SearchResult, Trace } from "@workbook/harness";
+import type { Simulation } from "@workbook/simulator";
+import type { Unchecked } from "@workbook/simulator/internal";
 import { encodeToken } from "@workbook/token";
 import { hashOfSteps } from "@workbook/token/internal";
 import { formatCount, sum } from "../numbers.ts";
@@ -9,6 +11,7 @@ import type { Search, SearchLog } from "../searches/search-log.ts";
 import type { SearchScope } from "../searches/search-scope.ts";
 import { type Depth, describeTarget } from "../settings.ts";
 import type { RequirementResult, SearchTime, Status } from "./report.ts";
+import { describeUnchecked } from "./unchecked-text.ts";
 
 /**
  * The cause of an error: the submission's process timed out or exited (`no-answer`), a search hit its bounds (`unfinished`), or
@@ -54,6 +57,8 @@ export interface RequirementRecord extends RequirementResult {
   readonly notes: readonly string[];
   /** Why it passed by testing and not by proof, if it did. */
   readonly unproved?: string | undefined;
+  /** What it was meant to check and didn't, if it passed. That costs no points. @internal */
+  readonly unchecked?: readonly Unchecked[] | undefined;
   /** A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or `internal-error`. */
   readonly code?: string | undefined;
   /** The text that the message quotes, such as an exception. */
@@ -81,6 +86,8 @@ export function recordOf(
   const { searches, failed } = log;
   const shownSearch = pickShownSearch(status, log);
   const shownRun = shownSearch && runOf(shownSearch);
+  const unchecked = status === "passed" ? collectUnchecked(searches) : [];
+  const caveats = unchecked.map((gap) => `not checked: ${describeUnchecked(gap)}`);
 
   return {
     id: options.id,
@@ -91,7 +98,7 @@ export function recordOf(
     status,
     message,
     trace: shownSearch ? createToken(testCase, shownSearch) : "",
-    coverage: failed ? failed.result.coverage.summary : describeCoverage(searches),
+    coverage: failed ? failed.result.coverage.summary : [describeCoverage(searches), ...caveats].join(" · "),
     exercise,
     target: describeTarget(graded.target),
     states: sum(searches, ({ result }) => result.coverage.states),
@@ -105,8 +112,9 @@ export function recordOf(
     partial: isPartial(graded.depth, log),
     sampled: graded.depth === "sampled" && !searches.every(isExploration),
     steps: shownRun?.steps ?? 0,
-    notes: collectNotes(status, log),
+    notes: [...collectNotes(status, log), ...caveats],
     unproved: status === "passed" ? searches.find(({ result }) => result.tested)?.result.unproved : undefined,
+    unchecked: unchecked.length > 0 ? unchecked : undefined,
     code,
     detail,
     fault,
@@ -118,6 +126,12 @@ export function recordOf(
 /** An exploration is complete only if exhausted. A finished simulation or script has the outcome "held". */
 function isComplete({ result }: Search): boolean {
   return !result.tested && (result.outcome === "exhausted" || result.outcome === "held");
+}
+
+/** Several searches may have the same gap, which is listed once. */
+function collectUnchecked(searches: readonly Search[]): Unchecked[] {
+  const gaps = searches.flatMap(({ result }) => (result as Partial<Simulation>).unchecked ?? []);
+  return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()];
 }
 
 /** The notes of all searches. The "tested, not proved" note appears only once, and only if the requirement passed. */

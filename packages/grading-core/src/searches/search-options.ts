@@ -60,6 +60,8 @@ export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventu
   };
   /** The nodes that never restart after a crash. At most one of them crashes in a run. */
   readonly staysDown?: readonly NodeId[];
+  /** The types of the replies that mean "try again later". A fault that keeps one coming outlasts every count too. */
+  readonly refusals?: readonly string[];
 }
 
 /** Options for playing a script. */

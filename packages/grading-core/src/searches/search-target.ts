@@ -129,8 +129,10 @@ export async function simulateTarget(
   const onProgress: SimulateOptions["onProgress"] = ({ runs, of, events }) =>
     showProgress(`${runs} of ${of} runs, ${formatCount(events)} events`);
   const controls = { onProgress, pause: platform().turn, signal };
-  const search = ([executor]: readonly TargetExecutor[]) =>
-    simulate(cluster, { ...options, ...samplingOptions, executor: executor!, ...controls });
+  const search = async ([executor]: readonly TargetExecutor[]) => {
+    const witness = await scaleWitness(testCase, options);
+    return simulate(cluster, { ...options, ...samplingOptions, witness, executor: executor!, ...controls });
+  };
 
   const conditions = { ...options, network: "multiset" } as const;
   const scope = scopeOfSimulation(options);
@@ -141,6 +143,14 @@ export async function simulateTarget(
   // With fewer seeds, an unreached goal proves nothing: a skipped run might reach it.
   if (depth === "glance") return ifSkipped;
   return depth === "sampled" ? { ...result, unreached: [] } : result;
+}
+
+/** A limit should be passed by more than one, since code may not count its first attempt. */
+async function scaleWitness(testCase: TestCase, { witness }: SimulationOptions): Promise<SimulationOptions["witness"]> {
+  if (!witness?.exceedsCounts) return witness;
+
+  const { capacities = [] } = await platform().load(testCase);
+  return { ...witness, times: Math.max(witness.times ?? 1, ...capacities.map((count) => count + 3)) };
 }
 
 function sampleSeeds(seeds: SimulationOptions["seeds"], depth: Depth): SimulationOptions["seeds"] {

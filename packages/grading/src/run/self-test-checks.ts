@@ -109,9 +109,11 @@ function listChecks(root: string, id: string): Check[] {
   ];
 }
 
-/** A variant may pass by random testing, like a learner's code. The reference's searches must be exhaustive. */
+/** A variant may pass by random testing, like a learner's code. The reference must be checked in full. */
 function checkPassesExhaustively(records: readonly RequirementRecord[]): string | undefined {
-  const incomplete = records.find(({ complete, target }) => !complete && target === "solution");
+  const incomplete = records.find(
+    ({ complete, unchecked, target }) => (!complete || unchecked) && target === "solution",
+  );
   return checkAllPass(records) ?? (incomplete && `${incomplete.id} ${incomplete.status}: ${incomplete.coverage}`);
 }
 

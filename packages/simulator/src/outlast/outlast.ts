@@ -12,6 +12,7 @@ import { type SeedResult, SeedRunner } from "../seed-runner.ts";
 import { summarizeCoverage } from "../simulate.ts";
 import type { RunSetup } from "../simulated-run.ts";
 import type { SimulateOptions, Simulation, SimulationConfig } from "../simulation.ts";
+import type { Unchecked } from "../witness.ts";
 import type { FaultPlan, Link, LongFault, Outage } from "./fault-plan.ts";
 import { type Opening, PlannedRun, type RunLimits } from "./planned-run.ts";
 
@@ -21,6 +22,8 @@ export interface OutlastSpec {
   readonly description: string;
   allows(fault: LongFault): boolean;
   mayDuplicate(link: Link): boolean;
+  /** The types of the replies that tell a node to try again later. Some fault has to keep each of them coming. */
+  readonly refusals: readonly string[];
   /** The numbers in the code that may limit retries. */
   readonly counts: readonly number[];
   readonly durationsMs: readonly number[];
@@ -56,7 +59,9 @@ const roundsPerCount = 2.3;
 /** A longer duration is meant as "never", and a few rounds of it would use up the clock's precision. */
 const maxDurationMs = 10 * 365 * 86_400_000;
 /** The budgets of the short runs, of the long runs for the code's counts and for those that it doesn't spell out, and of shrinking. */
-const maxEvents = { short: 100_000, long: 100_000, unspelled: 4_000, shrinking: 100_000 };
+const maxEvents = { short: 100_000, long: 250_000, unspelled: 4_000, shrinking: 100_000 };
+/** A longer fault isn't even begun. */
+const maxRounds = 50_000;
 /** The run without faults is the measure of the others, so it can't be measured itself. */
 const baselineEvents = 5_000;
 const minCalmEvents = 200;
@@ -81,6 +86,7 @@ export async function outlast(cluster: Cluster, options: SimulateOptions, spec: 
     outcome,
     ...(violation && { violation, failure: describeFailure(shrunk) }),
     unreached: [],
+    unchecked: search.unchecked,
     todos: [...new Set(results.flatMap(({ todo }) => todo ?? []))],
     notes: [],
     coverage: summarizeCoverage(outcome, spec.description, results),
@@ -94,12 +100,14 @@ function describeFailure({ plan, run, result }: Trial): NonNullable<Outlasted["f
 
 class Search {
   readonly results: SeedResult[] = [];
+  readonly unchecked: Unchecked[] = [];
   private readonly cluster: Cluster;
   private readonly options: SimulateOptions;
   private readonly spec: OutlastSpec;
   private readonly runner: SeedRunner;
   private limits: RunLimits;
   private events = 0;
+  private skippedFaults = 0;
   private failed: Trial | undefined;
   /** One short run for each distinct way in which the cluster keeps retrying. */
   private readonly stalls = new Map<string, Trial>();
@@ -113,7 +121,7 @@ class Search {
     this.options = options;
     this.spec = spec;
     this.runner = new SeedRunner(cluster, options);
-    this.limits = { durationMs, calmEvents: baselineEvents, mayDuplicate: spec.mayDuplicate };
+    this.limits = { durationMs, calmEvents: baselineEvents, refusals: spec.refusals, mayDuplicate: spec.mayDuplicate };
   }
 
   async findFailure(): Promise<Trial | undefined> {
@@ -126,12 +134,13 @@ class Search {
     if (this.spec.faults === "single") return this.failed;
 
     for (const crash of this.listOutages(baseline, "crash")) {
-      if (isShortOver()) break;
-      const { run } = await this.test(createPlan({ crash }));
-      await this.testEach(this.planLossesAfter(crash, run, baseline), isShortOver);
+      const [trial] = await this.testEach([createPlan({ crash })], isShortOver);
+      if (trial) await this.testEach(this.planLossesAfter(crash, trial.run, baseline), isShortOver);
     }
 
     await this.testLongRuns();
+    this.checkRefusals();
+    if (this.skippedFaults > 0) this.unchecked.push({ code: "faults-skipped", skipped: this.skippedFaults });
     return this.failed;
   }
 
@@ -188,7 +197,7 @@ class Search {
   }
 
   private *planScatteredLosses(sends: PlannedRun["sends"], crash?: Outage): Generator<FaultPlan> {
-    const rounds = listRounds([unspelledCount, ...this.spec.counts]).at(-1)!;
+    const rounds = Math.max(...[unspelledCount, ...this.spec.counts].filter(isWithinReach).map(countRounds));
     for (const send of sends) {
       const fault = { ...send.fault, kind: "scatter" } as const;
       const link = `${fault.from}->${fault.to}`;
@@ -199,20 +208,45 @@ class Search {
     }
   }
 
-  /** A budget may not be enough for all stalls, so those come first that block a kind of message which no earlier one does. */
+  /** A budget may not be enough for all stalls, so a few that cover every retry loop come first. */
   private async testLongRuns(): Promise<void> {
-    const trials = [...this.stalls.values()];
-    const describeBlocked = ({ run }: Trial) => [...run.blocked].sort().join();
-    const firstOfKind = new Map(trials.toReversed().map((trial) => [describeBlocked(trial), trial]));
-    const novel = trials.filter((trial) => firstOfKind.get(describeBlocked(trial)) === trial);
-    const others = trials.filter((trial) => !novel.includes(trial));
+    const stalls = [...this.stalls.values()];
+    const isOverBudget = this.startBudget(maxEvents.long);
+    await this.testEach(stretch(stalls, smallCount), isOverBudget);
 
-    const stretch = (group: readonly Trial[], counts: readonly number[]) =>
-      listRounds(counts).flatMap((rounds) => group.map(({ plan }) => ({ ...plan, rounds })));
-    const { counts } = this.spec;
-    const plans = [...stretch(trials, [smallCount]), ...stretch(novel, counts), ...stretch(others, counts)];
-    await this.testEach(plans, this.startBudget(maxEvents.long));
-    await this.testEach(stretch(novel, [unspelledCount]), this.startBudget(maxEvents.unspelled));
+    const cover = coverRetryLoops(stalls);
+    const others = stalls.filter((stall) => !cover.includes(stall));
+    const tallies = thinOut(this.spec.counts).map((count) => ({ count, skipped: 0, planned: stalls.length }));
+    for (const group of [cover, others])
+      for (const tally of tallies) tally.skipped += await this.exceedCount(group, tally.count, isOverBudget);
+
+    const shortfall = tallies.find(({ skipped }) => skipped > 0);
+    if (shortfall) this.unchecked.push({ code: "count-not-exceeded", ...shortfall });
+
+    // Nothing in the code points to such a limit, so this is only a sample, and what it leaves out isn't reported.
+    const byBlocked = stalls.map((stall) => ({ ...stall, key: [...stall.run.blocked].sort().join() }));
+    await this.exceedCount(listDistinct(byBlocked), unspelledCount, this.startBudget(maxEvents.unspelled));
+  }
+
+  /** Stretches stalls past a count, and returns how many of them were skipped or cut short. */
+  private async exceedCount(stalls: readonly Trial[], count: number, isOverBudget: () => boolean): Promise<number> {
+    let exceeded = 0;
+    for (const plan of stretch(stalls, count)) {
+      if (isOverBudget() || !isWithinReach(count)) break;
+
+      const { run, result } = await this.test(plan);
+      const hasVerdict = result.ending !== "events" && !result.violation;
+      if (run.round === plan.rounds && hasVerdict) exceeded++;
+    }
+    return stalls.length - exceeded;
+  }
+
+  private checkRefusals(): void {
+    const repeated = new Set([...this.stalls.values()].flatMap(({ run }) => [...run.refusals]));
+    for (const type of this.spec.refusals) {
+      const witness = `a request that keeps getting "${type}"`;
+      if (!repeated.has(type)) this.unchecked.push({ code: "witness-not-reached", witness, seen: 0, needed: 1 });
+    }
   }
 
   private listBursts(sends: PlannedRun["sends"]): LongFault[] {
@@ -224,11 +258,13 @@ class Search {
     return outages.filter((outage) => this.spec.allows(outage) && (kind === "crash" || !outage.afterEffects));
   }
 
-  private async testEach(plans: Iterable<FaultPlan>, isOverBudget: () => boolean): Promise<void> {
+  private async testEach(plans: Iterable<FaultPlan>, isOverBudget: () => boolean): Promise<Trial[]> {
+    const trials: Trial[] = [];
     for (const plan of plans) {
-      if (isOverBudget()) return;
-      await this.test(plan);
+      if (isOverBudget()) this.skippedFaults++;
+      else trials.push(await this.test(plan));
     }
+    return trials;
   }
 
   private async test(plan: FaultPlan): Promise<Trial> {
@@ -240,7 +276,9 @@ class Search {
     const isExcused = !isShort && this.options.excuses?.includes(result.violation?.property ?? "");
     if (result.violation && !isExcused) this.failed = trial;
 
-    const isStall = isShort && run.blocked.size > 0 && plan.oldMessages !== "any" && plan.fault?.kind !== "pause";
+    // A paused node gets its messages in the end, so a pause is only worth stretching if it gets somebody refused.
+    const keepsRetrying = run.refusals.size > 0 || (run.blocked.size > 0 && plan.fault?.kind !== "pause");
+    const isStall = isShort && keepsRetrying && plan.oldMessages !== "any";
     const signature = JSON.stringify([plan.crash?.node, [...run.blocked].sort(), [...run.recurring].sort()]);
     if (isStall && !this.stalls.has(signature)) this.stalls.set(signature, trial);
     return trial;
@@ -279,17 +317,40 @@ function createPlan(faults: Partial<FaultPlan> = {}): FaultPlan {
   return { rounds: shortRounds, isSlow: true, oldMessages: [], ...faults };
 }
 
-/** The lengths that outlast these counts, in ascending order. One is left out if the next isn't much longer, or the budget is too small. */
-function listRounds(counts: readonly number[]): number[] {
-  const lengths = counts
-    .map((count) => Math.ceil(roundsPerCount * count))
-    .filter((rounds) => rounds <= maxEvents.long / 2)
-    .sort((left, right) => left - right);
-  return lengths.filter((rounds, index) => (lengths[index + 1] ?? Infinity) > 3 * rounds);
+/** The length of a fault that outlasts a count. */
+function countRounds(count: number): number {
+  return Math.ceil(roundsPerCount * count);
+}
+
+function isWithinReach(count: number): boolean {
+  return countRounds(count) <= maxRounds;
+}
+
+function stretch(stalls: readonly Trial[], count: number): FaultPlan[] {
+  return stalls.map(({ plan }) => ({ ...plan, rounds: countRounds(count) }));
+}
+
+/** Sorts counts, and leaves one out if the next is within reach and not much larger. */
+function thinOut(counts: readonly number[]): number[] {
+  const sorted = counts.toSorted((left, right) => left - right);
+  return sorted.filter((count, index) => {
+    const next = sorted[index + 1] ?? Infinity;
+    return next > 3 * count || !isWithinReach(next);
+  });
+}
+
+/** A greedy set cover: the stalls with the least traffic that between them keep every loop retrying. */
+function coverRetryLoops(stalls: readonly Trial[]): Trial[] {
+  const cover: Trial[] = [];
+  for (const stall of stalls.toSorted((left, right) => left.run.recurring.size - right.run.recurring.size)) {
+    const isCovered = (loop: string) => cover.some(({ run }) => run.retryLoops.has(loop));
+    if (![...stall.run.retryLoops].every(isCovered)) cover.push(stall);
+  }
+  return cover;
 }
 
 /** The first opening of each kind. */
-function listDistinct<T extends Opening<unknown>>(openings: readonly T[]): T[] {
+function listDistinct<T extends Pick<Opening<unknown>, "key">>(openings: readonly T[]): T[] {
   const firstByKey = new Map<string, T>();
   for (const opening of openings) if (!firstByKey.has(opening.key)) firstByKey.set(opening.key, opening);
   return [...firstByKey.values()];

@@ -18,6 +18,8 @@ export interface RunLimits {
   readonly durationMs: number;
   /** The number of events in which the cluster should reach its goals after a fault. It gets many more before it fails. */
   readonly calmEvents: number;
+  /** The types of the replies that tell a node to try again later. */
+  readonly refusals: readonly string[];
   mayDuplicate(link: Link): boolean;
 }
 
@@ -50,10 +52,16 @@ export class PlannedRun extends SimulatedRun {
   /** The kinds of messages that were still sent in the fault's last rounds: those that it kept from arriving, and all of them. */
   readonly blocked = new Set<string>();
   readonly recurring = new Set<string>();
+  /** The link and the type of each blocked message or refusal. These stand for the loops that are retrying. */
+  readonly retryLoops = new Set<string>();
+  /** The types of the refusals that were still sent in those rounds. */
+  readonly refusals = new Set<string>();
   /** The messages that arrive after the fault, by the number of the send. */
   readonly oldMessages = new Map<number, MessageInFlight>();
   /** How long the fault lasted. */
   faultMs = 0;
+  /** The number of its rounds so far. */
+  round = 0;
 
   private readonly plan: FaultPlan;
   private readonly limits: RunLimits;
@@ -65,7 +73,6 @@ export class PlannedRun extends SimulatedRun {
   /** The kinds of messages that are among the old ones, or whose latest one was lost. */
   private readonly markedKinds = new Set<string>();
 
-  private round = 0;
   private faultStart = { events: 0, ms: 0 };
   /** The number of events before the current round, or before the current wait for the goals. */
   private waitStart = 0;
@@ -301,6 +308,11 @@ export class PlannedRun extends SimulatedRun {
     const kind = classify(envelope);
     this.recurring.add(kind);
     if (isBlocked) this.blocked.add(kind);
+
+    const { type = "" } = Object(envelope.body) as { readonly type?: string };
+    const isRefusal = this.limits.refusals.includes(type);
+    if (isRefusal) this.refusals.add(type);
+    if (isBlocked || isRefusal) this.retryLoops.add(`${envelope.from}->${envelope.to} ${type}`);
   }
 }
 

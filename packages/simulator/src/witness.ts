@@ -1,0 +1,29 @@
+/** Directed runs. Each has a witness: an event which shows that the run got to the situation that it was made for. */
+import type { Observed } from "@workbook/harness";
+
+/** What a directed run has to get to. */
+export interface Witness {
+  /** A noun phrase for the event, such as "the cutover". */
+  readonly name: string;
+  /** Returns whether an event is the one to wait for. */
+  readonly matches: (event: Observed) => boolean;
+  /** How often it has to happen. Default: 1. */
+  readonly times?: number;
+  /** Makes the grader raise `times` above every count in the code, as a repeated refusal needs. Default: false. */
+  readonly exceedsCounts?: boolean;
+}
+
+/** Something that a simulation set out to check, and didn't. It says nothing against the code. */
+export type Unchecked =
+  | { readonly code: "witness-not-reached"; readonly witness: string; readonly seen: number; readonly needed: number }
+  | { readonly code: "faults-skipped"; readonly skipped: number }
+  | { readonly code: "count-not-exceeded"; readonly count: number; readonly skipped: number; readonly planned: number };
+
+/** A run stops waiting for its witness after this many events. */
+export const maxWitnessEvents = 50_000;
+
+/** @param sightings how often each run saw the witness. It's enough that one of them got there */
+export function checkWitness({ name, times = 1 }: Witness, sightings: readonly number[]): Unchecked[] {
+  const seen = Math.max(0, ...sightings);
+  return seen >= times ? [] : [{ code: "witness-not-reached", witness: name, seen, needed: times }];
+}
