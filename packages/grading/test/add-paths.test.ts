@@ -86,7 +86,7 @@ it("a path continues after an await, through a call in another file, to the line
   const { run } = await play(files, [ping, wake]);
 
   expect(listNotes(run, 1)).toEqual(["4", "5", "2 sleeps 5 ms"]);
-  expect(listNotes(run, 2)).toEqual(["2 resumes here", "3", "5 resumes here", "6 replies ok to pinger"]);
+  expect(listNotes(run, 2)).toEqual(["2 resumes here", "3", "5 resumes here", "6 sends reply ok to pinger"]);
   expect(run.steps.at(-1)?.code).toEqual({ place: "wait.ts:2", text: "await ctx.sleep(5);" });
 });
 

@@ -1,90 +1,147 @@
 /**
- * A heuristic backward causal slice of a failing run: the injected faults, the violating step, and the steps that the violation most likely
- * depends on.
+ * Which events of a failing run are marked, and in which order the others give way when the run is folded.
  *
- * Nearly every step happens before the violation, so happens-before alone would keep the whole run. Instead, each step gets a score for
- * what it does and for the values that it shares with the violation's message (weighted by inverse document frequency), and passes part of
- * its score back to the step that sent its input. The ranking can be wrong, so a reader can always open the whole run.
+ * A mark states a fact: the event is an injected fault, matches the broken rule's pattern, or is the violation. The
+ * order is no claim about the bug, and a reader can always open the whole run.
  */
 import type { Trace, TracedMessage, TraceStep } from "@workbook/harness";
-import { type BudgetName, budgetsOf, classifyMiss, faultKinds, isRepair } from "@workbook/harness/internal";
+import { type BudgetName, budgetsOf, faultKinds, isRepair } from "@workbook/harness/internal";
 import type { Row } from "../layout/rows.ts";
 import { firesEarly, indexMessages } from "../layout/run-index.ts";
+import { listChanges } from "./changes.ts";
+import { isProvided } from "./roles.ts";
 
 /** A fault, as a summary counts it. */
 export type Fault = (typeof faultKinds)[BudgetName]["noun"];
 
-/** A row of a diagram, and how much it matters. */
+/** A row of a diagram, and why it may be shown. */
 export interface RankedRow {
   readonly row: number;
   readonly faults: readonly Fault[];
-  /** True for the violating step and for injected faults. */
+  /** True if it's marked: the violation, an event that the rule matched, or an injected fault. */
   readonly isRequired: boolean;
   /** True if the step only repeats an earlier one, as a poll or a retransmission does. */
   readonly isIdle: boolean;
-  /** True if the row is in the slice, which every view of the run marks. */
+  /** True if a fold keeps it: it's marked, or one of the last to change what the verdict is about. */
   readonly isKey: boolean;
 }
 
-/** The number of steps in a slice, apart from its faults and the violating step. */
-const sliceSize = 10;
+/** How many of the last changes to each node or key a fold keeps. */
+const changesKept = 3;
+/** The most steps that it keeps besides the marked ones. */
+const maxKeptSteps = 10;
+/** How far the messages that led to the violation are followed back. */
+const maxChainLength = 4;
+/** In a shorter run, marks wouldn't help. */
+const minRowsToMark = 8;
 
-/** The weight of each reason to show a step. */
-const scores = {
-  violation: 6,
-  decision: 3,
-  /** For a value that appears in the violation's message and in no other step. */
-  mention: 12,
-  /** The node receives a combination of the message's values for the first time, such as a transaction and a key. */
-  newCombination: 4,
-  /** The step logs, decides, emits or fails. */
-  leavesRecord: 1.5,
-  /** The step reacts to a fault. */
-  afterFault: 3,
-  beforeCrash: 6,
-  /** A node's last progress before the run gets stuck. */
-  lastProgress: 2.5,
-  inLoop: 3,
-  namedNode: 1,
-  /** For a step that is the only one of its kind. */
-  rareKind: 2,
-  /** The share that the sender of a step's input inherits. */
-  inheritedShare: 0.6,
-  /** A step's own score and an inherited one combine as the higher plus this fraction of the lower. */
-  lowerScoreWeight: 0.4,
-  /** The factor for each further step of a kind. */
-  repeatDecay: 0.8,
-};
-
-/** All rows of a run, the most important first. */
+/** All rows of a run, in the order in which they get room. */
 export function rankRows(trace: Trace, rows: readonly Row[]): RankedRow[] {
   const inputs = findInputs(trace);
   const loopFrom = trace.violation?.loopFrom ?? Number.POSITIVE_INFINITY;
   // The turn of a loop repeats earlier steps, but it is what the run is about.
   const idle = findIdleSteps(trace, inputs).map((isIdle, step) => isIdle && step < loopFrom);
-  const stepScores = scoreSteps(trace, inputs, idle);
-  const violatingStep = findViolatingStep(trace);
 
-  const scoredRows = rows.map(({ steps }, row) => {
-    const rowSteps = steps.map((step) => trace.steps[step]!);
-    const isViolating = steps.includes(violatingStep);
-    const isRequired = isViolating || rowSteps.some(isInjected);
-    const score = isViolating ? Number.MAX_VALUE : Math.max(...steps.map((step) => stepScores[step]!));
-    const isIdle = !isRequired && steps.every((step) => idle[step]);
-    return { row, faults: rowSteps.flatMap(listFaults), isRequired, isIdle, score };
+  const marked = new Set(listMarkedSteps(trace));
+  const { kept, others } = orderSteps(trace, inputs, idle);
+  const keptSteps = [...new Set(kept)].filter((step) => !marked.has(step)).slice(0, maxKeptSteps);
+  const ranks = new Map([...new Set([...marked, ...kept, ...others])].map((step, rank) => [step, rank]));
+
+  const rankedRows = rows.map(({ steps }, row) => {
+    const faults = steps.flatMap((step) => listFaults(trace.steps[step]!));
+    const isRequired = steps.some((step) => marked.has(step));
+    const isKey = isRequired || steps.some((step) => keptSteps.includes(step));
+    const isIdle = !isKey && steps.every((step) => idle[step]);
+    return {
+      row,
+      faults,
+      isRequired,
+      isKey,
+      isIdle,
+      rank: Math.min(...steps.map((step) => ranks.get(step) ?? ranks.size)),
+    };
   });
-
-  scoredRows.sort(
-    (left, right) => +right.isRequired - +left.isRequired || right.score - left.score || right.row - left.row,
-  );
-  const size = scoredRows.filter(({ isRequired }) => isRequired).length + sliceSize;
-  return scoredRows.map(({ score: _, ...ranked }, rank) => ({ ...ranked, isKey: rank < size && !ranked.isIdle }));
+  return rankedRows.sort((left, right) => left.rank - right.rank || right.row - left.row);
 }
 
-/** The rows to mark. There are none if the run has no violation, or if so few rows are left out that marks wouldn't help. */
+/** The rows to mark. There are none in a short run, or if the violation would be the only one. */
 export function findKeyRows(trace: Trace, rows: readonly Row[]): ReadonlySet<number> {
-  const keyRows = trace.violation ? rankRows(trace, rows).filter(({ isKey }) => isKey) : [];
-  return new Set(rows.length - keyRows.length < 3 ? [] : keyRows.map(({ row }) => row));
+  if (!trace.violation || rows.length < minRowsToMark) return new Set();
+
+  const marked = new Set(listMarkedSteps(trace));
+  const markedRows = rows.flatMap(({ steps }, row) => (steps.some((step) => marked.has(step)) ? row : []));
+  return new Set(markedRows.length > 1 ? markedRows : []);
+}
+
+/** The violation, the rule's events, and the faults. A run may have hundreds of drops, so the kinds take turns. */
+function listMarkedSteps(trace: Trace): number[] {
+  const faults = trace.steps.flatMap((step, index) => listFaults(step).map((kind) => ({ kind, index }))).reverse();
+  const faultSteps = takeTurns(groupBy(faults, ({ kind }) => kind)).map(({ index }) => index);
+  return [findViolatingStep(trace), ...(trace.violation?.citedSteps ?? []), ...faultSteps];
+}
+
+/** The steps that a fold keeps, and the other ones that aren't idle, each in the order in which they get room. */
+function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
+  const { steps, violation } = trace;
+  const changes = listChanges(trace);
+  const verdictWords = new Set(splitWords(violation?.sentence ?? ""));
+  const ownNodes = trace.nodes.filter((node) => !isProvided(trace, node));
+
+  const newestFirst = steps.flatMap((step, index) => (idle[index] ? [] : { ...step, index })).reverse();
+  const changing = newestFirst.filter((step) => leavesRecord(step) || changes[step.index]?.changes.length);
+  const isOwn = ({ node = "" }: TraceStep) => ownNodes.includes(node);
+  const mentions = (step: IndexedStep) => listValues([inputs[step.index]?.body, ...step.effects.map(readData)]);
+
+  // The verdict often names a client, so the nodes that have answered it count too.
+  const ending = [...followMessagesBack(findViolatingStep(trace), inputs), ...listLoopSteps(trace)];
+  const nodes = trace.nodes.filter(
+    (node) => verdictWords.has(node) || ending.some((step) => steps[step]?.node === node),
+  );
+  const keys = [...new Set(newestFirst.flatMap(mentions))].filter((value) => verdictWords.has(value));
+  const stepsByKey = keys.map((key) => newestFirst.filter((step) => mentions(step).includes(key)));
+  const lastChanges = [
+    ...stepsByKey.map((group) => group.filter((step) => changing.includes(step))),
+    ...nodes.map((node) => changing.filter((step) => step.node === node)),
+  ].map((group) => group.slice(0, changesKept));
+
+  const byKind = (group: IndexedStep[]) => takeTurns(groupBy(group, (step) => describeKind(step, inputs[step.index])));
+  const others = takeTurns([
+    newestFirst.filter(({ index, choice }) => ending.includes(index) || isRepair(choice)),
+    takeTurns(stepsByKey.map((group) => byKind(group.filter(isOwn)))),
+    byKind(changing.filter(isOwn)),
+    byKind(newestFirst.filter(isOwn)),
+  ]);
+  const toIndexes = (group: readonly IndexedStep[]) => group.map(({ index }) => index);
+  return { kept: toIndexes(takeTurns(lastChanges)), others: toIndexes([...others, ...byKind(newestFirst)]) };
+}
+
+type IndexedStep = TraceStep & { readonly index: number };
+
+/** A step, the one that sent its input, and so on. */
+function followMessagesBack(step: number | undefined, inputs: Inputs, length = maxChainLength): number[] {
+  if (step === undefined || length === 0) return [];
+  return [step, ...followMessagesBack(inputs[step]?.sentAt, inputs, length - 1)];
+}
+
+function listLoopSteps({ steps, violation }: Trace): number[] {
+  return [...steps.keys()].slice(violation?.loopFrom ?? steps.length);
+}
+
+/** The first item of each group, then the second of each, and so on. */
+function takeTurns<T>(groups: readonly (readonly T[])[]): T[] {
+  const turns = groups.flatMap((group) => group.map((item, turn) => ({ item, turn })));
+  return turns.sort((left, right) => left.turn - right.turn).map(({ item }) => item);
+}
+
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key) ?? [];
+    group.push(item);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
 }
 
 /** The step of the violation, or else the last one. */
@@ -136,63 +193,6 @@ function findIdleSteps({ steps }: Trace, inputs: Inputs): boolean[] {
   });
 }
 
-function scoreSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]): number[] {
-  const { steps } = trace;
-  const kinds = steps.map((step, index) => describeKind(step, inputs[index]));
-  const stepScores = scoreAlone(trace, inputs, kinds);
-  addLastSteps(trace, idle, stepScores);
-
-  for (let step = trace.violation?.loopFrom ?? steps.length; step < steps.length; step++)
-    stepScores[step]! += scores.inLoop;
-  const violatingStep = findViolatingStep(trace);
-  if (!idle[violatingStep]) stepScores[violatingStep]! += scores.violation;
-
-  for (let index = steps.length - 1; index >= 0; index--) {
-    if (idle[index]) stepScores[index]! -= 100;
-    const sender = inputs[index]?.sentAt;
-    if (sender === undefined || idle[index]) continue;
-    const pair = [stepScores[sender]!, stepScores[index]! * scores.inheritedShare];
-    stepScores[sender] = Math.max(...pair) + Math.min(...pair) * scores.lowerScoreWeight;
-  }
-
-  // Two steps of a kind show a conflict or a repetition, and further ones add less and less.
-  const countPerKind = new Map<string, number>();
-  for (const index of [...stepScores.keys()].sort((left, right) => stepScores[right]! - stepScores[left]!)) {
-    const count = countPerKind.get(kinds[index]!) ?? 0;
-    countPerKind.set(kinds[index]!, count + 1);
-    if (stepScores[index]! > 0) stepScores[index]! *= scores.repeatDecay ** Math.max(0, count - 1);
-  }
-  return stepScores;
-}
-
-/** Scores each step for what it does itself. */
-function scoreAlone(trace: Trace, inputs: Inputs, kinds: readonly string[]): number[] {
-  const { steps } = trace;
-  const violationWords = new Set(splitWords(trace.violation?.sentence ?? ""));
-  const mentions = scoreMentions(trace, inputs, violationWords);
-  const kindCounts = countEach(kinds);
-  const deliveredMessages = inputs.map((input, index) =>
-    steps[index]!.choice.kind === "deliver" ? (input?.copyOf ?? input?.number) : undefined,
-  );
-  const deliveries = countEach(deliveredMessages);
-
-  return steps.map((step, index) => {
-    const { choice, effects, node = "" } = step;
-    const isDuplicate = deliveredMessages[index] !== undefined && deliveries.get(deliveredMessages[index])! > 1;
-    const reactsToFault = isDuplicate || isRepair(choice) || choice.kind === "expire";
-
-    return (
-      mentions[index]! * (leavesRecord(step) ? 1 : 0.8) +
-      (leavesRecord(step) ? scores.leavesRecord : 0) +
-      (effects.some(({ kind }) => kind === "decide") ? scores.decision : 0) +
-      (reactsToFault ? scores.afterFault : 0) +
-      (violationWords.has(node) ? scores.namedNode : 0) +
-      scores.rareKind / kindCounts.get(kinds[index]!)! +
-      index / steps.length
-    );
-  });
-}
-
 /** What a step does, without the values: the types of its input and of its effects. */
 function describeKind({ choice, effects }: TraceStep, input: TracedMessage | undefined): string {
   const types = [input?.body, ...effects.map(readData)].map(readType);
@@ -205,54 +205,15 @@ function readData(effect: TraceStep["effects"][number]): unknown {
   return "record" in effect ? effect.record : "observation" in effect ? effect.observation : undefined;
 }
 
-/** Adds to the scores of each node's last progress: before it crashes, and before the run gets stuck. */
-function addLastSteps({ steps, violation }: Trace, idle: readonly boolean[], stepScores: number[]): void {
-  const last = new Map<string, number>();
-  for (const [index, { node, choice }] of steps.entries()) {
-    if (node === undefined || idle[index]) continue;
-    if (choice.kind === "crash" && last.has(node)) stepScores[last.get(node)!]! += scores.beforeCrash;
-    if (choice.kind !== "start") last.set(node, index);
-  }
-
-  const isStuck = violation && (violation.waits || classifyMiss(violation));
-  if (!isStuck) return;
-  for (const index of last.values()) stepScores[index]! += scores.lastProgress;
-}
-
-/** Scores the values that each step shares with the violation's message: rare ones, and new combinations. */
-function scoreMentions({ steps }: Trace, inputs: Inputs, violationWords: ReadonlySet<string>): number[] {
-  const data = steps.map(({ effects }, index) => [inputs[index]?.body, ...effects.map(readData)]);
-  const types = new Set(data.flat().map(readType));
-  const isNamed = (value: string) => {
-    const words = splitWords(value);
-    return words.length > 0 && words.every((word) => violationWords.has(word));
-  };
-  const sharedValues = data.map((stepData) => [...new Set(listValues(stepData).filter(isNamed))].sort());
-  const counts = countEach(sharedValues.flat());
-
-  // The name of a type, such as "applied", is more often a part of the message's grammar than an identifier.
-  const weigh = (word: string) => (/\d/.test(word) ? 1 : types.has(word) ? 0.3 : 0.6) / Math.sqrt(counts.get(word)!);
-  const combinations = new Set<string>();
-
-  return sharedValues.map((words, index) => {
-    const values = words.filter((word) => !types.has(word));
-    const combination = `${steps[index]!.node} ${values}`;
-    const isNewCombination = values.length > 1 && inputs[index] !== undefined && !combinations.has(combination);
-    if (isNewCombination) combinations.add(combination);
-    const weights = words.map(weigh).sort((left, right) => right - left);
-    const rarity = weights.reduce((sum, weight, rank) => sum + weight / 2 ** rank, 0);
-    return scores.mention * rarity + (isNewCombination ? scores.newCombination : 0);
-  });
-}
-
 function readType(data: unknown): unknown {
   return (data as { readonly type?: unknown } | null | undefined)?.type;
 }
 
-/** The strings and numbers in plain data. */
+/** The strings and numbers in plain data, without the types of its messages and records. */
 function listValues(data: unknown): string[] {
   if (typeof data === "string" || typeof data === "number") return [String(data)];
-  return data && typeof data === "object" ? Object.values(data).flatMap(listValues) : [];
+  if (!data || typeof data !== "object") return [];
+  return Object.entries(data).flatMap(([name, value]) => (name === "type" ? [] : listValues(value)));
 }
 
 /** Splits a text so that names such as `order-1` and `c2.1.1` stay whole. */

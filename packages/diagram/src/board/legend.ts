@@ -39,5 +39,5 @@ export function renderLegend({ lanes, rows, arrows }: RunOnBoard, into: HTMLElem
 
   const fault = lanes.find((lane) => lane.fault)?.fault;
   if (fault) addMark(fault, "arrival", fault === "stuck" ? "var(--stuck)" : "var(--bad)");
-  if (rows.some(({ isKey }) => isKey)) html("li", {}, into, "bold: matters most");
+  if (rows.some(({ isKey }) => isKey)) html("li", {}, into, "bold: faults and the rule's events");
 }

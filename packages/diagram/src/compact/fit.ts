@@ -59,7 +59,7 @@ export class CompactRun {
     this.gutter = numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
   }
 
-  /** The numbers of the events that matter most, which a reader must see. */
+  /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
   listMarkedEvents(): number[] {
     return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
   }

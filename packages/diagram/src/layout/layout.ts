@@ -68,7 +68,7 @@ export interface Layout {
 }
 
 /** Explains the mark on the steps of the causal slice. */
-export const markLegend = "• marks the events that matter most";
+export const markLegend = "• marks faults and the rule's events";
 
 /** The violated property, the step, and the cluster: `AC1 agreement, violated at event 9 · two-phase-commit`. */
 export function describeContext({ heading, violation, rows, keyRows }: Layout): string {
@@ -78,7 +78,7 @@ export function describeContext({ heading, violation, rows, keyRows }: Layout): 
   return `${violation.property}, violated ${when} · ${heading}${keyRows?.size ? `; ${markLegend}` : ""}`;
 }
 
-/** Lays out a trace for display, with its backward causal slice marked. */
+/** Lays out a trace for display, with its marks. */
 export function layOutForReader(trace: Trace): Layout {
   const layout = layOut(trace);
   return { ...layout, keyRows: findKeyRows(trace, layout.rows) };

@@ -77,7 +77,7 @@ function listLaneEntries({ lanes, keyRows }: Layout, { fault, lanesAtFault }: An
     draw: ({ x, y }) => element("rect", { class: "head faulty", x: x - 9, y: y - 6, width: 18, height: 12, rx: 3 }),
   };
   const key: Entry = {
-    text: "events that matter most",
+    text: "faults and the rule's events",
     draw: ({ x, y }) => element("rect", { class: "muted", x: x - 2, y: y - 8, width: 4, height: 16 }),
   };
 

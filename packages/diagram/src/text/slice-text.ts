@@ -1,4 +1,4 @@
-/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it keeps the run's backward causal slice. */
+/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it's folded. */
 import type { Trace } from "@workbook/harness";
 import type { ChangeLine } from "../analysis/changes.ts";
 import { countEach, type Fault, type RankedRow, rankRows } from "../analysis/slice.ts";

@@ -66,9 +66,8 @@ function describeAction(effect: TracedEffect, label: string): string {
   switch (effect.kind) {
     case "send":
     case "call":
-      return `sends ${label}`;
     case "reply":
-      return `replies ${label}`;
+      return `sends ${label}`;
     case "write":
       return `writes ${label} (not forced)`;
     case "force":
