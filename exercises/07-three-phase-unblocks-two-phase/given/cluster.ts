@@ -13,16 +13,16 @@ export {
 } from "@workbook/protocols";
 export * from "./small-protocols.ts";
 
-/** A node that answers questions with your functions. */
-export const analysis = defineCluster("analysis", (_: Record<string, never>) => ({
-  nodes: { you: (ctx) => new Examinee(ctx) },
+/** A node that answers questions with your functions. A replay passes the one to repeat, as JSON. */
+export const analysis = defineCluster("analysis", ({ question }: { question?: string }) => ({
+  nodes: { you: (ctx) => new Examinee(ctx, question) },
   inFlightCap: 1,
   // A graph has a few hundred states, and a function that compares every pair must not be mistaken for an infinite
   // loop.
   stepLimit: 100_000_000,
 }));
 
-/** A single node that shows a text, for the diagram of a graph that doesn't come from a cluster. */
+/** @deprecated Only the tokens of earlier versions need it. It shows a text in place of a run. */
 export const sheet = defineCluster("sheet", ({ text }: { text: string }) => ({
   nodes: { sheet: (ctx) => ({ onStart: () => ctx.emit(text), onMessage: () => {} }) },
   inFlightCap: 1,

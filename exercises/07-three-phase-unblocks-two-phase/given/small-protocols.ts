@@ -1,6 +1,8 @@
 /**
  * Small protocols for two participants. They are made up, but your functions must handle them too. Their nodes never
  * disagree within a run.
+ *
+ * A rule reads `"state, event": [next state, { receiver: message }]`, as `state-machine.ts` explains.
  */
 import { defineCluster } from "@workbook/harness";
 import type { Protocol } from "@workbook/protocols";
@@ -29,7 +31,7 @@ const votes: Rules = {
   "votes no, request": ["aborted", { coordinator: "vote no" }],
 };
 
-const obeys: Rules = {
+const followsDecision: Rules = {
   "votes yes, decision abort": ["aborted"],
   "votes no, decision abort": ["aborted"],
   "uncertain, decision abort": ["aborted"],
@@ -46,8 +48,8 @@ export const sequentialTwoPhaseCommit = protocolOf("sequential-two-phase-commit"
     "asks p2, vote no": ["aborted", { p1: "decision abort" }],
     "committed, ack": ["committed", { p2: "decision commit" }],
   },
-  p1: { ...votes, ...obeys, "uncertain, decision commit": ["committed", { coordinator: "ack" }] },
-  p2: { ...votes, ...obeys },
+  p1: { ...votes, ...followsDecision, "uncertain, decision commit": ["committed", { coordinator: "ack" }] },
+  p2: { ...votes, ...followsDecision },
 });
 
 const decidesWith = (other: "p1" | "p2"): Rules => ({
@@ -67,7 +69,7 @@ export const delegatedThreePhaseCommit = protocolOf("delegated-three-phase-commi
   p2: decidesWith("p1"),
 });
 
-const refusesTwice = (other: "p1" | "p2"): Rules => ({
+const abortsInTwoRounds = (other: "p1" | "p2"): Rules => ({
   "votes yes, start": ["uncertain", { [other]: "vote yes" }],
   "votes no, start": ["refuses", { [other]: "vote no" }],
   "uncertain, vote yes": ["committed"],
@@ -80,8 +82,8 @@ const refusesTwice = (other: "p1" | "p2"): Rules => ({
 /** Two-phase commit without a coordinator, in which an abort takes one more round. So no node is uncertain when another one aborts. */
 export const preAbortingTwoPhaseCommit: Protocol = defineCluster("pre-aborting-two-phase-commit", ({ votes }) => ({
   nodes: {
-    p1: (ctx) => new StateMachine(ctx, `votes ${votes[0]}`, () => refusesTwice("p2")),
-    p2: (ctx) => new StateMachine(ctx, `votes ${votes[1]}`, () => refusesTwice("p1")),
+    p1: (ctx) => new StateMachine(ctx, `votes ${votes[0]}`, () => abortsInTwoRounds("p2")),
+    p2: (ctx) => new StateMachine(ctx, `votes ${votes[1]}`, () => abortsInTwoRounds("p1")),
   },
   inFlightCap: 12,
 }));
@@ -102,12 +104,12 @@ export const twiceAskedThreePhaseCommit = protocolOf("twice-asked-three-phase-co
   },
   p1: {
     ...votes,
-    ...obeys,
+    ...followsDecision,
     "uncertain, preCommit": ["pre-committed", { coordinator: "ack" }],
     "pre-committed, decision commit": ["committed"],
   },
   p2: {
-    ...obeys,
+    ...followsDecision,
     "votes yes, request": ["uncertain", { coordinator: "vote yes" }],
     "votes no, request": ["doubts", { coordinator: "vote yes" }],
     "uncertain, request": ["pre-committed", { coordinator: "ack" }],
@@ -125,7 +127,7 @@ const collectsYes: Rules = {
 
 const asks = (other: "p1" | "p2"): Rules => ({
   ...votes,
-  ...obeys,
+  ...followsDecision,
   "votes yes, silence": ["aborted"],
   "uncertain, silence": ["uncertain", { [other]: "inquiry" }],
   "committed, inquiry": ["committed", { [other]: "decision commit" }],
@@ -142,9 +144,9 @@ export const patientTwoPhaseCommit = protocolOf("patient-two-phase-commit", {
   p2: asks("p1"),
 });
 
-const passesOn = (other: "p1" | "p2"): Rules => ({
+const forwardsRequestTo = (other: "p1" | "p2"): Rules => ({
   ...votes,
-  ...obeys,
+  ...followsDecision,
   "votes yes, silence": ["aborted", { [other]: "decision abort" }],
   "uncertain, silence": ["has passed on", { [other]: "request" }],
   "has passed on, decision abort": ["aborted"],
@@ -157,6 +159,6 @@ const passesOn = (other: "p1" | "p2"): Rules => ({
  */
 export const forwardingTwoPhaseCommit = protocolOf("forwarding-two-phase-commit", {
   coordinator: collectsYes,
-  p1: passesOn("p2"),
-  p2: passesOn("p1"),
+  p1: forwardsRequestTo("p2"),
+  p2: forwardsRequestTo("p1"),
 });

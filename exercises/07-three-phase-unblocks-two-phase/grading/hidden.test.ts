@@ -17,7 +17,7 @@ import {
 } from "#given/small-protocols.ts";
 import { blockingPointsOf } from "../test/judge-blocking-points.ts";
 import { concurrencySetsOf, theoremOn } from "../test/judge-concurrency.ts";
-import { drawnBlockingPoints, drawnConcurrencySets, drawnTheorem } from "../test/judge-drawn-graphs.ts";
+import { generatedBlockingPoints, generatedConcurrencySets, generatedTheorem } from "../test/judge-drawn-graphs.ts";
 import { witnessOf } from "../test/judge-witness.ts";
 
 requirement(
@@ -47,9 +47,12 @@ requirement(
     for (const participants of [2, 3])
       for (const protocol of [cooperativeTwoPhaseCommit, twoPhaseCommit])
         expect(await examine(analysis({}), blockingPointsOf(protocol, participants))).toHold();
+
+    // In these two, what a participant can still decide depends on the order in which timers fire.
     for (const protocol of [patientTwoPhaseCommit, forwardingTwoPhaseCommit])
       expect(await examine(analysis({}), blockingPointsOf(protocol, 2))).toHold();
-    expect(await examine(analysis({}), drawnBlockingPoints)).toHold();
+
+    expect(await examine(analysis({}), generatedBlockingPoints)).toHold();
   },
 );
 
@@ -67,8 +70,12 @@ requirement(
       expect(await examine(analysis({}), theoremOn(protocol))).toHold();
       expect(await examine(analysis({}), concurrencySetsOf(protocol))).toHold();
     }
+
+    // These catch shortcuts that work on the real protocols, such as ignoring the coordinator.
     for (const protocol of [sequentialTwoPhaseCommit, delegatedThreePhaseCommit, preAbortingTwoPhaseCommit])
       expect(await examine(analysis({}), theoremOn(protocol))).toHold();
-    for (const drawn of [drawnConcurrencySets, drawnTheorem]) expect(await examine(analysis({}), drawn)).toHold();
+
+    expect(await examine(analysis({}), generatedConcurrencySets)).toHold();
+    expect(await examine(analysis({}), generatedTheorem)).toHold();
   },
 );

@@ -2,28 +2,35 @@
  * Checks blocking points: the model checker searches each position separately, without the graph, and the answers are
  * compared.
  */
-import { type ExamineOptions, type OwnSearches, type Played, playScript } from "@workbook/grading";
-import { always, type Cluster, type Flaw, none, type Plain, sometimes, type Violation } from "@workbook/harness";
+
+import { type OwnSearches, type Played, playScript } from "@workbook/grading";
+import type { FunctionTest } from "@workbook/grading/internal/function-tests";
+import { always, type Cluster, none, type Plain, sometimes, type Violation } from "@workbook/harness";
 import { allYes, type CrashPosition, crashPosition, positionIn } from "@workbook/properties";
 import type { Protocol } from "@workbook/protocols";
+import type { BlockingPoints } from "#given/questions.ts";
+import { testedBlockingPoints } from "./graph-functions.ts";
 
 const position = crashPosition("coordinator");
-const conditions = { network: "multiset", faults: { ...none, crashes: { coordinator: 1 } } } as const;
+const oneCoordinatorCrash = { network: "multiset", faults: { ...none, crashes: { coordinator: 1 } } } as const;
 const property = "blocking points";
 
 /** Asks where a crash of the coordinator blocks, and checks the answer. */
-export function blockingPointsOf(protocol: Protocol, participants: number): ExamineOptions {
+export function blockingPointsOf(protocol: Protocol, participants: number): FunctionTest<BlockingPoints> {
   const cluster = protocol({ votes: allYes(participants) });
   const positions = Array.from({ length: 2 * participants + 4 }, (_, effects) => effects);
+
   return {
     about: `blocking points of ${protocol.clusterName} for ${participants} participants`,
-    questions: async (own) => [{ type: "blockingPoints", graph: (await surveyed(cluster, own)) as never }],
+    tested: testedBlockingPoints,
+    questions: async (own) => [{ type: "blockingPoints", graph: await buildCrashGraph(cluster, own) }],
     judge: async ([answer], own) => {
-      const named = Array.isArray(answer) ? answer : [];
-      const strange = named.find((one) => !positions.includes(one as number));
-      if (strange !== undefined) return noPosition(cluster, strange as Plain);
+      const points = Array.isArray(answer) ? answer : [];
+      const invalidPoint = points.find((point) => !positions.includes(point as number));
+      if (invalidPoint !== undefined) return reportInvalidPoint(cluster, invalidPoint as Plain);
+
       for (const effects of positions) {
-        const flaw = await comparePosition(cluster, effects, named.includes(effects), own);
+        const flaw = await comparePosition(cluster, effects, points.includes(effects), own);
         if (flaw) return flaw;
       }
       return undefined;
@@ -31,37 +38,42 @@ export function blockingPointsOf(protocol: Protocol, participants: number): Exam
   };
 }
 
-async function surveyed(cluster: Cluster, own: OwnSearches) {
-  const judge = (): Flaw | undefined => undefined;
-  return (await own.survey([cluster], { ...conditions, watch: position, judge })).graph;
+async function buildCrashGraph(cluster: Cluster, own: OwnSearches) {
+  const { graph } = await own.survey([cluster], { ...oneCoordinatorCrash, watch: position, judge: () => undefined });
+  if (!graph) throw new Error(`the search of ${cluster.name} didn't finish`);
+  return graph;
 }
 
 /** Compares both answers for one position. If they differ, a run shows the right one. */
 async function comparePosition(
   cluster: Cluster,
   effects: number,
-  named: boolean,
+  isClaimed: boolean,
   own: OwnSearches,
 ): Promise<Violation | undefined> {
-  const there = (at: CrashPosition) => at.crashed && at.effects === effects;
-  const mayBlock = sometimes("a crash elsewhere", position, (at) => !there(at));
-  const { violation } = await own.explore(cluster, { ...conditions, nonBlocking: "all", mayBlock });
-  if ((violation !== undefined) === named) return undefined;
+  const isThisCrash = (at: CrashPosition) => at.crashed && at.effects === effects;
+  const mayBlock = sometimes("a crash elsewhere", position, (at) => !isThisCrash(at));
+  const { violation } = await own.explore(cluster, { ...oneCoordinatorCrash, nonBlocking: "all", mayBlock });
+  if ((violation !== undefined) === isClaimed) return undefined;
   if (violation)
     return withMessage(
       violation,
       `a coordinator crash after effect ${effects} can block a node, but ${effects} is missing from your blocking points`,
     );
-  const wrong = await own.explore(cluster, { ...conditions, always: [isDecided(there)] });
+
+  const refutation = await own.explore(cluster, {
+    ...oneCoordinatorCrash,
+    always: [someoneStaysUndecided(isThisCrash)],
+  });
   const sentence = `a coordinator crash after effect ${effects} blocks no node, but you return ${effects} as a blocking point`;
   // A coordinator that crashes before its first effect has never started, so there is no run with that crash.
-  return wrong.violation
-    ? withMessage(wrong.violation, sentence)
-    : (await withoutCrash(cluster)).flaw(property, sentence);
+  return refutation.violation
+    ? withMessage(refutation.violation, sentence)
+    : (await playWithoutCrash(cluster)).flaw(property, sentence);
 }
 
 /** Broken when the coordinator has crashed at this position and all participants have decided. */
-function isDecided(there: (at: CrashPosition) => boolean) {
+function someoneStaysUndecided(isThisCrash: (at: CrashPosition) => boolean) {
   type State = CrashPosition & { readonly undecided: number };
   return always<State>(
     "blocked",
@@ -75,20 +87,20 @@ function isDecided(there: (at: CrashPosition) => boolean) {
       },
     },
     (state) =>
-      there(state) &&
+      isThisCrash(state) &&
       state.undecided === 0 && { code: "not-blocked", sentence: "all participants decide", subjects: [] },
   );
 }
 
-function withoutCrash(cluster: Cluster): Promise<Played> {
+function playWithoutCrash(cluster: Cluster): Promise<Played> {
   return playScript(cluster, "multiset", [{ do: "settle" }]);
 }
 
-async function noPosition(cluster: Cluster, strange: Plain): Promise<Violation> {
-  const { flaw, observed } = await withoutCrash(cluster);
+async function reportInvalidPoint(cluster: Cluster, invalidPoint: Plain): Promise<Violation> {
+  const { flaw, observed } = await playWithoutCrash(cluster);
   const { effects } = positionIn(observed, "coordinator");
   const range = `the coordinator has ${effects} effects, and can crash after 1 to ${effects} of them`;
-  return flaw(property, `${JSON.stringify(strange)} is not a crash position: ${range}`);
+  return flaw(property, `${JSON.stringify(invalidPoint)} is not a crash position: ${range}`);
 }
 
 /** The same run, with a message that says what it means here. */

@@ -1,5 +1,7 @@
 /** Checks concurrency sets and the theorem, on the graphs that the learner's functions received. */
-import type { ExamineOptions, OwnSearches } from "@workbook/grading";
+
+import type { OwnSearches } from "@workbook/grading";
+import type { FunctionTest } from "@workbook/grading/internal/function-tests";
 import type { Cluster, Flaw, NodeId, Plain, StateGraph, Violation } from "@workbook/harness";
 import {
   assignments,
@@ -11,34 +13,43 @@ import {
   votesCast,
 } from "@workbook/properties";
 import { fickleThreePhaseCommit, type Protocol, type Vote } from "@workbook/protocols";
+import type { FailureFreeGraph } from "#toLearnerGraph/graph.ts";
+import type { ConcurrencySet, IsNonBlocking } from "#toLearnerGraph/questions.ts";
+import { testedConcurrencySet, testedIsNonBlocking } from "./graph-functions.ts";
 
 const participants = 2;
 const voters: readonly NodeId[] = ["p1", "p2"];
-const fickle: readonly Vote[][] = [
+/** The further votes of the protocol in which a participant can take back its Yes. */
+const fickleVotes: readonly Vote[][] = [
   ["fickle", "yes"],
   ["yes", "fickle"],
   ["fickle", "fickle"],
 ];
 type Graph = StateGraph<Votes>;
 
+/** One cluster of two participants for each combination of votes. No fault is injected. */
 function clustersOf(protocol: Protocol): Cluster[] {
-  const votes: Vote[][] = [...assignments(participants), ...(protocol === fickleThreePhaseCommit ? fickle : [])];
-  return votes.map((some) => protocol({ votes: some }));
+  const votes: Vote[][] = [...assignments(participants), ...(protocol === fickleThreePhaseCommit ? fickleVotes : [])];
+  return votes.map((combination) => protocol({ votes: combination }));
 }
 
 /** The graph of a protocol, and a shortest run to the flaw that `judge` finds in it. */
-function surveyed(protocol: Protocol, own: OwnSearches, judge: (graph: Graph) => Flaw | undefined = () => undefined) {
+function surveyProtocol(
+  protocol: Protocol,
+  own: OwnSearches,
+  judge: (graph: Graph) => Flaw | undefined = () => undefined,
+) {
   return own.survey(clustersOf(protocol), { network: "multiset", watch: votesCast, judge });
 }
 
 async function graphOf(protocol: Protocol, own: OwnSearches): Promise<Graph> {
-  return (await surveyed(protocol, own)).graph!;
+  return (await surveyProtocol(protocol, own)).graph!;
 }
 
 /** The part of a graph that a learner's function receives. */
-function given({ globals, ...graph }: Graph): Plain {
+function toLearnerGraph({ globals, ...graph }: Graph): FailureFreeGraph {
   const states = globals.map(({ seen, ...state }) => ({ ...state, seen: { yes: seen.yes } }));
-  return { ...graph, globals: states, voters } as unknown as Plain;
+  return { ...graph, globals: states, voters };
 }
 
 /** A local state, and the graph in which the learner's function has to find its concurrency set. */
@@ -63,50 +74,56 @@ function everyLocalState(graph: Graph): Question[] {
 }
 
 /** Asks for the concurrency set of every local state, and checks the answers. */
-export function concurrencySetsOf(protocol: Protocol): ExamineOptions {
+export function concurrencySetsOf(protocol: Protocol): FunctionTest<ConcurrencySet> {
   return {
     about: `concurrency sets of ${protocol.clusterName}`,
+    tested: testedConcurrencySet,
     questions: async (own) =>
       everyLocalState(await graphOf(protocol, own)).map(({ graph, state }) => {
-        return { type: "concurrencySet", graph: given(graph) as never, state };
+        return { type: "concurrencySet", graph: toLearnerGraph(graph), state };
       }),
-    judge: async (answers, own) => (await surveyed(protocol, own, (graph) => wrongSet(graph, answers))).violation,
+    judge: async (answers, own) =>
+      (await surveyProtocol(protocol, own, (graph) => findWrongSet(graph, answers))).violation,
   };
 }
 
-function wrongSet(graph: Graph, answers: readonly Plain[]): Flaw | undefined {
-  const flaws = everyLocalState(graph).flatMap((asked, place) => wrongPairs(asked, answers[place] ?? null));
-  return flaws.sort((one, other) => weight(graph, one) - weight(graph, other))[0];
+function findWrongSet(graph: Graph, answers: readonly Plain[]): Flaw | undefined {
+  const flaws = everyLocalState(graph).flatMap((question, index) => listWrongEntries(question, answers[index] ?? null));
+  return flaws.sort((left, right) => rankFlaw(graph, left) - rankFlaw(graph, right))[0];
 }
 
 /** Prefers flaws that are easy to see: all nodes are up, one has decided, and the run is short. */
-function weight({ globals, locals }: Graph, { global }: Flaw): number {
+function rankFlaw({ globals, locals }: Graph, { global }: Flaw): number {
   const { locals: at, steps } = globals[global]!;
-  const telling = at.every((local) => locals[local]!.up) && at.some((local) => locals[local]!.decision !== undefined);
-  return steps + (telling ? 0 : globals.length);
+  const isEasyToSee =
+    at.every((local) => locals[local]!.up) && at.some((local) => locals[local]!.decision !== undefined);
+  return steps + (isEasyToSee ? 0 : globals.length);
 }
 
 /** Compares an answer with the correct concurrency set, for missing and for extra entries. */
-function wrongPairs({ graph, state }: Question, answer: Plain): Flaw[] {
+function listWrongEntries({ graph, state }: Question, answer: Plain): Flaw[] {
   const property = "concurrency sets";
   const name = (local: number) => {
     const { node, decision } = graph.locals[local]!;
     return `${node}'s local state ${local}${decision ? ` (decided ${decision})` : ""}`;
   };
-  const right = concurrencySet(graph, state);
-  const named = new Set(Array.isArray(answer) ? (answer as number[]) : []);
-  const missing = [...right].filter((local) => !named.has(local));
-  const extra = [...named].filter((local) => !right.has(local));
-  const strange = extra.find((local) => graph.locals[local] === undefined);
-  if (strange !== undefined)
+
+  const expected = concurrencySet(graph, state);
+  const actual = new Set(Array.isArray(answer) ? (answer as number[]) : []);
+  const missing = [...expected].filter((local) => !actual.has(local));
+  const extra = [...actual].filter((local) => !expected.has(local));
+
+  const invalidEntry = extra.find((local) => graph.locals[local] === undefined);
+  if (invalidEntry !== undefined)
     return [
       {
         property,
-        sentence: `your concurrency set of ${name(state)} contains ${strange}, but ${strange} is not a local state`,
+        sentence: `your concurrency set of ${name(state)} contains ${invalidEntry}, but ${invalidEntry} is not a local state`,
         subjects: [],
         global: 0,
       },
     ];
+
   return [
     ...missing.map((local) => ({
       property,
@@ -130,10 +147,10 @@ function explainExtraState({ locals }: Graph, state: number, local: number): str
 
 /** The nearest global state that has all these local states. */
 function findNearest({ globals }: Graph, ...locals: readonly number[]): number {
-  const holding = globals.flatMap((global, number) =>
-    locals.every((one) => global.locals.includes(one)) ? [number] : [],
+  const matches = globals.flatMap((global, number) =>
+    locals.every((local) => global.locals.includes(local)) ? [number] : [],
   );
-  return holding.reduce((one, other) => (globals[other]!.steps < globals[one]!.steps ? other : one));
+  return matches.reduce((left, right) => (globals[right]!.steps < globals[left]!.steps ? right : left));
 }
 
 /**
@@ -144,45 +161,49 @@ function reorder({ globals, ...graph }: Graph, complete: "last" | "first"): Grap
   const sign = complete === "last" ? 1 : -1;
   const rest = globals.map((_, state) => state).slice(1);
   const yesIn = (state: number) => globals[state]!.seen.yes.length;
-  const order = [0, ...rest.sort((one, other) => sign * (yesIn(one) - yesIn(other)))];
-  const places = new Map(order.map((state, place) => [state, place]));
+  const order = [0, ...rest.sort((left, right) => sign * (yesIn(left) - yesIn(right)))];
+
+  const newIndexes = new Map(order.map((state, index) => [state, index]));
   const moved = order.map((state) => ({
     ...globals[state]!,
-    next: globals[state]!.next.map((next) => places.get(next)!),
+    next: globals[state]!.next.map((next) => newIndexes.get(next)!),
   }));
   return { ...graph, globals: moved };
 }
 
 /** Asks in three orders whether a protocol is non-blocking, and checks the answers. */
-export function theoremOn(protocol: Protocol): ExamineOptions {
+export function theoremOn(protocol: Protocol): FunctionTest<IsNonBlocking> {
   return {
     about: `Skeen's theorem on ${protocol.clusterName}`,
+    tested: testedIsNonBlocking,
     questions: async (own) => {
       const graph = await graphOf(protocol, own);
       const orders = [graph, reorder(graph, "last"), reorder(graph, "first")];
-      return orders.map((one) => ({ type: "isNonBlocking", graph: given(one) as never }));
+      return orders.map((ordered) => ({ type: "isNonBlocking", graph: toLearnerGraph(ordered) }));
     },
     judge: async (answers, own): Promise<Violation | undefined> => {
-      const wrong = (graph: Graph) => answers.map((answer) => wrongVerdict(graph, answer)).find(Boolean);
-      return (await surveyed(protocol, own, wrong)).violation;
+      const wrong = (graph: Graph) => answers.map((answer) => findWrongVerdict(graph, answer)).find(Boolean);
+      return (await surveyProtocol(protocol, own, wrong)).violation;
     },
   };
 }
 
-function wrongVerdict(graph: Graph, answer: Plain | undefined): Flaw | undefined {
+function findWrongVerdict(graph: Graph, answer: Plain | undefined): Flaw | undefined {
   const property = "Skeen's theorem";
   const first = noStateBesideBothOutcomes(graph);
   const [second] = noncommittableBesideCommit(graph, voters).sort(
-    (one, other) => graph.globals[one.commit]!.steps - graph.globals[other.commit]!.steps,
+    (left, right) => graph.globals[left.commit]!.steps - graph.globals[right.commit]!.steps,
   );
   const blocking = besideBothOutcomes(graph).length > 0 || second !== undefined;
   if (answer === !blocking) return undefined;
+
   if (first) return { ...first, property, sentence: `you call this protocol non-blocking, but ${first.sentence}` };
   if (second) {
     const { node } = graph.locals[second.state]!;
     const sentence = `you call this protocol non-blocking, but ${node} can be in the same local state in two runs: in one, another node has committed; in the other, a Yes vote is still missing. In this state, ${node} can neither abort nor commit safely`;
     return { property, sentence, code: "commit-beside-missing-vote", subjects: [node], global: second.commit };
   }
+
   const committed = graph.globals.findIndex(({ locals }) =>
     locals.every((local) => graph.locals[local]!.decision === "commit"),
   );

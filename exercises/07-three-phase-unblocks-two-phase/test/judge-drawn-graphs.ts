@@ -1,128 +1,89 @@
-/** Generates state graphs of made-up protocols from fixed seeds, and checks the answers for them. The small graphs come first. */
-import { type ExamineOptions, playScript } from "@workbook/grading";
-import {
-  type GlobalState,
-  lookalike,
-  type Message,
-  type NodeId,
-  type NodeState,
-  type StateGraph,
-} from "@workbook/harness";
-import { blockedStates, concurrencySet, isNonBlocking, type Votes } from "@workbook/properties";
+/** Generates state graphs of made-up protocols from fixed seeds. The small graphs come first. */
+import type { FunctionTest, TestedFunction } from "@workbook/grading/internal/function-tests";
+import { type GlobalState, lookalike, type NodeId, type NodeState, type StateGraph } from "@workbook/harness";
 import { Rng } from "@workbook/simulator";
-import { sheet } from "#given/cluster.ts";
+import type { CrashGraph, FailureFreeGraph } from "#given/graph.ts";
+import { testedBlockingPoints, testedConcurrencySet, testedIsNonBlocking } from "./graph-functions.ts";
 
 /** A global state: the local state of each node in words, and what has happened by then. */
 type StateSketch<S> = { readonly states: Readonly<Record<NodeId, string>>; readonly seen: S };
 
-/** A question, its right answer, and its graph in words. */
-type GeneratedQuestion = {
-  readonly question: object;
-  readonly right: boolean | Iterable<number>;
-  readonly text: string;
-};
-
-/** The participants and the crash points of a large graph. Correct code may keep a set of them in the 32 bits of a number. */
-const large = 24;
+/** The participants or crash points of a large graph. Correct code may keep a set of them in a number's 32 bits. */
+const stressSize = 24;
 
 /** Asks for the blocking points of generated graphs. */
-export const drawnBlockingPoints = examination("blocking points", 20, (rng) => {
-  const { graph, text } = crashGraph(rng);
-  const blocked = blockedStates(graph);
-  const right = graph.globals.flatMap(({ seen }, state) => (blocked[state] ? [seen.effects] : []));
-  return { question: { type: "blockingPoints", graph }, right, text };
-});
+export const generatedBlockingPoints = createTest("blocking points", testedBlockingPoints, 20, (rng) => ({
+  type: "blockingPoints",
+  graph: generateCrashGraph(rng),
+}));
 
 /** Asks for one concurrency set in each generated graph. */
-export const drawnConcurrencySets = examination("concurrency sets", 12, (rng) => {
-  const { graph, text } = failureFreeGraph(rng, rng.size(6, large));
-  const state = rng.oneOf(rng.oneOf(graph.globals).locals);
-  const { node, shown } = graph.locals[state]!;
-  const asked = `${text} The question is about local state ${state}: "${node}" ${shown}.`;
-  return { question: { type: "concurrencySet", graph, state }, right: concurrencySet(graph, state), text: asked };
+export const generatedConcurrencySets = createTest("concurrency sets", testedConcurrencySet, 12, (rng) => {
+  const graph = generateFailureFreeGraph(rng);
+  return { type: "concurrencySet", graph, state: rng.oneOf(rng.oneOf(graph.globals).locals) };
 });
 
 /** Asks whether the protocols of generated graphs are non-blocking. */
-export const drawnTheorem = examination("Skeen's theorem", 40, (rng) => {
-  const { graph, text } = failureFreeGraph(rng, rng.size(6, large));
-  return {
-    question: { type: "isNonBlocking", graph },
-    right: isNonBlocking(graph as StateGraph<Pick<Votes, "yes">> as StateGraph<Votes>, graph.voters),
-    text,
-  };
-});
+export const generatedTheorem = createTest("Skeen's theorem", testedIsNonBlocking, 40, (rng) => ({
+  type: "isNonBlocking",
+  graph: generateFailureFreeGraph(rng),
+}));
 
-/** @param usual the number of graphs of regular size. Four large graphs and four small ones follow them. */
-function examination(property: string, usual: number, draw: (rng: Rng) => GeneratedQuestion): ExamineOptions {
-  const all = () => Array.from({ length: usual + 8 }, (_, index) => draw(new Rng(index + 1, usual)));
-  let drawn: readonly GeneratedQuestion[] = [];
+/** @param count the number of graphs of regular size. Four large graphs and four small ones follow them. */
+function createTest<Question>(
+  subject: string,
+  tested: TestedFunction<Question>,
+  count: number,
+  generate: (rng: Rng) => NoInfer<Question>,
+): FunctionTest<Question> {
   return {
-    about: `${property} in drawn graphs`,
-    questions: async () => {
-      drawn = all();
-      return drawn.map(({ question }) => question as Message);
-    },
-    judge: async (answers) => {
-      const at = drawn.findIndex(({ right }, index) => formatAnswer(right) !== formatAnswer(answers[index]));
-      if (at < 0) return undefined;
-      const { flaw } = await playScript(sheet({ text: drawn[at]!.text }), "multiset", []);
-      return flaw(
-        property,
-        `for a generated graph, you return ${formatAnswer(answers[at])} instead of ${formatAnswer(drawn[at]!.right)}`,
-      );
-    },
+    about: `${subject} in drawn graphs`,
+    tested,
+    questions: async () => Array.from({ length: count + 8 }, (_, index) => generate(new Rng(index + 1, count))),
   };
-}
-
-function formatAnswer(answer: unknown): string {
-  const isList = Array.isArray(answer) || answer instanceof Set;
-  return JSON.stringify(isList ? [...new Set<number>(answer)].sort((one, other) => one - other) : answer);
 }
 
 /**
  * After each crash, the participants take some steps, perhaps in a cycle, and decide. In some runs one of them never
- * does.
+ * does. A large graph stresses one dimension, and keeps the others small.
  */
-function crashGraph(rng: Rng) {
-  const many = rng.isLargeCluster ? rng.inTurn(["participants", "points", "steps", "runs"]) : "";
-  const size = (kind: string, usual: number, largeSize: number) =>
-    kind === many ? largeSize : rng.size(many ? 2 : usual);
-  const nodes = nodesOf(rng, size("participants", 4, large));
-  const points = Math.max(many ? 4 : 1, size("points", 14, large));
+function generateCrashGraph(rng: Rng): CrashGraph {
+  const stress = rng.isLargeCluster ? rng.inTurn(["participants", "points", "steps", "runs"]) : "";
+  const pickSize = (dimension: string, usual: number, large: number) =>
+    dimension === stress ? large : rng.size(stress ? 2 : usual);
+  const nodes = nodesOf(rng, pickSize("participants", 4, stressSize));
+  const points = Math.max(stress ? 4 : 1, pickSize("points", 14, stressSize));
   const participants = nodes.filter((id) => id !== "coordinator");
-  const at = (effects: number, crashed: boolean) => ({
+
+  const stateAfter = (effects: number, crashed: boolean) => ({
     states: { ...allIn(nodes, "waits"), coordinator: crashed ? "is down" : `has had ${effects} effects` },
     seen: { effects, crashed },
   });
-  const runs = [
-    [
-      ...rng.list(points, (effects) => at(effects, false)),
-      ...runFrom(at(points, false), enter(nodes, "has committed")),
-    ],
-  ];
-  const stuck: string[] = [];
+  const beforeCommit = rng.list(points, (effects) => stateAfter(effects, false));
+  const runs = [[...beforeCommit, ...runFrom(stateAfter(points, false), enter(nodes, "has committed"))]];
+
   for (let point = 1; point <= points; point++) {
-    // A long way to a decision tells something only at a point that does not block.
-    const isLong = many === "steps" && point === 1;
-    const ways = many === "points" || isLong ? 1 : size("runs", 3, 20);
-    const blocks = isLong ? ways : rng.below(2 * ways);
-    const culprit = pickOddNode(rng, participants);
-    if (blocks < ways) stuck.push(`"${culprit}" after ${point}`);
-    for (let way = 0; way < ways; way++) {
-      const wait = (step: number): Step => [culprit, `waits in run ${way}, step ${step}`];
-      const idle = isLong ? counting(participants) : rng.list(rng.size(many ? 2 : 3), wait);
-      const deciders = participants.filter((id) => way !== blocks || id !== culprit);
+    // A long path to a decision tests something only at a point that doesn't block.
+    const isLong = stress === "steps" && point === 1;
+    const runCount = stress === "points" || isLong ? 1 : pickSize("runs", 3, 20);
+    // Half of the time, no run has this number.
+    const blockedRun = isLong ? runCount : rng.below(2 * runCount);
+    const straggler = pickOddNode(rng, participants);
+
+    for (let run = 0; run < runCount; run++) {
+      const wait = (step: number): Step => [straggler, `waits in run ${run}, step ${step}`];
+      const idle = isLong ? counting(participants) : rng.list(rng.size(stress ? 2 : 3), wait);
+      const deciders = participants.filter((id) => run !== blockedRun || id !== straggler);
       const decisions = enter(shuffled(rng, deciders), 2 * point > points ? "has committed" : "has aborted");
-      const circle = rng.happens(0.5) ? idle : [];
-      const steps =
-        isLong || rng.happens(0.5)
-          ? [...idle, ...circle, ...decisions]
-          : [idle[0]!, ...decisions.filter(([id]) => id !== culprit), ...idle, ...circle, ...decisions];
-      runs.push(runFrom(at(point, true), steps).slice(rng.below(2)));
+      const cycle = rng.happens(0.5) ? idle : [];
+
+      const othersWait = isLong || rng.happens(0.5);
+      const opening = othersWait ? [] : [...idle.slice(0, 1), ...decisions.filter(([id]) => id !== straggler)];
+      runs.push(runFrom(stateAfter(point, true), [...opening, ...idle, ...cycle, ...decisions]).slice(rng.below(2)));
     }
   }
-  const text = `Nodes: ${JSON.stringify(nodes)}. Effects: ${points}. Blocked in one run: ${stuck.join(", ") || "no node"}.`;
-  return { graph: buildGraph(rng, nodes, runs), text };
+
+  return buildGraph(rng, nodes, runs);
 }
 
 /** Two nodes count like two digits, so that few local states make a long way. Modulo 10, a pair would come twice and cut it short. */
@@ -130,6 +91,7 @@ function counting([tens, ones]: readonly NodeId[]): Step[] {
   return Array.from({ length: 280 }, (_, n) => (n % 10 ? [ones!, `counts ${n % 11}`] : [tens!, `counts ${n}`]));
 }
 
+/** What the odd node of a generated protocol does. */
 const flaws = [
   "is like all others",
   "gets no pre-commit",
@@ -139,40 +101,38 @@ const flaws = [
 ] as const;
 
 /** A protocol with a round before the commit and a round before the abort. One node may spoil it. */
-function failureFreeGraph(rng: Rng, participants: number) {
-  const nodes = nodesOf(rng, participants);
+function generateFailureFreeGraph(rng: Rng): FailureFreeGraph {
+  const nodes = nodesOf(rng, rng.size(6, stressSize));
   const voters = nodes.filter((id) => id !== "coordinator");
   const flaw = rng.inTurn(flaws);
-  const odd = pickOddNode(rng, flaw.endsWith("Yes") ? voters : nodes);
+  const isAboutVote = flaw === "never votes Yes" || flaw === "pre-commits before its Yes";
+  const odd = pickOddNode(rng, isAboutVote ? voters : nodes);
+
+  // All nodes but one enter a state, in any order.
   const round = (state: string, without?: NodeId) =>
     enter(
       shuffled(rng, nodes).filter((id) => id !== without),
       state,
     );
-  const votes = round("is uncertain", flaw.endsWith("Yes") ? odd : undefined);
+  const votes = round("is uncertain", isAboutVote ? odd : undefined);
   if (flaw === "pre-commits before its Yes") votes.push([odd, "is pre-committed"], [odd, "is uncertain"]);
   const preCommits = round("is pre-committed", flaw === "gets no pre-commit" ? odd : undefined);
   const abort = (without?: NodeId) => [...round("is pre-aborted", without), ...round("has aborted")];
-  const runs = [
-    [...votes, ...preCommits, ...round("has committed", odd), ...enter([odd], "has committed")],
-    [
-      ...votes.slice(
-        0,
-        votes.findLastIndex(([id]) => voters.includes(id)),
-      ),
-      ...abort(),
-    ],
-    ...(flaw === "gets no pre-abort" ? [[...votes, ...preCommits, ...abort(odd)]] : []),
-  ].map((steps) =>
-    runFrom({ states: allIn(nodes, "waits"), seen: { yes: [] as NodeId[] } }, steps, ({ yes }, [id, state]) => ({
-      yes: state === "is uncertain" && voters.includes(id) ? [...yes, id] : yes,
-    })),
-  );
-  const text = `Nodes: ${JSON.stringify(nodes)}. They vote. Then all pre-commit and commit, or all pre-abort and abort. "${odd}" ${flaw}.`;
-  return { graph: { ...buildGraph(rng, nodes, runs), voters }, text };
+
+  const lastVote = votes.findLastIndex(([id]) => voters.includes(id));
+  const commit = [...votes, ...preCommits, ...round("has committed", odd), ...enter([odd], "has committed")];
+  const earlyAbort = [...votes.slice(0, lastVote), ...abort()];
+  const lateAborts = flaw === "gets no pre-abort" ? [[...votes, ...preCommits, ...abort(odd)]] : [];
+
+  const initial = { states: allIn(nodes, "waits"), seen: { yes: [] as NodeId[] } };
+  const countVote = ({ yes }: typeof initial.seen, [id, state]: Step) => ({
+    yes: state === "is uncertain" && voters.includes(id) ? [...yes, id] : yes,
+  });
+  const runs = [commit, earlyAbort, ...lateAborts].map((steps) => runFrom(initial, steps, countVote));
+  return { ...buildGraph(rng, nodes, runs), voters };
 }
 
-/** A node enters a local state. */
+/** A node enters a local state. Any words name one, but `has committed`, `has aborted` and `is down` mean just that. */
 type Step = readonly [node: NodeId, state: string];
 
 const enter = (nodes: readonly NodeId[], state: string) => nodes.map((id): Step => [id, state]);
@@ -212,9 +172,10 @@ function buildGraph<S>(
   runs: readonly (readonly StateSketch<S>[])[],
 ): StateGraph<S> {
   const [first, ...others] = runs.flatMap((run) =>
-    run.map((moment, steps) => ({ moment, steps, next: run[steps + 1] })),
+    run.map((sketch, steps) => ({ sketch, steps, next: run[steps + 1] })),
   );
   const visits = [first!, ...shuffled(rng, others)];
+
   const locals = new Map<string, NodeState & { readonly number: number }>();
   const localOf = (node: NodeId, shown: string) => {
     const decision = ({ "has committed": "commit", "has aborted": "abort" } as const)[shown];
@@ -223,21 +184,31 @@ function buildGraph<S>(
       locals.set(key, { number: locals.size, node, up: shown !== "is down", shown, ...(decision && { decision }) });
     return locals.get(key)!.number;
   };
-  const at = ({ states }: StateSketch<S>) => nodes.map((id) => localOf(id, states[id]!));
+
+  const localsOf = ({ states }: StateSketch<S>) => nodes.map((id) => localOf(id, states[id]!));
   const globals: (GlobalState<S> & { readonly next: number[] })[] = [];
   const numbers = new Map<string, number>();
-  const numberOf = (moment: StateSketch<S>, steps: number) => {
-    const own = at(moment);
-    const key = JSON.stringify([own, moment.seen]);
+  const numberOf = (sketch: StateSketch<S>, steps: number) => {
+    const own = localsOf(sketch);
+    const key = JSON.stringify([own, sketch.seen]);
     if (!numbers.has(key))
-      numbers.set(key, globals.push({ locals: own, seen: moment.seen, next: [], cluster: 0, steps }) - 1);
+      numbers.set(key, globals.push({ locals: own, seen: sketch.seen, next: [], cluster: 0, steps }) - 1);
     return numbers.get(key)!;
   };
-  const places = visits.map(({ moment, steps }) => numberOf(moment, steps));
+
+  const indexes = visits.map(({ sketch, steps }) => numberOf(sketch, steps));
   for (const [index, { next, steps }] of visits.entries()) {
-    const followers = globals[places[index]!]!.next;
-    const follower = next && numberOf(next, steps + 1);
-    if (follower !== undefined && !followers.includes(follower)) followers.push(follower);
+    const successors = globals[indexes[index]!]!.next;
+    const successor = next && numberOf(next, steps + 1);
+    if (successor !== undefined && !successors.includes(successor)) successors.push(successor);
   }
+
   return { nodes, clusters: ["made up"], locals: [...locals.values()].map(({ number, ...local }) => local), globals };
 }
+
+/** @deprecated Use `generatedBlockingPoints`. */
+export const drawnBlockingPoints = generatedBlockingPoints;
+/** @deprecated Use `generatedConcurrencySets`. */
+export const drawnConcurrencySets = generatedConcurrencySets;
+/** @deprecated Use `generatedTheorem`. */
+export const drawnTheorem = generatedTheorem;

@@ -1,27 +1,48 @@
 /** Checks a witness: plays its script on two-phase commit, and looks for a decision that can still follow. */
-import { type ExamineOptions, type OwnSearches, type Played, playScript } from "@workbook/grading";
-import { type NodeId, none, sometimes, type Violation } from "@workbook/harness";
+
+import { type OwnSearches, type Played, playScript } from "@workbook/grading";
+import type { FunctionTest, TestedFunction } from "@workbook/grading/internal/function-tests";
+import { isSame, type NodeId, none, type Plain, sometimes, type Violation } from "@workbook/harness";
 import { allYes, continuationsOf, crashPosition, positionIn } from "@workbook/properties";
 import { cooperativeTwoPhaseCommit, threePhaseCommit } from "@workbook/protocols";
 import { inThreePhaseCommit } from "#given/positions.ts";
+import type { Witness } from "#given/questions.ts";
 
 const network = "multiset";
 /** With more participants, too many continuations can follow to search all of them. */
-const maxSearched = 3;
+const maxSearchedParticipants = 3;
 
 /** Asks for a witness, and checks it. */
-export function witnessOf(participants: number): ExamineOptions {
+export function witnessOf(participants: number): FunctionTest<Witness> {
   const names = allYes(participants).map((_, index): NodeId => `p${index + 1}`);
   return {
     about: `a witness for ${participants} participants`,
+    tested: describeWitness(participants),
     questions: async () => [{ type: "witness", participants: names }],
     judge: async ([script], own) => {
       const played = await playScript(cooperativeTwoPhaseCommit({ votes: allYes(participants) }), network, script);
       const flaw = checkScript(played, names);
       if (flaw) return flaw;
-      if (participants > maxSearched) return tryTimeouts(played, names, script as readonly unknown[]);
-      return (await searchContinuations(played, participants, own)) ?? unblocked(played, participants, own);
+
+      if (participants > maxSearchedParticipants) return tryTimeouts(played, names, script as readonly unknown[]);
+      return (
+        (await searchContinuations(played, participants, own)) ??
+        assertThreePhaseCommitDecides(played, participants, own)
+      );
     },
+  };
+}
+
+function describeWitness(participantCount: number): TestedFunction<Witness> {
+  const { name, params } = cooperativeTwoPhaseCommit({ votes: allYes(participantCount) });
+  const scriptProperties = ["a schedule", "one fault", "blocked"];
+
+  return {
+    name: "witness",
+    listArguments: ({ participants }) => [{ participants }],
+    listExpected: () => "a script with one coordinator crash, after which no participant can decide",
+    isScriptRun: ({ cluster, violation }) =>
+      isSame(cluster as Plain, { name, params }) && scriptProperties.includes(violation?.property ?? ""),
   };
 }
 
@@ -29,10 +50,13 @@ export function witnessOf(participants: number): ExamineOptions {
 function checkScript(played: Played, names: readonly NodeId[]): Violation | undefined {
   const { stuck, flaw, run, faults, observed } = played;
   if (stuck !== undefined) return flaw("a schedule", stuck);
+
   const crashed = faults.crashes as Record<NodeId, number>;
   if (Object.keys(crashed).join() !== "coordinator" || crashed.coordinator !== 1)
     return flaw("one fault", "the coordinator must crash exactly once, and no other node may crash");
-  if (names.every((id) => run.stateOf(id).status !== "up" || hasDecided(observed, id)))
+
+  const isWaiting = (id: NodeId) => run.stateOf(id).status === "up" && !hasDecided(observed, id);
+  if (!names.some(isWaiting))
     return flaw("blocked", "no participant is blocked: every participant that is up has decided when the script ends");
   return undefined;
 }
@@ -52,8 +76,9 @@ async function searchContinuations(
   const search = await own.explore(cluster, { network, faults, always: [nobodyDecides], sometimes: [seen] });
   if (search.violation) return search.violation;
   if (search.unreached.length > 0) throw new Error("a script was carried out that no adversary can choose");
-  const repaired = Object.keys(faults.restarts).length > 0;
-  return repaired ? flaw("one fault", "a witness must not restart a node: remove the restart") : undefined;
+
+  const hasRestart = Object.keys(faults.restarts).length > 0;
+  return hasRestart ? flaw("one fault", "a witness must not restart a node: remove the restart") : undefined;
 }
 
 /** Lets the timer of each waiting participant fire, and finds the shortest run in which one still decides. */
@@ -76,18 +101,23 @@ async function tryTimeouts(
         ),
       );
   }
-  return found.sort((one, other) => one.steps - other.steps)[0];
+  return found.sort((left, right) => left.steps - right.steps)[0];
 }
 
 /**
  * Checks that three-phase commit blocks no node after the corresponding crash. This depends on the course, not on the
  * learner.
  */
-async function unblocked({ observed }: Played, participants: number, own: OwnSearches): Promise<undefined> {
+async function assertThreePhaseCommitDecides(
+  { observed }: Played,
+  participants: number,
+  own: OwnSearches,
+): Promise<undefined> {
   const position = crashPosition("coordinator");
   const { effects } = positionIn(observed, "coordinator");
   const corresponding = inThreePhaseCommit(effects, participants);
   const reached = sometimes("the corresponding crash", position, (at) => at.crashed && at.effects === corresponding);
+
   const search = await own.explore(threePhaseCommit({ votes: allYes(participants) }), {
     network,
     faults: { ...none, crashes: { coordinator: 1 } },

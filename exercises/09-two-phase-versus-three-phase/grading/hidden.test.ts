@@ -1,4 +1,5 @@
 /** Aborts, other blocking windows, simulated samples, and every combination of facts. */
+
 import { requirement } from "@workbook/grading";
 import {
   cooperativeTwoPhaseCommit,
@@ -9,11 +10,13 @@ import {
 import { Rng } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis } from "#given/cluster.ts";
+import type { Samples } from "#given/samples.ts";
 import { madeUpWindow, windowOf } from "../test/judge-blocking-window.ts";
-import { measureOf, refusals } from "../test/judge-measure.ts";
+import { abortingVotes, measureOf } from "../test/judge-measure.ts";
 import { recommendationsFor } from "../test/judge-recommendations.ts";
 import { summaryOf } from "../test/judge-sample.ts";
 import { latenciesOf } from "../test/sampled.ts";
+import { generateSample, sampleReductions } from "./generated-samples.ts";
 import { allSituations, rightRecommendations } from "./right-recommendation.ts";
 import { rightSummary } from "./right-summary.ts";
 
@@ -21,8 +24,8 @@ requirement(
   "the costs of an abort are correct, with and without presumed abort",
   { id: "abort-paths", points: 15, concept: "message complexity", mutant: "only-the-commit-path", hint: "chains" },
   async ({ examine }) => {
-    for (const n of [2, 3, 5])
-      for (const votes of refusals(n))
+    for (const participants of [2, 3, 5])
+      for (const votes of abortingVotes(participants))
         for (const protocol of [twoPhaseCommit, presumedAbortTwoPhaseCommit, threePhaseCommit])
           expect(await examine(analysis({}), measureOf(protocol, votes))).toHold();
   },
@@ -36,39 +39,34 @@ requirement(
       windowOf(cooperativeTwoPhaseCommit, 2, { blocking: 3, positions: 8 }),
       windowOf(threePhaseCommit, 2, { blocking: 0, positions: 9 }),
       windowOf(twoPhaseCommit, 3, { blocking: 7, positions: 10 }),
-      // In all protocols above, the blocking positions are contiguous, but they don't have to be.
-      ...[1, 2, 3, 4, 7, 12, 40, 300].map((effects) => {
-        const rng = new Rng(effects, 1);
-        return madeUpWindow(rng.list(effects, () => rng.list(rng.oneOf([1, 2, 3, 20]), () => rng.happens(0.3))));
-      }),
     ];
     for (const window of windows) expect(await examine(analysis({}), window)).toHold();
+
+    // In those protocols the blocking positions are contiguous, but they don't have to be.
+    for (const effects of [1, 2, 3, 4, 7, 12, 40, 300]) {
+      const rng = new Rng(effects, 1);
+      const isBlocked = () => rng.happens(0.3);
+      const generateStates = () => rng.list(rng.oneOf([1, 2, 3, 20]), isBlocked);
+      expect(await examine(analysis({}), madeUpWindow(rng.list(effects, generateStates)))).toHold();
+    }
   },
 );
-
-/** Samples of different lengths; a large one has many seeds or long lists. Latencies are equal, or 0, or all below 1 ms, or take hours. */
-function anySample(rng: Rng) {
-  const largeSizes = rng.inTurn([
-    { seeds: 2, most: 3_000 },
-    { seeds: 300, most: 4 },
-  ]);
-  const seeds = rng.size(12, largeSizes.seeds);
-  const most = rng.size(150, largeSizes.most);
-  const any = () => rng.oneOf([rng.below(10), 100 * rng.next(), 10 ** (8 * rng.next())]);
-  const latency = rng.inTurn([any, any, any, any, () => rng.next()]);
-  const latenciesMs = rng.list(seeds, () => rng.list(1 + rng.below(most), latency));
-  return { latenciesMs, concurrency: rng.size(100, 5_000) };
-}
 
 requirement(
   "the median, the tail, the throughput and the spread of a simulated sample are correct",
   { id: "latency", points: 10, concept: "latency", mutant: "averages-without-the-tail", hint: "ranks" },
   async ({ examine }) => {
-    const simulated = async () => ({ latenciesMs: await latenciesOf(twoPhaseCommit, 10, 100), concurrency: 16 });
-    expect(await examine(analysis({}), summaryOf("two-phase-commit", simulated, rightSummary))).toHold();
-    for (let number = 1; number <= 16; number++) {
-      const drawn = async () => anySample(new Rng(number, 12));
-      expect(await examine(analysis({}), summaryOf(`drawn latencies, number ${number}`, drawn, rightSummary))).toHold();
+    const checkSummary = (about: string, createSample: () => Promise<Samples>) =>
+      examine(analysis({}), summaryOf(about, createSample, rightSummary, sampleReductions));
+
+    // Two-phase commit without faults: 10 seeds with 100 transactions each.
+    const simulate = async () => ({ latenciesMs: await latenciesOf(twoPhaseCommit, 10, 100), concurrency: 16 });
+    expect(await checkSummary("two-phase-commit", simulate)).toHold();
+
+    // The samples after the first 12 are large.
+    for (let seed = 1; seed <= 16; seed++) {
+      const generate = async () => generateSample(new Rng(seed, 12));
+      expect(await checkSummary(`drawn latencies, number ${seed}`, generate)).toHold();
     }
   },
 );
@@ -84,7 +82,7 @@ requirement(
   },
   async ({ examine }) => {
     const situations = allSituations();
-    const right = situations.map(rightRecommendations);
-    expect(await examine(analysis({}), recommendationsFor("every combination", situations, right))).toHold();
+    const accepted = situations.map(rightRecommendations);
+    expect(await examine(analysis({}), recommendationsFor("every combination", situations, accepted))).toHold();
   },
 );

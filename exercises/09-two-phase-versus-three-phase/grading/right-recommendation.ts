@@ -6,7 +6,7 @@ import { quorumOfParties } from "../test/known-answers.ts";
 export function allSituations(): Situation[] {
   const facts = ["everybodyCanPrepare", "short", "undoable", "mayWait", "synchronous", "acceptors"] as const;
   return Array.from({ length: 1 << facts.length }, (_, bits) => {
-    const values = Object.fromEntries(facts.map((fact, at) => [fact, ((bits >> at) & 1) === 1]));
+    const values = Object.fromEntries(facts.map((fact, index) => [fact, ((bits >> index) & 1) === 1]));
     const text = facts.map((fact) => `${values[fact] ? "" : "not "}${fact}`).join(", ");
     return { text, ...(values as unknown as Omit<Situation, "text">) };
   });
@@ -17,10 +17,12 @@ export function allSituations(): Situation[] {
  * what silence proves.
  */
 export function rightRecommendations(situation: Situation): readonly Recommendation[] {
-  const locked = situation.everybodyCanPrepare && situation.short;
-  if (!locked && situation.undoable)
+  const canHoldLocks = situation.everybodyCanPrepare && situation.short;
+  if (!canHoldLocks && situation.undoable)
     return [{ choice: "saga", because: "nothing can be held locked, and everything can be undone" }];
-  if (!locked) return [{ choice: "none", because: "nothing can be held locked, and not everything can be undone" }];
+  if (!canHoldLocks)
+    return [{ choice: "none", because: "nothing can be held locked, and not everything can be undone" }];
+
   if (situation.mayWait)
     return [{ choice: "two-phase commit", because: "waiting is acceptable, and nothing is cheaper" }];
   if (situation.synchronous) return [{ choice: "three-phase commit", because: "silence proves a crash" }];

@@ -1,61 +1,85 @@
-/** Checks the blocking window. The model checker finds for each state after a crash whether a node is blocked in it. */
-import { type ExamineOptions, type OwnSearches, playScript } from "@workbook/grading";
-import type { Cluster } from "@workbook/harness";
-import { allYes } from "@workbook/properties";
+/** Tests `blockingWindow`. The model checker finds for each state after a crash whether a node is blocked in it. */
+import type { FunctionTest, Reduction, TestedFunction } from "@workbook/grading/internal/function-tests";
 import type { Protocol } from "@workbook/protocols";
-import { sheet } from "#given/cluster.ts";
+import { expect } from "vitest";
 import type { BlockingWindow, CrashState } from "#given/crashes.ts";
+import type { Window } from "#given/questions.ts";
 import { crashStatesOf } from "./measured.ts";
 
 export { crashStatesOf };
 
 /**
- * Asks for the blocking window, and checks the answer. The states are given in several orders, because their order must
- * not matter: as they were found, in reverse, and with the blocked ones first or last at every position.
+ * Asks for the blocking window of a protocol in which everyone votes Yes, and the coordinator crashes once.
  *
- * @param right the window in the lesson's table
+ * @param expected the window in the lesson's table
  */
-export function windowOf(protocol: Protocol, participants: number, right: BlockingWindow): ExamineOptions {
-  const about = `${protocol.clusterName} for ${participants} participants`;
-  return inAnyOrder(about, protocol({ votes: allYes(participants) }), right, (own) =>
-    crashStatesOf(protocol, participants, own),
-  );
-}
-
-/** The same for a made-up coordinator. For each of its effects, a list says in which states after a crash a node is blocked. */
-export function madeUpWindow(verdicts: readonly (readonly boolean[])[]): ExamineOptions {
-  const states = verdicts.flatMap((here, at) => here.map((blocked) => ({ effects: at + 1, blocked })));
-  const blocking = verdicts.flatMap((here, at) => (here.includes(true) ? [at + 1] : []));
-  const text = `A crash blocks after this many effects: ${blocking.join(", ") || "none"}. There are ${verdicts.length} effects.`;
-  const right = { blocking: blocking.length, positions: verdicts.length + 1 };
-  return inAnyOrder(`${verdicts.length} effects`, sheet({ text }), right, async () => states);
-}
-
-function inAnyOrder(
-  about: string,
-  cluster: Cluster,
-  right: BlockingWindow,
-  statesOf: (own: OwnSearches) => Promise<CrashState[]>,
-): ExamineOptions {
+export function windowOf(protocol: Protocol, participants: number, expected: BlockingWindow): FunctionTest<Window> {
   return {
-    about: `the blocking window of ${about}`,
+    about: `the blocking window of ${protocol.clusterName} for ${participants} participants`,
+    tested: blockingWindow,
     questions: async (own) => {
-      const states = await statesOf(own);
-      const blockedFirst = states.toSorted((one, other) => Number(other.blocked) - Number(one.blocked));
-      const orders = [states, states.toReversed(), blockedFirst, blockedFirst.toReversed()];
-      return orders.map((some) => ({ type: "window", states: some }) as never);
-    },
-    judge: async (answers) => {
-      const given = answers.map((answer) => (answer ?? {}) as Partial<BlockingWindow>);
-      const at = given.findIndex((one) => one.blocking !== right.blocking || one.positions !== right.positions);
-      if (at < 0) return undefined;
-      const { flaw } = await playScript(cluster, "multiset", [{ do: "settle" }]);
-      const { blocking = "nothing", positions = "nothing" } = given[at]!;
-      const order = at === 0 ? "" : " when the same states are given in another order";
-      return flaw(
-        "blocking window",
-        `a coordinator crash blocks at ${right.blocking} of ${right.positions} positions, but you return ${blocking} of ${positions}${order}`,
-      );
+      const states = await crashStatesOf(protocol, participants, own);
+      expect(countPositions(states), "the lesson's table").toEqual(expected);
+      return askInFourOrders(states);
     },
   };
+}
+
+/**
+ * Asks for the blocking window of a made-up coordinator.
+ *
+ * @param verdicts for each of its effects, the states after a crash there: `true` for one in which a node is blocked
+ */
+export function madeUpWindow(verdicts: readonly (readonly boolean[])[]): FunctionTest<Window> {
+  const states = verdicts.flatMap((row, index) => row.map((blocked) => ({ effects: index + 1, blocked })));
+  return {
+    about: `the blocking window of ${verdicts.length} effects`,
+    tested: blockingWindow,
+    questions: async () => askInFourOrders(states),
+  };
+}
+
+/** The order mustn't matter: as the states were found, in reverse, and with the blocked ones first or last. */
+function askInFourOrders(states: readonly CrashState[]): Window[] {
+  const blockedFirst = states.toSorted((left, right) => Number(right.blocked) - Number(left.blocked));
+  const orders = [states, states.toReversed(), blockedFirst, blockedFirst.toReversed()];
+  return orders.map((ordered) => ({ type: "window", states: ordered }));
+}
+
+/** Removes states, and renumbers the remaining positions so that they have no gap. */
+const removeStates: Reduction<Window> = {
+  countParts: ({ states }) => states.length,
+  apply(question, isChosen) {
+    const kept = question.states.filter((_, index) => !isChosen(index));
+    if (kept.length === 0) return undefined;
+
+    const positions = listPositions(kept);
+    return { ...question, states: kept.map((state) => ({ ...state, effects: positions.indexOf(state.effects) + 1 })) };
+  },
+};
+
+const blockingWindow: TestedFunction<Window> = {
+  name: "blockingWindow",
+  listArguments: ({ states }) => [states],
+  listExpected: ({ states }) => [countPositions(states)],
+  reductions: [removeStates],
+
+  findMismatch({ states }, answer) {
+    const { blocking, positions } = countPositions(states);
+    const actual: Partial<BlockingWindow> = Object(answer);
+    if (actual.blocking === blocking && actual.positions === positions) return undefined;
+
+    const field = actual.blocking === blocking ? "positions" : "blocking";
+    const sentence = `your value for ${field} is wrong: a crash blocks at ${blocking} of ${positions} positions here`;
+    return { property: "blocking window", sentence };
+  },
+};
+
+function countPositions(states: readonly CrashState[]): BlockingWindow {
+  const blockedStates = states.filter(({ blocked }) => blocked);
+  return { blocking: listPositions(blockedStates).length, positions: listPositions(states).length + 1 };
+}
+
+function listPositions(states: readonly CrashState[]): number[] {
+  return [...new Set(states.map(({ effects }) => effects))].sort((left, right) => left - right);
 }

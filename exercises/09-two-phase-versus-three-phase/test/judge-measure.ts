@@ -1,135 +1,150 @@
-/** Checks the costs of a run, by the course's own meter. */
-import { type ExamineOptions, type Played, playScript } from "@workbook/grading";
-import { type Cluster, lookalike, type Observed, type Violation } from "@workbook/harness";
+/** Tests `measure` against the course's own meter, on runs of real protocols and on generated ones. */
+import { type Played, playScript } from "@workbook/grading";
+import type { FunctionTest, Mismatch, TestedFunction } from "@workbook/grading/internal/function-tests";
+import { type Cluster, lookalike, type Plain } from "@workbook/harness";
 import { allYes } from "@workbook/properties";
 import type { Protocol, Vote } from "@workbook/protocols";
 import { Rng } from "@workbook/simulator";
-import { sheet } from "#given/cluster.ts";
+import type { Measure } from "#given/questions.ts";
 import type { Cost, RecordedEvent, Recording } from "#given/recording.ts";
-import { costOf, hostsOf, type Placement } from "./measured.ts";
+import { drawLongestChain } from "./draw-chain.ts";
+import { costOf, hostsOf, type Placement, toObserved } from "./measured.ts";
+import { recordingReductions } from "./shrink-recording.ts";
 
 export { costOf, hostsOf, type Placement };
 
-const names: Readonly<Record<keyof Cost, string>> = {
-  messages: "messages",
-  forcedWrites: "forced writes",
-  delaysToDecide: "message delays until every node has decided",
-  delaysInAll: "total message delays",
+/** Each cost in words, after the number 1 and after any other. */
+const costNames: Readonly<Record<keyof Cost, readonly [singular: string, plural: string]>> = {
+  messages: ["message", "messages"],
+  forcedWrites: ["forced write", "forced writes"],
+  delaysToDecide: ["message delay until every node has decided", "message delays until every node has decided"],
+  delaysInAll: ["total message delay", "total message delays"],
+};
+
+const measure: TestedFunction<Measure> = {
+  name: "measure",
+  listArguments: ({ recording }) => [recording],
+  listExpected: ({ recording }) => [computeCost(recording)],
+  findMismatch: ({ recording }, answer) => compareCosts(computeCost(recording), answer),
+  reductions: recordingReductions,
+
+  draw({ recording }, answer) {
+    const isAboutDecision = findWrongCost(computeCost(recording), answer) === "delaysToDecide";
+    return drawLongestChain(recording, isAboutDecision ? "decision" : "anywhere");
+  },
 };
 
 /** Votes that lead to an abort: the first participant votes No, the last one does, or all do. */
-export function refusals(n: number): Vote[][] {
-  const yes = allYes(n) as Vote[];
+export function abortingVotes(participants: number): Vote[][] {
+  const yes = allYes(participants) as Vote[];
   return [["no", ...yes.slice(1)], [...yes.slice(1), "no"], yes.map(() => "no")];
 }
 
 /** Asks what a run without failures costs, and checks the answer. */
-export function measureOf(protocol: Protocol, votes: Vote[], placement: Placement = "apart"): ExamineOptions {
+export function measureOf(protocol: Protocol, votes: Vote[], placement: Placement = "apart"): FunctionTest<Measure> {
   const cluster = protocol({ votes });
   return costsOf(cluster, hostsOf(Object.keys(cluster.nodes), placement), `${votes.join(",")}, ${placement}`);
 }
 
 /** The same for any cluster, with its nodes on these machines. */
-export function costsOf(cluster: Cluster, hosts: Recording["hosts"], about: string): ExamineOptions {
+export function costsOf(cluster: Cluster, hosts: Recording["hosts"], about: string): FunctionTest<Measure> {
   const play = () => playScript(cluster, "multiset", [{ do: "settle" }]);
   return {
     about: `costs of ${cluster.name}, ${about}`,
-    questions: async () => [{ type: "measure", recording: buildRecording(await play(), hosts) } as never],
-    judge: async ([answer]) => {
+    tested: measure,
+    questions: async () => [{ type: "measure", recording: buildRecording(await play(), hosts) }],
+    judge: async ([answer = null]) => {
       const played = await play();
-      return findViolation(played, costOf(played, hosts), answer);
+      const mismatch = compareCosts(costOf(played, hosts), answer);
+      return mismatch && played.flaw(mismatch.property, mismatch.sentence);
     },
   };
 }
 
-/** Asks what made-up runs cost. They are generated from fixed seeds, the small ones first. */
-export function drawnCosts(): ExamineOptions {
-  const recordings = Array.from({ length: 36 }, (_, index) => anyRecording(new Rng(index + 1, 30)));
+/** Asks what generated runs cost. Their seeds are fixed, and the large runs come after the first 30. */
+export function generatedCosts(): FunctionTest<Measure> {
+  const generate = (seed: number): Measure => ({ type: "measure", recording: generateRecording(new Rng(seed, 30)) });
   return {
     about: "costs of drawn runs",
-    questions: async () => recordings.map((recording) => ({ type: "measure", recording }) as never),
-    judge: async (answers) => {
-      for (const [index, recording] of recordings.entries()) {
-        const right = costOf({ observed: recording.events.flatMap(toObservedEvents) }, recording.hosts);
-        if (findWrongCost(right, answers[index]) === undefined) continue;
-        return findViolation(
-          await playScript(sheet({ text: JSON.stringify(recording) }), "multiset", []),
-          right,
-          answers[index],
-        );
-      }
-      return undefined;
-    },
+    tested: measure,
+    questions: async () => Array.from({ length: 36 }, (_, index) => generate(index + 1)),
   };
 }
 
-/** Any node sends to any node, and messages are reordered. A large run has many nodes, many messages in flight, or a long chain. */
-function anyRecording(rng: Rng): Recording {
-  const many = rng.isLargeCluster ? rng.inTurn(["nodes", "under way", "chain"]) : "";
-  const nodes = rng.list(1 + (many === "nodes" ? 70 : rng.size(6)), (index) => lookalike("node", index));
+/** Any node sends to any node, and messages overtake each other. A large run stresses one dimension. */
+function generateRecording(rng: Rng): Recording {
+  const stress = rng.isLargeCluster ? rng.inTurn(["nodes", "in flight", "chain"]) : "none";
+  const nodes = rng.list(1 + (stress === "nodes" ? 70 : rng.size(6)), (index) => lookalike("node", index));
   const hosts = Object.fromEntries(nodes.map((id) => [id, lookalike("db.host", rng.below(nodes.length + 1))]));
+
   const stride = rng.oneOf([1, 10, 2 ** 32]);
-  const numbers = rng.list(rng.size(20, 600), (index) => index * stride);
+  const unsent = rng.list(rng.size(20, 600), (index) => index * stride);
+  const maxInFlight = { "in flight": 300, chain: 1 }[stress as string] ?? rng.size(6, 40);
+  const takeAny = <T>(items: T[]) => items.splice(rng.below(items.length), 1)[0] as T;
+
   const events = nodes.map((node): RecordedEvent => ({ kind: "start", node }));
-  const underWay = [] as RecordedEvent[];
+  const inFlight: RecordedEvent[] = [];
   const undecided = new Set(nodes);
-  const room = many === "under way" ? 300 : many === "chain" ? 1 : rng.size(6, 40);
   let node = rng.oneOf(nodes);
-  while (numbers.length + underWay.length > 0) {
-    if (numbers.length > 0 && underWay.length < room) {
+  while (unsent.length + inFlight.length > 0) {
+    if (unsent.length > 0 && inFlight.length < maxInFlight) {
       const to = rng.oneOf(nodes);
-      const message = numbers.splice(rng.below(numbers.length), 1)[0]!;
+      const message = takeAny(unsent);
       events.push({ kind: "send", node, to, message });
-      underWay.push({ kind: "deliver", node: to, from: node, message });
+      inFlight.push({ kind: "deliver", node: to, from: node, message });
     } else {
-      events.push(...underWay.splice(rng.below(underWay.length), 1));
-      node = events.at(-1)!.node;
+      const delivery = takeAny(inFlight);
+      events.push(delivery);
+      node = delivery.node;
     }
+
     while (rng.happens(0.3)) events.push({ kind: "force", node });
-    if (rng.below(numbers.length + 2) < 2 && undecided.delete(node)) events.push({ kind: "decide", node });
+
+    // A decision gets more likely toward the end of the run.
+    const wantsToDecide = rng.below(unsent.length + 2) < 2;
+    if (wantsToDecide && undecided.delete(node)) events.push({ kind: "decide", node });
   }
-  return { events: [...events, ...[...undecided].map((id) => ({ kind: "decide", node: id }) as const)], hosts };
+
+  for (const node of undecided) events.push({ kind: "decide", node });
+  return { events, hosts };
 }
 
-/** Each event is a step of its own for the meter, which would count all messages of one step to one machine as one. */
-function toObservedEvents(event: RecordedEvent): Observed[] {
-  return [{ kind: "wake", node: event.node }, event] as unknown as Observed[];
+function computeCost({ events, hosts }: Recording): Cost {
+  return costOf({ observed: events.flatMap(toObserved) }, hosts);
 }
 
-function findWrongCost(right: Cost, answer: unknown): keyof Cost | undefined {
-  return (Object.keys(names) as (keyof Cost)[]).find(
-    (what) => (answer as Partial<Cost> | null)?.[what] !== right[what],
-  );
+function findWrongCost(expected: Cost, answer: Plain): keyof Cost | undefined {
+  const actual: Partial<Cost> = Object(answer);
+  return (Object.keys(costNames) as (keyof Cost)[]).find((field) => actual[field] !== expected[field]);
 }
 
-function findViolation({ flaw }: Played, right: Cost, answer: unknown): Violation | undefined {
-  const given = (answer ?? {}) as Partial<Cost>;
-  const wrong = findWrongCost(right, answer);
-  return (
-    wrong &&
-    flaw(
-      "cost",
-      `you count ${given[wrong] ?? "no"} ${names[wrong]} in this run, but the correct count is ${right[wrong]}`,
-    )
-  );
+function compareCosts(expected: Cost, answer: Plain): Mismatch | undefined {
+  const field = findWrongCost(expected, answer);
+  if (field === undefined) return undefined;
+
+  const count: unknown = Object(answer)[field];
+  const [singular, plural] = costNames[field];
+  const name = count === 1 ? singular : plural;
+  const yours = typeof count === "number" ? `you count ${count} ${name}` : `you return no finite number as ${field}`;
+  return { property: "cost", sentence: `${yours} in this run, but the correct count is ${expected[field]}` };
 }
 
-/**
- * The recording that the learner's function receives. Its messages are numbered from the last to the first: a number is a name, and says
- * nothing about time.
- */
+/** Records a run for `measure`. Its messages are numbered backward, because a number says nothing about time. */
 function buildRecording({ run, choices }: Played, hosts: Recording["hosts"]): Recording {
   const events: RecordedEvent[] = [];
   const numberOf = (message: number) => run.flight.messages.length - 1 - message;
+
   for (const [index, step] of run.steps.entries()) {
     const node = step.node;
     if (node === undefined) continue;
+
     const choice = choices[index]!;
     if (choice.kind === "start") events.push({ kind: "start", node });
     if (choice.kind === "deliver") {
       const { from } = run.flight.messages[choice.message]!;
       events.push({ kind: "deliver", node, from, message: numberOf(choice.message) });
     }
+
     let sent = 0;
     for (const effect of step.effects) {
       if (effect.kind === "send")
@@ -140,3 +155,8 @@ function buildRecording({ run, choices }: Played, hosts: Recording["hosts"]): Re
   }
   return { events, hosts };
 }
+
+/** @deprecated Use `abortingVotes`. */
+export const refusals = abortingVotes;
+/** @deprecated Use `generatedCosts`. */
+export const drawnCosts = generatedCosts;

@@ -1,31 +1,46 @@
-/** Checks recommendations. */
-import { type ExamineOptions, playScript } from "@workbook/grading";
-import { sheet } from "#given/cluster.ts";
+/** Tests `recommend`. */
+import type { FunctionTest } from "@workbook/grading/internal/function-tests";
+import type { Plain } from "@workbook/harness";
+import type { Recommend } from "#given/questions.ts";
 import type { Recommendation, Situation } from "#given/situations.ts";
 
 /**
- * Asks for a recommendation in each situation, and checks the answers.
+ * Asks for a recommendation in each situation.
  *
- * @param right the correct recommendations for each situation, in their order; the first is named if the answer is wrong
+ * @param accepted the correct recommendations for each situation, in the same order
  */
 export function recommendationsFor(
   about: string,
   situations: readonly Situation[],
-  right: readonly (readonly Recommendation[])[],
-): ExamineOptions {
+  accepted: readonly (readonly Recommendation[])[],
+): FunctionTest<Recommend> {
+  const listExpected = ({ situation }: Recommend) => {
+    const recommendations = accepted[situations.findIndex(({ text }) => text === situation.text)];
+    if (!recommendations) throw new Error(`there is no answer for "${situation.text}"`);
+    return recommendations;
+  };
+
   return {
     about,
-    questions: async () => situations.map((situation) => ({ type: "recommend", situation }) as never),
-    judge: async (answers) => {
-      for (const [index, { text }] of situations.entries()) {
-        const given = (answers[index] ?? {}) as Partial<Recommendation>;
-        if (right[index]!.some(({ choice, because }) => given.choice === choice && given.because === because)) continue;
-        const { choice, because } = right[index]![0]!;
-        const { flaw } = await playScript(sheet({ text }), "multiset", []);
-        const yours = `${given.choice ?? "nothing"} (${given.because ?? "no reason"})`;
-        return flaw("recommendation", `you recommend ${yours}; the correct recommendation is ${choice} (${because})`);
-      }
-      return undefined;
+    questions: async () => situations.map((situation) => ({ type: "recommend", situation })),
+    tested: {
+      name: "recommend",
+      listArguments: ({ situation }) => [situation],
+      listExpected,
+      findMismatch: (question, answer) => compare(listExpected(question), answer),
     },
   };
+}
+
+function compare(accepted: readonly Recommendation[], answer: Plain) {
+  const property = "recommendation";
+  const actual: Partial<Recommendation> = Object(answer);
+
+  const withSameChoice = accepted.filter(({ choice }) => choice === actual.choice);
+  if (withSameChoice.some(({ because }) => because === actual.because)) return undefined;
+  if (withSameChoice.length > 0) return { property, sentence: `"${actual.choice}" is correct, but your reason isn't` };
+
+  const yours = typeof actual.choice === "string" ? `"${actual.choice}"` : "nothing";
+  const choices = [...new Set(accepted.map(({ choice }) => `"${choice}"`))].join(" or ");
+  return { property, sentence: `you recommend ${yours}, but this situation calls for ${choices}` };
 }

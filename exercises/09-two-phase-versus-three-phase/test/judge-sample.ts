@@ -1,59 +1,56 @@
-/** Checks a summary of latencies. */
-import { type ExamineOptions, playScript } from "@workbook/grading";
-import { sheet } from "#given/cluster.ts";
+/** Tests `summarise`. */
+import type { FunctionTest, Reduction } from "@workbook/grading/internal/function-tests";
 import type { Compare } from "#given/questions.ts";
 import type { Samples, Summary } from "#given/samples.ts";
 
 /**
- * Asks for a summary, and checks it.
+ * Asks for the summary of one sample.
  *
- * @param about the name of the sample
- * @param rightOf computes the correct summary
+ * @param about the sample's name
+ * @param oracle returns the correct summary
+ * @param reductions shrink a failing sample, which takes an oracle that can summarize any
  */
 export function summaryOf(
   about: string,
-  sample: () => Promise<Samples>,
-  rightOf: (samples: Samples) => Summary,
-): ExamineOptions {
+  createSample: () => Promise<Samples>,
+  oracle: (samples: Samples) => Summary,
+  reductions: readonly Reduction<Compare>[] = [],
+): FunctionTest<Compare> {
   return {
     about: `a sample of ${about}`,
-    questions: async () => [{ type: "compare", samples: await sample() } as never],
-    judge: async ([answer], _own, [question]) => {
-      const right = flat(rightOf((question as unknown as Compare).samples));
-      const given = flat((answer ?? {}) as Partial<Summary>);
-      const wrong = (Object.keys(names) as (keyof Flat)[]).find((what) => !near(given[what], right[what]!));
-      if (!wrong) return undefined;
-      const { flaw } = await playScript(sheet({ text: about }), "multiset", []);
-      return flaw("summary", `the ${names[wrong]} is ${shown(right[wrong])}, but you return ${shown(given[wrong])}`);
+    questions: async () => [{ type: "compare", samples: await createSample() }],
+    tested: {
+      name: "summarise",
+      listArguments: ({ samples }) => [samples],
+      listExpected: ({ samples }) => [oracle(samples)],
+      findMismatch: ({ samples }, answer) => compare(oracle(samples), Object(answer)),
+      reductions,
     },
   };
 }
 
-interface Flat {
-  readonly medianMs: number;
-  readonly p99Ms: number;
-  readonly perSecond: number;
-  readonly lowest: number;
-  readonly highest: number;
+function compare(expected: Summary, actual: Partial<Summary>) {
+  const figures = [
+    { name: "median in ms", correct: expected.medianMs, yours: actual.medianMs },
+    { name: "99th percentile in ms", correct: expected.p99Ms, yours: actual.p99Ms },
+    { name: "throughput in transactions per second", correct: expected.perSecond, yours: actual.perSecond },
+    { name: "lowest median of a seed in ms", correct: expected.spreadMs.lowest, yours: actual.spreadMs?.lowest },
+    { name: "highest median of a seed in ms", correct: expected.spreadMs.highest, yours: actual.spreadMs?.highest },
+  ];
+
+  const wrong = figures.find(({ correct, yours }) => !isClose(yours, correct));
+  if (!wrong) return undefined;
+
+  const sentence = `the ${wrong.name} is ${format(wrong.correct)}, but you return ${format(wrong.yours)}`;
+  return { property: "summary", sentence };
 }
 
-const names: Readonly<Record<keyof Flat, string>> = {
-  medianMs: "median in ms",
-  p99Ms: "99th percentile in ms",
-  perSecond: "throughput in transactions per second",
-  lowest: "lowest median of a seed in ms",
-  highest: "highest median of a seed in ms",
-};
-
-function flat({ spreadMs, ...rest }: Partial<Summary>): Partial<Flat> {
-  return { ...rest, ...spreadMs };
+/** True if both are equal, except for rounding errors. */
+function isClose(actual: unknown, expected: number): boolean {
+  return typeof actual === "number" && Math.abs(actual - expected) <= 1e-9 * Math.abs(expected);
 }
 
-/** True if both are equal, except for rounding. */
-function near(given: number | undefined, right: number): boolean {
-  return typeof given === "number" && Math.abs(given - right) <= 1e-9 * Math.abs(right);
-}
-
-function shown(value: number | undefined): string {
-  return typeof value === "number" ? value.toFixed(3) : "nothing";
+/** Keeps enough digits to tell apart any two numbers that aren't close. */
+function format(value: unknown): string {
+  return typeof value === "number" ? String(Number(value.toPrecision(10))) : "no finite number";
 }

@@ -20,32 +20,41 @@ export const smallSummary: Summary = {
   spreadMs: { lowest: 14, highest: 20 },
 };
 
-const wait: Recommendation = {
+const twoPhase: Recommendation = {
   choice: "two-phase commit",
   because: "waiting is acceptable, and nothing is cheaper",
 };
-const silence: Recommendation = { choice: "three-phase commit", because: "silence proves a crash" };
-const undo: Recommendation = {
+const threePhase: Recommendation = { choice: "three-phase commit", because: "silence proves a crash" };
+const saga: Recommendation = {
   choice: "saga",
   because: "nothing can be held locked, and everything can be undone",
 };
-const nothing: Recommendation = {
+const noProtocol: Recommendation = {
   choice: "none",
   because: "nothing can be held locked, and not everything can be undone",
 };
 
-const acceptors: Recommendation = { choice: "Paxos Commit", because: "a majority of acceptors remembers" };
+const paxos: Recommendation = { choice: "Paxos Commit", because: "a majority of acceptors remembers" };
 
 /** The correct recommendations if the parties have only their own machines: acceptors can run on these, too. */
 export const quorumOfParties: readonly Recommendation[] = [
   { choice: "quorum-based three-phase commit", because: "a quorum of the parties can go on" },
   { choice: "Paxos Commit", because: "a quorum of the parties can go on" },
-  acceptors,
+  paxos,
 ];
 
 /** The correct recommendations for the twelve situations, in their order. */
 export const twelveAnswers: readonly (readonly Recommendation[])[] = [
-  ...[[wait], [wait], [silence], [silence]],
-  ...[[acceptors], quorumOfParties],
-  ...[[undo], [undo], [undo], [nothing], [nothing], [wait]],
+  [twoPhase], // two databases
+  [twoPhase], // the same, with idle machines
+  [threePhase], // controllers
+  [threePhase], // the same, with spares
+  [paxos], // ledgers in three regions
+  quorumOfParties, // warehouses
+  [saga], // a trip
+  [saga], // the same, in a hurry
+  [saga], // an order that is packed by hand
+  [noProtocol], // a launch
+  [noProtocol], // a letter and an e-mail
+  [twoPhase], // append-only ledgers
 ];

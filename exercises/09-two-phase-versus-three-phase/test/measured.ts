@@ -1,10 +1,10 @@
 /** The course's own measurements of a protocol. The lesson's tables use them too, so nothing here may import the code in `src/`. */
 import type { OwnSearches, Played } from "@workbook/grading";
-import { type NodeId, none } from "@workbook/harness";
+import { type NodeId, none, type Observed } from "@workbook/harness";
 import { allYes, blockedStates, crashPosition, Meter, type Cost as Metered } from "@workbook/properties";
 import type { Protocol } from "@workbook/protocols";
 import type { CrashState } from "#given/crashes.ts";
-import type { Cost, Recording } from "#given/recording.ts";
+import type { Cost, RecordedEvent, Recording } from "#given/recording.ts";
 
 /** The machines: one for each node, or the coordinator shares one with the first participant, or with the last. */
 export type Placement = "apart" | "co-located" | "co-located with the last";
@@ -19,10 +19,17 @@ export function costOf({ observed }: Pick<Played, "observed">, hosts: Recording[
   return { messages, forcedWrites, delaysToDecide, delaysInAll };
 }
 
+/** Makes each event a step of its own, because the meter counts all messages of one step to one machine as one. */
+export function toObserved(event: RecordedEvent): Observed[] {
+  return [{ kind: "wake", node: event.node }, event] as unknown as Observed[];
+}
+
 /** The machine of each node. */
 export function hostsOf(nodes: readonly NodeId[], placement: Placement): Recording["hosts"] {
-  const beside = { apart: "coordinator", "co-located": "p1", "co-located with the last": nodes.at(-1)! }[placement];
-  return Object.fromEntries(nodes.map((id) => [id, id === "coordinator" ? beside : id]));
+  const coordinatorHost = { apart: "coordinator", "co-located": "p1", "co-located with the last": nodes.at(-1)! }[
+    placement
+  ];
+  return Object.fromEntries(nodes.map((id) => [id, id === "coordinator" ? coordinatorHost : id]));
 }
 
 /** All states after a crash of the coordinator, in runs in which every participant votes Yes. */
@@ -33,8 +40,10 @@ export async function crashStatesOf(protocol: Protocol, participants: number, ow
     watch: position,
     judge: () => undefined,
   });
-  const blocked = blockedStates(graph!);
-  return graph!.globals.flatMap(({ seen }, state) =>
+  if (!graph) throw new Error(`the search of ${protocol.clusterName} didn't finish`);
+
+  const blocked = blockedStates(graph);
+  return graph.globals.flatMap(({ seen }, state) =>
     seen.crashed ? [{ effects: seen.effects, blocked: blocked[state]! }] : [],
   );
 }

@@ -23,6 +23,7 @@ export async function latenciesOf(protocol: Protocol, seeds: number, transaction
   const observe = (event: Observed, atMs: number, seed: number) => {
     if (event.kind === "decide") decided.set(seed, atMs);
   };
+
   await simulate(cluster, {
     seeds: seeds * transactions,
     latency: network,
@@ -31,6 +32,7 @@ export async function latenciesOf(protocol: Protocol, seeds: number, transaction
     executor: ownNodes(cluster),
     observe,
   });
+
   const all = [...decided.entries()].sort(([a], [b]) => a - b).map(([, ms]) => ms);
   return Array.from({ length: seeds }, (_, seed) => all.slice(seed * transactions, (seed + 1) * transactions));
 }

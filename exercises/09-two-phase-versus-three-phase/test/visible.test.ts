@@ -8,7 +8,7 @@ import { expect } from "vitest";
 import { analysis, chain, twoCalls } from "#given/cluster.ts";
 import { situations } from "#given/situations.ts";
 import { windowOf } from "./judge-blocking-window.ts";
-import { costsOf, drawnCosts, measureOf, refusals } from "./judge-measure.ts";
+import { abortingVotes, costsOf, generatedCosts, measureOf } from "./judge-measure.ts";
 import { recommendationsFor } from "./judge-recommendations.ts";
 import { summaryOf } from "./judge-sample.ts";
 import { smallSample, smallSummary, twelveAnswers } from "./known-answers.ts";
@@ -17,9 +17,9 @@ requirement(
   "a commit with N participants takes 4N messages in two-phase commit and 6N in three-phase commit",
   { id: "commit-path", points: 20, concept: "message complexity", mutant: "forgets-acks", hint: "chains" },
   async ({ examine }) => {
-    for (const n of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
+    for (const participants of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
       for (const protocol of [twoPhaseCommit, threePhaseCommit])
-        expect(await examine(analysis({}), measureOf(protocol, allYes(n)))).toHold();
+        expect(await examine(analysis({}), measureOf(protocol, allYes(participants)))).toHold();
   },
 );
 
@@ -27,21 +27,26 @@ requirement(
   "messages between two nodes on one machine are free",
   { id: "co-located", points: 10, concept: "message complexity", mutant: "counts-self-sends", hint: "machines" },
   async ({ examine }) => {
-    for (const n of [1, 2, 4])
+    for (const participants of [1, 2, 4])
       for (const protocol of [twoPhaseCommit, threePhaseCommit])
-        expect(await examine(analysis({}), measureOf(protocol, allYes(n), "co-located"))).toHold();
-    for (const votes of refusals(2))
+        expect(await examine(analysis({}), measureOf(protocol, allYes(participants), "co-located"))).toHold();
+
+    for (const votes of abortingVotes(2))
       for (const protocol of [twoPhaseCommit, presumedAbortTwoPhaseCommit, threePhaseCommit])
         expect(await examine(analysis({}), measureOf(protocol, votes, "co-located"))).toHold();
+
     // Here a message within the machine is recorded after one from another machine, though it is earlier in time.
     expect(await examine(analysis({}), measureOf(twoPhaseCommit, allYes(2), "co-located with the last"))).toHold();
-    const hosts = { first: "here", second: "there", third: "there", fourth: "there, next door" };
-    // Each node forces its log twice in a row.
-    const handedOn = costsOf(chain({ links: Object.keys(hosts) }), hosts, "two neighbours on one machine");
-    expect(await examine(analysis({}), handedOn)).toHold();
-    const called = { first: "here", second: "there", third: "elsewhere" };
-    expect(await examine(analysis({}), costsOf(twoCalls({}), called, "two messages on one link"))).toHold();
-    expect(await examine(analysis({}), drawnCosts())).toHold();
+
+    // The decision is passed along four nodes, and each forces its log twice in a row.
+    const chainHosts = { first: "here", second: "there", third: "there", fourth: "there, next door" };
+    const relay = chain({ links: Object.keys(chainHosts) });
+    expect(await examine(analysis({}), costsOf(relay, chainHosts, "two neighbours on one machine"))).toHold();
+
+    const separateHosts = { first: "here", second: "there", third: "elsewhere" };
+    expect(await examine(analysis({}), costsOf(twoCalls({}), separateHosts, "two messages on one link"))).toHold();
+
+    expect(await examine(analysis({}), generatedCosts())).toHold();
   },
 );
 

@@ -1,5 +1,8 @@
 /** Internal: for the other packages of this project. */
 
+export type { FunctionTest, Mismatch, Reduction, TestedFunction } from "./calls/function-test.ts";
+export { type IllustratedRecord, preferIllustration } from "./calls/illustration.ts";
+export type { RepeatedCall } from "./calls/repeat-call.ts";
 export { type CrashBudgets, findCrashBudgets } from "./probes/crash-budgets.ts";
 export { describeSlip } from "./records/slip-text.ts";
 export { locateError, provideFrameLocator, type StackFrame } from "./requirements/call-sites.ts";

@@ -24,6 +24,8 @@ import {
 } from "@workbook/harness/internal";
 import { judgeSimulatedRun } from "@workbook/simulator";
 import type { Token } from "@workbook/token";
+import { isFunctionTest } from "../calls/function-test.ts";
+import { type RepeatedCall, repeatCall } from "../calls/repeat-call.ts";
 import { findAliases } from "../compat.ts";
 import { findTrials } from "../fuzzing/fuzz.ts";
 import { toSimulation } from "../fuzzing/outlast-target.ts";
@@ -54,6 +56,8 @@ export interface JudgedRun {
   readonly verdict: RunVerdict | undefined;
   /** The fault budgets of the search that checked the run, preferring one that found a violation. A simulation has none. */
   readonly faults?: Faults | undefined;
+  /** Present if the run came from a call of a function. @internal */
+  readonly repeated?: RepeatedCall | undefined;
 }
 
 /** Checks a run against all requirements whose searches could have produced it. */
@@ -65,14 +69,21 @@ export async function judgeRun(
     const checker = new RunChecker(run, isRenamed);
     for (const { claim: testCase, body } of requirements) {
       // A body may throw when it inspects a stub result. Its remaining searches are then skipped.
-      if (checker.recordedViolation === undefined)
+      if (checker.recordedViolation === undefined && !checker.repeated)
         await body(acceptOneLineProperties(checker.createTools(testCase))).catch(() => {});
     }
 
-    const { verdict, faults } = checker;
+    const { verdict, faults, repeated } = checker;
+    if (repeated) return { verdict: judgeCall(repeated, run), repeated };
     if (verdict !== undefined) return { verdict, faults };
   }
   return { verdict: undefined };
+}
+
+/** Today's script makes a run of its own, which says nothing about the recorded one. */
+function judgeCall({ call, trace, todo }: RepeatedCall, { cluster }: RecordedRun): RunVerdict | undefined {
+  const isSameRun = !call.hasRun && trace.cluster.name === cluster.name;
+  return isSameRun && todo === undefined ? (trace.violation ?? "holds") : undefined;
 }
 
 /** Provides the stub tools, and collects the violations that they find. */
@@ -84,6 +95,7 @@ class RunChecker {
   /** True once a search has checked the recorded property. */
   private isPropertyChecked: boolean;
   faults: Faults | undefined;
+  repeated: RepeatedCall | undefined;
 
   constructor(run: RecordedRun, isRenamed: boolean) {
     this.run = run;
@@ -151,10 +163,15 @@ class RunChecker {
           });
         return { ...emptyExploration(""), outcome: "held" };
       },
-      // These check several runs together, so they don't apply to a single one.
+      // It checks several runs together, so it doesn't apply to a single one.
       survey: async () => emptyExploration(""),
-      examine: async () => emptyExploration(""),
+      examine: (cluster: Cluster, options: object) => this.examine(testCase, cluster, options),
     };
+  }
+
+  private async examine(testCase: TestCase, cluster: Cluster, options: object) {
+    if (isFunctionTest(options)) this.repeated ??= await repeatCall(testCase, cluster, options, this.run);
+    return emptyExploration("");
   }
 
   private async checkRun<O extends SearchProperties>(search: CandidateSearch<O>): Promise<void> {

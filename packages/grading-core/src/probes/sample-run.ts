@@ -3,11 +3,22 @@
  * tools, which take a few short random walks instead of searching.
  */
 
-import { type Choice, type Cluster, type Executor, type Faults, none, Run, type Trace } from "@workbook/harness";
+import {
+  type Choice,
+  type Cluster,
+  type Executor,
+  type Faults,
+  type Message,
+  none,
+  Run,
+  type Trace,
+} from "@workbook/harness";
 import { budgetsOf, choicesOf, FaultBudgets, locateChoice } from "@workbook/harness/internal";
 import { Rng } from "@workbook/simulator";
 import { encodeToken } from "@workbook/token";
 import { hashOfSteps } from "@workbook/token/internal";
+import { Examinee } from "../calls/examinee.ts";
+import type { FunctionTest } from "../calls/function-test.ts";
 import { generateTrials } from "../fuzzing/fuzz.ts";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { ExamineOptions, RequirementBody, TestCase } from "../requirements/test-case.ts";
@@ -72,7 +83,7 @@ function createTools(testCase: TestCase, samples: SampleRun[]): EngineTools {
     outlast: (cluster) => walk(cluster).then(() => emptySimulation("")),
     fuzz,
     play: (cluster) => walk(cluster).then(() => ({ ...emptyExploration(""), outcome: "held" })),
-    examine: (cluster, options) =>
+    examine: (cluster: Cluster, options: ExamineOptions | FunctionTest) =>
       sample(cluster, (executor) => sampleAnswer(cluster, options, executor)).then(() => emptyExploration("")),
   };
 }
@@ -103,14 +114,12 @@ async function takeSteps(run: Run, budgets: FaultBudgets, rng: Rng): Promise<voi
 }
 
 /** What the code prints while it answers an examination's first question. */
-async function sampleAnswer(cluster: Cluster, { questions }: ExamineOptions, executor: Executor) {
+async function sampleAnswer(cluster: Cluster, { questions }: ExamineOptions | FunctionTest, executor: Executor) {
   const [message] = await questions(new OwnSearches());
-  const [node] = Object.keys(cluster.nodes);
-  if (message === undefined || node === undefined) return [];
+  if (message === undefined) return [];
 
-  const history = [{ kind: "start", incarnation: 0, log: [] } as const];
-  const results = await executor.execute([{ node, history, input: { kind: "deliver", from: "examiner", message } }]);
-  return results.map(({ printed }): SampleRun => ({ printed }));
+  const { result } = await new Examinee(cluster, executor).ask(message as Message);
+  return [{ printed: result.printed }];
 }
 
 function createToken({ exercise, graded, settings }: TestCase, { cluster, network, crashCuts, steps }: Trace): string {

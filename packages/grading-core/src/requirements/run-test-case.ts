@@ -1,6 +1,8 @@
 /** Runs one test case: executes the requirement's body against the target, and turns the outcome into a record. */
 
-import { NoAnswer, Refusal, type SearchResult } from "@workbook/harness";
+import { type Cluster, NoAnswer, Refusal, type SearchResult } from "@workbook/harness";
+import type { FunctionTest } from "../calls/function-test.ts";
+import { addIllustration } from "../calls/illustration.ts";
 import { fuzzTarget } from "../fuzzing/fuzz.ts";
 import { outlastTarget } from "../fuzzing/outlast-target.ts";
 import { formatCount, sum } from "../numbers.ts";
@@ -15,7 +17,7 @@ import { UnfinishedError } from "./matchers.ts";
 import { CapacityError } from "./observer.ts";
 import { acceptOneLineProperties } from "./one-line-properties.ts";
 import { type SearchCall, SearchCalls } from "./search-calls.ts";
-import type { Debrief, RequirementBody, TestCase } from "./test-case.ts";
+import type { Debrief, ExamineOptions, RequirementBody, TestCase } from "./test-case.ts";
 
 /**
  * Runs a test case, and returns its record.
@@ -38,7 +40,7 @@ export async function runTestCase(
   const tools = acceptOneLineProperties({
     explore: (cluster, options) => exploreTarget(context, cluster, options),
     survey: (clusters, options) => surveyTarget(context, clusters, options),
-    examine: (cluster, options) => examineTarget(context, cluster, options),
+    examine: (cluster: Cluster, options: ExamineOptions | FunctionTest) => examineTarget(context, cluster, options),
     simulate: (cluster, options) => simulateTarget(context, cluster, options),
     fuzz: (options) => fuzzTarget(context, options),
     outlast: (cluster, options) => outlastTarget(context, cluster, options),
@@ -60,7 +62,7 @@ export async function runTestCase(
   });
   signal.removeEventListener("abort", reportStop);
 
-  const record = recordOf(testCase, log, verdict, getElapsedMs());
+  const record = addIllustration(recordOf(testCase, log, verdict, getElapsedMs()), testCase, log);
   return annotate(debrief && verdict.status === "passed" ? { ...record, debrief } : record, testCase);
 }
 

@@ -3,6 +3,7 @@
 import type { Exploration, Survey } from "@workbook/explorer";
 import type { Always, Cluster, Faults, Goal, Message, Plain, SearchResult, Violation } from "@workbook/harness";
 import type { Rng, Simulation } from "@workbook/simulator";
+import type { FunctionTest } from "../calls/function-test.ts";
 import type { NodeCommand } from "../scripting/script-run.ts";
 import type {
   FuzzCase,
@@ -98,6 +99,8 @@ export interface RequirementTools {
    * @param options generates the questions, and judges the answers
    */
   examine(cluster: Cluster, options: ExamineOptions): Promise<Exploration>;
+  /** Tests a function, and reports the smallest call that fails. @internal */
+  examine(cluster: Cluster, options: ExamineOptions | FunctionTest): Promise<Exploration>;
   /**
    * Runs a cluster of the learner's nodes once for each seed, under virtual time. It is for clusters that are too large to explore.
    *

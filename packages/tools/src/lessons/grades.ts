@@ -3,6 +3,7 @@
 import { describeTarget, type RequirementRecord } from "@workbook/grading";
 import { describeUnknownRequirement } from "@workbook/grading/mutant-problems";
 import { runRequirements } from "@workbook/grading/run";
+import { preferIllustration } from "@workbook/grading-core/internal";
 import { version } from "@workbook/workbook";
 import type { GradeRequest } from "./producer.ts";
 
@@ -57,7 +58,7 @@ export class Grades {
   /** @throws Error if there is no such requirement */
   getRecords(request: GradeRequest): readonly RequirementRecord[] {
     const records = this.find(request);
-    if (records.length > 0) return records;
+    if (records.length > 0) return records.map(preferIllustration);
     const { exercise, requirement } = request;
     if (requirement === undefined) throw new Error(`${exercise} has no requirement`);
     throw new Error(describeUnknownRequirement(this.root, exercise, requirement));

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { labelRun } from "@workbook/diagram/internal";
 import { type RequirementRecord, readExercise, sourcesIn } from "@workbook/grading";
 import type { CheckResult } from "@workbook/grading/run";
+import { preferIllustration } from "@workbook/grading-core/internal";
 import type { LabelTable, Trace } from "@workbook/harness";
-import { parseLabelTable, parseTablesFile, selectTables } from "@workbook/harness/internal";
+import { findFailedCall, parseLabelTable, parseTablesFile, selectTables } from "@workbook/harness/internal";
 import { JsonLines, type JsonPath } from "@workbook/harness/json-file";
 import { offer } from "../check/rule.ts";
 import { isStrict } from "../check/strict.ts";
@@ -25,7 +26,10 @@ export function checkLabels(root: string, id: string, records: readonly Requirem
   const table = parseLabelTable(text, file);
   const sources = sourcesIn(given).filter((path) => path.endsWith(".ts"));
   const code = sources.map((path) => readFileSync(join(given, path), "utf8")).join("\n");
-  const runs = records.flatMap(({ target, run }) => (run ? [{ target, run }] : []));
+  // The call of a function is shown as code, so it needs no labels.
+  const runs = records
+    .map(preferIllustration)
+    .flatMap(({ target, run }) => (run && findFailedCall(run)?.hasRun !== false ? [{ target, run }] : []));
   const needsCover = isStrict(root, id) && !readExercise(root, id).openDesign;
   const problems = locate(file, text, findLabelProblems(table, runs, code, needsCover));
   const name = `${id}: the label table ${needsCover ? "covers every run" : "names only what exists"}`;

@@ -1,4 +1,5 @@
 /** `replay`: deterministically replays the run in a token. */
+
 import { existsSync, readFileSync, statSync } from "node:fs";
 import inspector from "node:inspector";
 import { type ReplayResult, replayRun } from "@workbook/compiler";
@@ -17,7 +18,8 @@ import {
   type Target,
 } from "@workbook/grading";
 import { matchByName, matchByPath, resolveTypedPath } from "@workbook/grading/course";
-import { judgeRecordedRun, openRunJudge } from "@workbook/grading/run";
+import { openRunJudge } from "@workbook/grading/run";
+import type { JudgedRun, RecordedRun } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
 import { detailsOf, type RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
@@ -27,6 +29,7 @@ import getPort from "get-port";
 import { dim, yellow } from "../colours.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root, version } from "../installation.ts";
+import { renderCall } from "../replay-call.ts";
 import { drawRun } from "../run-diagram.ts";
 import { parseTargetOptions } from "../targets.ts";
 
@@ -65,11 +68,11 @@ async function replay(name: string, requirement: string | undefined, options: Op
 
   const isExercise = /^\d/.test(name) || matchByName(name, exerciseIds(root)).length > 0 || isInExercise(name);
   const text = sample?.token ?? fileToken ?? (isExercise ? findSavedToken(name, requirement) : name);
-  const { exercise, trace, notes } = await replayToken(text, target, options.debug);
+  const { exercise, trace, notes, render } = await replayToken(text, target, options.debug);
 
   for (const note of notes) process.stderr.write(`${yellow(note)}\n`);
   if (options.json) printJson("replay", { exercise, trace });
-  else process.stdout.write(`${drawRun(trace)}\n`);
+  else process.stdout.write(`${render.text()}\n`);
 
   const isFromLastGrade = !sample && fileToken === undefined && isExercise;
   if (isFromLastGrade) {
@@ -77,8 +80,8 @@ async function replay(name: string, requirement: string | undefined, options: Op
     process.stderr.write(`\n${dim(`the same run for others, if you send them the file: ${command}`)}\n`);
   }
 
-  if (options.svg !== undefined) writeAtomic(options.svg, toSvg(trace));
-  if (options.html !== undefined) writeAtomic(options.html, toHtml(trace));
+  if (options.svg !== undefined) writeAtomic(options.svg, render.svg());
+  if (options.html !== undefined) writeAtomic(options.html, render.html());
 }
 
 /** A run in which the code prints, or else one without faults. */
@@ -151,9 +154,9 @@ function findSavedToken(name: string, requirement: string | undefined): string {
  * @param knownVerdict the verdict of a grade that has just ended, which saves starting a worker
  */
 export async function writeRunPage(text: string, target: Target | undefined, knownVerdict?: RunVerdict): Promise<void> {
-  const { exercise, trace } = await replayToken(text, target, undefined, knownVerdict);
+  const { exercise, render } = await replayToken(text, target, undefined, knownVerdict);
   const file = runPagePath(exercise);
-  save(file, () => writeAtomic(file, toHtml(trace)));
+  save(file, () => writeAtomic(file, render.html()));
 }
 
 /** Replays a run and checks its properties. The target defaults to the token's. */
@@ -171,12 +174,28 @@ async function replayToken(
   const replayResult = await execute(token, target, debug);
 
   const choices = replayResult.trace.steps.map(({ choice }) => choice);
-  const targets = { [exercise]: [{ target }] };
-  const judge = () => judgeRecordedRun({ root, version, executor: "in-process", targets }, { ...token, choices });
-  const verdict = knownVerdict && replayResult.isSame ? knownVerdict : await judge();
+  const isKnown = knownVerdict !== undefined && replayResult.isSame;
+  const judged: JudgedRun = isKnown ? { verdict: knownVerdict } : await judge(exercise, target, { ...token, choices });
+
+  const { verdict, repeated } = judged;
+  if (repeated) {
+    const trace = { ...repeated.trace, labels: replayResult.trace.labels };
+    const notes = trace.violation ? [] : [`to try the other inputs: ${gradeCommand(exercise, root, target)}`];
+    return { exercise, trace, notes, render: trace.violation ? renderRun(trace) : renderCall(repeated) };
+  }
 
   const trace = applyVerdict(replayResult, verdict);
-  return { exercise, trace, notes: [...listNotes(token, target, { ...replayResult, trace }, verdict)] };
+  const notes = [...listNotes(token, target, { ...replayResult, trace }, verdict)];
+  return { exercise, trace, notes, render: renderRun(trace) };
+}
+
+async function judge(exercise: string, target: Target, run: RecordedRun): Promise<JudgedRun> {
+  const worker = await openRunJudge({ root, version, executor: "in-process", targets: { [exercise]: [{ target }] } });
+  return worker.judgeRun(run).finally(() => worker.end());
+}
+
+function renderRun(trace: Trace) {
+  return { text: () => drawRun(trace), svg: () => toSvg(trace), html: () => toHtml(trace) };
 }
 
 async function execute(token: Token, target: Target, debug: number | undefined): Promise<ReplayResult> {

@@ -5,6 +5,7 @@ import { conclusion, narrate, toSvg, toText } from "@workbook/diagram";
 import { type Declared, type Mutant, type RequirementRecord, readDemonstrations, readMutants } from "@workbook/grading";
 import { findMutantProblem } from "@workbook/grading/mutant-problems";
 import type { Trace } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { decodeToken, encodeToken } from "@workbook/token";
 import type { Marker } from "../marker.ts";
 import { expectArgs, type GradeRequest, type Producer, type ProducerContext } from "../producer.ts";
@@ -47,6 +48,8 @@ function embedRun(run: Trace, picture: string): string {
 
 /** The run step by step in words, and its diagram as text. */
 export function narrateRun(run: Trace): string {
+  if (findFailedCall(run)?.hasRun === false) return `${toText(run)}\n`;
+
   // Node starts are step 0, so that the numbering matches the diagram.
   const steps = narrate(run).map(
     ({ number = 0, time, text }) => `${number}. ${time === undefined ? text : `At ${time}: ${text}`}`,

@@ -1,0 +1,45 @@
+/** The text of a function's call as an SVG picture, and as an HTML page. */
+import type { FunctionCall } from "@workbook/harness/internal";
+import { displayWidth, element, escaped } from "../printable.ts";
+import { palette, svgAttributes, type Theme } from "../svg/svg-shapes.ts";
+import { drawFailedCall } from "./call-text.ts";
+
+const columns = 100;
+/** The size of a character, and the margin, in pixels. */
+const cell = { width: 7.9, height: 17 };
+const margin = 12;
+const font = "13px ui-monospace,'DejaVu Sans Mono',Menlo,Consolas,monospace";
+
+/** @param verdict absent if the call passes, or if the page around the picture has it */
+export function drawCallSvg(call: FunctionCall, verdict: string | undefined, theme: Theme = "auto") {
+  const lines = drawFailedCall(call, verdict, { width: columns }).split("\n");
+  const width = Math.ceil(Math.max(...lines.map(displayWidth)) * cell.width) + 2 * margin;
+  const height = lines.length * cell.height + 2 * margin;
+
+  const style = `${palette(".call", theme)}.call text{font:${font};white-space:pre;fill:var(--ink)}`;
+  const markup = element(
+    "svg",
+    { ...svgAttributes(width, height), class: "call" },
+    element("title", {}, escaped(verdict ?? "a call of your function")),
+    element("style", {}, style),
+    element("rect", { width, height, style: "fill:var(--ground)" }),
+    ...lines.map((line, row) => element("text", { x: margin, y: margin + (row + 0.8) * cell.height }, escaped(line))),
+  );
+  return { markup, width, height };
+}
+
+/** @param verdict absent if the call passes */
+export function drawCallPage(call: FunctionCall, verdict: string | undefined): string {
+  const title = escaped(verdict === undefined ? "A call of your function" : `✗ ${verdict}`);
+  const style = `:root{color-scheme:light dark}h1{font:600 19px system-ui,sans-serif}pre{font:${font};overflow:auto}`;
+  const head = [
+    `<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    element("title", {}, title),
+    element("style", {}, style),
+  ];
+
+  const text = drawFailedCall(call, undefined, { width: Infinity }).split("\n").map(escaped).join("\n");
+  const body = element("main", {}, element("h1", {}, title), element("pre", { tabindex: 0 }, text));
+  return `<!doctype html><html lang="en"><head>${head.join("")}</head><body>${body}</body></html>`;
+}

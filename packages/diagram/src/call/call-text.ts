@@ -1,0 +1,79 @@
+/** Draws the call of a learner's function as a test runner would: the input, then the expected and the actual value. */
+import type { FunctionCall } from "@workbook/harness/internal";
+import { displayWidth, printable, wrap } from "../printable.ts";
+import type { Painter, TextStyle } from "../text/text-chart.ts";
+
+export interface CallOptions {
+  readonly width: number;
+  /** The lines that it may take. What the call printed gives way first, then the figure, and the input last. */
+  readonly height?: number | undefined;
+  readonly paint?: Painter | undefined;
+}
+
+interface Section {
+  readonly lines: readonly string[];
+  readonly style: TextStyle | undefined;
+}
+
+const labelColumns = "expected: ".length;
+/** A section that has to be cut keeps this many lines. */
+const minLines = 3;
+
+/** `isWhole` is false if any line had to be left out. */
+export function drawCall(call: FunctionCall, { width, height = Infinity, paint }: CallOptions) {
+  const toSection = (lines: readonly string[], style?: TextStyle): Section => ({
+    lines: lines.flatMap((line) => wrapIndented(printable(line), width)),
+    style,
+  });
+  const sections = {
+    source: toSection(call.source),
+    printed: toSection(addLabel("printed:", call.printed), "printed"),
+    expected: toSection(addLabel("expected:", call.expected), "commit"),
+    actual: toSection(addLabel("actual:", call.actual), "name"),
+    figure: toSection(call.figure.length > 0 ? ["", ...call.figure] : [], "send"),
+  };
+
+  const countExcess = () => Object.values(sections).reduce((sum, { lines }) => sum + lines.length, -height);
+  const isWhole = countExcess() <= 0;
+  for (const name of ["printed", "figure", "source", "actual", "expected"] as const) {
+    if (countExcess() <= 0) break;
+
+    // A part of a figure would mislead.
+    const lines = name === "figure" ? [] : cutMiddle(sections[name].lines, countExcess());
+    sections[name] = { ...sections[name], lines };
+  }
+
+  const lines = Object.values(sections).flatMap(({ lines, style }) =>
+    lines.map((line) => (paint && style ? paint(line, style) : line)),
+  );
+  return { lines, isWhole };
+}
+
+function addLabel(label: string, texts: readonly string[]): string[] {
+  const lines = texts.flatMap((text) => text.split("\n"));
+  return lines.map((line, index) => (index === 0 ? label : "").padEnd(labelColumns) + line);
+}
+
+function wrapIndented(line: string, width: number): string[] {
+  if (displayWidth(line) <= width) return [line];
+
+  const start = line.slice(0, labelColumns);
+  const rest = wrap(line.slice(labelColumns), Math.max(1, width - labelColumns - 1));
+  const gap = line[labelColumns] === " " ? " " : "";
+  return rest.map((text, index) => (index === 0 ? start + gap : " ".repeat(labelColumns)) + text);
+}
+
+function cutMiddle(lines: readonly string[], excess: number): readonly string[] {
+  if (lines.length <= minLines) return lines;
+
+  const kept = Math.max(minLines, lines.length - excess) - 1;
+  const note = `${" ".repeat(labelColumns)}… ${lines.length - kept} more lines, which a replay shows`;
+  return [...lines.slice(0, Math.ceil(kept / 2)), note, ...lines.slice(-Math.floor(kept / 2))];
+}
+
+/** The call, followed by its verdict if one is given. */
+export function drawFailedCall(call: FunctionCall, verdict: string | undefined, options: CallOptions): string {
+  const { width, paint = (text) => text } = options;
+  const verdictLines = verdict === undefined ? [] : ["", ...wrap(`✗ ${printable(verdict)}`, width)];
+  return [...drawCall(call, options).lines, ...verdictLines.map((line) => paint(line, "violation"))].join("\n");
+}

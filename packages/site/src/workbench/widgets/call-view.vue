@@ -1,0 +1,59 @@
+<script setup lang="ts">
+/** A call of the learner's function. The results come first, because the input may need scrolling. */
+import type { FunctionCall } from "@workbook/harness/internal";
+import { computed } from "vue";
+
+const { call } = defineProps<{ call: FunctionCall }>();
+const rows = computed(() => {
+  const { expected, actual, figure, source, printed, hasRun } = call;
+  // A script's result is its run, which needs the room.
+  const all = hasRun
+    ? { Printed: printed }
+    : { Expected: expected, Actual: actual, Why: figure, Input: source, Printed: printed };
+  return Object.entries(all).filter(([, lines]) => lines.length > 0);
+});
+</script>
+
+<template>
+  <section v-if="rows.length > 0" class="call-view" :class="{ brief: call.hasRun }" aria-label="The call of your function" tabindex="0">
+    <slot />
+    <dl>
+      <template v-for="[label, lines] in rows" :key="label">
+        <dt>{{ label }}</dt>
+        <dd><pre>{{ lines.join("\n") }}</pre></dd>
+      </template>
+    </dl>
+  </section>
+</template>
+
+<style scoped>
+.call-view {
+  flex: 1 1 auto;
+  min-height: 0;
+  padding: 4px 16px 12px;
+  overflow: auto;
+  font-size: 13px;
+}
+
+.call-view.brief {
+  flex: none;
+  max-height: 88px;
+}
+
+dl,
+dd,
+pre {
+  margin: 0;
+}
+
+dt {
+  margin-top: 4px;
+  color: var(--vp-c-text-2);
+  font-weight: 600;
+  line-height: 1.4;
+}
+
+pre {
+  font: 12px / 1.35 var(--vp-font-family-mono);
+}
+</style>
