@@ -29,7 +29,7 @@ describe("a hunt", () => {
     shortest = (await solve(board)).choices;
   });
 
-  it("counts the moves of its shortest run without the starts, and names the promise", () => {
+  it("counts the moves of its shortest run without the starts, and names the guarantee", () => {
     const par = parOf(huntOf(shortest));
     expect(par).toMatchObject({ starts: 3, moves: shortest.length - 3, faults: [] });
     expect(helpOn(par)).toEqual([
@@ -42,7 +42,7 @@ describe("a hunt", () => {
     ["G2: T2 did not see T1's write to y", `T2 did not see T1's write to y (the anomaly "G2")`],
     ["internal: T1 read nothing from x", 'T1 read nothing from x (the anomaly "internal")'],
     ["p1: it decided twice", "p1: it decided twice"],
-  ])("does not begin a promise with the name of an anomaly: %s", (sentence, plain) => {
+  ])("doesn't begin a guarantee with the name of an anomaly: %s", (sentence, plain) => {
     expect(simplifyViolation({ sentence }).sentence).toBe(plain);
   });
 
@@ -53,7 +53,7 @@ describe("a hunt", () => {
     expect(easiestFirst([long, lossy, short])).toEqual([short, lossy, long]);
   });
 
-  it("is another one each day, and the same for everybody", () => {
+  it("changes daily, and is the same for everybody", () => {
     const days = Array.from({ length: 28 }, (_, index) => `2027-02-${String(index + 1).padStart(2, "0")}`);
     const places = days.map((day) => indexOfTheDay(day, 485));
     expect(new Set(places).size).toBe(28);
@@ -90,7 +90,7 @@ describe("a hunt", () => {
       expect(addHintedMove(par, run)).toEqual(shortest.slice(0, par.starts + 2));
   });
 
-  it("has a result that tells neither the mistake nor the line", () => {
+  it("has a result that reveals neither the bug nor its line", () => {
     const result = resultOf("01-7", { moves: 6, misses: 0, helps: 1 }, parOf(huntOf(shortest)));
     const needed = shortest.length - 3;
     expect(result).toBe(`Hunt 01-7: broken in 6 moves (${needed} needed), line found on the first try, with one hint`);

@@ -8,7 +8,7 @@ import { board, game, hasty } from "./support/hasty.ts";
 const started: Choice[] = ["coordinator", "p1", "p2"].map((node) => ({ kind: "start", node }));
 
 describe("a position", () => {
-  it("offers the starts in their order, and then what the network holds", async () => {
+  it("offers the starts in order, and then the messages in flight", async () => {
     const begun = await Position.after(board, []);
     expect(begun.moves()).toEqual([{ kind: "start", node: "coordinator" }]);
     const running = await Position.after(board, started);
@@ -21,7 +21,7 @@ describe("a position", () => {
     ]);
   });
 
-  it("offers no fault that has been spent, and counts no undisturbed start", async () => {
+  it("offers no fault whose budget is spent, and doesn't count a fault-free start", async () => {
     const lossy = await Position.after(board, [...started, { kind: "drop", message: 0 }]);
     expect(lossy.moves().filter(({ kind }) => kind === "drop")).toEqual([]);
     expect(lossy.steps).toBe(1);
@@ -52,7 +52,7 @@ describe("a position", () => {
     expect(cuts.map(({ after }) => after && "to" in after && after.to)).toEqual([undefined, "p1", "p2"]);
   });
 
-  it("tells what is broken, and where", async () => {
+  it("reports what is violated, and where", async () => {
     const choices: Choice[] = [...started, { kind: "deliver", message: 0 }, { kind: "deliver", message: 2 }];
     const fine = await Position.after(board, choices);
     expect([...fine.violations().keys()]).toEqual([]);
@@ -66,8 +66,8 @@ describe("a position", () => {
   });
 });
 
-describe("who waits for ever", () => {
-  it("is whoever can decide in no continuation without a further fault", async () => {
+describe("a blocked node", () => {
+  it("is one that can't decide in any fault-free continuation", async () => {
     const crash: Choice = { kind: "start", node: "coordinator", crash: { afterEffects: 1, survivors: 0 } };
     const position = await Position.after(board, [crash, ...started.slice(1)]);
     expect(await waitingForEver(position)).toEqual(["p1", "p2"]);
@@ -76,7 +76,7 @@ describe("who waits for ever", () => {
 });
 
 describe("a table", () => {
-  it("does what the nodes do that it was made of", async () => {
+  it("behaves like the nodes that it was built from", async () => {
     const recorder = recording(board.executor);
     const solution = await solve({ ...board, executor: recorder });
     const played = boardOf(game, {
@@ -94,7 +94,7 @@ describe("a table", () => {
     expect(copy).toEqual(original);
   });
 
-  it("says when it is asked for what it does not hold", async () => {
+  it("reports a lookup that it has no entry for", async () => {
     const executor = tableExecutor({ p1: { starts: {}, states: [] } });
     const start = { kind: "start", incarnation: 0, log: [] } as const;
     await expect(executor.execute([{ node: "p1", history: [], input: start }])).rejects.toThrow(
@@ -104,20 +104,20 @@ describe("a table", () => {
 });
 
 describe("the explorer", () => {
-  it("finds a shortest way, and playing it reaches the aim", async () => {
+  it("finds a shortest run, which reaches the goal when it's played", async () => {
     const { choices, steps } = await solve(board);
     expect(steps).toBe(2);
     expect((await Position.after(board, choices)).violations().has("agreement")).toBe(true);
   });
 
-  it("says so when there is none", async () => {
+  it("reports when no run reaches the goal", async () => {
     const harmless = { ...board, game: { ...game, always: [] } };
     await expect(solve(harmless)).rejects.toThrow("cannot be won");
   });
 });
 
 describe("the games", () => {
-  it("watch what they are about", () => {
+  it("check the properties that they're about", () => {
     for (const { id, aim, always, faults } of games) {
       expect(faults, id).not.toEqual(none);
       if (aim.kind === "break") expect(always.map(({ name }) => name)).toContain(aim.property);

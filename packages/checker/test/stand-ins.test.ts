@@ -47,7 +47,7 @@ const needsSimulate = new Set([
   "globalThis: the time of an event",
 ]);
 
-test("a search gives them the same outcomes, unless they look at the time or at a random value", async () => {
+test("a search gives every snippet the outcome that Node.js does, unless it reads the time or a random value", async () => {
   // A search gives a node at most 50 inputs.
   for (const owners of [["timers", "Timeout"], Object.keys(snippets).slice(2)]) {
     const selected = titles.filter(

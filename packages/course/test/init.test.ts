@@ -13,7 +13,7 @@ beforeAll(() => writeLearnerFolder(root, folder, "mine", { dependency: "0.1.0" }
 const read = (path: string) => JSON.parse(readFileSync(join(folder, path), "utf8"));
 
 describe("a learner's folder", () => {
-  it("has the lesson, what is given, the visible requirements, and the starter as the learner's own code", () => {
+  it("has the lesson, the given code, the visible requirements, and a copy of the starter", () => {
     const exercise = join(folder, "exercises", "00-warm-up");
     expect(readdirSync(exercise).sort()).toEqual(
       ["README.md", "given", "package.json", "pictures", "src", "test", "tsconfig.json", "vitest.config.ts"].sort(),
@@ -27,7 +27,7 @@ describe("a learner's folder", () => {
     expect(pages.filter((name) => existsSync(join(folder, "docs", `${name}.md`)))).toEqual(pages.slice(0, 3));
   });
 
-  it("has the commands that messages name, and asks npm for the course", () => {
+  it("has the commands that messages name, and depends on the course's package", () => {
     const { scripts, dependencies, name } = read("package.json");
     expect({ name, dependencies }).toEqual({
       name: "mine",

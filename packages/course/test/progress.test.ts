@@ -14,11 +14,11 @@ beforeEach(() => {
 });
 
 describe("progress", () => {
-  it("is nothing before anything was done", () => {
+  it("starts out empty", () => {
     expect(readProgress(folder).exercises).toEqual({});
   });
 
-  it("keeps the last verdict on each requirement, and of a whole grade those alone", () => {
+  it("keeps each requirement's last verdict, and a full grade replaces them all", () => {
     recordGrade(folder, [verdict("a", "failed"), verdict("gone", "passed")], true);
     recordGrade(folder, [verdict("a", "passed"), verdict("b", "failed")], true);
     recordGrade(folder, [verdict("b", "passed")], false);
@@ -30,27 +30,27 @@ describe("progress", () => {
     expect(whole).toBe(true);
   });
 
-  it("keeps the most direct level of a hint, and that the reference was shown", () => {
+  it("records the highest hint level, and whether the reference was shown", () => {
     recordHint(folder, warmUp, "voters", 2);
     recordHint(folder, warmUp, "voters", 1);
     recordReferenceShown(folder, warmUp);
     expect(readProgress(folder).exercises[warmUp]).toMatchObject({ hints: { voters: 2 }, shown: true });
   });
 
-  it("costs no command its result when it cannot be written", () => {
+  it("doesn't fail a command when it can't be saved", () => {
     writeFileSync(join(folder, dirname(progressFile)), "a file in the place of the folder");
-    const told = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
     const before = process.exitCode;
     recordGrade(folder, [verdict("a", "passed")], true);
-    expect([told.mock.calls.join(), process.exitCode]).toEqual([
+    expect([stderr.mock.calls.join(), process.exitCode]).toEqual([
       expect.stringMatching(/^Your progress was not saved\. /),
       1,
     ]);
     process.exitCode = before;
-    told.mockRestore();
+    stderr.mockRestore();
   });
 
-  it("reads what a newer version has noted, and keeps what it does not know", () => {
+  it("reads a newer version's file, and preserves unknown fields", () => {
     recordGrade(folder, [verdict("a", "passed")], true);
     const file = join(folder, progressFile);
     const { exercises, ...rest } = JSON.parse(readFileSync(file, "utf8"));

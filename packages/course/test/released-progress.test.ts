@@ -26,7 +26,7 @@ it.each([
   ["8f353e49", second],
   ["95ba47a4", fifth],
   ["d039a87b", sixth],
-])("progress of %s", (_, files) => {
+])("reads the progress stored by %s", (_, files) => {
   home = createTempFolder("released-");
   put(progressFile, files["progress.json"]);
   const progress = readProgress(home);
@@ -35,14 +35,14 @@ it.each([
   expect(JSON.stringify(readCourseStatus(root, progress))).toContain("00-warm-up");
 });
 
-it("the record of a folder that `init` made", () => {
+it("reads the record of a folder that `init` made", () => {
   home = createTempFolder("released-");
   put(recordFile, second["course.json"]);
   const record = readRecord(home, recordFile);
   expect(record && recordText(record)).toBe(second["course.json"]);
 });
 
-it("the starter from which a learner began with d039a87b", () => {
+it("reads the original starter that d039a87b stored", () => {
   home = createTempFolder("released-");
   const id = "00-warm-up";
   const stored = sixth["original-starters/00-warm-up.json"];

@@ -8,7 +8,7 @@ import { createTempFolder } from "@workbook/test-kit";
 import { expect, onTestFinished, test } from "vitest";
 import { isStarted, syncStarters } from "../src/update/starters.ts";
 
-test("a file that another command is still writing is no work of the learner", () => {
+test("a file that another command is still writing doesn't count as the learner's work", () => {
   const root = createTempFolder("workbook-starters-");
   onTestFinished(() => rmSync(root, { recursive: true }));
   const task = join(root, "exercises", "00-task");

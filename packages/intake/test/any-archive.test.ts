@@ -1,5 +1,5 @@
 /**
- * Work comes out of an archive as it went in.
+ * Files survive a round trip through any archive format.
  *
  * @module-tag thorough
  */

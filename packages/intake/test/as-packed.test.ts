@@ -1,5 +1,5 @@
 /**
- * Work as platforms and people pack it reaches the right student, task and attempt, or a message says what to do.
+ * However a submission is packed, it reaches the right student, task and attempt, or a message says what to do.
  *
  * @module-tag thorough
  */
@@ -21,9 +21,9 @@ type Expected = { readonly code: ProblemCode; readonly [field: string]: unknown 
 interface Case {
   /** Files in the folder of submissions, or the archive itself. */
   readonly from: Files | Buffer;
-  /** By the student's id: the texts of the files that are taken, in the order of their names, or one of the problems. */
+  /** By student id: the contents of the collected files, sorted by name, or one of the problems. */
   readonly gives: Readonly<Record<string, string | Expected>>;
-  /** The places that nobody's work is taken from. */
+  /** The paths that match no student. */
   readonly leaves?: readonly { source?: unknown; reason: Expected }[];
   readonly tasks?: readonly string[];
   readonly roster?: string;
@@ -39,7 +39,7 @@ const people = `id,name,email
 9006,Иван Петров,ip@x.org
 `;
 
-/** Both files of the task, each with a text that tells the attempt. */
+/** Both files of the task, with contents that identify the attempt. */
 function both(text: string, nameOf = (file: string) => file): Record<string, string> {
   return { [nameOf("coordinator.ts")]: text, [nameOf("participant.ts")]: text };
 }
@@ -87,7 +87,7 @@ const attempts: Readonly<Record<string, Case>> = {
     from: canvas(...first, `9001_97 ${c}-1.ts new`),
     gives: { 9001: "old old" },
   },
-  "numbers that do not tell the attempt of a file": {
+  "numbers that don't identify a file's attempt": {
     from: canvas(...first, `9001_83 ${c}-1.ts new`),
     gives: { 9001: { code: "mixed-attempts", files: expect.arrayContaining(["coordinator-1.ts"]), student: "9001" } },
   },
@@ -166,7 +166,7 @@ const downloads: Readonly<Record<string, Case>> = {
     tasks: [task, recovery],
     gives: { 9001: "first first, second second" },
   },
-  "one for each task, by nothing": {
+  "one for each task, without a task name": {
     from: { "submissions.zip": packed(ann), "submissions (1).zip": packed(ann) },
     tasks: [task, recovery],
     gives: { 9001: { code: "unclear-task" } },
@@ -183,7 +183,7 @@ const downloads: Readonly<Record<string, Case>> = {
       { source: "Section C.7z", reason: { code: "unsupported-download", format: "a 7-Zip archive" } },
     ],
   },
-  "one for each student, and one of nobody": {
+  "one for each student, and one that matches nobody": {
     from: { "Ann Lee.zip": packed(both("ann")), "9002.zip": packed(both("jorg")), "work.zip": packed(both("x")) },
     gives: { 9001: "ann ann", 9002: "jorg jorg" },
     leaves: [{ source: "work.zip", reason: { code: "no-match" } }],
@@ -195,7 +195,7 @@ const downloads: Readonly<Record<string, Case>> = {
     },
     gives: { 9001: "new new" },
   },
-  "two of equal age, the second with the count of a browser": {
+  "two with the same date, the second numbered by a browser": {
     from: { "work.zip": packed(moodle("Ann Lee_51", "old")), "work (1).zip": packed(moodle("Ann Lee_51", "new")) },
     gives: { 9001: "new new" },
   },
@@ -256,7 +256,7 @@ const starter = Object.fromEntries(
   }),
 );
 const forms: Readonly<Record<string, Case>> = {
-  "sources that had to be called texts": {
+  "sources that were renamed to .txt": {
     from: { "Ann Lee/coordinator.txt": "x", "Ann Lee/Participant.TXT": "x" },
     gives: { 9001: "x x" },
   },
@@ -274,7 +274,7 @@ const forms: Readonly<Record<string, Case>> = {
     from: { "Ann Lee.zip": packed({ "w\\src\\coordinator.ts": "x", "w\\src\\participant.ts": "x" }) },
     gives: { 9001: "x x" },
   },
-  "a method of packing that cannot be read": {
+  "an unsupported compression method": {
     from: { "Ann Lee.zip": packed(both("x"), "utf8", 14) },
     gives: { 9001: { code: "no-usable-source" } },
   },

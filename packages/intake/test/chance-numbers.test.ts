@@ -1,4 +1,4 @@
-/** Numbers that platforms give to people, groups and assignments can be the ids of students. */
+/** A platform's number for a person, a group or an assignment can happen to equal a student's id. */
 import { writeFiles } from "@workbook/test-kit";
 import { expect, it } from "vitest";
 import { collectClass } from "../src/index.ts";
@@ -24,7 +24,7 @@ it.each([
   ["in a group's name on Blackboard", "Homework 1_Team A_attempt_2026-11-30-10-23-00", ["9001", "1"], undefined],
   ["beside a login with an underscore", "Homework_9001_b_ek_attempt_2026-11-30-10-23-00", ["1"], undefined],
   ["beside a name with a further part", "Ann Marie Lee_9001_assignsubmission_file", [], nameDiffers],
-])("a number %s tells no student by itself", async (_, folder, students, reason) => {
+])("a number %s doesn't identify a student by itself", async (_, folder, students, reason) => {
   const { dir, from } = classOf(ann + bo);
   writeFiles(from, below(folder));
   const { submissions, strangers } = await collectClass(dir, from);

@@ -7,20 +7,20 @@ import { describe, expect, it } from "vitest";
 import { readRoster } from "../src/index.ts";
 import { errorOf, portable } from "./wording.ts";
 
-const told: string[] = [];
+const warnings: string[] = [];
 
 function read(text: string) {
   const file = join(createTempFolder("class-"), "roster.csv");
   writeFileSync(file, text);
-  told.length = 0;
-  return readRoster(file, (sentence) => told.push(sentence));
+  warnings.length = 0;
+  return readRoster(file, (warning) => warnings.push(warning));
 }
 
 /** Ids with names, in the list's order. */
 const studentsOf = (text: string) => read(text).map(({ id, name }) => `${id} ${name}`);
 const both = ["701 Ann Lee", "702 Bo Ek"];
 
-describe("a platform's export is a roster", () => {
+describe("a platform's export is read as a roster", () => {
   it.each([
     [
       "Canvas: neither the points nor the test student is somebody",
@@ -70,7 +70,7 @@ describe("a platform's export is a roster", () => {
   });
 });
 
-describe("columns have names in the instructor's language", () => {
+describe("column headers may be in the instructor's language", () => {
   it.each([
     "Vorname;Nachname;Matrikel-Nr.;E-Mail",
     "Vorname;Name;ID-Nummer;E-Mail-Adresse",
@@ -90,20 +90,20 @@ describe("columns have names in the instructor's language", () => {
     expect(read(`${header}\nAnn;Lee;701;a@x.org\n`)).toEqual([{ id: "701", name: "Ann Lee", email: "a@x.org" }]);
   });
 
-  it("a family's name comes first where it does", () => {
+  it("the family name comes first in languages that write it first", () => {
     expect(studentsOf("学籍番号,姓,名\n701,山田,太郎\n")).toEqual(["701 山田太郎"]);
     expect(studentsOf("学号,姓名\n701,王小明\n")).toEqual(["701 王小明"]);
   });
 });
 
-describe("what people and spreadsheets change is no matter", () => {
+describe("edits by people and spreadsheets are tolerated", () => {
   it.each([
     [
       "a title, a date and an empty line above",
       "Distributed Systems;;\nAs of;2026-10-01;\n\nid;name;email\n701;Ann Lee;\n702;Bo Ek;\n",
     ],
     ["Excel's line for the separator", "sep=;\r\nid;name\r\n701;Ann Lee\r\n702;Bo Ek\r\n"],
-    ["lines that end as on old Macs", "id,name\r701,Ann Lee\r702,Bo Ek\r"],
+    ["classic Mac line endings", "id,name\r701,Ann Lee\r702,Bo Ek\r"],
     ["lines that end in two ways", "id,name\r\n701,Ann Lee\n702,Bo Ek"],
     ["rows of nothing but separators", "id,name,,\n701,Ann Lee,,\n,,,\n702,Bo Ek,,\n,,,\n"],
     ["bars between the cells", "id | name\n701 | Ann Lee\n702 | Bo Ek\n"],
@@ -111,22 +111,22 @@ describe("what people and spreadsheets change is no matter", () => {
     ["spaces that nobody sees", 'id ,\u00a0name\n701\u200b, Ann\u00a0Lee \n 702,"Bo Ek" \n'],
     ["numbers as formulas, as text, and with a fraction", 'id,name\n="701",Ann Lee\n\'702,Bo Ek\n'],
     ["numbers of a data frame", "id,name\n701.0,Ann Lee\n702.0,Bo Ek\n"],
-    ["the marks of a text copied from Markdown", "```csv\nid,name\n701,Ann Lee\n702,Bo Ek\n```\n"],
+    ["a Markdown code fence", "```csv\nid,name\n701,Ann Lee\n702,Bo Ek\n```\n"],
     ["a zero byte, as databases leave it", "id,name\n701,Ann Lee\u0000\n702,Bo Ek\n"],
     ["the header once more", "id,name\n701,Ann Lee\nid,name\n702,Bo Ek\n"],
     ["columns in another order, and others between", "Group,Name,Phone,ID\nA,Ann Lee,1,701\nB,Bo Ek,2,702\n"],
   ])("%s", (_, text) => {
     expect(studentsOf(text)).toEqual(both);
-    expect(told).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 });
 
-describe("an id that a spreadsheet has changed is not taken for another one", () => {
+describe("an id that a spreadsheet has mangled isn't mistaken for another", () => {
   it.each([["1.2E+05"], ["2,02312E+11"], ["01-Mar"], ["12.345.678"], ["#NAME?"]])("%s", (id) => {
     expect(errorOf(() => read(`id;name\nann;Ann\n${id};Bo\n`))).toMatchSnapshot();
   });
 
-  it("zeros that are lost are missed, where the list shows them", () => {
+  it("lost leading zeros are reported if the list shows that they existed", () => {
     expect(errorOf(() => read("id,name\n00815,Ann\n4712,Bo\n"))).toMatchInlineSnapshot(`
       "roster.csv:
         line 3: id: 4712 has lost its leading zeros; format the column as text, enter the ids again, and save
@@ -139,7 +139,7 @@ describe("an id that a spreadsheet has changed is not taken for another one", ()
     `);
   });
 
-  it("nor is a cell that a comma has moved into the next column", () => {
+  it("a cell that a comma has shifted into the next column is rejected", () => {
     expect(errorOf(() => read("id,name,email\n701,Lee, Ann,a@x.org\n"))).toMatchInlineSnapshot(`
       "roster.csv:
         line 2: there are more cells than columns; quote any cell that contains a separator
@@ -147,19 +147,19 @@ describe("an id that a spreadsheet has changed is not taken for another one", ()
     `);
   });
 
-  it("numbers that Canvas has counted have no zeros to lose", () => {
+  it("Canvas's sequential ids aren't suspected of having lost zeros", () => {
     expect(studentsOf("Student,ID,SIS Login ID\nAnn,10815,a\nBo,4712,b\n")).toEqual(["10815 Ann", "4712 Bo"]);
-    expect(told).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 
   it("the instructor is warned about a number that is shorter than the others", () => {
     expect(studentsOf("id,name\n10815,Ann\n4712,Bo\n")).toEqual(["10815 Ann", "4712 Bo"]);
-    expect(portable(told)).toMatchInlineSnapshot(
+    expect(portable(warnings)).toMatchInlineSnapshot(
       `"roster.csv: line 3: id 4712 has fewer than 5 digits, unlike most. If a spreadsheet has dropped its leading zeros, format the column as text, and write 04712."`,
     );
   });
 
-  it("a student without an id is missed, and not left out", () => {
+  it("a student without an id is reported instead of skipped", () => {
     expect(errorOf(() => read("id,login,name\n701,ann,Ann\n,,Bo\n"))).toMatchInlineSnapshot(`
       "roster.csv:
         line 3: id: is empty; enter the id of Bo, or delete the row
@@ -187,6 +187,9 @@ describe("an id that a spreadsheet has changed is not taken for another one", ()
   });
 });
 
-it.each(["2,Total", "17.5,Average", ",Overall average", "Total,2"])("a sum is no student: %s", (row) => {
-  expect(read(`id,name\n70001,Ann Lee\n70002,Bo Ek\n${row}\n`)).toHaveLength(2);
-});
+it.each(["2,Total", "17.5,Average", ",Overall average", "Total,2"])(
+  "a totals row isn't read as a student: %s",
+  (row) => {
+    expect(read(`id,name\n70001,Ann Lee\n70002,Bo Ek\n${row}\n`)).toHaveLength(2);
+  },
+);

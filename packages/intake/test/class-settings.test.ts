@@ -11,7 +11,7 @@ function settingsFile(text: string | Buffer): string {
   return file;
 }
 
-test("what is left out has a meaning: a task is worth 100, and lateness costs nothing", () => {
+test("by default, a task is worth 100 points and has no late penalty", () => {
   const file = settingsFile('{ "schema": "workbook.class/1", "name": "DS", "tasks": { "01-two-phase-commit": {} } }');
   expect(readClassSettings(file)).toEqual({
     schema: "workbook.class/1",
@@ -21,7 +21,7 @@ test("what is left out has a meaning: a task is worth 100, and lateness costs no
   });
 });
 
-test("a mistake is named with its place", () => {
+test("an invalid setting is reported with its location", () => {
   const file = settingsFile(
     '{ "schema": "workbook.class/1", "name": "DS", "tasks": { "01": {}, "02-x": { "worth": -1 } } }',
   );
@@ -45,47 +45,47 @@ test("a mistake is named with its place", () => {
 
 /** Reads the settings of one task, with the warnings. */
 function readTask(task: string, more = "") {
-  const told: string[] = [];
+  const warnings: string[] = [];
   const file = settingsFile(`{ "schema": "workbook.class/1", "name": "DS", ${more}\n"tasks": {\n${task}\n} }`);
-  const { tasks } = readClassSettings(file, (sentence) => told.push(sentence.replace(file, "FILE")));
-  return { tasks, told };
+  const { tasks } = readClassSettings(file, (warning) => warnings.push(warning.replace(file, "FILE")));
+  return { tasks, warnings };
 }
 
 describe("settings are read as people write them", () => {
-  it("comments, trailing commas, curly quotes, and the encoding of any editor", () => {
+  it("accepts comments, trailing commas, curly quotes, and any editor's encoding", () => {
     const text = `{ // für alle
       “schema”: "workbook.class/1", "name": "Einführung", /* what counts */
       "tasks": { "01-two-phase-commit": {}, }, }`;
     for (const bytes of [Buffer.from(`\ufeff${text}`), Buffer.from(`\ufeff${text}`, "utf16le")])
       expect(readClassSettings(settingsFile(bytes)).name).toBe("Einführung");
-    const told: string[] = [];
+    const warnings: string[] = [];
     const latin = settingsFile(Buffer.from(text.replace(/[“”]/g, '"'), "latin1"));
-    expect(readClassSettings(latin, (sentence) => told.push(sentence)).name).toBe("Einführung");
-    expect(portable(told)).toMatchInlineSnapshot(
+    expect(readClassSettings(latin, (warning) => warnings.push(warning)).name).toBe("Einführung");
+    expect(portable(warnings)).toMatchInlineSnapshot(
       `"class.json does not declare its encoding. Read as Windows-1252, it says für alle. If that is wrong, save it as UTF-8."`,
     );
   });
 
-  it("spaces of a web page", () => {
+  it("accepts the special spaces in text copied from a web page", () => {
     expect(readTask('"01":\u00a0{}').tasks).toEqual({ "01-two-phase-commit": { worth: 100 } });
   });
 
-  it("a time zone whose name has the sign the other way round is pointed out", () => {
-    expect(portable(readTask('"01": {}', '"timeZone": "Etc/GMT+1",').told)).toMatchInlineSnapshot(
+  it("warns about a time zone whose name has an inverted sign", () => {
+    expect(portable(readTask('"01": {}', '"timeZone": "Etc/GMT+1",').warnings)).toMatchInlineSnapshot(
       `"FILE: the clocks of Etc/GMT+1 are 1 h behind UTC. If you mean the opposite, write "Etc/GMT-1"."`,
     );
   });
 
-  it("a share in place of a percentage or of points is pointed out", () => {
-    expect(portable(readTask('"01": { "worth": 0.2 }').told)).toMatchInlineSnapshot(
+  it("warns about a fraction where a percentage or points are expected", () => {
+    expect(portable(readTask('"01": { "worth": 0.2 }').warnings)).toMatchInlineSnapshot(
       `"FILE: full points for 01 are worth 0.2. If you mean 20, write that."`,
     );
-    expect(portable(readTask('"01": {}', '"late": { "percentADay": 0.1 },').told)).toMatchInlineSnapshot(
+    expect(portable(readTask('"01": {}', '"late": { "percentADay": 0.1 },').warnings)).toMatchInlineSnapshot(
       `"FILE: each late day costs 0.1% of the points. If you mean 10%, write that."`,
     );
   });
 
-  it.each(["1", "01", "Task 1", "01-Two-Phase-Commit", "Two-phase commit"])("a task is known by %j", (name) => {
+  it.each(["1", "01", "Task 1", "01-Two-Phase-Commit", "Two-phase commit"])("a task can be named as %j", (name) => {
     expect(readTask(`"${name}": {}`).tasks).toEqual({ "01-two-phase-commit": { worth: 100 } });
   });
 
@@ -93,7 +93,7 @@ describe("settings are read as people write them", () => {
     ['"20"', 20],
     ['"12,5"', 12.5],
     ['" 10 %"', 10],
-  ])("%s is a number", (worth, number) => {
+  ])("%s is read as a number", (worth, number) => {
     expect(readTask(`"01": { "worth": ${worth} }`).tasks["01-two-phase-commit"]?.worth).toBe(number);
   });
 });
@@ -128,12 +128,12 @@ describe("a deadline", () => {
     expect(dueOf(text)).toBe(moment);
   });
 
-  it("is one of this computer's clock when nothing names a time zone, and the instructor is warned", () => {
+  it("without a time zone uses the local one, with a warning", () => {
     expect(dueOf("2026-12-01T18:00", "")).toBe("2026-12-01T18:00:00-05:00");
-    expect(portable(readTask('"01": { "due": "2026-12-01" }').told)).toMatchInlineSnapshot(
+    expect(portable(readTask('"01": { "due": "2026-12-01" }').warnings)).toMatchInlineSnapshot(
       `"FILE: a deadline has no time zone, so this computer's is used: America/New_York. To set one for the class, add "timeZone": "Europe/Berlin"."`,
     );
-    expect(readTask('"01": { "due": "2026-12-01T18:00:00Z" }').told).toEqual([]);
+    expect(readTask('"01": { "due": "2026-12-01T18:00:00Z" }').warnings).toEqual([]);
   });
 });
 
@@ -146,11 +146,11 @@ describe("an extension", () => {
     const file = settingsFile(`{ "schema": "workbook.class/1", "name": "DS", "timeZone": "Europe/Berlin",
       "tasks": { "00": { "due": "2026-12-01" }, ${extended("2026-12-01", "2026-12-08T18:00")} } }`);
     writeFileSync(join(dirname(file), "roster.csv"), "id,name\ns1002,Two\n");
-    const told: string[] = [];
-    return { settings: readClassSettings(file, (sentence) => told.push(sentence)), told };
+    const warnings: string[] = [];
+    return { settings: readClassSettings(file, (warning) => warnings.push(warning)), warnings };
   };
 
-  it("is the deadline of that student and task alone", () => {
+  it("applies only to its student and task", () => {
     const deadlinesOf = (student: string) =>
       Object.values(settingsFor(settings().settings, student).tasks).map(({ due }) => due);
     expect(deadlinesOf("s1001")).toEqual(["2026-12-01T23:59:59.999+01:00", "2026-12-08T18:00:00+01:00"]);
@@ -162,13 +162,13 @@ describe("an extension", () => {
   it("has no effect once the class's deadline is later, with a warning", () => {
     const file = settingsFile(`{ "schema": "workbook.class/1", "name": "DS", "timeZone": "UTC",
       "tasks": { ${extended("2026-12-08", "2026-12-01")} } }`);
-    const told: string[] = [];
+    const warnings: string[] = [];
     const { tasks } = settingsFor(
-      readClassSettings(file, (sentence) => told.push(sentence)),
+      readClassSettings(file, (warning) => warnings.push(warning)),
       "s1001",
     );
     expect(Object.values(tasks).map(({ due }) => due?.slice(0, 10))).toEqual(["2026-12-08"]);
-    expect(told).toEqual([expect.stringContaining("the extension of s1001 for 01-two-phase-commit has no effect")]);
+    expect(warnings).toEqual([expect.stringContaining("the extension of s1001 for 01-two-phase-commit has no effect")]);
   });
 
   it("can name the student by address or name", () => {
@@ -197,21 +197,21 @@ describe("an extension", () => {
     const file = settingsFile(`{ "schema": "workbook.class/1", "name": "DS", "timeZone": "Europe/Berlin",
       "tasks": { ${extended("2026-12-01", "2026-12-08")} } }`);
     writeFileSync(join(dirname(file), "roster.csv"), "id,name,status\ns1001,One,withdrawn\ns1002,Two,active\n");
-    const told: string[] = [];
-    readClassSettings(file, (sentence) => told.push(sentence));
-    expect(portable(told)).toMatchInlineSnapshot(
+    const warnings: string[] = [];
+    readClassSettings(file, (warning) => warnings.push(warning));
+    expect(portable(warnings)).toMatchInlineSnapshot(
       `"class.json: the extension for 01-two-phase-commit is for s1001, who has left the class, according to roster.csv"`,
     );
   });
 
-  it("for nobody of the roster gets a warning", () => {
-    expect(portable(settings().told)).toMatchInlineSnapshot(
+  it("for someone who isn't on the roster gets a warning", () => {
+    expect(portable(settings().warnings)).toMatchInlineSnapshot(
       `"class.json: the extension for 01-two-phase-commit is for s1001, who is not in roster.csv"`,
     );
   });
 });
 
-describe("a mistake is named with its line, and with the right form", () => {
+describe("an error names its line and the correct form", () => {
   it.each([
     [extended("2026-12-01", "soon")],
     ['"01": { "extensions": { "s1001": "2026-12-01" } }'],
@@ -235,30 +235,30 @@ describe("a mistake is named with its line, and with the right form", () => {
     expect(errorOf(problem)).toMatchSnapshot();
   });
 
-  it("so is the attempt that counts, if it is none of three", () => {
+  it("rejects an unknown choice of which attempt counts", () => {
     expect(errorOf(() => readTask('"01": {}', '"attempt": "first",'))).toMatchInlineSnapshot(`
       "class.json:
         line 1: attempt: write "latest", "best" or "last on time""
     `);
     for (const attempt of ["latest", "best", "last on time"])
-      expect(readTask('"01": {}', `"attempt": "${attempt}",`).told).toEqual([]);
+      expect(readTask('"01": {}', `"attempt": "${attempt}",`).warnings).toEqual([]);
   });
 
-  it("so is a word where true or false belongs", () => {
+  it("rejects a word where true or false is expected", () => {
     expect(errorOf(() => readTask('"01": {}', '"showHiddenRequirements": "no",'))).toMatchInlineSnapshot(`
       "class.json:
         line 1: showHiddenRequirements: write true or false, without quotation marks"
     `);
   });
 
-  it("so is a time zone that there is not", () => {
+  it("rejects an unknown time zone", () => {
     expect(errorOf(() => readTask('"01": {}', '"timeZone": "Berlin",'))).toMatchInlineSnapshot(`
       "class.json:
         line 1: timeZone: is not a time zone; write one such as "Europe/Berlin""
     `);
   });
 
-  it("a file whose name has one ending too many is pointed out", () => {
+  it("points out a settings file with an extra extension", () => {
     const file = settingsFile("{}");
     expect(errorOf(() => readClassSettings(file.replace(".json", "")))).toMatchInlineSnapshot(
       `"there is no class, but class.json; rename it to class"`,

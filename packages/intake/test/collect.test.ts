@@ -15,7 +15,7 @@ function text(dir: string, student: string, task: string, path: string): string 
   return readFileSync(join(classFolder(dir).submission(student, task), path), "utf8");
 }
 
-test("takes a task's sources from folders, archives and repositories, wherever they are in them", async () => {
+test("finds a task's sources at any depth in folders, archives and repositories", async () => {
   const { dir, from } = newClass(["ann", "bob", "cyd", "dan", "eve"], [first, second]);
   writeFiles(from, {
     [`ann/exercises/${first}/src/shop.ts`]: "ann",
@@ -42,7 +42,7 @@ test("takes a task's sources from folders, archives and repositories, wherever t
   expect(submissions[0]?.files.map(({ path }) => path)).toEqual(["customer.ts", "deep/more.ts", "shop.ts"]);
 });
 
-test("leaves out what is no source, and says why", async () => {
+test("skips files that aren't sources, and says why", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   const src = `ann/exercises/${first}/src`;
   writeFiles(from, {
@@ -72,7 +72,7 @@ test("leaves out what is no source, and says why", async () => {
   expect(strangers).toMatchObject([{ source: "secret.txt", reason: { code: "no-match" } }]);
 });
 
-test("an archive is read and never unpacked: names that lead elsewhere, bombs, links and too many files", async () => {
+test("archives are read without unpacking, which guards against path traversal, zip bombs, links and too many files", async () => {
   const { dir, from } = newClass(["up", "bomb", "link", "many"], [first]);
   await writeZip(join(from, "up.zip"), (zip) => zip.addBuffer(Buffer.from("out"), "xx/escape.ts"));
   const raw = readFileSync(join(from, "up.zip"));
@@ -101,7 +101,7 @@ test("an archive is read and never unpacked: names that lead elsewhere, bombs, l
   expect(existsSync(join(dir, "escape.ts"))).toBe(false);
 });
 
-test("a repository's hooks, filters and links do nothing", async () => {
+test("a repository's hooks, filters and links have no effect", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   const canary = join(dir, "ran");
   writeFiles(from, {
@@ -132,7 +132,7 @@ test("a repository's hooks, filters and links do nothing", async () => {
   expect(existsSync(canary)).toBe(false);
 });
 
-test("a source that is a link is not followed; one that holds two students' ids is nobody's", async () => {
+test("a linked submission isn't followed, and one with two students' ids matches neither", async () => {
   const { dir, from } = newClass(["ann", "bob", "bo"], [first]);
   mkdirSync(join(from, "ann-and-bob"));
   symlinkSync("/etc", join(from, "bo"));
@@ -141,7 +141,7 @@ test("a source that is a link is not followed; one that holds two students' ids 
   expect(submissions.map(({ status }) => status)).toEqual(["refused", "refused", "refused"]);
 });
 
-test("what was collected before stays when a later source cannot be taken", async () => {
+test("an earlier submission is kept when a later one is rejected", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   writeFiles(from, { [`ann/${first}/shop.ts`]: "good" });
   const before = await collectClass(dir, from);
@@ -153,7 +153,7 @@ test("what was collected before stays when a later source cannot be taken", asyn
   expect(text(dir, "ann", first, "shop.ts")).toBe("good");
 });
 
-test("a place for each task: what an earlier one held is kept and said to be, until it is found again", async () => {
+test("with a folder for each task, earlier work is kept and marked as kept until it's found again", async () => {
   const { dir, from } = newClass(["ann", "bob"], [first, second]);
   writeFiles(from, {
     [`first/ann/${first}/shop.ts`]: "ann",
@@ -171,7 +171,7 @@ test("a place for each task: what an earlier one held is kept and said to be, un
   expect((await collectClass(dir, join(from, "first"))).submissions[0]).toEqual(before);
 });
 
-test("archives in a student's folder are the student's", async () => {
+test("archives in a student's folder belong to that student", async () => {
   const { dir, from } = newClass(["17", "18"], [first, second]);
   const ann = join(from, "Ann Lee_17_assignsubmission_file_");
   const bob = join(from, `Bob Ray_18_${second}`);
@@ -194,14 +194,14 @@ test.each([
   ],
   ["attached/work.zip", "work", "ann/attached/work.zip", { code: "damaged" }],
   ["attached/work.zip", "", "ann/attached/work.zip", { code: "empty-archive" }],
-])("work in which no task is recognised is refused, not missing: %s with %j", async (path, text, at, problem) => {
+])("work that matches no task counts as rejected instead of missing: %s with %j", async (path, text, at, problem) => {
   const { dir, from } = newClass(["ann"], [second]);
   writeFiles(from, { [`ann/${path}`]: text });
   const [submission] = (await collectClass(dir, from)).submissions;
   expect(submission).toMatchObject({ status: "refused", reasons: [{ ...problem, at: join(from, at) }] });
 });
 
-test("a file in the place of the folder of submissions is refused", async () => {
+test("rejects a file where the submissions folder is expected", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   writeFiles(from, { "works.zip": "" });
   await expect(collectClass(dir, join(from, "works.zip"))).rejects.toThrow(
@@ -209,7 +209,7 @@ test("a file in the place of the folder of submissions is refused", async () => 
   );
 });
 
-test("a source that is not on this disk is refused before anything is touched", async () => {
+test("rejects a source that isn't on this disk before changing anything", async () => {
   const { dir, from } = newClass([], [first]);
   writeFileSync(join(dir, "roster.csv"), "id,name,source\nann,Ann,https://example.org/ann.git\n");
   await expect(collectClass(dir, from)).rejects.toMatchObject({

@@ -23,11 +23,11 @@ async function canvasFiles(from: string): Promise<Record<string, string | Buffer
   };
 }
 
-it.each(["submissions.zip", "submissions.tar.gz"])("%s gives what its unpacked folder gives", async (name) => {
+it.each(["submissions.zip", "submissions.tar.gz"])("%s gives the same result as its unpacked folder", async (name) => {
   const { dir, from } = classOf(roster, [task], "2026-12-01T12:00:00Z");
   const files = await canvasFiles(from);
   const archive = join(from, name);
-  // The archive of a student has bytes that are no text.
+  // A student's archive is binary.
   await (name.endsWith("zip") ? zipOf(archive, files) : tarOf(archive, files));
   const unpacked = join(from, name.replace(/\..*/, ""));
   writeFiles(unpacked, files);
@@ -46,7 +46,7 @@ it.each(["submissions.zip", "submissions.tar.gz"])("%s gives what its unpacked f
   expect(readdirSync(dir).filter((name) => name.startsWith("."))).toEqual([]);
 });
 
-it("a name that leads out of the folder or is too long stops nobody else's work", async () => {
+it("a path that escapes the folder or is too long doesn't affect other students", async () => {
   const { dir, from } = classOf(roster);
   const archive = join(from, "submissions.tar");
   const long = `${"x".repeat(300)}.ts`;
@@ -60,7 +60,7 @@ it("a name that leads out of the folder or is too long stops nobody else's work"
   expect(existsSync(join(dir, "../escaped.ts"))).toBe(false);
 });
 
-it("a file that is no archive, or one that cannot be read, is refused with a way out", async () => {
+it("an unreadable archive, or a file that isn't one, is rejected with advice", async () => {
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "a.rar"), "Rar!");
   writeFileSync(join(from, "a.html"), "<html>");
@@ -70,7 +70,7 @@ it("a file that is no archive, or one that cannot be read, is refused with a way
   await expect(collectClass(dir, join(from, "a.html"))).rejects.toThrow(describeProblem({ code: "not-a-download" }));
 });
 
-it("work that was not taken stays refused after another download whose name begins alike", async () => {
+it("rejected work stays rejected after another download with a similar name", async () => {
   const { dir, from } = classOf("id,name\n9001,Ann Lee\n9002,Bo Ek\n");
   writeFiles(from, { ...below("section-2/Ann Lee Brown"), ...below("section/Bo Ek") });
   const statusAfter = async (folder: string) =>

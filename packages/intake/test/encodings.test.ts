@@ -5,16 +5,16 @@ import iconv from "iconv-lite";
 import { describe, expect, it } from "vitest";
 import { readRoster } from "../src/index.ts";
 
-/** Reads a class list in some encoding, and gives the names or the error, and the warnings. */
-function namesIn(bytes: Buffer): { names: string[] | string; told: string[] } {
+/** Reads a class list in some encoding. Returns the names or the error, and the warnings. */
+function namesIn(bytes: Buffer): { names: string[] | string; warnings: string[] } {
   const file = join(createTempFolder("class-"), "roster.csv");
   writeFileSync(file, bytes);
-  const told: string[] = [];
-  const tell = (sentence: string) => void told.push(sentence.replace(file, "FILE"));
+  const warnings: string[] = [];
+  const warn = (warning: string) => void warnings.push(warning.replace(file, "FILE"));
   try {
-    return { names: readRoster(file, tell).map(({ name }) => name), told };
+    return { names: readRoster(file, warn).map(({ name }) => name), warnings };
   } catch (error) {
-    return { names: (error as Error).message.replace(file, "FILE"), told };
+    return { names: (error as Error).message.replace(file, "FILE"), warnings };
   }
 }
 
@@ -23,43 +23,43 @@ const listOf = (names: readonly string[]) =>
 const western = ["Jörg Müller", "Niamh O’Brien", "José Núñez", "Élodie Brontë", "Bo Ågård", "Ágnes Kovács"];
 
 describe("a class list is read in the encoding that it was saved in", () => {
-  it.each(["utf-8", "utf-16le", "utf-16be"])("%s, with a mark and without", (encoding) => {
+  it.each(["utf-8", "utf-16le", "utf-16be"])("reads %s with and without a byte order mark", (encoding) => {
     for (const addBOM of [true, false])
-      expect(namesIn(iconv.encode(listOf(western), encoding, { addBOM }))).toEqual({ names: western, told: [] });
+      expect(namesIn(iconv.encode(listOf(western), encoding, { addBOM }))).toEqual({ names: western, warnings: [] });
   });
 
   it.each([["windows-1252"], ["macroman"]])(
-    "%s, which has no mark: the instructor is told how it was read",
+    "reads %s, which has no byte order mark, and reports the guess",
     (encoding) => {
-      const { names, told } = namesIn(iconv.encode(listOf(western), encoding));
+      const { names, warnings } = namesIn(iconv.encode(listOf(western), encoding));
       expect(names).toEqual(western);
-      expect(told).toMatchSnapshot();
+      expect(warnings).toMatchSnapshot();
     },
   );
 
   it.each([
     ["Windows-1250", "Łucja Wałęsa"],
     ["Windows-1251", "Иван Петров"],
-  ])("%s, by the letters of %s", (encoding, name) => {
-    const { names, told } = namesIn(iconv.encode(listOf(["Ann", name]), encoding));
+  ])("detects %s from the letters of %s", (encoding, name) => {
+    const { names, warnings } = namesIn(iconv.encode(listOf(["Ann", name]), encoding));
     expect(names).toEqual(["Ann", name]);
-    expect(told).toMatchSnapshot();
+    expect(warnings).toMatchSnapshot();
   });
 
-  it.each(western)("%s alone tells Windows-1252 from Mac Roman", (name) => {
+  it.each(western)("%s is enough to distinguish Windows-1252 from Mac Roman", (name) => {
     expect(namesIn(iconv.encode(listOf([name]), "windows-1252")).names).toEqual([name]);
   });
 
-  it("a dash alone is not taken for a letter of a Mac", () => {
+  it("a lone dash isn't mistaken for a Mac Roman letter", () => {
     const { names } = namesIn(iconv.encode("id,name,note\n1,Ann,a – b\n", "windows-1252"));
     expect(names).toEqual(["Ann"]);
   });
 
-  it("UTF-8 that was converted twice is UTF-8 again", () => {
+  it("repairs double-encoded UTF-8", () => {
     const names = ["Álvaro Müller", "Zoë"];
     const twice = Buffer.from(Buffer.from(listOf(names)).toString("latin1"));
     expect(namesIn(twice).names).toEqual(names);
-    expect(namesIn(twice).told).toMatchInlineSnapshot(`
+    expect(namesIn(twice).warnings).toMatchInlineSnapshot(`
       [
         "FILE was converted to UTF-8 twice; it is read as Álvaro Müller.",
       ]
@@ -67,7 +67,7 @@ describe("a class list is read in the encoding that it was saved in", () => {
   });
 });
 
-describe("letters are not lost in silence", () => {
+describe("characters are never lost silently", () => {
   it.each([
     ["Russian, in an encoding of Unix", iconv.encode(listOf(["Ann", "Иван Петров"]), "koi8-r")],
     ["a name that is one in Windows-1252 and another in Mac Roman", iconv.encode(listOf(["Jörg"]), "macroman")],
@@ -79,7 +79,7 @@ describe("letters are not lost in silence", () => {
     expect(namesIn(bytes).names).toMatchSnapshot();
   });
 
-  it("a workbook is no text", () => {
+  it("rejects a spreadsheet file, which isn't text", () => {
     expect(namesIn(Buffer.from("PK\u0003\u0004rest")).names).toMatchInlineSnapshot(
       `"FILE is a workbook or an archive, not a text file; open it and save it as UTF-8 (in Excel: CSV UTF-8)"`,
     );

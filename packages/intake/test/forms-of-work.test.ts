@@ -22,7 +22,7 @@ async function zipped(files: Readonly<Record<string, string | Buffer>>): Promise
   return readFileSync(join(from, "x.zip"));
 }
 
-describe("an archive holds the work, however it was packed", () => {
+describe("work is found in any kind of archive", () => {
   const files = below(`${task}/src`);
   const project = {
     ...below(`course/exercises/${task}/src`),
@@ -33,7 +33,7 @@ describe("an archive holds the work, however it was packed", () => {
   };
   it.each<[string, string, (file: string) => Promise<void> | void]>([
     ["tar and gzip", "ann.tar.gz", (file) => tarOf(file, files)],
-    ["tar and gzip, with a short ending", "ann.tgz", (file) => tarOf(file, below("./src"))],
+    ["tar and gzip, with a short extension", "ann.tgz", (file) => tarOf(file, below("./src"))],
     ["tar", "ann.tar", (file) => tarOf(file, files)],
     ["a tar archive that is called a zip", "ann.zip", (file) => tarOf(file, files)],
     ["a zip in a zip", "ann.zip", async (file) => zipOf(file, { "mine/01.zip": await zipped(files) })],
@@ -52,13 +52,13 @@ describe("an archive holds the work, however it was packed", () => {
   });
 });
 
-it("paths that an unpacker has made names of are paths again", async () => {
+it("restores paths that an unpacker has flattened into file names", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(from, { [`ann/${task}\\src\\coordinator.ts`]: "1", [`ann/${task}\\src\\participant.ts`]: "2" });
   expect(await collected(dir, from)).toEqual({ "ann 01": whole });
 });
 
-it("a format that cannot be read is named, with what to do about it", async () => {
+it("names an unsupported format, and says what to do", async () => {
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "ann.7z"), Buffer.from([0x37, 0x7a, 0xbc, 0xaf, 0x27, 0x1c, 0, 4]));
   writeFiles(from, { "ann/work.rar": "Rar!\u001a\u0007" });
@@ -72,7 +72,7 @@ it("a format that cannot be read is named, with what to do about it", async () =
   ]);
 });
 
-describe("a tar archive is as bounded as a zip", () => {
+describe("a tar archive has the same limits as a zip", () => {
   it.each([
     ["../escape.ts", "escaping-entry"],
     ["/escape.ts", "absolute-entry"],
@@ -84,7 +84,7 @@ describe("a tar archive is as bounded as a zip", () => {
     expect(existsSync(join(from, "..", "escape.ts"))).toBe(false);
   });
 
-  it("large files, many files and endless names", async () => {
+  it("limits the size of files, their number, and the length of their names", async () => {
     const { dir, from } = classOf("id,name\nbig,B\nmany,M\nlong,L\n");
     await tarOf(join(from, "big.tar.gz"), { "coordinator.ts": "x".repeat(300_000) });
     const many = Array.from({ length: 5001 }, (_, at) => [`${at}.md`, ""]);
@@ -97,7 +97,7 @@ describe("a tar archive is as bounded as a zip", () => {
   });
 });
 
-describe("files get the names of the starter's", () => {
+describe("files are renamed to match the starter", () => {
   it.each([
     ["coordinator (1).ts", "participant-1.ts"],
     ["Coordinator.ts", "PARTICIPANT.TS"],
@@ -111,7 +111,7 @@ describe("files get the names of the starter's", () => {
     expect(await collected(dir, from)).toEqual({ "ann 01": whole });
   });
 
-  it("but not where two could be meant", async () => {
+  it("a file keeps its name if the match is ambiguous", async () => {
     const { dir, from } = classOf(roster);
     writeFiles(join(from, "ann"), { "coordinator (1).ts": "1", "coordinator (2).ts": "2", "participant.ts": "3" });
     const [submission] = (await collectClass(dir, from)).submissions;
@@ -120,14 +120,14 @@ describe("files get the names of the starter's", () => {
   });
 });
 
-it("files that were packed one by one are one submission", async () => {
+it("separately packed files form one submission", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(from, { "ann/notes.txt": "" });
   for (const [path, text] of Object.entries(work)) await zipOf(join(from, "ann", `${path}.zip`), { [path]: text });
   expect(await collected(dir, from)).toEqual({ "ann 01": whole });
 });
 
-it("of two folders with all files the newer is taken, and both are named", async () => {
+it("uses the newer of two complete folders, and reports both", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(join(from, "ann"), { ...below("a", starter()), ...below("b") });
   for (const path of Object.keys(below("a"))) utimesSync(join(from, "ann", path), new Date(0), new Date("2026-11-01"));
@@ -136,14 +136,14 @@ it("of two folders with all files the newer is taken, and both are named", async
   expect(submission?.files[0]?.bytes).toBe(work["coordinator.ts"]?.length);
 });
 
-it("of equally old attempts the one with the higher number is taken", async () => {
+it("uses the higher-numbered of two attempts with the same date", async () => {
   const { dir, from } = classOf(roster);
   for (const [mark, size] of [["", 1] as const, ["-2", 2] as const, ["-10", 3] as const])
     await zipOf(join(from, `ann_${task}${mark}.zip`), { ...work, "coordinator.ts": "x".repeat(size) });
   expect((await collectClass(dir, from)).submissions[0]?.files[0]?.bytes).toBe(3);
 });
 
-it("work that was never committed is found beside the last commit", async () => {
+it("uncommitted work is found in the working tree", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(join(from, "ann"), below("src", starter()));
   const git = (...words: string[]) => execFileSync("git", ["-C", join(from, "ann"), ...words], { stdio: "pipe" });
@@ -158,7 +158,7 @@ it("work that was never committed is found beside the last commit", async () => 
   );
 });
 
-it("what lies beside the work is listed as left out", async () => {
+it("unrelated files are listed as skipped", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(from, { "ann/report.pdf": "%PDF" });
   await zipOf(join(from, "ann", "work.zip"), below("src"));
@@ -169,14 +169,14 @@ it("what lies beside the work is listed as left out", async () => {
 it.each([
   ["damaged", Buffer.from("PK"), "damaged"],
   ["empty", Buffer.concat([Buffer.from("PK\u0005\u0006"), Buffer.alloc(18)]), "empty-archive"],
-])("an archive that is %s is refused, and not missing", async (_, content, code) => {
+])("an archive that is %s counts as rejected instead of missing", async (_, content, code) => {
   const { dir, from } = classOf(roster);
   writeFileSync(join(from, "ann.zip"), content);
   const [submission] = (await collectClass(dir, from)).submissions;
   expect(submission).toMatchObject({ status: "refused", reasons: [{ code }] });
 });
 
-it("a file that is missing is named", async () => {
+it("reports a missing file by name", async () => {
   const { dir, from } = classOf(roster);
   await zipOf(join(from, "ann.zip"), { [`${task}/src/coordinator.ts`]: "1" });
   expect((await collectClass(dir, from)).submissions).toMatchObject([
@@ -191,7 +191,7 @@ it("a source in UTF-16 is read", async () => {
   expect(readFileSync(join(classFolder(dir).submission("ann", task), "coordinator.ts"), "utf8")).toBe("let a = 1;");
 });
 
-describe("work for another task is refused, and its task is named", () => {
+describe("work for another task is rejected, and the message names that task", () => {
   it.each([
     ["by its folder", "ann.zip", `${task}/src`],
     ["by the archive's name", `ann_${task}.zip`, "src"],
@@ -204,7 +204,7 @@ describe("work for another task is refused, and its task is named", () => {
   });
 });
 
-describe("where nothing names the task, the files must be those of the class's only one", () => {
+describe("without a task name, the files must match the class's only task", () => {
   const handling = (...names: string[]) => names.map((name) => `${name}() {}\n`).join("");
   const first = {
     "coordinator.ts": handling("onStart", "onVote", "onTimer", "onAck"),
@@ -229,14 +229,14 @@ describe("where nothing names the task, the files must be those of the class's o
   });
 });
 
-it("files whose names only one task of the class has are for that task", async () => {
+it("file names that are unique to one task identify it", async () => {
   const { dir, from } = classOf(roster, ["00-warm-up", task]);
   writeFiles(from, { ...below("ann"), [`ann_${task}.7z`]: "7z" });
   expect(await collected(dir, from)).toEqual({ "ann 00": "missing", "ann 01": whole });
 });
 
-describe("a download of one task whose names do not tell the task", () => {
-  it("is taken for the task that the instructor says", async () => {
+describe("a download whose file names don't identify its task", () => {
+  it("is assigned to the task that the instructor names", async () => {
     const { dir, from } = classOf(roster, [task, other]);
     writeFiles(from, below("ann"));
     expect(await collected(dir, from)).toEqual({ "ann 01": "refused", "ann 02": "refused" });
@@ -244,19 +244,19 @@ describe("a download of one task whose names do not tell the task", () => {
     expect(await collected(dir, from, "01")).toEqual({ "ann 01": whole, "ann 02": whole });
   });
 
-  it("but not where a name tells another task", async () => {
+  it("isn't assigned to that task if a name indicates another", async () => {
     const { dir, from } = classOf(roster, [task, other]);
     await zipOf(join(from, `ann_${other}.zip`), work);
     expect(await collected(dir, from, "01")).toEqual({ "ann 01": "missing", "ann 02": whole });
   });
 
-  it("and for no task that the class does not have", async () => {
+  it("can't be assigned to a task that the class doesn't have", async () => {
     const { dir, from } = classOf(roster);
     await expect(collectClass(dir, from, undefined, "02")).rejects.toMatchObject({ code: "not-a-task", task: other });
   });
 });
 
-describe("a second download adds what was missing, and takes nothing back", () => {
+describe("a second download adds missing work, and removes none", () => {
   it.each([
     ["one file of two", { "coordinator.ts": "newer" }, { code: "newer-is-incomplete", files: ["participant.ts"] }],
     ["the starter", undefined, { code: "newer-is-starter" }],
@@ -271,7 +271,7 @@ describe("a second download adds what was missing, and takes nothing back", () =
     );
   });
 
-  it("but what was once collected by mistake does not stay", async () => {
+  it("work that was collected by mistake is removed", async () => {
     const { dir, from } = classOf("id,name\nann,Ann Lee\nbo,Bo Ek\n", [other]);
     await zipOf(join(from, "ann.zip"), below(`${task}/src`));
     writeFiles(from, below("Ann Lee_bo"));
@@ -285,7 +285,7 @@ describe("a second download adds what was missing, and takes nothing back", () =
     expect(await collected(dir, from)).toEqual({ "ann 02": "refused", "bo 02": "refused" });
   });
 
-  it("a whole submission replaces a part", async () => {
+  it("a complete submission replaces a partial one", async () => {
     const { dir, from } = classOf(roster);
     writeFiles(from, { "first/ann/participant.ts": "1", ...below("second/ann") });
     expect(await collected(dir, join(from, "first"))).toEqual({ "ann 01": "participant.ts" });

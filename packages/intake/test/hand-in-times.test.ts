@@ -21,7 +21,7 @@ async function timesOf(dir: string, from: string): Promise<(string | undefined)[
   return (await collectClass(dir, from)).submissions.map(({ handedIn }) => handedIn);
 }
 
-/** Commits all that a folder holds. */
+/** Commits everything in a folder. */
 function commit(dir: string, time: string): void {
   const env = { ...process.env, GIT_AUTHOR_DATE: time, GIT_COMMITTER_DATE: time };
   const git = (...words: string[]) => execFileSync("git", ["-C", dir, ...words], { stdio: "pipe", env });
@@ -30,7 +30,7 @@ function commit(dir: string, time: string): void {
   git("-c", "user.name=c", "-c", "user.email=c@c", "commit", "-qm", "done");
 }
 
-test("work in a repository is as old as the last commit that touched its task", async () => {
+test("work in a repository is dated by the last commit that touched its task", async () => {
   const { dir, from } = newClass(["ann"], [first, second]);
   writeFiles(from, { [`ann/exercises/${first}/src/shop.ts`]: "ann" });
   commit(join(from, "ann"), early);
@@ -39,7 +39,7 @@ test("work in a repository is as old as the last commit that touched its task", 
   expect(await timesOf(dir, from)).toEqual([early, late]);
 });
 
-test("a commit from a year that no date here can have spoils nobody's class", async () => {
+test("a commit with an out-of-range year doesn't break the class", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   writeFiles(from, { "ann/shop.ts": "ann" });
   commit(join(from, "ann"), "@253402300800 +0000");
@@ -47,7 +47,7 @@ test("a commit from a year that no date here can have spoils nobody's class", as
   expect(await timesOf(dir, from)).toEqual(["9999-12-31T23:59:59.000Z"]);
 });
 
-test("without a folder for the task, a repository's last commit tells, with a folder to work in or without", async () => {
+test("without a task folder, work is dated by the last commit, even in a bare repository", async () => {
   const { dir, from } = newClass(["ann", "bob"], [first]);
   for (const time of [early, late]) {
     writeFiles(from, { "ann/shop.ts": time });
@@ -57,7 +57,7 @@ test("without a folder for the task, a repository's last commit tells, with a fo
   expect(await timesOf(dir, from)).toEqual([late, late]);
 });
 
-test("work in a folder or an archive is as old as the newest file of its task", async () => {
+test("work in a folder or an archive is dated by its task's newest file", async () => {
   const { dir, from } = newClass(["ann", "bob"], [first, second]);
   const files = { [`${first}/shop.ts`]: early, [`${second}/coordinator.ts`]: late };
   for (const [path, time] of Object.entries(files)) {
@@ -71,7 +71,7 @@ test("work in a folder or an archive is as old as the newest file of its task", 
   expect(await timesOf(dir, from)).toEqual([early, late, early, late]);
 });
 
-test("an archive that names no zone is read in that of the deadline, wherever it is read", async () => {
+test("an archive without a time zone is read in the deadline's zone on every machine", async () => {
   const { dir, from } = newClass(["ann"], [first]);
   const tasks = { [first]: { due: "2026-12-01T12:00:00+05:45" } };
   writeFiles(dir, { "class.json": JSON.stringify({ schema: "workbook.class/1", name: "DS", tasks }) });
@@ -83,7 +83,7 @@ test("an archive that names no zone is read in that of the deadline, wherever it
 test.each([
   [late, early, "first", "took-newest"],
   [late, late, "second", "took-last-by-name"],
-])("of attempts from %s and %s the %s is taken", async (one, other, taken, code) => {
+])("of attempts from %s and %s, the %s counts", async (one, other, taken, code) => {
   const { dir, from } = newClass(["ann"], [first]);
   for (const [day, time, text] of [["01", one, "first"] as const, ["02", other, "second"] as const])
     await writeZip(join(from, `${first}_ann_attempt_2026-11-${day}.zip`), (zip) =>
@@ -94,7 +94,7 @@ test.each([
   expect(readFileSync(join(classFolder(dir).submission("ann", first), "shop.ts"), "utf8")).toBe(taken);
 });
 
-test("in a shallow clone, the time of the oldest commit that is there is nobody's", async () => {
+test("the oldest commit of a shallow clone isn't used to date work", async () => {
   const { dir, from } = newClass(["ann", "bob"], [first]);
   const whole = join(dir, "whole");
   for (const [path, time] of [["shop.ts", early] as const, ["notes.md", late] as const]) {
@@ -157,7 +157,7 @@ test("the last commit before the deadline is an attempt, and counts if the work 
 const past = "2001-01-01T12:00:00Z";
 const roster = "id,name\n901,Ann Lee\n902,Bo Ek\n";
 
-test("files that are as old as their copies are not late", async () => {
+test("files that are dated by when they were copied aren't late", async () => {
   const { dir, from } = classOf(roster, [task], past);
   writeFiles(from, { ...below("901"), ...below("902") });
   for (const path of Object.keys(below("902"))) utimesSync(join(from, path), new Date(early), new Date(early));
@@ -176,7 +176,7 @@ test("an archive whose files have no dates is not late", async () => {
   expect(submission?.handedIn).toBeUndefined();
 });
 
-test("the mark of a platform counts, and its download dates no loose file", async () => {
+test("a platform's late flag counts, and the dates of loose files in its download don't", async () => {
   const { dir, from } = classOf(roster, [task], "2026-12-01T12:00:00Z");
   await zipOf(join(from, "leeann_LATE_901_81_work.zip"), below("src"));
   writeFiles(from, { "ekbo_902_82_coordinator.ts": "1", "ekbo_902_83_participant.ts": "2" });
@@ -191,13 +191,13 @@ test("the mark of a platform counts, and its download dates no loose file", asyn
 test.each([
   ["Blackboard", "Commit_901_attempt_2026-12-01-13-00-00_work.zip"],
   ["Brightspace", "5501-77 - Ann Lee - Dec 1, 2026 100 PM - work.zip"],
-])("the time in a name of %s is that of the deadline's zone", async (_, name) => {
+])("a time in a file name from %s is read in the deadline's time zone", async (_, name) => {
   const { dir, from } = classOf(roster, [task], "2026-12-01T12:00:00+05:45");
   await zipOf(join(from, name), below("src"));
   expect((await timesOf(dir, from))[0]).toBe("2026-12-01T07:15:00.000Z");
 });
 
-test("files in a folder of Moodle's are dated by the download, and those in an archive are not", async () => {
+test("loose files from Moodle have the download's date, but archived files keep their own", async () => {
   const { dir, from } = classOf(roster, [task], past);
   const ann = "Ann Lee_77_assignsubmission_file_";
   const bo = "Bo Ek_78_assignsubmission_file_";

@@ -1,4 +1,4 @@
-/** Repositories of other users, which each version of Git can read. */
+/** Repositories that another user owns can be read with any version of Git. */
 
 import { execFileSync } from "node:child_process";
 import { chmodSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { collectClass } from "../src/index.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-/** Puts a Git into the search path that, as before 2.38, takes no `safe.directory` from the command line, and owns no repository. */
+/** Puts a fake Git on the PATH. Like versions before 2.38, it ignores `safe.directory` on the command line. */
 function useOldGit(): void {
   const folder = createTempFolder("old-git-");
   const git = execFileSync("sh", ["-c", "command -v git"], { encoding: "utf8" }).trim();

@@ -28,7 +28,7 @@ function withDeadlines(ofCode: string, ofTests: string) {
   return made;
 }
 
-it("the word tests behind an exercise names the task, and an assignment only in a class that has it", () => {
+it("the suffix tests names an exercise's test task, and matches an assignment only if the class has that task", () => {
   expect(["01-tests", "1 tests", "Two-phase commit: tests"].map((name) => taskNamed("", name))).toEqual([
     tests,
     tests,
@@ -39,7 +39,7 @@ it("the word tests behind an exercise names the task, and an assignment only in 
   expect(taskWithin("Two-phase commit, with tests", [task])?.task).toBe(task);
 });
 
-it("an exercise without protocols to judge has no such task", () => {
+it("an exercise without protocols to test has no test task", () => {
   const { dir } = classOf(roster, ["07-tests"]);
   expect(() => readClassSettings(classFolder(dir).settings)).toThrow("has no implementations to run tests against");
 });
@@ -54,7 +54,7 @@ it.each([
   expect(await ofAnn(dir, from, told)).toEqual(found);
 });
 
-it("a whole course gives the student's tests for this exercise, and none of the course or of other exercises", async () => {
+it("from a whole course, only the student's own tests for this exercise are collected", async () => {
   const { dir, from } = classOf(roster, [task, tests]);
   writeFiles(join(from, "ann"), {
     ...below("exercises", packed),
@@ -65,13 +65,13 @@ it("a whole course gives the student's tests for this exercise, and none of the 
   expect(await ofAnn(dir, from)).toEqual([code, "helper.ts mine.test.ts"]);
 });
 
-it("a single file counts, also as Canvas renames it", async () => {
+it("a single file counts, even after Canvas has renamed it", async () => {
   const { dir, from } = classOf(roster, [task, tests]);
   writeFiles(from, { "leeann_501_9001_mine.test-1.ts": "// mine\n" });
   expect(await ofAnn(dir, from, "01-tests")).toEqual(["missing", "mine-1.test.ts"]);
 });
 
-it("an upload for the tests that has none is refused, and no 0", async () => {
+it("an upload without tests is rejected for a test task, instead of scoring 0", async () => {
   const { dir, from } = classOf(roster, [task, tests]);
   await zipOf(join(from, "ann.zip"), below(`${task}/src`));
   expect(await ofAnn(dir, from, "01-tests")).toEqual(["missing", "refused"]);

@@ -1,4 +1,4 @@
-/** Details of class lists that platforms and spreadsheets write: who is no student, and students without an id of their own. */
+/** Quirks of exported class lists: rows that aren't students, and students without an id. */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,18 +8,18 @@ import { describe, expect, it } from "vitest";
 import { readRoster } from "../src/index.ts";
 import { errorOf, portable } from "./wording.ts";
 
-const told: string[] = [];
+const warnings: string[] = [];
 
 function read(text: string | Buffer, name = "roster.csv") {
   const folder = createTempFolder("class-");
   writeFileSync(join(folder, name), text);
-  told.length = 0;
-  return readRoster(join(folder, "roster.csv"), (sentence) => told.push(sentence.replace(`${folder}/`, "")));
+  warnings.length = 0;
+  return readRoster(join(folder, "roster.csv"), (warning) => warnings.push(warning.replace(`${folder}/`, "")));
 }
 
 const studentsOf = (text: string | Buffer) => read(text).map(({ id, name }) => `${id} ${name}`);
 
-describe("a row that is nobody's is left out", () => {
+describe("a row that isn't a student is skipped", () => {
   it.each([
     [
       "Canvas's test student, with the name in two columns",
@@ -44,18 +44,18 @@ describe("a row that is nobody's is left out", () => {
   });
 });
 
-describe("each student has an id", () => {
-  it("in another column, if the platform's own number is missing", () => {
+describe("a student's id", () => {
+  it("comes from another column if the platform's number is missing", () => {
     expect(studentsOf("Name,SID,Email\nAnn Lee,701,a@x.org\nBo Ek,,bek@x.org\n")).toEqual(["701 Ann Lee", "bek Bo Ek"]);
-    expect(portable(told)).toMatchInlineSnapshot(`"roster.csv: line 3: Bo Ek has no SID; the id is bek."`);
+    expect(portable(warnings)).toMatchInlineSnapshot(`"roster.csv: line 3: Bo Ek has no SID; the id is bek."`);
   });
 
-  it("that can name a folder", () => {
+  it("is usable as a folder name", () => {
     expect(studentsOf("Roll No,Name\nCS/2026/17,Ann Lee\nCS/2026/18,Bo Ek\n")).toEqual([
       "CS-2026-17 Ann Lee",
       "CS-2026-18 Bo Ek",
     ]);
-    expect(portable(told)).toMatchInlineSnapshot(
+    expect(portable(warnings)).toMatchInlineSnapshot(
       `"roster.csv: line 2: ids are used as folder names, so CS/2026/17 becomes CS-2026-17."`,
     );
   });
@@ -68,7 +68,7 @@ describe("each student has an id", () => {
   });
 
   it.each(["Teilnehmer/in1234567", "Participant 1234567", "Participante1234567"])(
-    "but not Moodle's number for one task: %s",
+    "is never Moodle's per-assignment number: %s",
     (number) => {
       expect(studentsOf(`ID,Vollständiger Name,E-Mail-Adresse\n${number},Ann Lee,alee@x.org\n`)).toEqual([
         "alee Ann Lee",
@@ -76,24 +76,24 @@ describe("each student has an id", () => {
     },
   );
 
-  it.each(["2026-03-01", "1.3.2026"])("and not a date: %s", (date) => {
+  it.each(["2026-03-01", "1.3.2026"])("is never a date: %s", (date) => {
     expect(errorOf(() => read(`id;name\n${date};Ann\n`))).toMatchSnapshot();
   });
 });
 
-it("both names can stand in one column", () => {
+it("first and last names can share a column", () => {
   expect(studentsOf("Vorname / Nachname;E-Mail-Adresse\nAnn Lee;al@x.org\n")).toEqual(["al Ann Lee"]);
 });
 
-describe("an encoding without a mark", () => {
+describe("an encoding without a byte order mark", () => {
   const listOf = (names: readonly string[]) => `id,name\r\n${names.map((name, at) => `s${at},${name}\r\n`).join("")}`;
 
-  it.each(["cp850", "cp437"])("is read if it is that of MS-DOS: %s", (encoding) => {
+  it.each(["cp850", "cp437"])("is detected for MS-DOS: %s", (encoding) => {
     expect(studentsOf(iconv.encode(listOf(["Jörg Müller", "René Weiß"]), encoding))).toEqual([
       "s0 Jörg Müller",
       "s1 René Weiß",
     ]);
-    expect(portable(told)).toMatchSnapshot();
+    expect(portable(warnings)).toMatchSnapshot();
   });
 
   it.each([
@@ -102,26 +102,29 @@ describe("an encoding without a mark", () => {
     ["windows-1257", ["Jānis Bērziņš", "Līga Kalniņa"]],
     ["shift_jis", ["山田太郎", "鈴木花子"]],
     ["gbk", ["王小明", "李雷"]],
-  ])("is read if its letters are not Western: %s", (encoding, names) => {
+  ])("is detected for non-Western scripts: %s", (encoding, names) => {
     expect(read(iconv.encode(listOf(names), encoding)).map(({ name }) => name)).toEqual(names);
-    expect(portable(told)).toMatchSnapshot();
+    expect(portable(warnings)).toMatchSnapshot();
   });
 
   it.each([
     ["koi8-r", "Иван Петров"],
     ["windows-1255", "דוד כהן"],
     ["tis-620", "สมชาย ใจดี"],
-  ])("is refused if no words tell it: %s", (encoding, name) => {
+  ])("is rejected if no known word identifies it: %s", (encoding, name) => {
     expect(errorOf(() => read(iconv.encode(listOf([name]), encoding)))).toMatchSnapshot();
   });
 });
 
-describe("a file that is no list is named", () => {
+describe("a file that isn't a class list is reported", () => {
   it.each([["<!DOCTYPE html>\n<html><title>Log in</title></html>"], ["{\\rtf1\\ansi id,name}"]])("%j", (text) => {
     expect(errorOf(() => read(text))).toMatchSnapshot();
   });
 
-  it.each(["roster (1).csv", "roster - Copy.csv", "2026-11-01_Grades-DS.csv"])("%s has another name", (name) => {
-    expect(errorOf(() => read("id,name\n", name))).toMatchSnapshot();
-  });
+  it.each(["roster (1).csv", "roster - Copy.csv", "2026-11-01_Grades-DS.csv"])(
+    "%s is pointed out as a misnamed roster",
+    (name) => {
+      expect(errorOf(() => read("id,name\n", name))).toMatchSnapshot();
+    },
+  );
 });

@@ -11,7 +11,7 @@ const roster = "id,name,login\n701,Ann Lee,alee\n702,Bo Ek,bek\n703,Cy Day,cday\
 const due = "2026-12-01T12:00:00Z";
 const packedAt = new Date("2026-12-05T09:00:00Z");
 
-/** Collects files that all are from some days after the deadline. */
+/** Collects files that are all dated some days after the deadline. */
 async function timesOf(files: Readonly<Record<string, string>>): Promise<(string | undefined)[]> {
   const { dir, from } = classOf(roster, [task], due);
   writeFiles(from, files);
@@ -24,7 +24,7 @@ async function timesOf(files: Readonly<Record<string, string>>): Promise<(string
 it.each([
   ["2026-11-30T10:15:00Z", "2026-11-30T10:15:00.000Z"],
   ["20261202101500000", "2026-12-02T10:15:00.000Z"],
-])("Sakai writes the time beside the work: %s", async (stamp, moment) => {
+])("reads the timestamp that Sakai stores next to the work: %s", async (stamp, moment) => {
   const folder = "Commit/Lee, Ann(alee); Ek, Bo(bek)";
   const work = below(`${folder}/Submission attachment(s)`);
   const feedback = below(`${folder}/Feedback Attachment(s)`, { "coordinator.ts": "see line 3" });
@@ -32,7 +32,7 @@ it.each([
   expect(await timesOf(files)).toEqual([moment, moment, "missing"]);
 });
 
-it("without folders, Sakai's download tells no time", async () => {
+it("a Sakai download without folders has no hand-in time", async () => {
   const files = Object.entries(below("")).map(([path, text]) => [path.slice(1), text] as const);
   const named = files.map(([path, text]) => [`Commit/Lee, Ann(alee)_Submission attachment(s)_${path}`, text]);
   expect(await timesOf(Object.fromEntries(named))).toEqual(["unknown", "missing", "missing"]);
@@ -42,11 +42,11 @@ it.each([
   ["12-34 - Ann Lee - 30 November, 2026 1023 AM", "2026-11-30T10:23:00.000Z"],
   ["12-34 - Ann Lee - 2 décembre 2026 1523", "2026-12-02T15:23:00.000Z"],
   ["12-34 - Ann Lee - 2 Nonember, 2026 1523", "unknown"],
-])("Brightspace writes dates in the form of the country: %s", async (folder, moment) => {
+])("reads Brightspace's localized dates: %s", async (folder, moment) => {
   expect(await timesOf(below(folder))).toEqual([moment, "missing", "missing"]);
 });
 
-it("a platform's clock shows the class's time, also if the deadline is written in another", async () => {
+it("a platform's times are in the class's time zone, even if the deadline uses another", async () => {
   const { dir, from } = classOf(roster);
   const tasks = { [task]: { due: "2026-07-01T22:00:00Z" } };
   const settings = { schema: "workbook.class/1", name: "DS", timeZone: "Europe/Berlin", tasks };
@@ -57,7 +57,7 @@ it("a platform's clock shows the class's time, also if the deadline is written i
 });
 
 it.runIf(keepsCreationTimes)(
-  "the date that several students' files have in common is that of a download (needs creation times)",
+  "a date that several students' files share is treated as the download's (needs creation times)",
   async () => {
     const one = below("Ann Lee");
     const two = below("Bo Ek");

@@ -11,7 +11,7 @@ import { below, classOf, task, work } from "./hand-in.ts";
 
 type Git = (...words: string[]) => void;
 
-/** Collects a repository after these steps. Gives the status and the messages for the instructor. */
+/** Collects a repository after these steps. Returns the status and the messages for the instructor. */
 async function collectedFrom(
   prepare: (folder: string, git: Git) => void,
 ): Promise<readonly [string | undefined, readonly Problem[] | undefined]> {
@@ -40,12 +40,12 @@ function branchOff(folder: string, git: Git): void {
   git("checkout", "-q", "main");
 }
 
-it.runIf(hasGit)("a branch with other commits is named if the current one has no work (needs Git)", async () => {
+it.runIf(hasGit)("reports another branch if the current one has no work (needs Git)", async () => {
   const [status, problems] = await collectedFrom(branchOff);
   expect([status, problems?.[0]]).toMatchObject(["refused", { code: "other-branch", branch: "solution" }]);
 });
 
-it.runIf(hasGit)("and if the current one has the unchanged starter (needs Git)", async () => {
+it.runIf(hasGit)("reports another branch if the current one has only the starter (needs Git)", async () => {
   const starter = join(import.meta.dirname, "../../../exercises", task, "starter");
   const [status, problems] = await collectedFrom((folder, git) => {
     for (const path of Object.keys(work)) writeFiles(folder, { [`src/${path}`]: readFileSync(join(starter, path)) });
@@ -62,7 +62,7 @@ it.runIf(hasGit)("a repository without a commit is explained (needs Git)", async
   expect([status, problems?.[0]]).toMatchObject(["refused", { code: "no-commit" }]);
 });
 
-it.runIf(hasGit)("a module is named, because a clone does not have its files (needs Git)", async () => {
+it.runIf(hasGit)("reports a submodule, because a clone lacks its files (needs Git)", async () => {
   const [, problems] = await collectedFrom((_, git) => {
     git("update-index", "--add", "--cacheinfo", `160000,${"1".repeat(40)},${task}`);
     git("commit", "-qm", "work");
@@ -70,7 +70,7 @@ it.runIf(hasGit)("a module is named, because a clone does not have its files (ne
   expect(problems?.[0]).toMatchObject({ code: "work-in-submodule", module: task });
 });
 
-it.runIf(hasGit)("changes after the last commit are named, but not those of line ends (needs Git)", async () => {
+it.runIf(hasGit)("reports uncommitted changes, except to line endings (needs Git)", async () => {
   const [, problems] = await collectedFrom((folder, git) => {
     writeFiles(folder, below("src"));
     commit(git);
@@ -100,11 +100,11 @@ function commitFile(path: string, text: string) {
 
 const fix = commitFile("src/coordinator.ts", "fixed");
 
-it.runIf(hasGit)("a branch with newer work is named, although the current one has work too (needs Git)", async () => {
+it.runIf(hasGit)("reports a branch with newer work, even if the current one has work too (needs Git)", async () => {
   expect(await afterWork(fix)).toMatchObject(["collected", [{ code: "newer-branch", branch: "fix" }]]);
 });
 
-it.runIf(hasGit)("so is a remote branch that was fetched but not merged (needs Git)", async () => {
+it.runIf(hasGit)("reports a remote branch that was fetched but not merged (needs Git)", async () => {
   const [, problems] = await afterWork(fix, (_, git) => {
     git("update-ref", "refs/remotes/origin/main", "fix");
     git("symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/main");
@@ -114,7 +114,7 @@ it.runIf(hasGit)("so is a remote branch that was fetched but not merged (needs G
 });
 
 it.runIf(hasGit)(
-  "a branch is not named if it changes no source of the task, was squashed, or is older (needs Git)",
+  "ignores a branch that is older, was squashed, or changes none of the task's sources (needs Git)",
   async () => {
     const squash = (_: string, git: Git) => {
       git("merge", "--squash", "fix");

@@ -58,7 +58,7 @@ test.each([
   expect(warnings).toHaveLength(1);
 });
 
-test("a student is the same in a list with names and in one without", () => {
+test("a student is recognized across lists with and without names", () => {
   const nameless = roster("username\nboek\n");
   const named = roster("username,name\nboek,Bo Ek\n");
   const findIn = (file: string, other: string) => new People(knownStudents(file)).idOf(knownStudents(other)[0]!);

@@ -1,4 +1,4 @@
-/** Small things that spreadsheets, clocks and machines do to a class. */
+/** Edge cases that spreadsheets, clocks and machines cause. */
 
 import fs, { readdirSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -30,11 +30,11 @@ test.each([
   ["2026-10-15 23:59 ET", "2026-10-15T23:59:00-04:00"],
   ["2026-12-15 23:59 ET", "2026-12-15T23:59:00-05:00"],
   ["2026-10-15 23:59 CT", "2026-10-15T23:59:00-05:00"],
-])("%s follows the clock of its season", (text, moment) => {
+])("%s follows daylight saving time", (text, moment) => {
   expect(parseDateTime(text)).toBe(moment);
 });
 
-test("a repository on a machine without Git is refused with that cause", async () => {
+test("without Git, a repository is rejected, and the message says why", async () => {
   const { dir, from } = classOf("id,name\nann,Ann Lee\n");
   writeFiles(from, below("ann", { HEAD: "", "objects/none": "" }));
   vi.stubEnv("PATH", from);
@@ -42,7 +42,7 @@ test("a repository on a machine without Git is refused with that cause", async (
   expect((await collectClass(dir, from)).submissions[0]?.reasons).toMatchObject([{ code: "no-git" }]);
 });
 
-test("a folder keeps its old files if the new ones cannot take their place", async () => {
+test("a folder keeps its old files if replacing them fails", async () => {
   const { from } = classOf("");
   const place = join(from, "report");
   writeFolder(place, [["page", "old"]]);

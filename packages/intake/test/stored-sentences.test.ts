@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { problemsOf, reasonOf, storedTemplates, toStoredSentence } from "../src/compat/stored-sentences.ts";
 import { exampleProblems } from "./example-problems.ts";
 
-test("each sentence of the last release gives back its problem", () => {
+test("each message of the last release is parsed back into its problem", () => {
   const problems = exampleProblems.filter(({ code }) => code in storedTemplates);
   const located = problems.filter(({ cause }) => !cause).map((problem) => ({ ...problem, at: "/from/Ann: work.zip" }));
   for (const problem of [...problems, ...located])
@@ -36,6 +36,6 @@ test.each([
   expect(reasonOf({ why })).toEqual(problem);
 });
 
-test("a stored code wins over its sentence", () => {
+test("a stored code takes precedence over its message", () => {
   expect(problemsOf({ problems: ["is a link"], reasons: [{ code: "kept" }] })).toEqual([{ code: "kept" }]);
 });

@@ -27,7 +27,7 @@ it.each([
   expect(Object.values(await collected(dir, from))).toEqual(expected);
 });
 
-it("for one task, the work in the folder of another does not count", async () => {
+it("work in one task's folder doesn't count for another task", async () => {
   const { dir, from } = classOf(roster, tasks);
   writeFiles(from, below("Ann Lee/Task 2"));
   expect(await collected(dir, from, "01")).toEqual({ "ann 01": "refused", "ann 02": "missing" });

@@ -9,7 +9,7 @@ afterEach(() => {
   else process.env["TZ"] = here;
 });
 
-describe("a day late ends when the class's clock shows the hour of the deadline again", () => {
+describe("a late day ends at the deadline's local time of day", () => {
   // Berlin's clocks went back on 25 October 2026, and forward on 29 March.
   it.each([
     ["2026-10-24T18:00:00+02:00", "2026-10-25T17:30:00+01:00", 1],
@@ -24,7 +24,7 @@ describe("a day late ends when the class's clock shows the hour of the deadline 
     expect(daysLate(due, handedIn, undefined)).toBe(days);
   });
 
-  it("where nothing tells which clock that is, the student has the hour of the change", () => {
+  it("without a known time zone, the student gets the extra hour of a clock change", () => {
     expect(daysLate("2026-10-24T18:00:00+02:00", "2026-10-25T17:30:00+01:00", undefined)).toBe(1);
     expect(daysLate("2026-03-28T18:00:00+01:00", "2026-03-29T18:30:00+02:00", undefined)).toBe(1);
     expect(daysLate("2026-10-24T18:00:00+02:00", "2026-10-25T17:30:00+01:00", "Africa/Maputo")).toBe(2);

@@ -17,7 +17,7 @@ const whole = "coordinator.ts participant.ts";
 const roster =
   'id,name,email,username\n701,Ann Lee,a.lee@x.org,alee\n702,"Müller, Jörg",jm@x.org,jmue\n703,Niamh O\'Brien,nob@x.org,nob\n';
 
-describe("a folder is that of the student whom its name tells", () => {
+describe("a folder's name identifies its student", () => {
   it.each([
     ["Moodle", "Ann Lee_5550001_assignsubmission_file_", "701"],
     ["Moodle, without its last sign", "Jörg Müller_5550002_assignsubmission_file", "702"],
@@ -51,7 +51,7 @@ it.runIf(process.platform === "linux").each(["latin1", "cp850"])(
   },
 );
 
-it("files of Canvas belong together, and the family's name comes first in theirs", async () => {
+it("groups Canvas's files by student, although their names start with the family name", async () => {
   const { dir, from } = classOf(roster);
   writeFiles(from, {
     "obrienniamh_9003_81_coordinator.ts": "one",
@@ -62,7 +62,7 @@ it("files of Canvas belong together, and the family's name comes first in theirs
   expect(await collected(dir, from)).toEqual({ "701 01": whole, "702 01": "coordinator.ts", "703 01": whole });
 });
 
-it("where a name and a number tell different students, nobody's work is taken, and both are named", async () => {
+it("if a name and a number identify different students, the work matches neither, and both are reported", async () => {
   const { dir, from } = classOf("id,name\n1001,Ann Lee\n1002,Bo Ek\n");
   writeFiles(from, below("Ann Lee_1002_assignsubmission_file_"));
   const { submissions, strangers } = await collectClass(dir, from);
@@ -75,13 +75,13 @@ it("where a name and a number tell different students, nobody's work is taken, a
   ]);
 });
 
-it("of two students with one name, the number tells", async () => {
+it("a number distinguishes two students with the same name", async () => {
   const { dir, from } = classOf("id,name\n1001,Ann Lee\n1002,Ann Lee\n");
   writeFiles(from, below("Ann Lee_1002_assignsubmission_file_"));
   expect(await collected(dir, from)).toEqual({ "1001 01": "missing", "1002 01": whole });
 });
 
-it("Gradescope's list says whose each folder is, and when it was handed in", async () => {
+it("Gradescope's metadata gives each folder's student and hand-in time", async () => {
   const { dir, from } = classOf(roster);
   const list = `submission_31:
   :submitters:
@@ -122,7 +122,7 @@ submission_33:
   expect(strangers.map(({ source }) => source)).toEqual(["submission_32"]);
 });
 
-it("repositories of GitHub Classroom are named by logins", async () => {
+it("GitHub Classroom repositories are matched by login", async () => {
   const { dir, from } = classOf(
     '"identifier","github_username","github_id","name"\n"701","ann-l","1","Ann Lee"\n"702","ann","2","Ann Ek"\n',
   );
@@ -134,7 +134,7 @@ it("repositories of GitHub Classroom are named by logins", async () => {
   expect(Object.keys(work)).toHaveLength(2);
 });
 
-describe("a longer name or login is that of another person", () => {
+describe("a longer name or login belongs to someone else", () => {
   const list =
     "Student ID,Name,Email,GitHub username\n70001,Mia Roth,mia@x.org,miaroth\n70002,Ole Dahl,ole@x.org,odahl\n";
   it.each([
@@ -148,14 +148,14 @@ describe("a longer name or login is that of another person", () => {
   ])("%s", async (_, folder) => {
     const { dir, from } = classOf(list);
     writeFiles(from, below(folder));
-    // The student can have a second name that the class list lacks, so this is no zero.
+    // The student may have a middle name that the class list lacks, so this mustn't score 0.
     expect(await collected(dir, from)).toEqual({ "70001 01": "refused", "70002 01": "missing" });
     writeFiles(from, below("70001", { "coordinator.ts": "own" }));
     expect(await collected(dir, from)).toEqual({ "70001 01": "coordinator.ts", "70002 01": "missing" });
   });
 });
 
-it("on Gradescope, a name beside another address, and an id beside another name, tell nobody", async () => {
+it("on Gradescope, a name with the wrong address or an id with the wrong name matches nobody", async () => {
   const { dir, from } = classOf("SID,Name,Email\n70001,Mia Roth,mia@x.org\n70002,Ole Dahl,ole@x.org\n");
   const people = [
     ["Mia Roth", "70009", "other@x.org"],
@@ -169,7 +169,7 @@ it("on Gradescope, a name beside another address, and an id beside another name,
   expect(await collected(dir, from)).toEqual({ "70001 01": "refused", "70002 01": "refused" });
 });
 
-it("a refusal for a name ends when the instructor has renamed the work", async () => {
+it("work that was rejected for its name is accepted once the instructor renames it", async () => {
   const { dir, from } = classOf("id,name\n70001,Mia Roth\n70002,Mia Roth\n");
   const folder = join(from, "Mia Roth_31_assignsubmission_file");
   writeFiles(folder, work);
@@ -178,7 +178,7 @@ it("a refusal for a name ends when the instructor has renamed the work", async (
   expect(await collected(dir, from)).toEqual({ "70001 01": "missing", "70002 01": whole });
 });
 
-it("a course in which the student has not begun the task is no work", async () => {
+it("a course in which the task hasn't been started doesn't count as a submission", async () => {
   const { dir, from } = classOf(roster);
   const given = { "exercise.json": "{}", "hints.json": "[]", "README.md": "", "given/messages.ts": "" };
   await zipOf(join(from, "leeann_5_81_course.zip"), below(`course/exercises/${task}`, given));
@@ -198,14 +198,17 @@ it.each([
     ["id,name,sections", "A"],
     ["refused", "refused"],
   ],
-] as const)("work under an earlier id is no zero after a new class list: %s", async (_, first, second, expected) => {
-  const { dir, from } = classOf(`${first[0]}\nMia Roth,${first[1]}\nOle Dahl,odahl@x.org\n`);
-  writeFiles(join(from, "first"), below("mroth"));
-  expect(await collected(dir, join(from, "first"))).toEqual({ "mroth 01": whole, "odahl 01": "missing" });
-  writeFiles(dir, { "roster.csv": `${second[0]}\n70001,Mia Roth,${second[1]}\n70002,Ole Dahl,odahl@x.org\n` });
-  writeFiles(from, { "second/notes.md": "" });
-  expect(Object.values(await collected(dir, join(from, "second")))).toEqual(expected);
-});
+] as const)(
+  "work under an earlier id doesn't score 0 after the class list changes: %s",
+  async (_, first, second, expected) => {
+    const { dir, from } = classOf(`${first[0]}\nMia Roth,${first[1]}\nOle Dahl,odahl@x.org\n`);
+    writeFiles(join(from, "first"), below("mroth"));
+    expect(await collected(dir, join(from, "first"))).toEqual({ "mroth 01": whole, "odahl 01": "missing" });
+    writeFiles(dir, { "roster.csv": `${second[0]}\n70001,Mia Roth,${second[1]}\n70002,Ole Dahl,odahl@x.org\n` });
+    writeFiles(from, { "second/notes.md": "" });
+    expect(Object.values(await collected(dir, join(from, "second")))).toEqual(expected);
+  },
+);
 
 it("an outsider with a student's full name and another login is not matched", async () => {
   const { dir, from } = classOf('Name,User ID,Email\n"Roth, Mia",mia,mia@x.org\n');
@@ -213,7 +216,7 @@ it("an outsider with a student's full name and another login is not matched", as
   expect(await collected(dir, from)).toEqual({ "mia 01": "refused" });
 });
 
-it("a student who joins GitHub Classroom later is the same one", async () => {
+it("a student who joins GitHub Classroom later keeps their identity", async () => {
   const header = "identifier,github_username,github_id,name\nMia Roth,miaroth,1,";
   const { dir, from } = classOf(`${header}\nOle Dahl,,,\n`);
   writeFiles(join(from, "first"), below("Ole Dahl"));
@@ -224,27 +227,27 @@ it("a student who joins GitHub Classroom later is the same one", async () => {
 });
 
 it.each([
-  ["one name stands in the wrong order: it is another person's", ["Ann Lee", "Ole Dahl", "Mia Roth"], "refused"],
-  ["a platform writes all families first", ["Ann Lee", "Dahl Ole", "Roth Mia"], whole],
+  ["a single name in reverse order belongs to someone else", ["Ann Lee", "Ole Dahl", "Mia Roth"], "refused"],
+  ["a platform puts every family name first", ["Ann Lee", "Dahl Ole", "Roth Mia"], whole],
 ])("%s", async (_, names, lee) => {
   const { dir, from } = classOf("First name,Last name,ID number\nLee,Ann,701\nOle,Dahl,702\nMia,Roth,703\n");
   for (const [at, name] of names.entries()) writeFiles(from, below(`${name}_${55 + at}_assignsubmission_file`));
   expect(await collected(dir, from)).toEqual({ "701 01": lee, "702 01": whole, "703 01": whole });
 });
 
-it("a name on GitHub that looks like that of a student who has not joined is not matched", async () => {
+it("a GitHub login that only resembles an unlinked student's name isn't matched", async () => {
   const { dir, from } = classOf("identifier,github_username,github_id,name\n701,,,Mia Roth\n702,odahl,2,Ole Dahl\n");
   writeFiles(from, { ...below("two-phase-commit-mia-roth"), ...below("two-phase-commit-odahl") });
   expect(await collected(dir, from)).toEqual({ "701 01": "refused", "702 01": whole });
 });
 
-it("a first name is not the mailbox of another student", async () => {
+it("a first name isn't matched with another student's email address", async () => {
   const { dir, from } = classOf("id,name,email\n70001,Mia Roth,mia@x.org\n70002,Mia Dahl,mdahl@x.org\n");
   writeFiles(from, below("Mia"));
   expect(await collected(dir, from)).toEqual({ "70001 01": "refused", "70002 01": "refused" });
 });
 
-it("GitHub's assignment can have any name, which all repositories begin with", async () => {
+it("the common prefix of all GitHub repositories is treated as the assignment's name", async () => {
   const { dir, from } = classOf(
     "identifier,github_username,github_id,name\n701,miaroth,1,Mia Roth\n702,ole-dahl,2,Ole Dahl\n",
   );
@@ -253,12 +256,12 @@ it("GitHub's assignment can have any name, which all repositories begin with", a
     ...below("atomic-bank-miaroth-weiss", { "coordinator.ts": "x" }),
   });
   expect(await collected(dir, from)).toEqual({ "701 01": whole, "702 01": "missing" });
-  // A login that the class list lacks can be that of every student without work.
+  // An unknown login could belong to any student who has no submission.
   writeFiles(from, below("atomic-bank-xq9"));
   expect(await collected(dir, from)).toEqual({ "701 01": whole, "702 01": "refused" });
 });
 
-it("an address decides, also as a login and among other words", async () => {
+it("an email address identifies a student, even as a login or among other words", async () => {
   const { dir, from } = classOf("UID,Name,Role\nmia@x.org,Mia Roth,Student\nole@x.org,Ole Dahl,Student\n");
   writeFiles(from, { ...below("mia@x.org_hw_1_file"), ...below("dahl.ole@x.org") });
   expect(await collected(dir, from)).toEqual({ "mia 01": whole, "ole 01": "refused" });
@@ -290,7 +293,7 @@ describe("someone with a student's name but another number in the platform's tab
     expect(uniqueValues(strangers.map((one) => one.reason))).toEqual([reason]);
   });
 
-  it("but Moodle numbers everybody anew in the next assignment, also if both lie in one folder", async () => {
+  it("Moodle's numbers may differ between assignments, even within one folder", async () => {
     const people = ["501,Mia Roth,mroth@x.org", "502,Ole Dahl,odahl@x.org", "503,Eva Holm,eholm@x.org"];
     const rows = people.map((one) => `Participant ${one}\n`).join("");
     const { dir, from } = classOf(`Identifier,Full name,Email address\n${rows}`, [task, "02-coordinator-recovery"]);

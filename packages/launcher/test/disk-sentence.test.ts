@@ -1,5 +1,5 @@
 /**
- * A program that meets a full disk ends with a sentence.
+ * A full disk ends a program with a readable message.
  *
  * @module-tag thorough
  */

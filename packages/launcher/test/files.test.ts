@@ -18,13 +18,13 @@ const failWith = (code: string) => () => {
   throw Object.assign(new Error(code), { code });
 };
 
-it.each(["EPERM", "EBUSY", "EACCES"])("a save waits for a file that answers %s at first", (code) => {
+it.each(["EPERM", "EBUSY", "EACCES"])("a save retries if it first fails with %s", (code) => {
   vi.spyOn(fs, "renameSync").mockImplementationOnce(failWith(code));
   writeAtomic(join(folder, "file"), "new");
   expect(readFileSync(join(folder, "file"), "utf8")).toBe("new");
 });
 
-it.each(["EPERM", "EBUSY"])("a save gives up on a file that keeps answering %s, with advice", (code) => {
+it.each(["EPERM", "EBUSY"])("a save that keeps failing with %s gives up with advice", (code) => {
   vi.spyOn(Atomics, "wait").mockReturnValue("timed-out");
   vi.spyOn(fs, "renameSync").mockImplementation(failWith(code));
   expect(() => writeAtomic(join(folder, "file"), "new")).toThrow(code);
@@ -38,7 +38,7 @@ it("a folder is copied with its subfolders", () => {
   expect(readFileSync(join(folder, "new", "to", "lib", "file"), "utf8")).toBe("text");
 });
 
-it("a path is inside a folder by its parts, and not by its first letters", () => {
+it("whether a path is inside a folder depends on whole segments, not on a prefix", () => {
   const paths = ["/a/b", "/a/b/..c", "/a/bc", "/a", "Q:/a/b"];
   expect(paths.filter((path) => isInside("/a/b", path))).toEqual(["/a/b", "/a/b/..c"]);
 });

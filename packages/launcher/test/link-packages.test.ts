@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 
 it.runIf(canLinkFolders)(
-  "lead to the course in a copy of the folder, and not to the folder that was copied (needs links)",
+  "in a copied folder, package links point to the copy instead of the original (needs links)",
   () => {
     const place = join("node_modules", "distributed-transactions-workbook");
     const old = join(scratch, "old");

@@ -38,7 +38,7 @@ describe("a program run from its source", () => {
     expect(run(main, "grade", "--json")).toEqual({ status: 3, stdout: "[ 'grade', '--json' ]\n", stderr: "" });
   });
 
-  it("is built again when something that it imports has changed, and else not", async () => {
+  it("is rebuilt only when one of its imports has changed", async () => {
     write("greeting.ts", 'export const greeting: string = "good morning";');
     const main = write("main.ts", 'import { greeting } from "./greeting.ts"; console.log(greeting);');
     const first = await programFile(pathToFileURL(main));
@@ -68,21 +68,21 @@ describe("a program run from its source", () => {
     expect(stderr).toContain(`${main}:4:7`);
   });
 
-  it("says where in the source something is wrong", () => {
+  it("reports an error with its location in the source", () => {
     const throws = write("throws.ts", 'type Word = string;\n\nthrow new Error("not today" satisfies Word);\n');
     expect(run(throws).stderr).toContain("throws.ts:3");
     const broken = write("broken.ts", "\nconst = 1;\n");
     expect(run(broken)).toMatchObject({ status: 1, stderr: expect.stringContaining("broken.ts:2") });
   });
 
-  it("is traced back to the project's sources", async () => {
+  it("has stack traces that point to the project's sources", async () => {
     const file = await programFile(new URL("../../harness/src/index.ts", import.meta.url));
     const { sources } = JSON.parse(readFileSync(`${file}.map`, "utf8")) as { sources: string[] };
     expect(sources.length).toBeGreaterThan(10);
     expect(sources.filter((source) => !existsSync(join(dirname(file), source)))).toEqual([]);
   });
 
-  it("ends in silence when its reader has seen enough", async () => {
+  it("exits silently when its output pipe is closed", async () => {
     const main = write("main.ts", 'setInterval(() => console.log("more and more"), 1);');
     const child = spawn(process.execPath, [runSource, main], { stdio: ["ignore", "pipe", "pipe"] });
     let complaints = "";
@@ -92,7 +92,7 @@ describe("a program run from its source", () => {
     expect({ code, complaints }).toEqual({ code: 0, complaints: "" });
   });
 
-  it("says when there is no such source", () => {
+  it("reports a missing source file", () => {
     expect(run(join(folder, "nothing.ts")).stderr).toContain("nothing.ts");
   });
 });

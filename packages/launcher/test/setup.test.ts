@@ -1,5 +1,5 @@
 /**
- * The first command on a fresh clone: a small workbook that begins as this one does, and a program that stands in for npm.
+ * The first command in a fresh clone, tested with a small workbook and a fake npm.
  *
  * @module-tag thorough
  */
@@ -16,7 +16,7 @@ import { beforeEach, expect, it } from "vitest";
 const launcher = fileURLToPath(new URL("..", import.meta.url));
 const packages = { "": {}, "node_modules/one": { version: "1.0.0" }, "node_modules/two": { version: "2.0.0" } };
 
-/** A stand-in for npm: it notes its arguments, takes a moment, and leaves the list of packages that npm leaves. */
+/** A fake npm: it records its arguments, waits briefly, and writes npm's hidden lockfile. */
 const npm = `
 const { appendFileSync, mkdirSync, readFileSync, writeFileSync } = require("node:fs");
 appendFileSync("calls", process.argv.slice(2).join(" ") + "\\n");
@@ -56,14 +56,14 @@ beforeEach(() => {
   root = createTempFolder("first use (ü) & [a] ");
   for (const part of ["package.json", "run.cjs", "setup", "src/disk-sentence.js"])
     cpSync(join(launcher, part), join(root, "packages", "launcher", part), { recursive: true });
-  // The program that stands in for npm is no module.
+  // The fake npm isn't an ES module.
   write("package.json", JSON.stringify({ engines: { node: ">=20.19.0" } }));
   write("package-lock.json", JSON.stringify({ packages }));
   write("program.mjs", "console.log(process.argv.slice(2).join());");
   write("npm-cli.js", npm);
 });
 
-it("installs the packages, those for development too, and does what it was asked to", async () => {
+it("the first command installs all packages, including dev dependencies, and then runs", async () => {
   const first = await run({ NODE_ENV: "production" });
   expect(first).toMatchObject({ code: 0, stdout: "grade,00\n", stderr: expect.stringContaining("once") });
   expect(calls()).toEqual([expect.stringMatching(/^ci --include=dev /)]);
@@ -71,20 +71,20 @@ it("installs the packages, those for development too, and does what it was asked
   expect(calls()).toHaveLength(1);
 });
 
-it("installs them once when two commands begin at the same moment", async () => {
+it("two commands that start together install the packages once", async () => {
   const both = await Promise.all([run(), run()]);
   expect(both.map(({ code, stdout }) => `${code} ${stdout}`)).toEqual(["0 grade,00\n", "0 grade,00\n"]);
   expect(calls()).toHaveLength(1);
 });
 
-it("brings them up to date when package-lock.json asks for others, and deletes none for it", async () => {
+it("updates the packages when package-lock.json changes, without deleting them first", async () => {
   await run();
   write("package-lock.json", JSON.stringify({ packages: { ...packages, "node_modules/two": { version: "2.0.1" } } }));
   expect((await run()).stderr).toContain("node_modules/two");
   expect(calls()[1]).toMatch(/^install --no-save /);
 });
 
-it("asks npm once, and not before each command, for a package that npm does not install", async () => {
+it("runs npm only once for a package that npm doesn't install", async () => {
   const unneeded = { UNNEEDED: "node_modules/two" };
   expect((await run(unneeded)).stdout).toBe("grade,00\n");
   expect((await run(unneeded)).stderr).toBe("");
@@ -94,7 +94,7 @@ it("asks npm once, and not before each command, for a package that npm does not 
   expect(calls()).toHaveLength(2);
 });
 
-it("does without the packages of other machines", async () => {
+it("doesn't require packages for other platforms", async () => {
   const other = { version: "1.0.0", optional: true, os: ["plan9"], cpu: [process.arch] };
   await run();
   write("package-lock.json", JSON.stringify({ packages: { ...packages, "node_modules/other": other } }));
@@ -106,14 +106,14 @@ it("does without the packages of other machines", async () => {
   expect(calls()).toHaveLength(2);
 });
 
-it("says when npm could not install them, and runs nothing", async () => {
+it("reports a failed installation, and runs nothing", async () => {
   const { code, stdout, stderr } = await run({ OFFLINE: "1" });
   expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
   expect(stderr).toContain("Run the command again to retry.");
   expect(await run()).toMatchObject({ code: 0 });
 });
 
-it("stops npm when it is stopped itself, and leaves the turn to the next command", async () => {
+it("stops npm when it's interrupted, and releases the lock for the next command", async () => {
   const stopped = run({ SLOW: "1" });
   while (!existsSync(join(root, "calls"))) await new Promise((resolve) => setTimeout(resolve, 10));
   running?.kill("SIGTERM");
@@ -131,7 +131,7 @@ it("rejects an unsupported Node with a one-line message", async () => {
   expect(stderr).toMatch(/^The workbook cannot run on Node.js 12.22.12: install Node.js 20.19 and newer, .*\n$/);
 });
 
-it("says that it cannot run in a folder whose path is no address, before it installs anything", async () => {
+it("rejects a folder whose path isn't valid in a URL, before it installs anything", async () => {
   renameSync(root, `${root}100% #1`);
   root += "100% #1";
   const { code, stderr } = await run();
@@ -139,7 +139,7 @@ it("says that it cannot run in a folder whose path is no address, before it inst
   expect(existsSync(join(root, "calls"))).toBe(false);
 });
 
-it("knows which versions lie in a range", () => {
+it("checks whether a version is in a range", () => {
   const range = "^20.19.0 || ^22.13.0 || >=24.0.0";
   const versions = ["18.20.0", "20.18.3", "20.19.0", "21.7.0", "22.5.0", "22.13.0", "23.11.0", "24.0.0", "27.1.0"];
   expect(versions.filter((version) => isFit(range, version))).toEqual(["20.19.0", "22.13.0", "24.0.0", "27.1.0"]);

@@ -1,4 +1,4 @@
-/** Files on a full disk: the earlier file stays, and no part of the new one. */
+/** On a full disk, the old file stays, and nothing of the new one is left behind. */
 
 import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ it.runIf(isUnix && existsSync("/dev/full")).each(Object.keys(ways) as (keyof typ
   async (way) => {
     const file = join(createTempFolder("whole-"), "file");
     writeFileSync(file, "old");
-    // This device has no room for any text.
+    // Every write to this device fails with ENOSPC.
     symlinkSync("/dev/full", `${file}.${process.pid}.part`);
     await expect(ways[way](file)).rejects.toThrow("ENOSPC");
     expect([readFileSync(file, "utf8"), readdirSync(join(file, ".."))]).toEqual(["old", ["file"]]);

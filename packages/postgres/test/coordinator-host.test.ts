@@ -55,7 +55,7 @@ describe("a coordinator's host", () => {
     }
   });
 
-  it("starts a new instance that knows only what was forced, and crashes no second time", async () => {
+  it("restarts it with only the forced records, and doesn't crash it again", async () => {
     const { host, said } = hostOf((ctx) => new Diarist(ctx), 2);
     await host.start();
     await host.deliver("p1", { type: "nothing" });
@@ -66,7 +66,7 @@ describe("a coordinator's host", () => {
     expect(host.effects.map(({ kind }) => kind)).toEqual(["send", "force", "send", "force", "send"]);
   });
 
-  it("lets the timer expire that is due first, and says when none is left", async () => {
+  it("fires the earliest timer, and reports when none is left", async () => {
     const { host, said } = hostOf((ctx) => new Diarist(ctx));
     await host.start();
     expect([await host.expire(), await host.expire(), await host.expire()]).toEqual([true, true, false]);

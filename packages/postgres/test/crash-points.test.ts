@@ -57,7 +57,7 @@ describe("the crash points of a coordinator", () => {
     expect(textOf(results)).toContain("none failed");
   });
 
-  it("harm neither the reference nor any right protocol of another shape; from the commit point on all of it commits", async () => {
+  it("break neither the reference nor a correct variant, and the transfer commits from the commit point on", async () => {
     const [paid] = await inMemory({ kind: "solution" });
     const outcomes = paid!.points.slice(1).map(({ runs }) => runs.map(({ outcome }) => outcome));
     expect(outcomes.map(([now, later]) => now === later && now)).toEqual([
@@ -70,7 +70,7 @@ describe("the crash points of a coordinator", () => {
       expect([name, wrongIn(await inMemory({ kind: "variant", name }))]).toEqual([name, []]);
   });
 
-  it("tear the transfer of a coordinator that tells before it remembers, and the report says where", async () => {
+  it("break atomicity if the coordinator sends its decision before forcing it, and the report says where", async () => {
     const results = await mutant("tells-before-it-remembers");
     const [first] = wrongIn(results);
     expect(first).toMatchObject({ effect: "decision commit → p1", outcome: "torn", balances: [70, 100] });
@@ -84,24 +84,24 @@ describe("the crash points of a coordinator", () => {
     expect(text).toContain("4 of 32 runs failed");
   });
 
-  it("leave participants in doubt when the decision in the log is not told again", async () => {
+  it("leave participants in doubt if the logged decision isn't sent again", async () => {
     const wrong = wrongIn(await mutant("assumes-it-told-everybody"));
     expect(wrong[0]).toMatchObject({ effect: "force commit", outcome: "abort" });
     expect(wrong[0]!.violations.join()).toContain("In doubt forever: p1 and p2");
   });
 
-  it("show a decision that was not forced, whatever the accounts say", async () => {
+  it("expose an unforced decision, whatever the balances are", async () => {
     const wrong = wrongIn(await mutant("writes-where-it-must-force"));
     expect(wrong[0]).toMatchObject({ decisions: ["commit", "abort"] });
     expect(wrong[0]!.violations.join()).toContain("It decided commit, then abort");
   });
 
-  it("show votes that reach the next life, which only a quick restart lets happen", async () => {
+  it("expose votes that reach the next incarnation after a quick restart", async () => {
     const wrong = wrongIn(await mutant("late-yes-reopens"));
     expect(wrong.map(({ effect, restart }) => [effect, restart])).toEqual([["prepare → p2", "at once"]]);
   });
 
-  it("show a commit that nobody promised", async () => {
+  it("expose a commit without Yes votes", async () => {
     const wrong = wrongIn(await mutant("presumes-commit-without-a-record"));
     expect(wrong[0]!.violations.join()).toContain("told p1 to commit, which has prepared nothing");
   });
@@ -137,7 +137,7 @@ describe("the crash points of a coordinator", () => {
     expect({ lookups, wrong: wrongIn(results) }).toEqual({ lookups: 5, wrong: [] });
   });
 
-  it("are not tried with a coordinator that is not written, nor after a stop", async () => {
+  it("aren't tried for an unwritten coordinator, or after a stop", async () => {
     await expect(inMemory({ kind: "starter" })).rejects.toThrow(NotStarted);
     expect(await inMemory({ kind: "solution" }, AbortSignal.abort())).toEqual([]);
   });

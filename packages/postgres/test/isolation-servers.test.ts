@@ -44,7 +44,7 @@ describe.skipIf(!canRun)("schedules on PostgreSQL", () => {
   const play = (level: Level, commands: string) =>
     runOnServer(servers.addresses[0]!, scheduleOf({ level, commands: commands.split(", ") }) as Schedule);
 
-  it("give the table of the notes, and that of the comparison", async () => {
+  it("reproduce the tables in the notes and in the comparison", async () => {
     const { report, text, failed } = await trySchedules({ root, target: { kind: "solution" }, servers });
     expect(failed).toBe(0);
     expect(page("solutions/16-isolation-levels/NOTES.md")).toContain(text);

@@ -50,7 +50,7 @@ describe("schedules without a server", () => {
     expect(failed).toBe(1);
   });
 
-  it("are played as far as they are written, and each other one says what it lacks", async () => {
+  it("are played if they're written, and otherwise say what's missing", async () => {
     const target = starterWith({
       "2a": 'T2.write("bob", 130); T2.commit(); T1.read("bob"); T1.commit(); return "read committed";',
       "2b": '_sessions.T1.read("ann"); return "read committed";',

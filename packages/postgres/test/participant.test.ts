@@ -13,8 +13,8 @@ async function participantWith(balance: number, change: number) {
   return { database, participant: new DatabaseParticipant("p1", database, "t", change) };
 }
 
-describe("a participant whose memory is its database", () => {
-  it("changes nothing before it is told to commit, and once when it is told twice", async () => {
+describe("a participant that keeps its state in a database", () => {
+  it("applies a change only on commit, and only once if the commit is duplicated", async () => {
     const { database, participant } = await participantWith(100, -30);
     expect(await participant.receive({ type: "prepare" })).toEqual(yes);
     expect([await database.balance(), await database.inDoubt()]).toEqual([100, ["t"]]);
@@ -35,7 +35,7 @@ describe("a participant whose memory is its database", () => {
     expect(await participant.receive({ type: "prepare" })).toEqual(yes);
   });
 
-  it("promises nothing when the prepare comes after the abort", async () => {
+  it("doesn't vote Yes if the prepare arrives after the abort", async () => {
     const { database, participant } = await participantWith(100, -30);
     expect(await participant.receive(abort)).toEqual({ type: "ack" });
     expect(await participant.receive({ type: "prepare" })).toEqual(no);
@@ -51,7 +51,7 @@ describe("a participant whose memory is its database", () => {
     expect(await participant.inquiry()).toBeUndefined();
   });
 
-  it("answers an inquiry when it knows, with an abort when it has promised nothing, and not when it is in doubt", async () => {
+  it("answers an inquiry with the outcome, or with abort before it has voted, but not while in doubt", async () => {
     const asked = await participantWith(100, -30);
     const unasked = await participantWith(100, -30);
     expect(await unasked.participant.receive({ type: "inquiry" })).toEqual(abort);
@@ -62,7 +62,7 @@ describe("a participant whose memory is its database", () => {
     expect(await asked.participant.receive({ type: "inquiry" })).toEqual(commit);
   });
 
-  it("does not follow a commit without a promise, nor a decision against another, and acknowledges neither", async () => {
+  it("neither applies nor acknowledges a commit without its Yes vote, or a conflicting decision", async () => {
     const { database, participant } = await participantWith(100, -30);
     await expect(participant.receive(commit)).rejects.toThrow("told p1 to commit, which has prepared nothing");
     await participant.receive({ type: "prepare" });
@@ -71,7 +71,7 @@ describe("a participant whose memory is its database", () => {
     expect(await database.balance()).toBe(70);
   });
 
-  it("says what it cannot understand", async () => {
+  it("reports a message that it doesn't understand", async () => {
     const { participant } = await participantWith(100, -30);
     await expect(participant.receive({ type: "hello" })).rejects.toThrow('"hello" to p1');
   });

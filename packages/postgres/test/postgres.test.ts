@@ -46,7 +46,7 @@ afterEach(() => {
 });
 
 describe.skipIf(!canRun)(title, () => {
-  it("commit or abort as one at every crash point of the reference, and are torn by a wrong coordinator", async () => {
+  it("commit or abort atomically at every crash point of the reference, but not with a buggy coordinator", async () => {
     const seen = await withServers(async (servers) => {
       expect(servers.description).toMatch(/^PostgreSQL \d+/);
       const right = await tried({ kind: "solution" }, servers);
@@ -78,7 +78,7 @@ describe.skipIf(!canRun)(title, () => {
     }, never);
   });
 
-  it("leave no folder when their user fails or is stopped", async () => {
+  it("leave no folder behind when the caller fails or is stopped", async () => {
     let folder = "";
     const failing = withServers(async (servers) => {
       folder = servers.folder;
@@ -89,7 +89,7 @@ describe.skipIf(!canRun)(title, () => {
     await expect(withServers(async () => {}, AbortSignal.abort())).rejects.toThrow();
   });
 
-  it("take nothing from variables that are meant for other servers, and have room for a session in every version", async () => {
+  it("ignore environment variables for other servers, and allow a session in every version", async () => {
     const foreign = { PGOPTIONS: "-c default_transaction_read_only=on", PGSSLMODE: "require", PGDATA: "/nowhere" };
     for (const [name, value] of Object.entries(foreign)) vi.stubEnv(name, value);
     await withServers(async ({ databases: [one], folder }) => {
@@ -100,7 +100,7 @@ describe.skipIf(!canRun)(title, () => {
     }, never);
   });
 
-  it("end and leave no folder when their user is killed", async () => {
+  it("shut down and leave no folder behind when the caller is killed", async () => {
     const user = spawn(process.execPath, [runSource, join(import.meta.dirname, "held-servers.ts")]);
     const [text] = await once(user.stdout, "data");
     const [, description = "", folder = ""] = /^(.*) in (.*)\n$/.exec(String(text)) ?? [];

@@ -22,7 +22,7 @@ const small = {
 };
 
 describe("the store of exercise 05 as processes", () => {
-  it("loses nothing that is committed when its nodes are killed", async () => {
+  it("loses no committed data when its nodes are killed", async () => {
     const run = await runCluster({ ...small, target: { kind: "solution" } });
     const report = clusterReport("solution", run);
     expect(report).toMatchObject({ faults: [], anomalies: [], ended: true });
@@ -34,7 +34,7 @@ describe("the store of exercise 05 as processes", () => {
     expect(clusterText(report)).toContain("✓ the history of all clients is strictly serializable");
   });
 
-  it("tells the anomalies of a wrong one", async () => {
+  it("reports the anomalies of a buggy store", async () => {
     // This mutant loses every committed value, on a machine of any speed: even the reads of every key at the end do not find them.
     const target = { kind: "mutant", name: "forgets-to-apply" } as const;
     const run = await runCluster({ ...small, killEveryMs: 0, target });
@@ -45,14 +45,14 @@ describe("the store of exercise 05 as processes", () => {
     expect(clusterText(report)).toContain(`✗ ${report.anomalies[0]?.name}: `);
   });
 
-  it("says so when the store is not written yet", async () => {
+  it("reports a store that isn't written yet", async () => {
     const target = { kind: "submission", dir: `${root}exercises/05-transactional-kv/starter` } as const;
     const { faults, ended } = await runCluster({ ...small, target });
     expect(ended).toBe(false);
     expect(faults[0]).toMatch(/not started/);
   });
 
-  it("is under load for as long as it is told, and looks at every key when nobody is killed any more", async () => {
+  it("runs the load for the given time, and reads every key after the last kill", async () => {
     const target = { kind: "solution" } as const;
     const run = await runCluster({ ...small, load: { forMs: 500 }, killEveryMs: 0, target });
     const report = clusterReport("solution", run);

@@ -38,8 +38,8 @@ function hostOf(answer: Answer, incarnation = 0, file = `log-${count++}`) {
 
 const setTimer = (name: string, ms: number): Effect => ({ kind: "setTimer", name, ms });
 
-describe("a node that is a process", () => {
-  it("starts with what its log says, and knows that it was there before", async () => {
+describe("a node that runs as a process", () => {
+  it("recovers from its log, and knows that it has restarted", async () => {
     const first = hostOf(() => [
       { kind: "force", record: "kept" },
       { kind: "write", record: "lost" },
@@ -52,7 +52,7 @@ describe("a node that is a process", () => {
     expect(second.inputs[0]).toMatchObject({ kind: "start", incarnation: 1, log: ["kept"] });
   });
 
-  it("has its effects carried out in order, and its steps one after the other", async () => {
+  it("performs its effects in order, and its steps one at a time", async () => {
     let release = () => {};
     const slow = new Promise<void>((resolve) => {
       release = resolve;
@@ -75,7 +75,7 @@ describe("a node that is a process", () => {
     expect(did).toEqual(["first", ["m", "first done"], "second", ["m", "second done"]]);
   });
 
-  it("is told when a timer expires, and not when it was cancelled or set anew while another step was going on", async () => {
+  it("gets a timer's event, unless the timer was cancelled or reset during another step", async () => {
     const { host, inputs } = hostOf(async (input) => {
       if (input.kind === "start") return [setTimer("a", 1), setTimer("b", 1), setTimer("c", 1)];
       if (input.kind !== "deliver") return [];
@@ -90,7 +90,7 @@ describe("a node that is a process", () => {
     expect(inputs.filter(({ kind }) => kind === "timer").map((it) => "name" in it && it.name)).toEqual(["c"]);
   });
 
-  it("stops when a handler breaks a rule, and does nothing any more", async () => {
+  it("stops for good when a handler breaks a rule", async () => {
     const { host, did, inputs } = hostOf((input) => {
       if (input.kind === "start") return [{ kind: "sleep", sleep: 0, ms: 1 }];
       return [];

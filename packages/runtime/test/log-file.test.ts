@@ -33,8 +33,8 @@ function slowDisk(most = Number.POSITIVE_INFINITY): { readonly disk: Disk; reado
   return { disk, did };
 }
 
-describe("a log that is a file", () => {
-  it("keeps what was forced and all written before it, and loses what was only written", () => {
+describe("a log file", () => {
+  it("keeps everything up to the last forced write, and loses the rest", () => {
     const log = open("forced");
     log.write({ type: "begin" });
     log.force({ type: "commit" });
@@ -45,7 +45,7 @@ describe("a log that is a file", () => {
     expect(log.records()).toHaveLength(2);
   });
 
-  it("is replaced in one step, with what was buffered", () => {
+  it("is replaced atomically, which also discards its buffered records", () => {
     const log = open("compacted");
     log.force({ type: "commit" });
     log.write("lost with the rest");
@@ -54,7 +54,7 @@ describe("a log that is a file", () => {
     expect(log.records()).toEqual([{ type: "end" }]);
   });
 
-  it("begins empty again: what one run has buffered reaches no other", () => {
+  it("doesn't leak one run's buffered records into another", () => {
     const log = open("again");
     log.force("old");
     log.write("buffered");
@@ -71,7 +71,7 @@ describe("a log that is a file", () => {
     expect(readFileSync(join(folder, "torn"), "utf8")).toBe('{"type":"start"}\n{"type":"start"}\n');
   });
 
-  it("writes on until all is written, where the disk takes less than it is given", () => {
+  it("continues after a short write", () => {
     const { disk } = slowDisk();
     open("short", disk).force({ type: "commit", tx: "späte Änderung" });
     open("short", disk).force({ type: "end" });
@@ -104,7 +104,7 @@ describe("a log that is a file", () => {
     expect(found.size).toBeGreaterThan(3);
   });
 
-  it("takes the new file for the log only when that is on the disk", () => {
+  it("switches to the new file only once that is on disk", () => {
     open("order").force({ type: "commit" });
     const { disk, did } = slowDisk();
     open("order", disk).compact([]);

@@ -27,7 +27,7 @@ function network(loss: number) {
 }
 
 describe("the network between nodes", () => {
-  it("stops what goes between the sides of a partition, in flight too, and nothing else", async () => {
+  it("drops only the messages that cross a partition, including those in flight", async () => {
     const { net, heard, send } = network(0);
     send("n1", "n2", "on its way");
     net.partition(["n1"]);
@@ -41,7 +41,7 @@ describe("the network between nodes", () => {
     expect(heard).toEqual(["c1 n1 asked", "n2 c1 answered", "n1 n2 healed"]);
   });
 
-  it("loses messages between nodes only, and tells a client of a node that there is not", async () => {
+  it("loses messages only between nodes, and reports an unknown node to the client", async () => {
     const { heard, send } = network(0.9);
     send("n1", "n2", "lost");
     send("c1", "n9", "txn");
@@ -50,7 +50,7 @@ describe("the network between nodes", () => {
 });
 
 describe("load and history", () => {
-  it("appends no element twice to a key, and gives a key up when its list is long", () => {
+  it("never appends an element to a key twice, and retires a key whose list is long", () => {
     let drawn = 0;
     const load = new ListWorkload(() => fraction("load", drawn++));
     const appends = Array.from({ length: 500 }, () => load.next())
@@ -61,7 +61,7 @@ describe("load and history", () => {
     expect(load.allKeys.length).toBeGreaterThan(appends.length / 16 - 1);
   });
 
-  it("takes a definite error for an abort, and anything else but an answer for what may yet happen", () => {
+  it("treats a definite error as an abort, and any other failure as indeterminate", () => {
     const history = new ListHistory();
     const begin = () => history.begin("c1", [["append", 1, history.count + 1]]);
     const error = (code: number) => ({ type: "error", code });
@@ -85,7 +85,7 @@ describe("load and history", () => {
   });
 });
 
-describe("the store on equal nodes", () => {
+describe("the store on identical nodes", () => {
   it("has a shard on each, the manager on the first, and clients on all", () => {
     const { shards, clients, homeOf } = placeNodes(["n1", "n2", "n3"]);
     expect(Object.keys(shards).map(homeOf)).toEqual(["n1", "n2", "n3"]);
@@ -97,14 +97,14 @@ describe("the store on equal nodes", () => {
 
   const program = fileURLToPath(new URL("../bin/maelstrom-node.js", import.meta.url));
 
-  it("wants to know where its logs are to be", () => {
+  it("requires a folder for its logs", () => {
     const { STORE_LOG: _, ...env } = process.env;
     const { status, stderr } = spawnSync(process.execPath, [program], { env, input: "", encoding: "utf8" });
     expect(stderr).toContain("STORE_LOG=DIR");
     expect(status).toBe(2);
   });
 
-  it("takes folders from where Maelstrom was called, not from where that starts it", async () => {
+  it("resolves folders from where Maelstrom was called, and not from the node's working directory", async () => {
     const PWD = fileURLToPath(new URL(".", import.meta.url));
     const env = { ...process.env, PWD, STORE_LOG: "no-logs", STORE_DIR: "no-store" };
     const node = spawn(process.execPath, [program], { cwd: tmpdir(), env });

@@ -33,7 +33,7 @@ function nodeThat(run: Store["run"], answerWithinMs = 60_000) {
 const txn = (...operations: unknown[]): Body => ({ type: "txn", msg_id: 7, txn: operations });
 
 describe("a node that speaks Maelstrom's protocol", () => {
-  it("answers init, and a transaction with what its reads have found", async () => {
+  it("replies to init, and returns the values that a transaction has read", async () => {
     const { ask, init } = nodeThat(async () => committed);
     expect(await init()).toEqual({ src: "n1", dest: "c1", body: { type: "init_ok", in_reply_to: 1 } });
     const { body } = await ask(txn(["r", "x", null], ["append", 5, "a"]));
@@ -44,7 +44,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
     expect(body).toEqual({ type: "txn_ok", txn: done, in_reply_to: 7 });
   });
 
-  it("says of a request that it does not understand that it surely has not happened", async () => {
+  it("rejects an unknown request with a definite error", async () => {
     const { ask, init } = nodeThat(async () => committed);
     const codeOf = async (body: Body) => (await ask(body)).body["code"];
     expect(await codeOf(txn(["r", 1, null]))).toBe(errorCodes["temporarily-unavailable"]);
@@ -57,7 +57,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
     expect(await codeOf({ type: "txn", msg_id: 3 })).toBe(errorCodes["malformed-request"]);
   });
 
-  it("tells an abort from a conflict, and both from what may yet happen", async () => {
+  it("distinguishes an abort, a conflict and an indeterminate outcome", async () => {
     const answers: (() => Promise<TransactionResult>)[] = [
       async () => ({ decision: "abort", readValues: [], wasRejected: false }),
       async () => ({ decision: "abort", readValues: [], wasRejected: true }),
@@ -74,7 +74,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
     expect(codes.map(isDefinite)).toEqual([true, true, true, false]);
   });
 
-  it("says of all that is under way that nobody knows, when the store cannot go on", async () => {
+  it("reports all pending requests as indeterminate when the store fails", async () => {
     const { server, sent, say, init } = nodeThat(() => forEver);
     await init();
     say(txn(["append", 1, 1]));
@@ -85,7 +85,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
     expect(isDefinite(4_711)).toBe(false);
   });
 
-  it("passes the store's messages on, and leaves out what is for others or no message", async () => {
+  it("forwards the store's messages, and ignores malformed ones and those for other nodes", async () => {
     const { server, sent, logged, delivered, say, init } = nodeThat(async () => committed);
     say({ type: "store", from: "B", to: "manager", message: { type: "vote" } });
     await init();
@@ -103,7 +103,7 @@ describe("a node that speaks Maelstrom's protocol", () => {
 });
 
 describe("a transaction on lists", () => {
-  it("reads before it appends, and gives each key and element back as it came", () => {
+  it("reads before it appends, and returns keys and elements unchanged", () => {
     const wanted = parseTransaction([
       ["append", { a: 1 }, "x"],
       ["r", 5, null],

@@ -13,7 +13,7 @@ const silent = silentStore();
 const small = { root, nodes: 3, clients: 4, load: { each: 25 }, faultEvery: 20, seed: 1, patienceMs: 60_000 };
 
 describe("the store of exercise 05 behind Maelstrom's protocol", () => {
-  it("loses nothing that is committed when its nodes are killed and partitioned", async () => {
+  it("loses no committed data when its nodes are killed and partitioned", async () => {
     const run = await driveMaelstromNodes({ ...small, target: { kind: "solution" } });
     const report = clusterReport("solution", run);
     expect(report).toMatchObject({ faults: [], anomalies: [], ended: true });
@@ -24,7 +24,7 @@ describe("the store of exercise 05 behind Maelstrom's protocol", () => {
     expect(clusterText(report)).toMatch(/kills? \(n\d.*, \d+ partitions?\n✓/);
   });
 
-  it("tells the anomalies of a wrong one, with kills and partitions as well", async () => {
+  it("reports the anomalies of a buggy store, even with kills and partitions", async () => {
     // No client finds a committed value, until a killed shard reads it in its log.
     const run = await driveMaelstromNodes({ ...small, target: { kind: "mutant", name: "forgets-to-apply" } });
     const report = clusterReport("mutant", run);
@@ -34,7 +34,7 @@ describe("the store of exercise 05 behind Maelstrom's protocol", () => {
     expect(hasPassed(report)).toBe(false);
   });
 
-  it("says so when the store is not written yet", async () => {
+  it("reports a store that isn't written yet", async () => {
     const target = { kind: "submission", dir: `${root}exercises/05-transactional-kv/starter` } as const;
     const { faults, ended } = await driveMaelstromNodes({ ...small, target });
     expect(ended).toBe(false);

@@ -29,7 +29,7 @@ async function listening(at: TcpTransport, id: string) {
 }
 
 describe("TCP on the loopback interface", () => {
-  it("brings messages in the order in which they were sent, with their sender", async () => {
+  it("delivers messages in order, with their sender", async () => {
     const ports = await twoPorts();
     const heard = await listening(transport(ports), "b");
     const sender = transport(ports);
@@ -40,7 +40,7 @@ describe("TCP on the loopback interface", () => {
     );
   });
 
-  it("loses a message to one that is down, and finds it again when it is up", async () => {
+  it("drops a message to a node that is down, and reconnects once it's up", async () => {
     const ports = await twoPorts();
     const sender = transport(ports);
     sender.send("a", "b", { type: "lost" });
@@ -56,7 +56,7 @@ describe("TCP on the loopback interface", () => {
     expect(heard[0]).toEqual(["a", { type: "found" }]);
   });
 
-  it("takes no notice of a line that was cut off, or is for somebody else", async () => {
+  it("ignores a truncated line, and one for another node", async () => {
     const ports = await twoPorts();
     const heard = await listening(transport(ports), "b");
     const socket = connect(ports.b, "127.0.0.1");

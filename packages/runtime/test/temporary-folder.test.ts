@@ -5,7 +5,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-it("a machine without a place for temporary files is told where to name one", async () => {
+it("without a temporary folder, the error says how to set one", async () => {
   const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
   vi.stubEnv(variable, "/nowhere");
   const using = inTemporaryFolder("test-", async () => {});

@@ -40,7 +40,7 @@ const token = fc.record(
   { requiredKeys: ["exercise", "target", "version", "hash", "cluster", "network", "crashCuts", "choices"] },
 );
 
-it("any run comes back from its token, which is one word", () => {
+it("any run survives a round trip through a token, which has no whitespace", () => {
   const comesBack = fc.property(token, (run) => {
     const word = encodeToken(run as Token);
     expect(word).toMatch(/^wb1\.[\w-]+$/);
@@ -49,7 +49,7 @@ it("any run comes back from its token, which is one word", () => {
   fc.assert(comesBack, { seed: 1, numRuns: 25 });
 });
 
-it("a word that somebody has changed is a token still, or is refused in a sentence", () => {
+it("a corrupted token either still decodes or is rejected with a message", () => {
   const isTold = fc.property(token, fc.nat(), fc.string({ maxLength: 2 }), (run, place, other) => {
     const word = encodeToken(run as Token);
     const cut = place % word.length;

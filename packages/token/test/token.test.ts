@@ -20,11 +20,11 @@ const token: Token = {
 };
 
 describe("a token", () => {
-  it("is read back as it was written, whatever script its words are in", () => {
+  it("survives a round trip with text in any script", () => {
     expect(decodeToken(encodeToken(token))).toEqual(token);
   });
 
-  it.each([0, 1, 2, 3])("of any length is read back: %i letters more", (more) => {
+  it.each([0, 1, 2, 3])("survives a round trip at any length: %i more characters", (more) => {
     const longer = { ...token, hash: "x".repeat(more) };
     expect(decodeToken(encodeToken(longer))).toEqual(longer);
   });
@@ -37,17 +37,17 @@ describe("a token", () => {
     expect(cutToStem(token)).toEqual(token);
   });
 
-  it("is one word that a shell, a mail and an address leave alone", () => {
+  it("needs no escaping in a shell, an email or a URL", () => {
     expect(encodeToken(token)).toMatch(/^wb1\.[A-Za-z0-9_-]+$/);
     expect(decodeToken(`  ${encodeToken(token)}\n`)).toEqual(token);
   });
 
-  it("leaves out what most tokens say: there it is a quarter as long", () => {
+  it("compresses typical content to a quarter of its length", () => {
     const plain = { ...token, cluster: { name: "two-phase-commit", params: { votes: ["yes", "no"] } } };
     expect(encodeToken(plain).length).toBeLessThan(JSON.stringify(plain).length / 4);
   });
 
-  it.each(["", "hello", "wb2.eyJ9", "eyJ9"])("is not %j, and the sentence says how one begins", (text) => {
+  it.each(["", "hello", "wb2.eyJ9", "eyJ9"])("can't be %j, and the error names the prefix", (text) => {
     expect(() => decodeToken(text)).toThrow(
       "this isn't a replay token: it doesn't start with wb1.; copy the whole token from the failure report",
     );
@@ -61,7 +61,7 @@ describe("a token", () => {
     ["it holds what nobody compressed", () => `wb1.${btoa(JSON.stringify(token.choices))}`],
     ["it holds nothing", () => "wb1."],
     ["it holds something else", () => encodeToken({ ...token, exercise: 1 } as never)],
-  ])("is damaged when %s, and the sentence says so", (_, damage) => {
+  ])("is reported as damaged when %s", (_, damage) => {
     expect(() => decodeToken(damage(encodeToken(token)))).toThrow(
       "this token is damaged; copy the whole token from the failure report",
     );

@@ -61,7 +61,7 @@ function classAt(name: string) {
   return { dir, type, column };
 }
 
-test("a course of Canvas needs its gradebook and its submissions, and each change the same command", async () => {
+test("a Canvas class needs only its gradebook and submissions, and the same command applies each change", async () => {
   const { dir, type, column } = classAt("canvas-class");
   const points = () => {
     const { "    Points Possible": _, "Student, Test": __, ...own } = column("canvas-gradebook.csv", "(4711)");
@@ -99,7 +99,7 @@ test("a course of Canvas needs its gradebook and its submissions, and each chang
   expect(existsSync(join(dir, "report", "students", "5105.html"))).toBe(true);
 });
 
-test("a course of Moodle gets its worksheet and the pages of its students", async () => {
+test("a Moodle class gets a worksheet and the students' feedback pages", async () => {
   const { dir, type, column } = classAt("moodle-class");
   const files = await downloaded("moodle", "2026-12-04", { platform: "moodle" });
   const other = join(top, "moodle", "bank.csv");
@@ -120,7 +120,7 @@ test("a course of Moodle gets its worksheet and the pages of its students", asyn
   expect(json.uploads.map(({ file }) => existsSync(file))).toEqual([true, true]);
 });
 
-test("an assignment with a name of its own is named once, in the way that the command advises", async () => {
+test("an assignment with a custom name has to be mapped only once, as the command advises", async () => {
   const { dir, type, column } = classAt("renamed-class");
   const files = await downloaded("renamed", "2026-12-04", {});
   const gradebook = files.find((file) => file.endsWith(".csv"))!;
@@ -136,7 +136,7 @@ test("an assignment with a name of its own is named once, in the way that the co
   expect(column("canvas-gradebook.csv", "(4711)")).toMatchObject({ "Lee, Ann": "20", "Lee, Bo": "12" });
 });
 
-test("what is no class, no file or no date is refused with the right form, and nothing is written", async () => {
+test("an invalid class, file or date is rejected with the correct form, and nothing is written", async () => {
   const { dir, type } = classAt("refused-class");
   const [gradebook = "", submissions = ""] = await downloaded("refused", "2026-12-04", {});
   const typed = (...words: string[]) => inThisProcess("class", ...words).then(({ code, err }) => [code, err]);

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { QueueConsumer, QueueProducer } from "../../classroom/src/grade/queue.ts";
 import { startRedis } from "../src/release-checks/class-trial/graders.ts";
 
-test("a queue keeps verdicts for whoever asks again; what has none is graded again", async () => {
+test("a queue reuses stored verdicts, and regrades submissions that have none", async () => {
   const { url, stop } = await startRedis();
   onTestFinished(stop);
   const tries: string[] = [];

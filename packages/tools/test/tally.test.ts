@@ -23,14 +23,14 @@ function close(tally: Tally): [string, typeof process.exitCode] {
 }
 
 describe("a run", () => {
-  it("ends with what held and what did not, alone on a line", () => {
+  it("ends with the numbers of passed and failed checks on a line of their own", () => {
     const tally = new Tally();
     tally.add({ name: "one", ok: true });
     tally.add(...Array(3).fill({ name: "fine", ok: true }));
     expect(close(tally)).toEqual(["4 passed, 0 failed", undefined]);
   });
 
-  it("fails when anything failed, and tells the reason beneath the result", () => {
+  it("fails if any check failed, and prints the reason below it", () => {
     const tally = new Tally();
     tally.add(...Array(3).fill({ name: "fine", ok: true }));
     tally.add({ name: "one", ok: false, detail: "first\nsecond" });

@@ -24,7 +24,7 @@ it("writes a small archive, and says what to do with it", async () => {
   expect(statSync(file).size).toBeLessThan(2 ** 20);
 });
 
-it("refuses a name that is taken or of no archive, and writes nothing", async () => {
+it("rejects a file name that exists or isn't an archive's, and writes nothing", async () => {
   const before = readdirSync(folder);
   for (const [out, sentence] of [
     [join(folder, "grader.tar"), "has to end in .zip"],
@@ -42,7 +42,7 @@ it.each([
   ["gradescope", "41", 1, "from 1 to 40"],
   ["gradescope", "soon", 1, "from 1 to 40"],
   ["prairielearn", "25", 1, "only for Gradescope"],
-])("for %s, --timeout %s ends with %i", async (platform, minutes, status, sentence) => {
+])("for %s, --timeout %s exits with %i", async (platform, minutes, status, sentence) => {
   const file = join(folder, `${platform}-${minutes}.zip`);
   const options = ["--platform", platform, "--task", "00", "--timeout", minutes, "--out", file];
   const { code, out, err } = await inThisProcess("autograder", ...options);
@@ -52,7 +52,7 @@ it.each([
 const filesFor = (task: string) =>
   autograderFiles({ root, platform: "gradescope", task, reachable: (packages) => reachablePackages(packages) });
 
-it("takes along the solutions that the exercise's requirements run, and no others", async () => {
+it("includes only the solutions that the exercise's requirements run", async () => {
   const solutions = async (task: string) => {
     const paths = [...(await filesFor(task)).keys()];
     return new Set(paths.flatMap((path) => /^grader\/solutions\/(\d\d)/.exec(path)?.[1] ?? []));

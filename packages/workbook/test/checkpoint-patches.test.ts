@@ -18,7 +18,7 @@ function saveAll(...checkpoints: Record<string, string>[]): void {
   for (const [index, files] of checkpoints.entries()) saveCheckpoint(root, id, index + 1, files);
 }
 
-it("an exercise needn't have any, and they're saved in order", () => {
+it("checkpoints are optional, and must be saved in order", () => {
   expect(countCheckpoints(root, id)).toBe(0);
   expect(() => saveCheckpoint(root, id, 2, {})).toThrow("step 1 of 20-toy has no checkpoint yet");
 });

@@ -43,7 +43,7 @@ it("names files, sources and reasons for the exercise of the download", async ()
   `);
 });
 
-it.runIf(isUnix)("shows names of files as text, whatever they would command a terminal (needs Unix)", async () => {
+it.runIf(isUnix)("escapes terminal control characters in file names (needs Unix)", async () => {
   const clear = "\u001b[2J\u009b2J\u202e";
   const files = { [`701/${task}/coordinator.ts`]: "1", [`701/${task}/${clear}.md`]: "2", [`Eve${clear}/x.ts`]: "3" };
   const { out } = await inThisProcess(...newClass(files));
@@ -51,7 +51,7 @@ it.runIf(isUnix)("shows names of files as text, whatever they would command a te
   for (const command of [clear, "\u001b[2J", "\u009b", "\u202e"]) expect(out).not.toContain(command);
 });
 
-it("tells of --task where it would help", async () => {
+it("suggests --task where it would help", async () => {
   const { out } = await inThisProcess(...newClass({ "701/coordinator.ts": "1" }));
   expect(out.split("\n").find((line) => line.includes("701: "))).toMatchInlineSnapshot(
     `"    701: holds coordinator.ts, but no folder 01-two-phase-commit; if all of this download is for one task, name it with --task; if not, collect the download of each task by itself"`,

@@ -53,7 +53,7 @@ function show(...records: RequirementRecord[]) {
   return { grade, standing: exercises.find(({ id }) => id === exercise)! };
 }
 
-it("both show a failure of the earliest step, even if a later step has a plainer run", () => {
+it("the grade and the dashboard show the earliest step's failure, even if a later step has a plainer run", () => {
   const { grade, standing } = show(
     fail("one-crash", "constant vote"),
     fail("recovers", "commit point", {}, "forgetless"),
@@ -63,14 +63,14 @@ it("both show a failure of the earliest step, even if a later step has a plainer
   expect(grade).toContain(`${standing.step} (recovers)`);
 });
 
-it("both name a step that isn't started, and the grade still shows a later failure", () => {
+it("the grade and the dashboard name an unstarted step, and the grade still shows a later failure", () => {
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   const { grade, standing } = show(todo, fail("one-crash", "constant vote"));
   expect(grade).toContain(`${standing.step} What now?`);
   expect(grade).toContain("✗ one-crash: it broke");
 });
 
-it("neither names a step for a hidden requirement", () => {
+it("neither the grade nor the dashboard names a step for a hidden requirement", () => {
   const { grade, standing } = show(fail("two-crashes", "forced writes", { visibility: "hidden" }));
   expect(standing.step).toBeUndefined();
   expect(grade).toMatch(/^ Rule 8 is broken \(two-crashes\)/);

@@ -46,7 +46,7 @@ async function sitDown(firstStatus: Partial<ExerciseStatus> = {}): Promise<Seat>
 }
 
 describe("the dashboard's main screen", () => {
-  it("has a key for everything, and the next exercise selected", async () => {
+  it("lists every key, and selects the next exercise", async () => {
     const { choice, press, screen } = await sitDown();
     await press("g");
     expect(await choice).toMatchObject({ action: "grade", exercise: { number: "00" } });
@@ -65,7 +65,7 @@ describe("the dashboard's main screen", () => {
     await press("q");
   });
 
-  it("goes up and down, and round at the ends", async () => {
+  it("moves up and down, and wraps around at the ends", async () => {
     const { choice, press } = await sitDown();
     await press("down", "down", "up", "up", "up", "down", "down", "w");
     expect(await choice).toMatchObject({ action: "watch", exercise: { number: "01" } });
@@ -106,7 +106,7 @@ describe("the dashboard's main screen", () => {
     expect(await choice).toMatchObject({ action: "quit" });
   });
 
-  it("asks twice before it resets, and forgets that it asked when another exercise is chosen", async () => {
+  it("asks for confirmation before a reset, and cancels it when another exercise is selected", async () => {
     const { choice, press, screen } = await sitDown();
     await press("r");
     expect(screen()).toContain("Press r again to reset 00 to the starter");
@@ -114,7 +114,7 @@ describe("the dashboard's main screen", () => {
     expect(await choice).toMatchObject({ action: "reset", exercise: { number: "01" } });
   });
 
-  it("says where things are as soon as they are there", async () => {
+  it("shows each URL as soon as it's ready", async () => {
     const { choice, press, screen, servers } = await sitDown();
     expect(screen()).toContain("Course site: starting …");
     servers.set("Course site", "http://127.0.0.1:5173/");
@@ -124,7 +124,7 @@ describe("the dashboard's main screen", () => {
     expect((await choice).action).toBe("quit");
   });
 
-  it("shows as much of the course as a small terminal has room for, around what is selected", async () => {
+  it("fits a small terminal by showing the exercises around the selection", async () => {
     const { rows } = process.stdout;
     process.stdout.rows = 16;
     try {

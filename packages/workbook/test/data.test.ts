@@ -21,7 +21,7 @@ describe("--json", () => {
     expect(names).not.toEqual([]);
   });
 
-  it("shows no difference where there is none, and without colours", async () => {
+  it("prints an empty diff for unchanged code, without colors", async () => {
     const { beside, patch } = dataOf(await inThisProcess("diff", "00", "--json"), "workbook.diff/1");
     expect({ beside, patch }).toEqual({ beside: "starter", patch: "" });
   });
@@ -33,7 +33,7 @@ describe("--json", () => {
     expect((await inThisProcess("--version")).out).toBe(commit ? `${version} (${commit})\n` : `${version}\n`);
   });
 
-  it("tells what the doctor found, each thing with its purpose", async () => {
+  it("lists each of the doctor's findings with its purpose", async () => {
     const said = await inThisProcess("doctor", "--json");
     const { isWell, findings } = dataOf(said, "workbook.doctor/1") as {
       isWell: boolean;

@@ -116,12 +116,12 @@ describe("a replay under a debugger", async () => {
     expect(code).toBe(0);
   });
 
-  it("begins with the step that is named", async () => {
+  it("starts pausing at the given step", async () => {
     const { pauses } = await debugged(token, "--debug", "3");
     expect(pauses).toEqual([onOrder]);
   });
 
-  it("says what is to be named when it is no step", async () => {
+  it("says what it expects if the argument isn't a step", async () => {
     const { err, code } = await inThisProcess("replay", token, "--debug", "soon");
     expect(err).toContain("a step number from the diagram");
     expect(code).toBe(1);
@@ -170,7 +170,7 @@ function testIn(form: CourseForm): void {
     expect(await debugNode(cwd, ["--inspect-wait=127.0.0.1:0", ...argv])).toMatchObject({ pauses, code: 0 });
   });
 
-  it("so does a replay by the exercise's number", async () => {
+  it("a replay by the exercise's number pauses in the learner's code", async () => {
     expect(await debugNode(home, [...workbook, "replay", "00", "--debug"])).toMatchObject({ pauses, code: 0 });
   });
 

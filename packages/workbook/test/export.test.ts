@@ -69,7 +69,7 @@ it.each([
   expect(readFileSync(written, "utf8")).toBe(`${header}\r\nann,Student ann,10\r\n`);
 });
 
-it("fills a worksheet of Moodle, with feedback beside it", async () => {
+it("fills a Moodle worksheet, and writes the feedback next to it", async () => {
   const dir = newClass();
   const worksheet = join(dir, "Grades-Warm-up-7.csv");
   writeFileSync(worksheet, 'Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 7,Student ann,"",,100\n');
@@ -81,7 +81,7 @@ it("fills a worksheet of Moodle, with feedback beside it", async () => {
   expect(existsSync(join(dir, "exports", "moodle", `${warmUp}-feedback.zip`))).toBe(true);
 });
 
-it("writes tables for Excel when it is told to, and for programs otherwise", async () => {
+it("writes tables for Excel on request, and for programs by default", async () => {
   const dir = newClass();
   const firstLine = () => readFileSync(join(dir, "exports", "moodle.csv"), "utf8").split("\n")[0];
   await inThisProcess("export", dir, "--format", "moodle");
@@ -90,7 +90,7 @@ it("writes tables for Excel when it is told to, and for programs otherwise", asy
   expect(firstLine()).toBe(`\ufeffFull name;ID number;Email address;${warmUp};${commit}`);
 });
 
-it("names grades of earlier work than was collected last", async () => {
+it("reports grades that are older than the latest submission", async () => {
   const grades = [
     { student: "ann", task: warmUp, points: 50, isCollectedSince: true },
     { student: "bob", task: warmUp, points: 50 },
@@ -102,7 +102,7 @@ it("names grades of earlier work than was collected last", async () => {
   );
 });
 
-it("needs the table that a column is in", async () => {
+it("rejects a column without its table", async () => {
   const { code, err } = await inThisProcess("export", newClass(), "--column", "00=Homework 1");
   expect([code, err]).toEqual([1, expect.stringContaining("--column needs --canvas FILE")]);
 });

@@ -1,5 +1,5 @@
 /**
- * The promises of `grade` to scripts and to readers.
+ * What scripts and readers can rely on in the output of `grade`.
  *
  * @module-tag thorough
  */
@@ -28,7 +28,7 @@ const starter = join(root, "exercises", "00-warm-up", "starter");
 describe("grade", async () => {
   const wrong = await graded("here.json", "00", "--mutant", "forgets-what-it-shipped");
 
-  it("a starter is not started, which is a grade: exit 0, and 1 with --strict", async () => {
+  it("an unstarted exercise exits with 0, or with 1 under --strict", async () => {
     const { code, report } = await graded("starter.json", "00", "--submission", starter);
     expect(code).toBe(0);
     expect(report.exercises[0]?.requirements.map(({ status }) => status)).toEqual(Array(4).fill("not-started"));
@@ -41,7 +41,7 @@ describe("grade", async () => {
     expect(code).toBe(0);
   });
 
-  it("two reports differ in elapsedMs alone, also when the submission had a process of its own", {
+  it("two reports differ only in elapsedMs, even if the submission ran in its own process", {
     tags: ["thorough"],
   }, async () => {
     const { report } = await graded("there.json", "00", "--mutant", "forgets-what-it-shipped", "--executor", "child");
@@ -80,7 +80,7 @@ describe("grade", async () => {
     expect(out).toMatch(/Step 2 of 5: Commit only if everyone votes Yes.* \(repeated-vote\)/);
     expect(out).toMatch(/For the same reason: (?=.*AC2)(?=.*AC5)(?=.*forgetless)(?=.*silent)/);
     const all = await inThisProcess(...words, "--all");
-    // The storm has more participants than the searches.
+    // Fuzzing uses more participants than the searches do.
     expect(all.out.match(/coordinator committed without a Yes from p\d/g)?.length).toBeGreaterThan(4);
   });
 
@@ -146,7 +146,7 @@ describe("grade", async () => {
     [["diff", "77"], 'there is no exercise "77"'],
     [["hint", "00", "nope"], 'has no hint "nope"; it has'],
     [["hint"], "missing required argument 'NN'\nUsage: npm run hint -- [options] <NN> [NAME]"],
-  ])("%j is answered with a sentence, without a stack", async (words, sentence) => {
+  ])("%j gets an error message without a stack trace", async (words, sentence) => {
     const { code, out, err } = await inThisProcess(...words);
     expect(code).toBe(1);
     expect(out + err).toContain(sentence);

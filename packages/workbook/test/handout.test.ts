@@ -32,14 +32,14 @@ function passagesOf(path: string): string[] {
 }
 
 describe("a handout", () => {
-  it("holds no file of a solution, and no hidden requirement", () => {
+  it("contains no solution file and no hidden requirement", () => {
     const hidden = files.filter((path) => !isForLearners(path));
     expect(hidden.some((path) => path.startsWith("solutions/01-two-phase-commit/src/"))).toBe(true);
     expect(hidden.some((path) => path.startsWith("exercises/01-two-phase-commit/grading/"))).toBe(true);
     expect(files.filter(isForLearners).filter((path) => /solutions\/|\/grading\/hidden/.test(path))).toEqual([]);
   });
 
-  it("holds no passage of a hidden requirement or of a reference, but for what its own starter gives", () => {
+  it("contains no passage of a hidden requirement or a reference, except what the starter has", () => {
     const shown = files.filter(isForLearners).filter(isText);
     const hidden = files.filter((path) => /^(exercises\/[^/]+\/grading|solutions\/[^/]+\/src)\/.*\.ts$/.test(path));
     const placesOf = new Map<string, string[]>();
@@ -54,7 +54,7 @@ describe("a handout", () => {
     expect(disclosed).toEqual([]);
   });
 
-  it("holds what its first command needs, and keeps its line ends", () => {
+  it("contains what its first command needs, and keeps its line endings", () => {
     const needed = [".gitattributes", ".npmrc", "packages/launcher/run.cjs", "packages/launcher/setup/install.cjs"];
     expect(files.filter(isForLearners)).toEqual(expect.arrayContaining(needed));
   });
@@ -65,13 +65,13 @@ describe("a handout", () => {
     expect(pages.filter((name) => shown.includes(`docs/${name}.md`))).toEqual(pages.slice(0, 3));
   });
 
-  it("holds starters and no src/, so that unpacking it replaces nobody's work", () => {
+  it("contains starters but no src/, so that unpacking it overwrites no work", () => {
     const shown = [...files, "exercises/01-two-phase-commit/src/coordinator.ts"].filter(isForLearners);
     expect(shown).toContain("exercises/01-two-phase-commit/starter/coordinator.ts");
     expect(shown.filter((path) => /^exercises\/[^/]+\/src\//.test(path))).toEqual([]);
   });
 
-  it("holds the protocols that exercises compare as one file that runs, with the types of all that it exports", async () => {
+  it("contains the compared protocols as one runnable file, with types for all its exports", async () => {
     const box = await buildBlackBoxFiles(root);
     const code = box["packages/protocols/src/index.js"]!;
     const declared = [...box["packages/protocols/src/index.d.ts"]!.matchAll(/declare const (\w+): Protocol;/g)];
@@ -89,7 +89,7 @@ describe("a handout", () => {
     expect(blackBoxManifest(textOf("packages/protocols/package.json"))).not.toContain("solution");
   });
 
-  it("has a README that names commands, folders and pages that are there", () => {
+  it("has a README that names only commands, folders and pages that exist", () => {
     const readme = learnerReadme(textOf("README.md"));
     const shown = files.filter(isForLearners);
     const { scripts } = JSON.parse(learnerManifest(textOf("package.json"))) as { scripts: Record<string, string> };
@@ -116,7 +116,7 @@ describe("a handout", () => {
     expect(learnerReadme("# CS 451\n\nWelcome.\n")).toMatch(/^# CS 451\n\nWelcome.\n\n## What this edition/);
   });
 
-  it("its package.json and lock file know no solution", () => {
+  it("mentions no solution in its package.json or lock file", () => {
     expect(learnerManifest(textOf("package.json"))).not.toContain("solutions");
     const lock = learnerLock(textOf("package-lock.json"));
     expect(lock).not.toContain("solution");

@@ -34,7 +34,7 @@ function helpedThrough(id: string, mutant: string): string {
 }
 
 describe("the hunts of an exercise", () => {
-  it("have a wrong line each, and no comments", () => {
+  it("each have a buggy line, and no comments", () => {
     const hunts = huntsOf(root, exercise);
     expect(hunts.length).toBeGreaterThan(20);
     for (const { protocol } of hunts) {

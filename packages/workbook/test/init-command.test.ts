@@ -47,7 +47,7 @@ afterEach(() => {
 });
 
 describe("init", () => {
-  it("makes a course in a folder with spaces and an umlaut, but not twice", async () => {
+  it("creates a course in a folder with spaces and an umlaut, and refuses to do it twice", async () => {
     const folder = at("Mein Kurs für 2PC");
     expect(await inThisProcess("init", folder)).toMatchObject({ code: 0, out: expect.stringMatching(/cd ".*2PC"/) });
     expect(readdirSync(folder)).toEqual(expect.arrayContaining(["README.md", "exercises", "package.json"]));
@@ -66,7 +66,7 @@ describe("init", () => {
     expect(readFileSync(shop, "utf8")).toBe("// mine");
   });
 
-  it("begins anew where it was killed before the folder was complete", async () => {
+  it("starts over if it was killed before the folder was complete", async () => {
     mkdirSync(join(at("course"), ".workbook-draft", "exercises"), { recursive: true });
     expect((await inThisProcess("init", at("course"))).code).toBe(0);
     expect(existsSync(join(at("course"), ".workbook-draft"))).toBe(false);
@@ -83,7 +83,7 @@ describe("init", () => {
   });
 });
 
-it("the compiler that checks types is installed once for each version", async () => {
+it("installs the type checker once for each version", async () => {
   writeFileSync(at("offline"), "");
   const place = join(scratch, ".workbook", "compiler", "node_modules", "typescript-native");
   mkdirSync(place, { recursive: true });
@@ -104,7 +104,7 @@ describe("an update of an installed course", () => {
     expect(readOrigin(scratch)).toBeUndefined();
   });
 
-  it("is fetched from a repository, also by a version of npm that asks none by itself", async () => {
+  it("is fetched from a repository, even if npm disallows that by default", async () => {
     manifest({});
     expect(await installVersion(scratch, "git+https://example.org/course.git")).toBe(true);
     const [file] = readdirSync(at("course"));

@@ -17,7 +17,7 @@ async function collected(dir: string) {
   return (await collectClass(dir, join(dir, "handed-in"))).submissions[0];
 }
 
-it("whatever code can import is packed and collected, not the source alone", async () => {
+it("every file that code can import is packed and collected", async () => {
   const dir = createTempFolder("pack-");
   for (const folder of ["src/more", "handed-in"]) mkdirSync(join(dir, folder), { recursive: true });
   const files = ["customer.ts", "more/tax.js", "prices.json", "shop.ts"];
@@ -42,7 +42,7 @@ it("the record of the edition is collected, but isn't part of the work", async (
   });
 });
 
-it("what is packed was handed in when it was packed, as whoever collects it sees", async () => {
+it("a packed archive is collected with the time at which it was packed", async () => {
   const dir = createTempFolder("pack-");
   const from = join(dir, "handed-in");
   mkdirSync(from);
@@ -55,7 +55,7 @@ it("what is packed was handed in when it was packed, as whoever collects it sees
   expect(packed).toBeLessThanOrEqual(after);
 });
 
-it("a learner's tests go along with the files that they import, and are not taken for the protocol", async () => {
+it("a learner's tests are packed with their imports, and aren't mistaken for the protocol", async () => {
   const dir = createTempFolder("pack-");
   const folder = join(dir, "exercises", task, "test");
   for (const made of [join(folder, "more"), join(dir, "handed-in")]) mkdirSync(made, { recursive: true });
@@ -76,7 +76,7 @@ it("a learner's tests go along with the files that they import, and are not take
   expect((await collected(dir))?.files.map(({ path }) => path)).toEqual(["customer.ts", "shop.ts"]);
 });
 
-it("a test's imports go along however they are spelled, also from a file in UTF-16", () => {
+it("a test's imports are packed however they're spelled, even from a UTF-16 file", () => {
   const dir = createTempFolder("pack-");
   const folder = join(dir, "exercises", task, "test");
   for (const made of ["lib", "more"]) mkdirSync(join(folder, made), { recursive: true });

@@ -1,5 +1,5 @@
 /**
- * The pages that learners have, in each form of the course: their links lead somewhere, and their commands are there.
+ * In each form of the course, the learners' pages have no dead link, and name only commands that exist.
  *
  * @module-tag thorough
  */
@@ -27,12 +27,12 @@ describe.each(forms)("the pages of %s", (_, files) => {
     .filter(([path]) => path.endsWith(".md"))
     .map(([path, read]) => [path, read().toString()] as const);
 
-  it("have no link that leads nowhere", () => {
+  it("have no dead link", () => {
     expect(pages.flatMap(([, text]) => linksIn(text)).length).toBeGreaterThan(100);
     expect(findDeadLinks(files)).toEqual([]);
   });
 
-  it("name no command that is not there", () => {
+  it("name only commands that exist", () => {
     const scriptsOf = (path: string) => Object.keys(JSON.parse(files.get(path)?.().toString() ?? "{}").scripts ?? {});
     const hasWorkspaces = files.get("package.json")!().includes('"workspaces"');
     // These two pages say how the references are measured.

@@ -21,7 +21,7 @@ async function listen(port: number): Promise<number> {
 }
 
 describe("a free port", () => {
-  it("is another one when a second dashboard takes the first before this one has it", async () => {
+  it("is picked again if another dashboard takes it first", async () => {
     const tried: number[] = [];
     const port = await startOnFreePort([], async (free) => {
       // Another dashboard takes the port first.
@@ -31,7 +31,7 @@ describe("a free port", () => {
     expect(tried).toEqual([expect.any(Number), port]);
   });
 
-  it("is not looked for again when something else is wrong", async () => {
+  it("isn't picked again after an unrelated error", async () => {
     let tries = 0;
     const start = () => Promise.reject(new Error(`no configuration after ${++tries}`));
     await expect(startOnFreePort([], start)).rejects.toThrow("no configuration after 1");
@@ -60,7 +60,7 @@ describe("the port of a course's site", () => {
     return startOnUsualPort(file, wanted, { isNew, serve });
   }
 
-  it("is the first that is free, and then always the same", async () => {
+  it("is the first free one, and then stays the same", async () => {
     await listen(wanted[0]!);
     const site = await start();
     expect(site.url).toBe(addressOf(wanted[1]));
@@ -73,7 +73,7 @@ describe("the port of a course's site", () => {
   it.each([
     ["a course that has noted it", true],
     ["a course that was used before ports were noted", false],
-  ])("is another one for a time, while a stranger has it: %s", async (_, isNoted) => {
+  ])("changes temporarily while another program uses it: %s", async (_, isNoted) => {
     if (isNoted) await (await start()).close();
     await listen(wanted[0]!);
     const site = await start(false);
@@ -84,7 +84,7 @@ describe("the port of a course's site", () => {
   });
 
   it("is shared by two dashboards of a course, and the second serves the site when the first has ended", async () => {
-    // A process that is not this one stands for the first dashboard.
+    // Another process stands in for the first dashboard.
     await listen(wanted[0]!);
     const other = await startedProcess();
     writeFileSync(file, JSON.stringify({ port: wanted[0], process: other.pid }));

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { reachablePackages } from "../src/handout/reachable-packages.ts";
 
-it("a package that only optional ones need is optional, and one that is needed by nothing is gone", () => {
+it("a package that only optional ones need becomes optional, and an unused one is removed", () => {
   const lock = {
     "": { workspaces: ["tool"] },
     tool: { dependencies: { bundler: "1" } },

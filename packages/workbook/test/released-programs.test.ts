@@ -51,7 +51,7 @@ const hasty = defineCluster("hasty", () => ({
 }))({});
 
 describe("a program of an earlier version", () => {
-  it("asks through a helper of its own, and gives it a context of its own", async () => {
+  it("can make calls through its own helper, with its own context", async () => {
     const ask = async <Reply>(ctx: Context, request: Message): Promise<Reply | undefined> => {
       const result = await ctx.call<Reply>("bank", request);
       return result.ok ? result.reply : undefined;
@@ -79,7 +79,7 @@ describe("a program of an earlier version", () => {
     expect(faults.crashes).toEqual({ b: 1 });
   });
 
-  it("reads a token, and writes the same word", () => {
+  it("decodes a token, and encodes it to the same string", () => {
     for (const word of released.tokens) expect(encodeToken(decodeToken(word))).toBe(word);
   });
 });

@@ -17,7 +17,7 @@ beforeEach(() => {
   }
 });
 
-it("puts the starter in the place of the work, and keeps the work beside it", () => {
+it("replaces the work with the starter, and keeps a backup", () => {
   expect(restoreStarter(at("src"), at("starter"))).toBe(at("src.backup-1"));
   expect(readFileSync(at("src/node.ts"), "utf8")).toBe("starter");
   expect(readFileSync(at("src.backup-1/node.ts"), "utf8")).toBe("src");
@@ -29,12 +29,12 @@ it("keeps the folder itself, so that a shell in it doesn't end up in the backup"
   expect(fs.statSync(at("src")).ino).toBe(ino);
 });
 
-it("gives the newest backup the highest number, also after an older one was deleted", () => {
+it("gives the newest backup the highest number, even after an older one was deleted", () => {
   for (const name of ["src.backup-2", "src.backup-10"]) mkdirSync(at(name));
   expect(restoreStarter(at("src"), at("starter"))).toBe(at("src.backup-11"));
 });
 
-it("leaves the work in its place if the starter cannot be copied", () => {
+it("leaves the work alone if the starter can't be copied", () => {
   rmSync(at("starter"), { recursive: true });
   expect(() => restoreStarter(at("src"), at("starter"))).toThrow();
   expect(readdirSync(folder)).toEqual(["src"]);
@@ -68,7 +68,7 @@ it("changes nothing if one of the files stays locked", () => {
   expect(readFileSync(at("src/node.ts"), "utf8")).toBe("src");
 });
 
-it("leaves no half of a new exercise, with which no command would work", () => {
+it("a failed new command leaves no partial exercise, which would break every command", () => {
   const files = [at("new/exercise.json"), at("new/exercise.json/below-a-file")].map((file) => [file, ""] as const);
   expect(() => writeAllOrNone([at("new")], files)).toThrow();
   expect(readdirSync(folder)).toEqual(["src", "starter"]);

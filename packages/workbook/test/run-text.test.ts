@@ -34,7 +34,7 @@ test("a short run is drawn", () => {
   expect(drawRun(runOf(9, "T1 did not see the x that T2 wrote."), 0, 30)).toContain("timer next");
 });
 
-test("of a long run, the transactions of its violation are shown", () => {
+test("a long run shows the transactions that its violation involves", () => {
   const text = drawRun(runOf(200, "T1 did not see the x that T2 wrote. T2 committed"), 0, 12);
   expect(text).toMatch(/emits began tx=T1 key=x\n.*emits began tx=T2 key=x\n[\s\S]*✗200 /);
 });

@@ -21,7 +21,7 @@ describe("the protocols of a class's edition", () => {
     writeFiles(edition, await sealProtocols(root, ["00-warm-up", id]));
   }, 60_000);
 
-  it("are those of the course, with numbers for names", () => {
+  it("are the course's protocols, with numbers instead of names", () => {
     const all = readBlackBoxes(root, id);
     const sealed = readBlackBoxes(edition, id);
     expect(sealed.map(({ isRight }) => isRight).sort()).toEqual(all.map(({ isRight }) => isRight).sort());
@@ -29,7 +29,7 @@ describe("the protocols of a class's edition", () => {
     for (const { target } of sealed.slice(1)) expect(target.name).toMatch(/^\d+$/);
   });
 
-  it("show neither names nor places of the code", async () => {
+  it("reveal no identifiers or source locations", async () => {
     const telling = [...readMutants(root, id).map(({ name }) => name), "uninformed", "announce", ".ts"];
     for (const box of readBlackBoxes(edition, id)) {
       const text = JSON.stringify(await openBlackBox(edition, id, box));
@@ -48,9 +48,9 @@ describe("the protocols of a class's edition", () => {
     expect(await listClasses(edition)).toEqual([]);
   });
 
-  it("do the same as before in their known runs", () => sameRuns(edition, ["00-warm-up", id]));
+  it("behave as before in their known runs", () => sameRuns(edition, ["00-warm-up", id]));
 
-  it("do so in every exercise", { tags: "release" }, async () => {
+  it("behave as before in every exercise", { tags: "release" }, async () => {
     writeFiles(edition, await sealProtocols(root));
     await sameRuns(edition, exerciseIds(root));
   });

@@ -41,7 +41,7 @@ describe("a learner's status", () => {
     expect(status).toMatchObject({ state: "solved", outOf: 2 * points, notShown: 0 });
   });
 
-  it("is not solved where requirements are not shown: what is known is said, and the next exercise is next", () => {
+  it("isn't solved if some requirements are hidden, but shows what is known and moves on", () => {
     recordGrade(folder, [verdict("a", "passed")], true);
     const course = standing(readProgress(folder));
     expect(course.exercises[0]).toMatchObject({ state: "seen", points: 50, outOf: 50, notShown: 50 });
@@ -51,7 +51,7 @@ describe("a learner's status", () => {
     expect(text).toMatch(/◕ 00 .* 50\/50 \(50 hidden\)/);
   });
 
-  it("is still solved when the exercise has changed since, and says that it is to be graded again", () => {
+  it("stays solved after the exercise has changed, and asks for a new grade", () => {
     recordGrade(folder, [verdict("a", "passed"), verdict("b", "passed")], true);
     markForRegrade(folder, [warmUp]);
     const course = standing(readProgress(folder));

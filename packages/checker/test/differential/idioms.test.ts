@@ -21,7 +21,7 @@ const title = "the grader and the library reach what an unreduced search does: %
 test.for(idioms)(title, compare);
 test.for(listSmallestPrograms())(title, { tags: "release" }, compare);
 
-test("the grader keeps the times apart at which a node may first read its clock", async () => {
+test("the grader distinguishes the times at which a node may first read its clock", async () => {
   const pause = "await this.ctx.sleep(ASK ? 5 : 9);";
   const searches = new Searches(
     { members: `async onStart() { ${pause} WAIT; this.ctx.emit(this.ctx.now()); }` },

@@ -76,7 +76,7 @@ it("the learner's folder gets pages and commands that are new in the package, an
   expect(scripts).toMatchObject({ ...manifest.scripts, check: "workbook check" });
 });
 
-it("the learner's folder needs nothing before a command as long as the package stays as it is", () => {
+it("the learner's folder needs no update while the package is unchanged", () => {
   const { home, root } = begun();
   readyCourse(root);
   expect(isReady(root)).toBe(true);

@@ -61,7 +61,7 @@ function copyOf(folder: string): string {
   return copy;
 }
 
-it("ends as if it had not been killed, wherever that was", () => {
+it("an update that is killed at any point resumes to the same result", () => {
   const folder = prepared();
   const whole = copyOf(folder);
   readyCourse(whole);
@@ -83,7 +83,7 @@ it("ends as if it had not been killed, wherever that was", () => {
   expect(killed).toBeGreaterThan(5);
 });
 
-it("keeps what the learner has written after it was killed", () => {
+it("a resumed update keeps what the learner wrote in the meantime", () => {
   const folder = prepared();
   const changed = { "exercises/04-saga/src/node.ts": "// begun\n", "package.json": '{ "mine": true }\n' };
   writeFiles(folder, changed);
@@ -95,7 +95,7 @@ it("keeps what the learner has written after it was killed", () => {
   });
 });
 
-it("does nothing if it was killed before everything was prepared", () => {
+it("an update that is killed while it's being prepared changes nothing", () => {
   const folder = unpack(createTempFolder(), first);
   mkdirSync(join(folder, ".workbook", "update-1", "files"), { recursive: true });
   readyCourse(folder);

@@ -19,11 +19,11 @@ const src = (name: string, id = exercise) => `exercises/${id}/src/${name}`;
 const better: Texts = { [`exercises/${exercise}/starter/node.ts`]: "// better\n" };
 const work = { [src("node.ts")]: "// mine\r\n" };
 
-let told = "";
+let stderr = "";
 beforeEach(() => {
-  told = "";
+  stderr = "";
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {
-    told += text;
+    stderr += text;
     return true;
   });
 });
@@ -98,13 +98,13 @@ describe("src/", () => {
     expect(workOn(folder, [other])).toMatchObject({ [src("node.ts", other)]: "// mine\n" });
   });
 
-  it("gets a starter's file that is missing, and the learner is told if the exercise has begun", () => {
+  it("gets a missing starter file, with a notice if the exercise has been started", () => {
     const folder = folderWith({ ...first, ...work });
     rmSync(join(folder, src("node.ts", other)), { force: true });
     readyCourse(folder);
     expect(workOn(folder, [exercise])).toEqual({ ...work, [src("log.ts")]: "// a log\n" });
-    expect(told).toContain(src("log.ts"));
-    expect(told).not.toContain(other);
+    expect(stderr).toContain(src("log.ts"));
+    expect(stderr).not.toContain(other);
   });
 
   it.each<[string, (folder: string) => void]>([
@@ -117,7 +117,7 @@ describe("src/", () => {
       },
     ],
     ["settings for git", (folder) => writeFiles(folder, { [src(".gitignore")]: "notes.txt\n" })],
-  ])("is the learner's with %s", (_, begin) => {
+  ])("counts as the learner's work with %s", (_, begin) => {
     const folder = folderWith(first);
     readyCourse(folder);
     begin(folder);
@@ -182,7 +182,7 @@ describe("a src/ that an earlier version hid from git", () => {
   });
 });
 
-describe("a clone of a version that brought src/", () => {
+describe("a clone of a version that tracked src/", () => {
   const brought = Object.fromEntries(
     exercises.flatMap((id) =>
       Object.entries(exerciseFiles(id)).map(([path, text]) => [path.replace("/starter/", "/src/"), text]),
@@ -194,7 +194,7 @@ describe("a clone of a version that brought src/", () => {
     ["staged work, pulled with --autostash", (folder) => git(folder, "add", "--all"), ["--autostash"]],
     ["committed work, merged", commit, ["--no-rebase", "--no-edit"]],
     ["committed work, rebased", commit, ["--rebase"]],
-  ])("keeps %s, and the next command leads out of the conflict", (_, prepare, options) => {
+  ])("keeps %s, and the next command helps resolve the conflict", (_, prepare, options) => {
     const { origin, folder } = cloneOf({ ...first, ...brought });
     writeFiles(folder, work);
     prepare(folder);
@@ -208,7 +208,7 @@ describe("a clone of a version that brought src/", () => {
     expect(workOn(folder, [exercise])).toMatchObject(work);
 
     readyCourse(folder);
-    const commands = told.match(/(?<=^ {2}git ).+/gm) ?? [];
+    const commands = stderr.match(/(?<=^ {2}git ).+/gm) ?? [];
     expect(commands).not.toEqual([]);
     for (const command of commands) git(folder, ...command.split(" "));
     expect(git(folder, "ls-files", "--unmerged")).toBe("");

@@ -42,7 +42,7 @@ function end(child: ChildProcess, signal: NodeJS.Signals): Promise<number | null
   return code;
 }
 
-it("Ctrl-C in a long search leaves a whole file, with the rows that were measured", async () => {
+it("Ctrl-C during a long search leaves a valid file with the rows measured so far", async () => {
   const root = folderWith({});
   const child = start("^two-phase N=(6|9)$", join(root, "bench.json"));
   await saying(child, /^two-phase N=6 /m);

@@ -12,7 +12,7 @@ spawnSync(process.execPath, ["-e", work]);
 process.exit(3);`;
 
 it.runIf(isUnix)(
-  "a command's time has that of the processes that it starts, and its output and exit code stay (needs Unix)",
+  "a command's time includes its child processes, and its output and exit code are preserved (needs Unix)",
   async () => {
     const { exit, output, processorSeconds } = await timeCommand([process.execPath, "-e", busy]);
     expect(exit).toBe(3);

@@ -49,7 +49,7 @@ const described = (own: object, ownHints: object = {}) => ({
 describe("a citation", () => {
   const cites = (files: Record<string, string>) => found(citations, { "docs/PAPERS.md": papers, ...files });
 
-  it("in a lesson, a comment or a description has its key among the papers", () => {
+  it("in a lesson, a comment or a description must be in the list of papers", () => {
     const lesson = "As [Gray78 ch. 5] says, [Richardson; Gray78] and [IETF-idem]. [Link92](x.md), `[Code93]`, [x].\n";
     const source = '/** By [Gray78]. */\nconst x = ["No94"]; const y = z[Index95];\n';
     expect(cites({ "README.md": lesson, "a.ts": source, ...described({ papers: ["Gray78"] }) })).toEqual([]);
@@ -63,13 +63,13 @@ describe("a citation", () => {
     expect(cites(described({ papers: ["Gray78", "Nobody00"] }))).toHaveLength(1);
   });
 
-  it("cannot be looked up without the page of papers", () => {
+  it("can't be checked without the list of papers", () => {
     expect(found(citations, { "README.md": "" })).toHaveLength(1);
   });
 });
 
-describe("a known mistake", () => {
-  it("has a question for students, and a question has its mistake", () => {
+describe("a mutant", () => {
+  it("must have a question for students, and each question must have a mutant", () => {
     const diff = "late: waits\nfails R: toy\n@@ a.ts\n-ask();\n\nrude: tells\nfails R: toy\n@@ a.ts\n+tell();\n";
     const solution = { "solutions/90-toy/src/a.ts": "ask();\n", "solutions/90-toy/mutants.diff": diff };
     const mutants = { ...described({}), ...solution };
@@ -105,7 +105,7 @@ describe("an exercise", () => {
     ]);
   });
 
-  it("says of itself what is true", () => {
+  it("must have accurate metadata", () => {
     expect(found(exerciseDescriptions, described({}))).toEqual([]);
     expect(found(exerciseDescriptions, described({ minutes: "ten" }))[0]).toMatch(/minutes/);
     expect(found(exerciseDescriptions, described({ id: "91-other" }))[0]).toContain("has the id 91-other");
@@ -155,7 +155,7 @@ describe("an exercise", () => {
     ]);
   });
 
-  it("names hints and mutants that there are", () => {
+  it("names only hints and mutants that exist", () => {
     const requirement = 'requirement("t", { id: "R", hint: "one", mistake: "m" }, f);\n';
     const mutant = {
       [`solutions/${toy}/mutants/m.ts`]:
@@ -178,7 +178,7 @@ describe("an exercise", () => {
     expect(checkPoints([passed, { ...rest, id: "R1" }])[0]?.detail).toBe('two requirements have the id "R1"');
   });
 
-  it("has the tasks of its kind, and a solution", () => {
+  it("has the required scripts, and a solution", () => {
     const workspace = (folder: string, ...scripts: string[]) => ({
       [`${folder}/package.json`]: JSON.stringify({
         name: folder,
@@ -237,7 +237,7 @@ describe("the project", () => {
     expect(found(dependencies, needs({ ink: "6.0.0" }))[0]).toMatch(/"ink" isn't listed in docs\/DEPENDENCIES.md/);
   });
 
-  it("has in an installed course what its programs need, in the same version", () => {
+  it("gives an installed course the same versions of the packages that its programs need", () => {
     const missing = (root: object, other: object) => {
       const files = { "package.json": { dependencies: root }, "packages/a/package.json": { dependencies: other } };
       const texts = Object.fromEntries(Object.entries(files).map(([path, value]) => [path, JSON.stringify(value)]));
@@ -275,20 +275,20 @@ describe("the project", () => {
     ["a.json", '"registry.npmjs.org"', '"registry.npmjs.org" is a registry'],
     ["a.ts", "// TODO later", '"TODO" is a leftover reminder'],
     ["a.md", "See issue #12.", '"issue #12" is an issue number'],
-  ])("says nothing that is nobody else's business: %s %j", (path, text, expected) => {
+  ])("contains no private details: %s %j", (path, text, expected) => {
     expect(found(noForeignReferences, { [path]: `\n${text}\n` })).toEqual([
       expect.stringContaining(`${path}:2 ${expected}`),
     ]);
   });
 
-  it("may speak of addresses of its own", () => {
+  it("may contain paths that only resemble a machine's", () => {
     const fine =
       'todo("1a: …"); "../home/x"; "https://x.org/home/y"; x + `}/tmp/x`; "exercises/work/x"; "#submission/work/x"';
     expect(found(noForeignReferences, { "a.ts": fine })).toEqual([]);
   });
 });
 
-it("a rule that is broken elsewhere holds for what somebody asked about", () => {
+it("a rule passes for the selected files even if it's broken elsewhere", () => {
   const project = new Project(folderWith({ "a.ts": "", "b.ts": "/** B. */" }));
   const rule: Rule = { title: "no a", findings: () => [{ path: "a.ts", line: 3, message: "it is a" }] };
   expect(checkRule(rule, project)).toEqual({ name: "no a", ok: false, detail: "a.ts:3: it is a" });

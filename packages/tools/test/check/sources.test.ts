@@ -21,7 +21,7 @@ describe("a source file", () => {
     expect(found(folderNames, { "B/c.ts": "" })).toEqual(['B/c.ts: "B" is not in kebab case; rename it']);
   });
 
-  it("starts with a comment that says what it is; titles of unit tests do", () => {
+  it("starts with a comment that says what it is, unless it's a unit test", () => {
     const fine = "/** What it is. */\n";
     const files = { "a.ts": fine, "b.ts": `#!/usr/bin/env node\n${fine}`, "packages/x/test/y.test.ts": "1;" };
     expect(found(firstComment, files)).toEqual([]);

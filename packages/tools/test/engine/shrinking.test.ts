@@ -37,8 +37,8 @@ async function lengths({ mutant, votes, always, swarm }: Case, seeds: readonly n
   return { found, tooLong: found.filter(({ steps }) => steps > 1.5 * shortest) };
 }
 
-describe("a wrong two-phase commit that is simulated", () => {
-  it("for hundreds of events until it fails, fails in a handful in the end", async () => {
+describe("in a simulation of a buggy two-phase commit", () => {
+  it("a failure after hundreds of events shrinks to a handful", async () => {
     const always = [silentOnceAcknowledged("coordinator")];
     const swarm = { drop: 1, duplicate: 0.2 };
     const wrong = { mutant: "never-falls-silent", votes: ["yes", "yes"], always, swarm } as const;

@@ -25,8 +25,8 @@ async function written(text: string): Promise<string> {
   return read(root, lesson);
 }
 
-describe("a lesson is written", () => {
-  it("with the lines of a file, a class and a method", async () => {
+describe("generating a lesson", () => {
+  it("counts the lines of a file, a class and a method", async () => {
     const counter = `solutions/${toy}/src/counter.ts`;
     const lines = (path: string, count: string) => `<!-- lines: ${path} -->${count}<!-- /lines -->`;
     const page = (...counts: string[]) =>
@@ -34,14 +34,14 @@ describe("a lesson is written", () => {
     expect(await written(page("0", "", "many"))).toBe(page("10", "8", "5"));
   });
 
-  it("with the states of a solution, of one requirement, and the steps of a mutant", async () => {
+  it("counts the states of a solution or one requirement, and the steps of a mutant", async () => {
     expect(await written(`<!-- states: ${toy} solution --><!-- /states -->`)).toContain(">1,234<");
     expect(await written(`<!-- states: ${toy} solution requirement=R2 --><!-- /states -->`)).toContain(">34<");
     expect(await written(`<!-- steps: ${toy} mutant=counts-twice --><!-- /steps -->`)).toContain(">1<");
     expect(await written(`<!-- executions: ${toy} solution --><!-- /executions -->`)).toContain(">80<");
   });
 
-  it("with a counterexample as a picture and as text, and then is in step", async () => {
+  it("writes a counterexample as a picture and as text, after which the check passes", async () => {
     const root = toyWorkbook({ [lesson]: `${counterexample}<!-- /counterexample -->\nAfter.\n` });
     expect((await checkLessons(root, { grade: async () => records }))[0]?.ok).toBe(false);
     await writeLessons(root, { grade: async () => records });
@@ -56,7 +56,7 @@ describe("a lesson is written", () => {
     expect(await writeLessons(root, { grade: async () => records })).toEqual([]);
   });
 
-  it("with a demonstration, which is the solution's own run", async () => {
+  it("shows a demonstration as the solution's own run", async () => {
     const shown = `<!-- counterexample: ${toy} demonstration=counts-for-ever -->`;
     const page = await written(
       `${shown}<!-- /counterexample -->\n<!-- steps: ${toy} demonstration=counts-for-ever --><!-- /steps -->`,
@@ -65,18 +65,18 @@ describe("a lesson is written", () => {
     expect(page).toContain(">2<");
   });
 
-  it("with code", async () => {
+  it("inserts code snippets", async () => {
     const page = await written(`<!-- snippet: solutions/${toy}/src/counter.ts#zero -->\n<!-- /snippet -->\n`);
     expect(page).toContain("-->\n\n```ts\nexport const zero = () => 0;\n```\n\n<!--");
   });
 
-  it("wherever it is: a page of docs refers to the picture beside the exercise", async () => {
+  it("links a page in docs to the picture in the exercise's folder", async () => {
     const root = toyWorkbook({ "docs/guide/faults.md": `${counterexample}<!-- /counterexample -->\n` });
     await writeLessons(root, { grade: async () => records });
     expect(read(root, "docs/guide/faults.md")).toContain(`(../../${picture})`);
   });
 
-  it("and of the course's pages what needs no grade of others, when exercises are named", async () => {
+  it("for named exercises also updates the course's pages that need no other grades", async () => {
     const page = `<!-- lines: ${lesson} -->0<!-- /lines --> <!-- steps: ${toy} mutant=counts-twice -->9<!-- /steps -->`;
     const root = toyWorkbook({ "README.md": page, [lesson]: "one line" });
     const write = (exercises: string[]) => writeLessons(root, { grade: async () => records, exercises });
@@ -87,8 +87,8 @@ describe("a lesson is written", () => {
   });
 });
 
-describe("a lesson that somebody changes meanwhile", () => {
-  it("is left as it is, and named", async () => {
+describe("a lesson that is edited during generation", () => {
+  it("is left alone and reported", async () => {
     const drifted = `<!-- steps: ${toy} mutant=counts-twice -->9<!-- /steps -->`;
     const root = toyWorkbook({ [lesson]: drifted });
     const results = await writeLessons(root, {
@@ -104,8 +104,8 @@ describe("a lesson that somebody changes meanwhile", () => {
   });
 });
 
-describe("a lesson that drifted", () => {
-  it("is told with its line and what differs", async () => {
+describe("an outdated lesson", () => {
+  it("is reported with the line and the difference", async () => {
     expect(await problem(`\n\n<!-- states: ${toy} solution -->7<!-- /states -->`)).toContain(
       'line 3, states: "7" should be "1,234"',
     );
@@ -117,7 +117,7 @@ describe("a lesson that drifted", () => {
     );
   });
 
-  it("is told when only its picture has", async () => {
+  it("is reported even if only its picture differs", async () => {
     const root = toyWorkbook({ [lesson]: `${counterexample}<!-- /counterexample -->\n` });
     await writeLessons(root, { grade: async () => records });
     rmSync(join(root, picture));
@@ -125,7 +125,7 @@ describe("a lesson that drifted", () => {
     expect(result?.detail).toContain(`${picture} doesn't match the picture that the code generates`);
   });
 
-  it("is told of a picture that nobody shows, and writing removes it", async () => {
+  it("is reported for an unused picture, which regenerating removes", async () => {
     const root = toyWorkbook({ [lesson]: "# Nothing\n", [picture]: "<svg/>" });
     expect(await checkLessons(root)).toEqual([expect.objectContaining({ name: `${picture} is shown`, ok: false })]);
     await writeLessons(root);
@@ -133,7 +133,7 @@ describe("a lesson that drifted", () => {
   });
 });
 
-describe("a marker that cannot be written", () => {
+describe("a marker that can't be generated", () => {
   it.each([
     ["<!-- poem: x --><!-- /poem -->", 'unknown marker "poem"; available: counterexample, steps,'],
     ["<!-- lines: x.ts --><!-- /lines -->", "there is no file x.ts"],
@@ -157,7 +157,7 @@ describe("a marker that cannot be written", () => {
     ],
     [`It is ${counterexample}<!-- /counterexample -->`, "must be at the start of a line"],
     ["<!-- lines: x.ts -->", "is not closed"],
-  ])("%s is told with page and line", async (marker, expected) => {
+  ])("%s is reported with its page and line", async (marker, expected) => {
     const told = await problem(`# Title\n\n${marker}\n`);
     expect(told).toContain(`${lesson}:3: `);
     expect(told).toContain(expected);
@@ -169,7 +169,7 @@ describe("a marker that cannot be written", () => {
     expect(page).toBe(`${bad}\n<!-- states: ${toy} solution -->1,234<!-- /states -->`);
   });
 
-  it("says so when a mutant does not fail, or a solution does not pass", async () => {
+  it("reports a mutant that doesn't fail, or a solution that doesn't pass", async () => {
     const mutant = records.map((record) => ({ ...record, status: "passed" as const, run: undefined }));
     expect(await problem(`${counterexample}<!-- /counterexample -->`, mutant)).toContain(
       'mutants/counts-twice.ts: counts-twice passes R1 in "toy; multiset", but must fail it',
@@ -179,7 +179,7 @@ describe("a marker that cannot be written", () => {
   });
 });
 
-it("in a handout, what solutions would tell stays as it is", async () => {
+it("in a handout, the parts that need solutions are left unchanged", async () => {
   const page = `${counterexample}\nA picture.\n<!-- /counterexample -->\n\n<!-- lines: README.md -->1<!-- /lines -->`;
   const described = { [`exercises/${toy}/exercise.json`]: "{}" };
   const root = folderWith({ ...described, [lesson]: page, "README.md": "one", [picture]: "<svg/>" });

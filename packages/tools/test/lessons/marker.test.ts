@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseMarkers } from "../../src/lessons/marker.ts";
 
 describe("markers", () => {
-  it("have words, options, a line and a body", () => {
+  it("have arguments, options, a line and a body", () => {
     const page = "# Title\n\nIt took <!-- states: 01-x mutant=wrong requirement=AC1 -->1,200<!-- /states --> states.\n";
     const [marker, ...others] = parseMarkers(page);
     expect(others).toEqual([]);
@@ -16,13 +16,13 @@ describe("markers", () => {
     expect(page.slice(marker!.from, marker!.to)).toBe("1,200");
   });
 
-  it("in a fenced block or between backticks are examples", () => {
+  it("are ignored in a fenced block or between backticks", () => {
     const fenced = "```md\n<!-- lines: a.ts -->\n```\n\n~~~~\n<!-- lines: a.ts -->\n```\n~~~~\n";
     expect(parseMarkers(`${fenced}\nWrite \`<!-- lines: a.ts -->0<!-- /lines -->\`.\n`)).toEqual([]);
     expect(parseMarkers(`${fenced}<!-- lines: a.ts -->0<!-- /lines -->`)).toHaveLength(1);
   });
 
-  it("other comments are none", () => {
+  it("aren't confused with other comments", () => {
     expect(parseMarkers("<!-- prettier-ignore -->\n<!-- A thought. -->\n")).toEqual([]);
   });
 
@@ -35,7 +35,7 @@ describe("markers", () => {
       1,
       "<!-- /states --> has no matching opening marker; <!-- lines: a.ts --> is open",
     ],
-  ])("%j is refused with its line", (page, line, message) => {
+  ])("%j is rejected with its line", (page, line, message) => {
     expect(() => parseMarkers(page)).toThrow(
       expect.objectContaining({ line, message: expect.stringContaining(message) }),
     );

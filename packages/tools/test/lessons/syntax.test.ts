@@ -40,12 +40,12 @@ describe("names in a source file", () => {
     expect(show("Node.constructor")).toBe("constructor() {}");
   });
 
-  it("may run from one to another", () => {
+  it("can form a range", () => {
     expect(show("Node.field..Node.onVote")).toMatch(/^field = 1;\n\n\/\*\* Votes\. \*\/\nonVote[\s\S]*}$/);
     expect(() => show("Node.onVote..Node.field")).toThrow("ends before it starts");
   });
 
-  it("that are not there are told with those that are", () => {
+  it("that don't exist are reported with the valid choices", () => {
     expect(() => show("Node.onAck")).toThrow(
       "there is no Node.onAck in node.ts; available: field, onVote, decide, constructor",
     );
@@ -54,7 +54,7 @@ describe("names in a source file", () => {
 });
 
 describe("lines of code", () => {
-  it("are those with more than blanks and comments", () => {
+  it("exclude blank lines and comments", () => {
     expect(count("Node.onVote")).toBe(4);
     expect(count("Node")).toBe(9);
     expect(countCodeLines(source, { from: 0, to: text.length })).toBe(12);

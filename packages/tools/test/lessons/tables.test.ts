@@ -26,7 +26,7 @@ async function written(table: string): Promise<string> {
 }
 
 describe("the opening of a lesson", () => {
-  it("says what comes before the task, how long it takes, and how to start and to grade", async () => {
+  it("gives the prerequisites, the time, and the commands to start and to grade", async () => {
     const next = { ...exercise, id: "91-next", title: "What follows", prerequisites: [toy], minutes: 90 };
     const root = toyWorkbook({
       [`exercises/${toy}/exercise.json`]: JSON.stringify(exercise),
@@ -40,7 +40,7 @@ describe("the opening of a lesson", () => {
   });
 });
 
-it("the map in exercises/ links to each lesson, and says what comes before it", async () => {
+it("the map in exercises/ links to each lesson, and lists its prerequisites", async () => {
   const next = { ...exercise, id: "91-next", title: "What follows", prerequisites: [toy] };
   const root = toyWorkbook({
     [`exercises/${toy}/exercise.json`]: JSON.stringify(exercise),
@@ -127,7 +127,7 @@ describe("a page of docs", () => {
     expect(page).toContain("| aborted read (G1a) |");
   });
 
-  it("lists the mistakes of each exercise with the requirement that refuses them", async () => {
+  it("lists each exercise's mutants with the requirement that they fail", async () => {
     const page = await written("mistakes");
     expect(page).toContain(`### [90 A toy](../exercises/${toy}/README.md)`);
     expect(page).toContain("| counts twice | `R1` | `counts-twice` |");

@@ -66,7 +66,7 @@ it.each<[string, (folder: string) => void, string]>([
   ["untracked", () => {}, `?? exercises/${started}/src/log.ts\n?? ${workFile}\n`],
   ["staged", (folder) => git(folder, "add", "exercises"), `A  exercises/${started}/src/log.ts\nA  ${workFile}\n`],
   ["committed", commit, ""],
-])("%s work stays so through two updates, and Git lists nothing else", async (_, prepare, expected) => {
+])("%s work keeps its Git status through two updates, and Git lists nothing else", async (_, prepare, expected) => {
   const { origin, folder } = setUp();
   prepare(folder);
 

@@ -82,7 +82,7 @@ const requirement: Texts = {
 };
 
 describe("a learner's year", () => {
-  it("with a folder, a zip and an npm archive as sources keeps all work, and follows the course elsewhere", async () => {
+  it("keeps all work and updates everything else, from a folder, a zip or an npm archive", async () => {
     const folder = begun();
     const work = workOn(folder, solved);
     writeFiles(folder, {
@@ -118,7 +118,7 @@ describe("a learner's year", () => {
     expect(progressOf(readProgress(folder), "00-warm-up").again).toBeUndefined();
   });
 
-  it("with one archive unpacked over the other keeps all work, and loses the files of the old version", () => {
+  it("keeps all work and removes outdated files when one archive is unpacked over another", () => {
     const folder = begun();
     const work = workOn(folder, solved);
     unpack(folder, requirement);
@@ -129,7 +129,7 @@ describe("a learner's year", () => {
     expect(progressOf(readProgress(folder), "00-warm-up").again).toBe(true);
   });
 
-  it("begins without a word about an earlier version, also if the learner writes before the first command", () => {
+  it("mentions no earlier version at first, even if the learner edits before the first command", () => {
     readyCourse(unpack(createTempFolder(), first));
     expect(process.stderr.write).not.toHaveBeenCalled();
     const folder = unpack(createTempFolder(), first);
@@ -138,7 +138,7 @@ describe("a learner's year", () => {
     expect(process.stderr.write).not.toHaveBeenCalledWith(expect.stringContaining("unpacked"));
   });
 
-  it("leaves the work on an exercise that the course no longer has, and lists the exercise no more", () => {
+  it("keeps the work on a removed exercise, and stops listing that exercise", () => {
     const folder = begun();
     const work = workOn(folder, solved);
     const fewer = Object.fromEntries(Object.entries(first).filter(([path]) => !path.includes("03-three-phase-commit")));
@@ -147,7 +147,7 @@ describe("a learner's year", () => {
     expect(exerciseIds(folder)).toEqual(exercises.filter((id) => id !== "03-three-phase-commit"));
   });
 
-  it("keeps what npm leaves out of an archive, and no file of the learner becomes the course's", async () => {
+  it("keeps the files that npm omits from an archive, and never treats a learner's file as the course's", async () => {
     const folder = unpack(createTempFolder(), { ...first, "package-lock.json": "{}\n" });
     writeFiles(folder, { "notes.txt": "mine\n" });
     updateCourse({ root: folder, files: await loadVersion(await tgzOf(lesson), folder) });
@@ -158,7 +158,7 @@ describe("a learner's year", () => {
     expect(read(folder, "notes.txt")).toBe("mine\n");
   });
 
-  it("changes nothing in a trial", () => {
+  it("changes nothing in a dry run", () => {
     const folder = begun();
     const before = workOn(folder, exercises);
     const told = updateCourse({ root: folder, files: filesOf(requirement), dryRun: true });
