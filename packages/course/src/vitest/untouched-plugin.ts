@@ -36,7 +36,8 @@ export function untouchedPlugin(exercise: string): Plugin {
     // Once the UI shows an exercise's requirements, they stay.
     const maySkip = options.method === "run" && isOneOfSeveral && !hasOwnTests && !wasGraded;
     const todo = maySkip ? describeUntouched(exercise) : undefined;
-    if (file && todo !== undefined) return new SkippingWorker(file, todo);
+    const testRun = findTestRun(options);
+    if (file && testRun && todo !== undefined) return new SkippingWorker(file, todo, testRun);
 
     wasGraded = true;
     return new ForksPoolWorker(options);
@@ -61,6 +62,13 @@ interface TestRun {
   updated(results: unknown[], events: unknown[]): Promise<void>;
 }
 
+/** Returns `undefined` in a version of Vitest that lacks it. The exercise is then graded, which only takes longer. */
+function findTestRun({ project }: PoolOptions): TestRun | undefined {
+  const { _testRun: testRun } = project.vitest as unknown as { _testRun?: TestRun };
+  const isUsable = typeof testRun?.collected === "function" && typeof testRun.updated === "function";
+  return isUsable ? testRun : undefined;
+}
+
 const responseTypes = { start: "started", run: "testfileFinished", collect: "testfileFinished", stop: "stopped" };
 
 /** A worker in Vitest's own process, which reports one file as skipped. */
@@ -68,11 +76,13 @@ class SkippingWorker extends EventEmitter implements PoolWorker {
   readonly name = poolName;
   private readonly specification: TestSpecification;
   private readonly todo: string;
+  private readonly testRun: TestRun;
 
-  constructor(specification: TestSpecification, todo: string) {
+  constructor(specification: TestSpecification, todo: string, testRun: TestRun) {
     super();
     this.specification = specification;
     this.todo = todo;
+    this.testRun = testRun;
   }
 
   async start(): Promise<void> {}
@@ -94,11 +104,10 @@ class SkippingWorker extends EventEmitter implements PoolWorker {
 
   private async reportSkipped(): Promise<void> {
     const { project } = this.specification;
-    const { _testRun: run } = project.vitest as unknown as { _testRun: TestRun };
     const file = createSkippedFile(this.specification, this.todo);
 
-    await run.collected(project, [file]);
-    await run.updated(
+    await this.testRun.collected(project, [file]);
+    await this.testRun.updated(
       [[file.id, file.result, file.meta]],
       [
         [file.id, "suite-prepare"],

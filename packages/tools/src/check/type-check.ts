@@ -2,6 +2,7 @@
  * Type-checks all workspaces, and the mutants, variants and checkpoints. Workspaces import each other's sources, so a `tsc` for each would
  * check the same files many times. Those with the same compiler options are therefore checked as one program.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -16,6 +17,7 @@ import * as z from "zod";
 import { toResult } from "../cli/tally.ts";
 import { showProgress } from "../cli/terminal.ts";
 import { tsc } from "../tasks/tsc.ts";
+import { checkVueTypes } from "../tasks/vue-types.ts";
 import { findTsProjects, readWorkspaces } from "../tasks/workspaces.ts";
 
 const configurationSchema = z.strictObject({
@@ -49,7 +51,10 @@ export async function checkTypes(
     for (const diagnostic of await runCompiler(root, group, compilerArgs))
       for (const workspace of findOwners(diagnostic, group)) diagnostics.get(workspace)?.add(diagnostic);
   }
-  return [...diagnostics].map(([workspace, messages]) => toResult(`${workspace} type-checks`, [...messages]));
+
+  return [...diagnostics].map(([workspace, messages]) =>
+    toResult(`${workspace} type-checks`, [...messages, ...checkVueTypes(join(root, workspace))]),
+  );
 }
 
 /** Where the patched references of a solution are written, because the compiler reads only files. */
