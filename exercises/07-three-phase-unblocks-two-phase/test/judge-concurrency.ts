@@ -13,8 +13,8 @@ import {
   votesCast,
 } from "@workbook/properties";
 import { fickleThreePhaseCommit, type Protocol, type Vote } from "@workbook/protocols";
-import type { FailureFreeGraph } from "#toLearnerGraph/graph.ts";
-import type { ConcurrencySet, IsNonBlocking } from "#toLearnerGraph/questions.ts";
+import type { FailureFreeGraph } from "#given/graph.ts";
+import type { ConcurrencySet, IsNonBlocking } from "#given/questions.ts";
 import { testedConcurrencySet, testedIsNonBlocking } from "./graph-functions.ts";
 
 const participants = 2;

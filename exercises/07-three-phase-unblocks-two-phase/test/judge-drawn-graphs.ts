@@ -13,19 +13,19 @@ const stressSize = 24;
 
 /** Asks for the blocking points of generated graphs. */
 export const generatedBlockingPoints = createTest("blocking points", testedBlockingPoints, 20, (rng) => ({
-  type: "blockingPoints",
+  type: "blockingPoints" as const,
   graph: generateCrashGraph(rng),
 }));
 
 /** Asks for one concurrency set in each generated graph. */
 export const generatedConcurrencySets = createTest("concurrency sets", testedConcurrencySet, 12, (rng) => {
   const graph = generateFailureFreeGraph(rng);
-  return { type: "concurrencySet", graph, state: rng.oneOf(rng.oneOf(graph.globals).locals) };
+  return { type: "concurrencySet" as const, graph, state: rng.oneOf(rng.oneOf(graph.globals).locals) };
 });
 
 /** Asks whether the protocols of generated graphs are non-blocking. */
 export const generatedTheorem = createTest("Skeen's theorem", testedIsNonBlocking, 40, (rng) => ({
-  type: "isNonBlocking",
+  type: "isNonBlocking" as const,
   graph: generateFailureFreeGraph(rng),
 }));
 

@@ -16,7 +16,7 @@ interface Hop {
 export type ChainEnd = "decision" | "anywhere";
 
 const minLaneColumns = 14;
-const maxLanesColumns = 56;
+const maxLanesColumns = 72;
 
 /** A lane for each node, grouped by machine, and an arrow for each message of the chain. Many nodes get a list. */
 export function drawLongestChain(recording: Recording, end: ChainEnd): string[] {
@@ -44,19 +44,19 @@ export function drawLongestChain(recording: Recording, end: ChainEnd): string[] 
     ({ name, nodes }) => `${`┌ machine ${name} `.padEnd(nodes.length * columns - 2, "─")}┐`,
   );
   const names = lanes.map((node) => node.padEnd(columns)).join("");
-  const arrows = chain.map((hop) => `  ${drawArrow(hop, lanes, columns)}${describeTime(hop)}`);
+  const arrows = chain.map((hop) => `  ${drawArrow(hop, lanes, columns)}  ${describeTime(hop)}`);
   return [title, brackets.join(" "), `  ${names.trimEnd()}`, ...arrows];
 }
 
 function drawArrow({ message, from, to }: Hop, lanes: readonly NodeId[], columns: number): string {
-  const row = "│".padEnd(columns).repeat(lanes.length);
+  const row = lanes.map(() => "│").join(" ".repeat(columns - 1));
   const start = lanes.indexOf(from) * columns;
   const end = lanes.indexOf(to) * columns;
   const overwrite = (column: number, text: string) => row.slice(0, column) + text + row.slice(column + text.length);
 
   if (start === end) return overwrite(start, `↺ #${message}`);
   const shaft = `─ #${message} `.padEnd(Math.abs(end - start) - 2, "─");
-  return start < end ? overwrite(start, `├${shaft}▶│`) : overwrite(end, `│◀${shaft}┤`);
+  return start < end ? overwrite(start, `├${shaft}►│`) : overwrite(end, `│◄${shaft}┤`);
 }
 
 /** Follows the course's meter, and remembers for each node the chain that last advanced its clock. */

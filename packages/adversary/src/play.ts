@@ -54,7 +54,7 @@ export interface PlayedRun {
 }
 
 /** A replayed run with its trace, for a terminal. */
-export type PlayedTrace = Omit<PlayedRun, "run"> & { readonly trace: Trace };
+export type PlayedTrace = Omit<PlayedRun, "run"> & { readonly trace: Trace; readonly call?: NarratedRun["call"] };
 
 /** The code under test, and the function that checks its runs. */
 export interface PlayedCode {
@@ -72,8 +72,8 @@ const anyFault: Faults = { ...none, crashes: 9, restarts: 9, drops: 9, duplicate
 
 /** Plays a run for a page. */
 export async function playRun(code: PlayedCode, request: RunRequest): Promise<PlayedRun> {
-  const { trace, ...rest } = await makeRun(code, request);
-  return { run: narrateRun(code.mark?.(trace) ?? trace), ...rest };
+  const { trace, call, ...rest } = await makeRun(code, request);
+  return { run: { ...narrateRun(code.mark?.(trace) ?? trace), ...(call && { call }) }, ...rest };
 }
 
 /**
@@ -87,8 +87,8 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
   const { trace, departure, isSame } = await replayRun(code.bundle, runToReplay, code.surroundings);
   const choices = trace.steps.map(({ choice }) => choice);
   const runToCheck = { ...recordedRun, choices, ...(request.faults || !request.choices ? { violation } : {}) };
-  const { verdict, isLost } = request.faults
-    ? await verdictInHunt(code, runToCheck)
+  const { verdict, isLost, repeated } = request.faults
+    ? { ...(await verdictInHunt(code, runToCheck)), repeated: undefined }
     : { ...(await code.judge(runToCheck)), isLost: false };
   const isComplete = choices.length === runToReplay.choices.length;
   const choicesAboveLine = choices.slice(0, choicesInRows(choices, request.rows ?? choices.length));
@@ -104,6 +104,7 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
       : { ...trace, violation: finalViolation });
   return {
     trace: failingTrace ?? trace,
+    call: repeated?.call,
     choices,
     // A hunt ends with the violation.
     moves:

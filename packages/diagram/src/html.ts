@@ -1,7 +1,10 @@
 /** Renders a trace as a standalone HTML page with a run player. */
+
 import type { Trace } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { narrateRun } from "./board/narrated-run.ts";
 import { colours } from "./board/style.ts";
+import { drawCallPage } from "./call/call-picture.ts";
 import { type Layout, layOutForReader, markLegend } from "./layout/layout.ts";
 import { script, scriptHash } from "./page-script.ts";
 import { element, escaped } from "./printable.ts";
@@ -31,6 +34,9 @@ li{margin:4px 0}
  * page shows a static diagram and the narration.
  */
 export function toHtml(trace: Trace): string {
+  const call = findFailedCall(trace);
+  if (call?.hasRun === false) return drawCallPage(call, trace.violation?.sentence);
+
   const layout = layOutForReader(trace);
   const head = [
     `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}">`,

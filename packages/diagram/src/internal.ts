@@ -3,6 +3,8 @@
 export { parseFields } from "./analysis/fields.ts";
 export { findClassName } from "./analysis/roles.ts";
 export { findNodesAtFault, isStuck } from "./analysis/verdict.ts";
+export { drawCallPage, drawCallSvg } from "./call/call-picture.ts";
+export { drawCall } from "./call/call-text.ts";
 export { CodeFrames } from "./text/code-frames.ts";
 export type { NotedLine } from "./words/path-notes.ts";
 export { labelRun } from "./words/run-labels.ts";

@@ -71,6 +71,7 @@ export {
   type NodeFault,
   nodeFaults,
 } from "./spec/faults.ts";
+export { encodeCall, type FunctionCall, findFailedCall } from "./spec/function-call.ts";
 export { type LabelRule, parseLabelTable } from "./spec/label-table.ts";
 export {
   classifyMiss,

@@ -1,6 +1,7 @@
 /** A run's board, plus what the player shows beside it for each row: narration, code, effects and printed lines. It is plain data. */
+
 import type { Trace, TraceStep } from "@workbook/harness";
-import { formatDuration } from "@workbook/harness/internal";
+import { type FunctionCall, findFailedCall, formatDuration } from "@workbook/harness/internal";
 import { describeChange } from "../analysis/changes.ts";
 import { findOpeningRow } from "../analysis/opening-row.ts";
 import { layOut } from "../layout/layout.ts";
@@ -47,6 +48,8 @@ export interface NarratedRun extends RunOnBoard {
   readonly tables?: readonly TableHistory[];
   /** Sentences about the inputs of the run, and the nodes that misbehave on purpose. */
   readonly remarks?: readonly string[];
+  /** The call of a function that the run is about. @internal */
+  readonly call?: FunctionCall;
   /** The index of the row to select first, if the run has paths. @internal */
   readonly openingRow?: number;
 }
@@ -83,7 +86,8 @@ export function narrateRun(trace: Trace): NarratedRun {
   const summarizedRows = board.rows.map((row, index) => ({ ...row, summary: summarizeRow(layout, index) }));
   const run = { ...board, rows: summarizedRows, told, tables: recordTables(trace, rows), remarks: listRemarks(trace) };
   const openingRow = findOpeningRow(trace, rows);
-  return openingRow === undefined ? run : { ...run, openingRow };
+  const call = findFailedCall(trace);
+  return { ...run, ...(openingRow !== undefined && { openingRow }), ...(call && { call }) };
 }
 
 function listEffects(steps: readonly TraceStep[]): string[] {

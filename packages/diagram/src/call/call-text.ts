@@ -12,7 +12,7 @@ export interface CallOptions {
 
 interface Section {
   readonly lines: readonly string[];
-  readonly style: TextStyle | undefined;
+  readonly style: TextStyle;
 }
 
 const labelColumns = "expected: ".length;
@@ -21,12 +21,12 @@ const minLines = 3;
 
 /** `isWhole` is false if any line had to be left out. */
 export function drawCall(call: FunctionCall, { width, height = Infinity, paint }: CallOptions) {
-  const toSection = (lines: readonly string[], style?: TextStyle): Section => ({
+  const toSection = (lines: readonly string[], style: TextStyle): Section => ({
     lines: lines.flatMap((line) => wrapIndented(printable(line), width)),
     style,
   });
   const sections = {
-    source: toSection(call.source),
+    source: toSection(call.source, "emit"),
     printed: toSection(addLabel("printed:", call.printed), "printed"),
     expected: toSection(addLabel("expected:", call.expected), "commit"),
     actual: toSection(addLabel("actual:", call.actual), "name"),
@@ -44,9 +44,14 @@ export function drawCall(call: FunctionCall, { width, height = Infinity, paint }
   }
 
   const lines = Object.values(sections).flatMap(({ lines, style }) =>
-    lines.map((line) => (paint && style ? paint(line, style) : line)),
+    lines.map((line) => (paint ? paint(line, style) : line)),
   );
   return { lines, isWhole };
+}
+
+/** A few lines of what a script printed, where its run needs the rest of the room. */
+export function drawPrinted(call: FunctionCall, options: CallOptions): string[] {
+  return drawCall({ ...call, source: [], expected: [], actual: [] }, { ...options, height: minLines }).lines;
 }
 
 function addLabel(label: string, texts: readonly string[]): string[] {

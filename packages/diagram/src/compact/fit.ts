@@ -2,8 +2,11 @@
  * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its importance, and the
  * lines that are left go round the events that have more to say. Of the lanes and the list, the form that leaves out less is shown.
  */
+
 import type { Trace } from "@workbook/harness";
+import { type FunctionCall, findFailedCall } from "@workbook/harness/internal";
 import { type RankedRow, rankRows } from "../analysis/slice.ts";
+import { drawCall, drawPrinted } from "../call/call-text.ts";
 import { type Layout, layOutForReader } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
 import { describeHiddenRows, describeWaits } from "../text/slice-text.ts";
@@ -44,8 +47,10 @@ export class CompactRun {
   private readonly gutter: number;
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
+  private readonly call: FunctionCall | undefined;
 
   constructor(trace: Trace) {
+    this.call = findFailedCall(trace);
     this.layout = layOutForReader(trace);
     const { rows } = this.layout;
     const isEmptyStart = ({ row }: RankedRow) =>
@@ -74,6 +79,17 @@ export class CompactRun {
 
   /** Draws at most `height` lines, or a single event if there's no room for more. */
   draw(width: number, height: number, paint?: Painter): FittedRun {
+    if (this.call?.hasRun === false) {
+      const { lines, isWhole } = drawCall(this.call, { width, height, paint });
+      return { lines, isWhole, hasEveryEvent: isWhole, hasLanes: false };
+    }
+
+    const printed = this.call ? drawPrinted(this.call, { width, paint }) : [];
+    const run = this.drawEvents(width, height - printed.length, paint);
+    return { ...run, lines: [...printed, ...run.lines] };
+  }
+
+  private drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
     const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
 

@@ -1,6 +1,9 @@
 /** Renders a trace as an SVG space-time diagram: a lane per node, time going down, and messages as arrows. */
+
 import type { Trace } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { narrateRun } from "../board/narrated-run.ts";
+import { drawCallSvg } from "../call/call-picture.ts";
 import { type Arrow, fullArrowLabel, isStub, type Lane, type Layout, layOutForReader } from "../layout/layout.ts";
 import type { PlacedMark } from "../layout/rows.ts";
 import { element, escaped } from "../printable.ts";
@@ -39,6 +42,12 @@ export function toSvg(trace: Trace, options: SvgOptions = {}): string {
 
 /** The picture, and its size in pixels. */
 export function drawSvg(trace: Trace, options: SvgOptions): { markup: string; width: number; height: number } {
+  const call = findFailedCall(trace);
+  if (!call || call.hasRun) return drawRunSvg(trace, options);
+  return drawCallSvg(call, options.heading === false ? undefined : trace.violation?.sentence, options.theme);
+}
+
+function drawRunSvg(trace: Trace, options: SvgOptions) {
   const { width = 680, theme = "auto", heading = true, playable = false } = options;
   const layout = layOutForReader(trace);
   const annotations = annotate(trace, layout);

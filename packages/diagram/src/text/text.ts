@@ -1,6 +1,8 @@
 /** Renders a trace as a space-time diagram in terminal text. */
+
 import type { Trace } from "@workbook/harness";
-import { type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { findFailedCall, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { drawFailedCall } from "../call/call-text.ts";
 import {
   type Arrow,
   describeContext,
@@ -43,7 +45,17 @@ const endingColumns = 10;
  * Draws a trace with a lane per node and time going down: `├ prepare → p1` where a message is sent, and an arrow where it arrives. Below
  * each step is what it changed. If the nodes don't fit the width, it lists the steps instead.
  */
-export function toText(trace: Trace, { width = 80, paint, atMost, heading = true }: TextOptions = {}): string {
+export function toText(trace: Trace, options: TextOptions = {}): string {
+  const call = findFailedCall(trace);
+  if (!call) return drawRun(trace, options);
+
+  const { width = 80, paint, atMost } = options;
+  const verdict = atMost === undefined && !call.hasRun ? trace.violation?.sentence : undefined;
+  const text = drawFailedCall(call, verdict, { width, height: atMost, paint });
+  return call.hasRun ? `${text}\n\n${drawRun(trace, options)}` : text;
+}
+
+function drawRun(trace: Trace, { width = 80, paint, atMost, heading = true }: TextOptions): string {
   const layout = layOutForReader(trace);
 
   const times = Math.max(0, ...layout.rows.map(({ time }) => displayWidth(time ?? "")));

@@ -1,5 +1,7 @@
 /** What a reader needs to know about a run that its arrows don't say: its scenario, its inputs, and which nodes are scripted. */
+
 import type { Plain, Trace, TracedMessage } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { describeValue } from "../analysis/changes.ts";
 import { describeMisbehavior, isProvided } from "../analysis/roles.ts";
 import { splitWords } from "../analysis/slice.ts";
@@ -20,6 +22,9 @@ const minValueColumns = 40;
 
 /** The scenario's parameters, the data that the provided nodes send, and the scripted nodes. */
 export function describeSetup(trace: Trace): SetupLine[] {
+  // A call shows its whole input.
+  if (findFailedCall(trace)?.hasRun === false) return [];
+
   return [
     ...describeScenario(trace).map((text) => ({ topic: "setup", text }) as const),
     ...describeInputs(trace).map((text) => ({ topic: "input", text }) as const),

@@ -17,7 +17,7 @@ const callRules = new Set<Rule>(["handler-threw", "endless-loop", "real-world", 
 const labelColumns = "expected: ".length;
 
 export interface CallViolation extends Violation {
-  /** The judge's run, where the counterexample is a call. */
+  /** The judge's run by itself, where the counterexample has a call. */
   readonly illustration?: Violation | undefined;
 }
 
@@ -47,13 +47,17 @@ export async function checkCalls(
 
   const violation = await reportSmallest(examinee, test, calls);
   if (violation) return { ...violation, illustration: refutation };
-  return refutation && attachCall(refutation, { ...describeCall(test, lastCall), hasRun: true });
+  if (!refutation) return undefined;
+  return { ...attachCall(refutation, { ...describeCall(test, lastCall), hasRun: true }), illustration: refutation };
 }
 
 async function reportSmallest(examinee: Examinee, test: AnyFunctionTest, calls: readonly Call[]) {
-  const [first] = calls
-    .flatMap((call) => findFailure(test, call) ?? [])
-    .sort((left, right) => measureInput(left.question) - measureInput(right.question));
+  // Inputs that can't shrink are written by hand, the most instructive first.
+  const failedCalls = calls.flatMap((call) => findFailure(test, call) ?? []);
+  if (test.tested.reductions)
+    failedCalls.sort((left, right) => measureInput(left.question) - measureInput(right.question));
+
+  const [first] = failedCalls;
   if (!first) return undefined;
 
   const smallest = await shrinkCall(examinee, test, first);

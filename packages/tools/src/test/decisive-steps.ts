@@ -1,10 +1,12 @@
 /** Checks that a mutant's report shows its decisive step: the first one at which its effects differ from the reference's. */
+
 import { type Bundle, replayRun } from "@workbook/compiler";
 import { plainStarts, toText } from "@workbook/diagram";
 import { findNodesAtFault, isStuck } from "@workbook/diagram/internal";
 import { bundleSubmission, nodeHostEnvironment, type RequirementRecord } from "@workbook/grading";
 import { maxReportLines } from "@workbook/grading/report-text";
 import type { Trace } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { decodeToken } from "@workbook/token";
 import { departureFrom } from "@workbook/token/internal";
 
@@ -30,6 +32,9 @@ export async function surveyReports(root: string, records: readonly RequirementR
   const reports: MutantReport[] = [];
   for (const { exercise, target, run, trace } of records) {
     if (!target.startsWith("mutant:") || !run) continue;
+    // A call of a function has no steps to choose from.
+    if (findFailedCall(run)) continue;
+
     const options = { root, exerciseId: exercise, target: { kind: "solution" }, debug: true } as const;
     if (!references.has(exercise)) references.set(exercise, await bundleSubmission(options));
     const token = decodeToken(trace);

@@ -11,7 +11,12 @@ import {
   runTestCase,
   type TestCase,
 } from "@workbook/grading-core";
-import { locateError, provideFrameLocator, RequirementIds } from "@workbook/grading-core/internal";
+import {
+  type IllustratedRecord,
+  locateError,
+  provideFrameLocator,
+  RequirementIds,
+} from "@workbook/grading-core/internal";
 import type { FromGrader, LoadedTests, RequirementInfo, ToGrader } from "../messages.ts";
 import { compileFunction, nameScript } from "../node/vm.ts";
 import { packages } from "./packages.ts";
@@ -108,7 +113,12 @@ function toRequirementInfo({ title, options: { id, points }, visibility }: TestC
 async function gradeRequirement({ index, depth }: Extract<ToGrader, { kind: "grade" }>): Promise<void> {
   const { claim, body } = testCases[index]!;
   const testCase = { ...claim, graded: { ...claim.graded, depth } };
-  const result = await runTestCase(testCase, body, new AbortController().signal);
+  // Only lessons and class reports use the illustration, and the page would store it.
+  const { illustration: _, ...result }: IllustratedRecord = await runTestCase(
+    testCase,
+    body,
+    new AbortController().signal,
+  );
   const { run, ...record } = withCitedSteps(() => lesson, result);
   const isTimed = run?.steps.some(({ choice }) => choice.at !== undefined);
   const diagnosis = diagnose(lesson, { ...record, run });

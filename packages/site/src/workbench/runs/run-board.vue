@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** A run of the learner's code. It is replayed whenever the code changes, and the learner can play on from any event. */
+
 import type { PlayedRun } from "@workbook/adversary/play";
 import { computed, ref, shallowRef, watch } from "vue";
+import CallView from "../widgets/call-view.vue";
 import type { LiveRun } from "./live-run.ts";
 import RunView from "./run-view.vue";
 
@@ -43,7 +45,10 @@ function stopPlaying(): void {
 <template>
   <p v-if="problem" class="broken" role="alert">{{ problem }}</p>
   <p v-else-if="!shown" class="report waiting" role="status">Replaying the run…</p>
-  <RunView v-if="shown && playedRun" v-model:is-playing-on="isPlayingOn" :shown="isStatic ? { run: shown.run } : shown" @seek="liveRun.selectRow($event)" @move="(choice, rows) => liveRun.choose(choice, rows)">
+  <CallView v-if="shown?.run.call" :call="shown.run.call">
+    <p v-if="shown.holds && !isReplay" class="news-of-run" role="status">With your change, this call passes. {{ isGrading ? "Checking the others…" : "Grade to check the others." }}</p>
+  </CallView>
+  <RunView v-if="shown && playedRun && shown.run.call?.hasRun !== false" v-model:is-playing-on="isPlayingOn" :shown="isStatic ? { run: shown.run } : shown" @seek="liveRun.selectRow($event)" @move="(choice, rows) => liveRun.choose(choice, rows)">
     <p v-if="isPlayingOn" role="status">
       <template v-if="playedRun.isOwn">You're now exploring your own run{{ playedRun.holds ? ", and nothing goes wrong in it" : "" }}.</template>
       <template v-else>Choose what happens next.</template>
