@@ -38,9 +38,10 @@ export function drawCall(call: FunctionCall, { width, height = Infinity, paint }
   for (const name of ["printed", "figure", "source", "actual", "expected"] as const) {
     if (countExcess() <= 0) break;
 
+    const { lines, style } = sections[name];
     // A part of a figure would mislead.
-    const lines = name === "figure" ? [] : cutMiddle(sections[name].lines, countExcess());
-    sections[name] = { ...sections[name], lines };
+    const isDropped = name === "figure" && lines.length > 0;
+    sections[name] = { style, lines: isDropped ? [describeCut(lines.length)] : cutMiddle(lines, countExcess()) };
   }
 
   const lines = Object.values(sections).flatMap(({ lines, style }) =>
@@ -72,8 +73,12 @@ function cutMiddle(lines: readonly string[], excess: number): readonly string[] 
   if (lines.length <= minLines) return lines;
 
   const kept = Math.max(minLines, lines.length - excess) - 1;
-  const note = `${" ".repeat(labelColumns)}… ${lines.length - kept} more lines, which a replay shows`;
+  const note = describeCut(lines.length - kept);
   return [...lines.slice(0, Math.ceil(kept / 2)), note, ...lines.slice(-Math.floor(kept / 2))];
+}
+
+function describeCut(count: number): string {
+  return `${" ".repeat(labelColumns)}… ${count} more lines, which a replay shows`;
 }
 
 /** The call, followed by its verdict if one is given. */

@@ -57,7 +57,12 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
 
   measure();
-  const targets = { ArrowLeft: width.value - keyStep, ArrowRight: width.value + keyStep, Home: min, End: max };
+  const targets: Record<string, number> = {
+    ArrowLeft: width.value - keyStep,
+    ArrowRight: width.value + keyStep,
+    Home: min,
+    End: max,
+  };
   const target = targets[event.key];
 
   if (target !== undefined) resize(target);
