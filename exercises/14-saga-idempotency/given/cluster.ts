@@ -8,7 +8,7 @@ import { Client, LateClient, roundsOf } from "./client.ts";
 import { Crowd, type Payments } from "./crowd.ts";
 import { type Deafness, DeafReceiver } from "./deaf-receiver.ts";
 import { lookalikeOrders, lookalikeRounds, type Passes } from "./lookalikes.ts";
-import { alike, orderOf, type Timing } from "./payments.ts";
+import { identicalPayments, orderOf, type Timing } from "./payments.ts";
 
 /** The kind of bank, and how many debits it declines at first. */
 type Banking = { readonly bank: "idempotent" | "forgetful"; readonly declines: number; readonly varied?: boolean };
@@ -39,8 +39,8 @@ export const order = defineCluster("order", ({ payments, ...banking }: Banking &
  */
 export const twoOrders = defineCluster("two-orders", (banking: Banking) => ({
   nodes: {
-    sender: (ctx) => new Sender(ctx, "receiver", alike("order-1", "2", "12")),
-    "other-sender": (ctx) => new Sender(ctx, "receiver", alike("order-11", "2")),
+    sender: (ctx) => new Sender(ctx, "receiver", identicalPayments("order-1", "2", "12")),
+    "other-sender": (ctx) => new Sender(ctx, "receiver", identicalPayments("order-11", "2")),
     receiver,
     bank: bank(banking),
   },
@@ -49,7 +49,11 @@ export const twoOrders = defineCluster("two-orders", (banking: Banking) => ({
 
 /** An order whose steps are called 1 and 12. */
 export const similarSteps = defineCluster("similar-steps", (banking: Banking) => ({
-  nodes: { sender: (ctx) => new Sender(ctx, "receiver", alike("order-1", "1", "12")), receiver, bank: bank(banking) },
+  nodes: {
+    sender: (ctx) => new Sender(ctx, "receiver", identicalPayments("order-1", "1", "12")),
+    receiver,
+    bank: bank(banking),
+  },
   inFlightCap: 16,
 }));
 

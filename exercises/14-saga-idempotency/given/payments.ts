@@ -25,7 +25,7 @@ export type Timing = {
 };
 
 /** Payments that differ only in their names: two steps of one saga, or the same step of two sagas. */
-export function alike(saga: string, ...steps: string[]): Payment[] {
+export function identicalPayments(saga: string, ...steps: string[]): Payment[] {
   return steps.map((step) => ({ saga, step, account: "ann", cents: 500 }));
 }
 
@@ -41,3 +41,6 @@ export function orderOf(count: number): Payment[] {
     return { saga: "order-1", step, account: "ann", cents };
   });
 }
+
+/** @deprecated Use `identicalPayments`. @hidden */
+export const alike = identicalPayments;

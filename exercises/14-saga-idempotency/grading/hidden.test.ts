@@ -1,20 +1,30 @@
-/** The same with this exercise's faults: lost, duplicated and late messages, and crashes. */
+/** Your sender and your receiver under lost, duplicated and late messages, and crashes. */
 
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
 import { conserved } from "@workbook/properties";
 import type { Rng } from "@workbook/simulator";
 import { expect } from "vitest";
-import { conversation, order, patienceTest, silence } from "#given/cluster.ts";
+import { order, patienceTest, silence } from "#given/cluster.ts";
 import type { Passes } from "#given/lookalikes.ts";
 import { orderOf, patience } from "#given/payments.ts";
 import { isAnswered } from "../test/answers.ts";
+import { checkConversations } from "../test/conversations.ts";
 import { duplicates, receiverCrashes } from "../test/faults.ts";
 import { money } from "../test/ledger.ts";
-import { allComeOut, comesOut } from "../test/outcomes.ts";
+import { allOutcomesReported, reportsOutcome } from "../test/outcomes.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { allIsSettled, bothAreRight, receiverIsRight, senderIsRight } from "../test/properties.ts";
-import { type Drawn, day, faultsOfOrders, obstacles, orders, rush, sending, talk } from "../test/settings.ts";
+import { endToEndInvariants, senderInvariants } from "../test/properties.ts";
+import {
+  concurrentCharges,
+  expiringKeys,
+  faultsOfOrders,
+  manySagas,
+  type Scenario,
+  senderProperties,
+  twoClientsScenario,
+  unavailableReceiver,
+} from "../test/settings.ts";
 
 /** Two crashes: of one node, or one of each. */
 const crashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
@@ -22,24 +32,25 @@ const crashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
 const losses = ["sender->receiver", "receiver->sender"];
 
 /** The number of payments, senders or keys. The properties take too long for more than 150, except with the given clients. */
-const many = (rng: Rng, most = 150) => Math.min(rng.size(12, 24), most);
+const many = (rng: Rng, max = 150) => Math.min(rng.size(12, 24), max);
 
 /** Two clients use the same keys, three at a time. The bank may decline at first, and the receiver may get a `timing` of a hundred years. */
-function sharedKeys(rng: Rng, bank: "idempotent" | "forgetful", passes: Passes["passes"]): Drawn {
+function sharedKeys(rng: Rng, bank: "idempotent" | "forgetful", passes: Passes["passes"]): Scenario {
   const keys = many(rng, Infinity);
   const years = bank === "idempotent" ? rng.oneOf([0, 100]) : 0;
-  return talk({ keys, atOnce: 3, declines: rng.oneOf([0, 0, keys]), passes, bank, years });
+  return twoClientsScenario({ keys, atOnce: 3, declines: rng.oneOf([0, 0, keys]), passes, bank, years });
 }
 
-const scenarios: Record<string, (rng: Rng) => Drawn> = {
-  "one sender with many payments": (rng) => orders(1, many(rng)),
-  "many charges at the bank at once": (rng) => rush(many(rng)),
+const scenarios: Record<string, (rng: Rng) => Scenario> = {
+  "one sender with many payments": (rng) => manySagas(1, many(rng)),
+  "many charges at the bank at once": (rng) => concurrentCharges(many(rng)),
   "a charge, then any requests under its key": (rng) => sharedKeys(rng, "idempotent", ["charge", "any", "any"]),
-  "keys that expire": (rng) => day(many(rng), rng.oneOf([8_000, 2_000, 100]), rng.oneOf([50, 3_000])),
-  "many senders": (rng) => orders(many(rng), 2),
+  "keys that expire": (rng) => expiringKeys(many(rng), rng.oneOf([8_000, 2_000, 100]), rng.oneOf([50, 3_000])),
+  "many senders": (rng) => manySagas(many(rng), 2),
   "a refund before its charge": (rng) => sharedKeys(rng, "idempotent", ["refund", "any"]),
   "a bank that knows no keys": (rng) => sharedKeys(rng, "forgetful", ["any", "any", "charge"]),
-  "a receiver that is busy or silent for long": (rng) => obstacles(rng.oneOf(["conflict", "silence"]), many(rng)),
+  "a receiver that is busy or silent for long": (rng) =>
+    unavailableReceiver(rng.oneOf(["conflict", "silence"]), many(rng)),
 };
 
 requirement(
@@ -53,14 +64,14 @@ requirement(
   },
   async (tools) => {
     const { explore, fuzz } = tools;
-    const weathers = crashes.flatMap((crashes) => losses.map((link) => ({ crashes, drops: { [link]: 1 } })));
-    for (const { crashes, drops } of weathers) {
+    const faultPairs = crashes.flatMap((crashes) => losses.map((link) => ({ crashes, drops: { [link]: 1 } })));
+    for (const { crashes, drops } of faultPairs) {
       const result = await explore(order({ payments: 1, bank: "idempotent", declines: 0 }), {
         network: "multiset",
         faults: { crashes, restarts: crashes, drops, timeouts: 2, duplicates: 1, partitions: 0 },
-        always: bothAreRight,
-        sometimes: [comesOut("paid"), comesOut("withdrawn")],
-        eventually: [allComeOut(1), conserved(eventually, money)],
+        always: endToEndInvariants,
+        sometimes: [reportsOutcome("paid"), reportsOutcome("withdrawn")],
+        eventually: [allOutcomesReported(1), conserved(eventually, money)],
       });
       expect(result).toHold();
     }
@@ -69,9 +80,19 @@ requirement(
     const lateRefunded = await explore(silence({ unheard: patience }), {
       network: "multiset",
       faults: { ...none, duplicates: { "receiver->sender": 1 }, timeouts: patience + 2 },
-      ...sending({ sender: orderOf(2) }),
+      ...senderProperties({ sender: orderOf(2) }),
     });
     expect(lateRefunded).toHold();
+
+    // The sender restarts twice, and may have given up on either payment by then.
+    const restartsTwice = await explore(silence({ unheard: patience }), {
+      network: "multiset",
+      faults: { ...none, crashes: { sender: 2 }, restarts: { sender: 2 } },
+      deliverAfterRestart: false,
+      ...senderProperties({ sender: orderOf(2) }),
+    });
+    expect(restartsTwice).toHold();
+
     await checkLongFaults(tools);
     expect(await fuzz({ clusters: 40, faults: faultsOfOrders, scenarios })).toHold();
   },
@@ -80,19 +101,12 @@ requirement(
 requirement(
   "a charge that was refused is refused again, even if the bank would accept it by now",
   { id: "stored-failure", points: 8, concept: "idempotency", mutant: "forgets-a-failure", hint: "stored-answers" },
-  async ({ explore }) => {
-    for (const says of ["charge k 4200, charge k 4200", "charge k 4200, refund k, charge k 4200"]) {
-      for (const bank of ["forgetful", "idempotent"] as const) {
-        const result = await explore(conversation({ says, bank, declines: 1 }), {
-          network: "multiset",
-          faults: { ...(bank === "idempotent" ? receiverCrashes : none), duplicates },
-          always: receiverIsRight,
-          sometimes: [isAnswered("refused")],
-          eventually: allIsSettled,
-        });
-        expect(result).toHold();
-      }
-    }
+  async (tools) => {
+    for (const says of ["charge k 4200, charge k 4200", "charge k 4200, refund k, charge k 4200"])
+      await checkConversations(tools, { declines: 1, sometimes: [isAnswered("refused")] }, [
+        { says, bank: "forgetful", faults: { duplicates } },
+        { says, bank: "idempotent", faults: { ...receiverCrashes, duplicates } },
+      ]);
   },
 );
 
@@ -104,9 +118,9 @@ requirement(
       const result = await explore(patienceTest({ busy }), {
         network: "multiset",
         faults: none,
-        always: senderIsRight,
-        sometimes: busy === 1 ? [comesOut("paid")] : [],
-        eventually: [allComeOut(1)],
+        always: senderInvariants,
+        sometimes: busy === 1 ? [reportsOutcome("paid")] : [],
+        eventually: [allOutcomesReported(1)],
       });
       expect(result).toHold();
     }

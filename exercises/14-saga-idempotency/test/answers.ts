@@ -83,7 +83,7 @@ export function isAnswered(type: "charged" | "refused"): Goal {
 }
 
 /** The receiver has answered a request with `mismatch`. */
-export const mismatchIsTold: Goal = eventually(
+export const reportsMismatch: Goal = eventually(
   "an answer that reports the mismatch",
   answers,
   (all) => chargesIn(all).some(({ mismatched }) => mismatched),
@@ -112,3 +112,6 @@ export const allAnswered: Goal = eventually(
     nodes: ["receiver"],
   }),
 );
+
+/** @deprecated Use `reportsMismatch`. @hidden */
+export const mismatchIsTold = reportsMismatch;

@@ -161,10 +161,10 @@ function describeCharge({ account, cents }: Charge | Debit): string {
  * mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only where different requests come under
  * one key.
  */
-export const eachIsAnsweredHisOwn: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
+export const responsesMatchRequests: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
 
 /** Each request for another charge than the begun one gets its `mismatch`, unless the receiver crashes. */
-export const mismatchesAreTold: Goal = eventually(
+export const reportsEveryMismatch: Goal = eventually(
   "a mismatch for each other request under a known key",
   uses,
   ({ owed }) => owed === noFields,
@@ -241,12 +241,15 @@ export const twoAreAtTheBank: Goal = sometimes("two charges at the bank at once"
 export function allAreAtTheBank(charges: number): Goal {
   const monitor: Monitor<{ readonly asked: number; readonly hasWaited?: true }> = {
     name: "charges before the first reply",
-    watches: ["send", "deliver", "crash"],
+    watches: ["send", "crash"],
     initial: () => ({ asked: 0 }),
     observe: (before, event) => {
-      if (event.node !== "receiver" || before.hasWaited || before.asked === charges) return before;
+      if (before.hasWaited || before.asked === charges) return before;
+
+      // No monitor sees the reply to a call arrive, so it counts from when the bank sends it.
+      if (event.node === "bank") return { ...before, hasWaited: true };
+      if (event.node !== "receiver") return before;
       if (event.kind === "send") return event.to === "bank" ? { asked: before.asked + 1 } : before;
-      if (event.kind === "deliver") return event.from === "bank" ? { ...before, hasWaited: true } : before;
       return { asked: charges };
     },
   };
@@ -257,3 +260,9 @@ export function allAreAtTheBank(charges: number): Goal {
   });
   return eventually(`${charges} charges at the bank at once`, monitor, ({ asked }) => asked === charges, missing);
 }
+
+/** @deprecated Use `responsesMatchRequests`. @hidden */
+export const eachIsAnsweredHisOwn = responsesMatchRequests;
+
+/** @deprecated Use `reportsEveryMismatch`. @hidden */
+export const mismatchesAreTold = reportsEveryMismatch;

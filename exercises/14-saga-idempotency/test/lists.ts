@@ -52,8 +52,8 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
         "code" in now
           ? { ...before, broken: { ...now, sentence: `${node} ${now.sentence}`, subjects: [node] } }
           : { all: withField(before.all, node, now), owners };
-      if (event.kind === "deliver") return next(heard(progress, event.message as unknown as Answer));
-      if (event.kind === "emit") return next(shown(progress, list, event.observation as unknown as Outcome));
+      if (event.kind === "deliver") return next(afterResponse(progress, event.message as unknown as Answer));
+      if (event.kind === "emit") return next(afterOutcome(progress, list, event.observation as unknown as Outcome));
       if (event.kind !== "send")
         return next({ begun: progress.begun.map((it) => ({ ...it, charges: 0 })), conflicts: 0 });
       const request = event.message as unknown as Request;
@@ -63,7 +63,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
           code: "key-of-another-sender",
           sentence: `used the key ${request.key}, which ${owner} has used for another saga`,
         });
-      return next(asked(progress, list, request), withField(before.owners, request.key, node));
+      return next(afterRequest(progress, list, request), withField(before.owners, request.key, node));
     },
   };
   const missing = ({ all }: Senders) => {
@@ -84,7 +84,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
   ];
 }
 
-function heard(progress: Progress, { type, key }: Answer): Progress {
+function afterResponse(progress: Progress, { type, key }: Answer): Progress {
   if (type === "conflict") return { ...progress, conflicts: progress.conflicts + 1 };
   return {
     ...progress,
@@ -93,7 +93,7 @@ function heard(progress: Progress, { type, key }: Answer): Progress {
 }
 
 /** Returns an error message without its subject if the request breaks a rule. */
-function asked(progress: Progress, list: readonly Payment[], request: Request): Progress | Diagnosis {
+function afterRequest(progress: Progress, list: readonly Payment[], request: Request): Progress | Diagnosis {
   const { key } = request;
   const index = progress.begun.findIndex((it) => it.key === key);
   if (index < 0) {
@@ -104,14 +104,14 @@ function asked(progress: Progress, list: readonly Payment[], request: Request): 
       };
     if (progress.begun.length === list.length)
       return { code: "too-many-keys", sentence: `used more keys than it has payments: ${key}` };
-    return asked({ ...progress, begun: [...progress.begun, { key, heard: [], charges: 0 }] }, list, request);
+    return afterRequest({ ...progress, begun: [...progress.begun, { key, heard: [], charges: 0 }] }, list, request);
   }
   const { step, account, cents } = list[index]!;
   const { charges, gaveUp, shown } = progress.begun[index]!;
   if (request.type === "refund")
     return shown === "paid"
       ? { code: "refund-after-paid", sentence: `reported ${step} as paid, but also requested its refund` }
-      : changed(progress, index, { gaveUp: true });
+      : updatePayment(progress, index, { gaveUp: true });
   if (request.account !== account || request.cents !== cents)
     return {
       code: "key-of-another-payment",
@@ -124,11 +124,15 @@ function asked(progress: Progress, list: readonly Payment[], request: Request): 
       code: "too-many-requests",
       sentence: `sent ${charges + 1} requests using the key of ${step}: either it didn't give up, or two payments share this key`,
     };
-  return changed(progress, index, { charges: charges + 1 });
+  return updatePayment(progress, index, { charges: charges + 1 });
 }
 
 /** Returns an error message without its subject if the outcome is not the one that the sender has heard. */
-function shown(progress: Progress, list: readonly Payment[], { type, step, outcome }: Outcome): Progress | Diagnosis {
+function afterOutcome(
+  progress: Progress,
+  list: readonly Payment[],
+  { type, step, outcome }: Outcome,
+): Progress | Diagnosis {
   if (type !== "outcome") return progress;
   const index = list.findIndex((it) => it.step === step);
   const begun = progress.begun[index];
@@ -148,9 +152,9 @@ function shown(progress: Progress, list: readonly Payment[], { type, step, outco
       code: "outcome-not-received",
       sentence: `reported ${step} as ${outcome} without having received ${answer}`,
     };
-  return changed(progress, index, { shown: outcome });
+  return updatePayment(progress, index, { shown: outcome });
 }
 
-function changed(progress: Progress, index: number, change: Partial<Begun>): Progress {
+function updatePayment(progress: Progress, index: number, change: Partial<Begun>): Progress {
   return { ...progress, begun: progress.begun.with(index, { ...progress.begun[index]!, ...change }) };
 }

@@ -51,7 +51,7 @@ function shown(all: AllTold, { step, outcome }: Outcome): AllTold {
 export const truthfulOutcomes: Always = always("truthful outcome", outcomes, untrueOf);
 
 /** A payment has this outcome. */
-export function comesOut(outcome: Outcome["outcome"]): Goal {
+export function reportsOutcome(outcome: Outcome["outcome"]): Goal {
   return sometimes(`a payment that is ${outcome}`, outcomes, (all) =>
     chargesIn(all).some(({ said }) => said === outcome),
   );
@@ -78,7 +78,7 @@ function diagnoseMissing({ charges }: AllTold, payments: number, expected?: Outc
 }
 
 /** The sender has shown an outcome for this number of payments. */
-export function allComeOut(payments: number): Goal {
+export function allOutcomesReported(payments: number): Goal {
   const reached = (all: AllTold) => chargesIn(all).filter(({ said }) => said !== undefined).length === payments;
   return eventually("an outcome of every payment", outcomes, reached, (all) => diagnoseMissing(all, payments));
 }
@@ -91,3 +91,9 @@ export function allAre(outcome: Outcome["outcome"], payments: number): Goal {
   };
   return eventually(`every payment ${outcome}`, outcomes, reached, (all) => diagnoseMissing(all, payments, outcome));
 }
+
+/** @deprecated Use `allOutcomesReported`. @hidden */
+export const allComeOut = allOutcomesReported;
+
+/** @deprecated Use `reportsOutcome`. @hidden */
+export const comesOut = reportsOutcome;

@@ -3,18 +3,41 @@ import type { RequirementTools } from "@workbook/grading";
 import { eventually } from "@workbook/harness";
 import { conserved } from "@workbook/properties";
 import { expect } from "vitest";
-import { order } from "#given/cluster.ts";
+import { conversation, order } from "#given/cluster.ts";
 import { money } from "./ledger.ts";
-import { allComeOut } from "./outcomes.ts";
-import { bothAreRight } from "./properties.ts";
+import { allOutcomesReported } from "./outcomes.ts";
+import { endToEndInvariants, receiverGoals, receiverInvariants } from "./properties.ts";
 
 const reliable = "Nothing happens to the bank, or to its messages.";
 const toAndFromBank = { "*->bank": reliable, "bank->*": reliable };
 const exempt = { drops: toAndFromBank, duplicates: toAndFromBank, crashes: { bank: reliable } };
 
-/** This receiver gets no `timing`, so it may never forget a key. */
+const noCrashes = { ...exempt, crashes: "With a bank that ignores keys, the receiver doesn't crash." };
+const onlyPauses = { ...noCrashes, drops: "The client's retries are provided." };
+const refusals = ["conflict"];
+
+const receiverProperties = { always: receiverInvariants, eventually: receiverGoals };
+
+/** The bank ignores keys, and takes longer than any limit over a debit or a credit, while the client keeps retrying. */
+export async function checkSlowBank({ outlast }: RequirementTools): Promise<void> {
+  const cluster = conversation({ says: "charge k 4200, refund k", bank: "forgetful", declines: 0 });
+  expect(await outlast(cluster, { ...receiverProperties, exempt: onlyPauses, refusals })).toHold();
+}
+
+/** These receivers get no `timing`, so they may never forget a key. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  const cluster = order({ payments: 2, bank: "idempotent", declines: 0 });
-  const properties = { always: bothAreRight, eventually: [allComeOut(2), conserved(eventually, money)] };
-  expect(await outlast(cluster, { ...properties, exempt })).toHold();
+  const properties = { always: endToEndInvariants, eventually: [allOutcomesReported(2), conserved(eventually, money)] };
+  const orders = [
+    { bank: "idempotent", declines: 0, exempt },
+    { bank: "forgetful", declines: 1, exempt: noCrashes },
+  ] as const;
+  for (const { exempt, ...banking } of orders)
+    expect(await outlast(order({ payments: 2, ...banking }), { ...properties, exempt, refusals })).toHold();
+
+  // A tombstone, a refund and the request behind a key have to outlast a long outage too.
+  const says = "refund l, charge k 4200, refund k, charge k 4300 + charge l 500";
+  const cluster = conversation({ says, bank: "idempotent", declines: 0 });
+  const crashes = { bank: reliable, client: "It has no log." };
+  const onlyCrashes = { ...onlyPauses, crashes, pauses: "A crash takes as long." };
+  expect(await outlast(cluster, { ...receiverProperties, exempt: onlyCrashes })).toHold();
 }

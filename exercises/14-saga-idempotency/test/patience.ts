@@ -13,7 +13,7 @@ interface RequestCounts {
   readonly hasty?: string;
 }
 
-const asked: Monitor<RequestCounts> = {
+const requestCounts: Monitor<RequestCounts> = {
   name: "requests for each charge",
   watches: ["send", "crash"],
   initial: () => ({ charges: noFields, crashes: 0 }),
@@ -29,7 +29,7 @@ const asked: Monitor<RequestCounts> = {
 };
 
 /** The sender asks for a refund only if it has asked for the charge often enough. */
-export const givesUpAtPatience: Always = always("patience with each payment", asked, ({ hasty }) => {
+export const givesUpAtPatience: Always = always("patience with each payment", requestCounts, ({ hasty }) => {
   return (
     hasty !== undefined && {
       code: "gave-up-early",

@@ -12,7 +12,7 @@ import { eachRequestIsAnswered } from "./replies.ts";
 import { oneAfterAnother } from "./turns.ts";
 
 /** For runs with the learner's receiver and any sender. */
-export const receiverIsRight: readonly Always[] = [
+export const receiverInvariants: readonly Always[] = [
   exactlyOnce(effectsByKey),
   truthfulAnswers,
   receiptsAreTheBanks,
@@ -22,13 +22,29 @@ export const receiverIsRight: readonly Always[] = [
 ];
 
 /** The end of each run of a client with the learner's receiver. */
-export const allIsSettled: readonly Goal[] = [allAnswered, eachRequestIsAnswered, conserved(eventually, money)];
+export const receiverGoals: readonly Goal[] = [allAnswered, eachRequestIsAnswered, conserved(eventually, money)];
 
 /**
  * For runs with one sender of the learner's and any receiver. The runs with two crashes leave this out: they have one payment, and would
  * have more than half as many states again.
  */
-export const senderIsRight: readonly Always[] = [pausesAfterConflict, oneAfterAnother, givesUpAtPatience];
+export const senderInvariants: readonly Always[] = [pausesAfterConflict, oneAfterAnother, givesUpAtPatience];
 
 /** For runs with your receiver and one sender of yours. The sender chooses the keys, so effects count by their amount, too. */
-export const bothAreRight: readonly Always[] = [...receiverIsRight, exactlyOnce(effectsByAmount), truthfulOutcomes];
+export const endToEndInvariants: readonly Always[] = [
+  ...receiverInvariants,
+  exactlyOnce(effectsByAmount),
+  truthfulOutcomes,
+];
+
+/** @deprecated Use `receiverInvariants`. @hidden */
+export const receiverIsRight = receiverInvariants;
+
+/** @deprecated Use `senderInvariants`. @hidden */
+export const senderIsRight = senderInvariants;
+
+/** @deprecated Use `endToEndInvariants`. @hidden */
+export const bothAreRight = endToEndInvariants;
+
+/** @deprecated Use `receiverGoals`. @hidden */
+export const allIsSettled = receiverGoals;

@@ -8,16 +8,16 @@ import { lookalikeOrders } from "#given/lookalikes.ts";
 import { orderOf, type Payment } from "#given/payments.ts";
 import { isAnswered } from "./answers.ts";
 import { balanceIsKept } from "./balance.ts";
-import { allAreAtTheBank, eachIsAnsweredHisOwn, mismatchesAreTold } from "./keys.ts";
+import { allAreAtTheBank, reportsEveryMismatch, responsesMatchRequests } from "./keys.ts";
 import { money } from "./ledger.ts";
 import { listsAreFollowed } from "./lists.ts";
 import { givesUpAtPatience } from "./patience.ts";
 import { pausesAfterConflict } from "./pauses.ts";
-import { allIsSettled, receiverIsRight } from "./properties.ts";
+import { receiverGoals, receiverInvariants } from "./properties.ts";
 import { eachRequestIsAnswered } from "./replies.ts";
 
 /** A cluster with its faults and its properties. */
-export type Drawn = ReturnType<NonNullable<Parameters<RequirementTools["fuzz"]>[0]["scenarios"]>[string]>;
+export type Scenario = ReturnType<NonNullable<Parameters<RequirementTools["fuzz"]>[0]["scenarios"]>[string]>;
 
 /** Crashes, and messages between these nodes and the receiver that are lost or duplicated. Nothing happens to the bank. */
 function faultsOf(nodes: readonly string[], crash: Swarm["crash"], loss: number): Swarm {
@@ -32,58 +32,65 @@ export const faultsOfOrders: Swarm = {
   atMost: { duplicates: 2 },
 };
 
-const receiving = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept];
-const answering = [eachRequestIsAnswered, mismatchesAreTold];
+const receiving = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
+const answering = [eachRequestIsAnswered, reportsEveryMismatch];
 
 /** The properties of senders with these lists of payments. */
-export function sending(lists: Readonly<Record<string, readonly Payment[]>>) {
+export function senderProperties(lists: Readonly<Record<string, readonly Payment[]>>) {
   const [isFollowed, hasEnded] = listsAreFollowed(lists);
   return { always: [isFollowed, pausesAfterConflict, givesUpAtPatience], eventually: [hasEnded] };
 }
 
 /** Your senders and your receiver. */
-export function orders(sagas: number, payments: number): Drawn {
-  const senders = sending(lookalikeOrders(sagas, payments));
+export function manySagas(sagas: number, payments: number): Scenario {
+  const senders = senderProperties(lookalikeOrders(sagas, payments));
   return {
     cluster: manyOrders({ sagas, payments }),
-    always: [...receiverIsRight, ...senders.always],
+    always: [...receiverInvariants, ...senders.always],
     sometimes: [isAnswered("charged"), isAnswered("refused")],
     eventually: [...senders.eventually, eachRequestIsAnswered, conserved(eventually, money)],
   };
 }
 
 /** Your sender, and a receiver that answers so many requests with `conflict`, or not at all. */
-export function obstacles(kind: "conflict" | "silence", requests: number): Drawn {
+export function unavailableReceiver(kind: "conflict" | "silence", requests: number): Scenario {
   const isBusy = kind === "conflict";
   return {
     cluster: isBusy ? patienceTest({ busy: requests }) : longSilence({ unheard: requests, unheardRefunds: requests }),
     faults: { ...faultsOfOrders, crash: { sender: 0.2 } },
     // The sender chooses how long it pauses.
     healingMs: 120_000 * (1 + requests),
-    ...sending({ sender: orderOf(isBusy ? 1 : 2) }),
+    ...senderProperties({ sender: orderOf(isBusy ? 1 : 2) }),
   };
 }
 
 /** Your receiver and two clients. It crashes only if the bank knows keys. */
-export function talk(params: Parameters<typeof twoClients>[0]): Drawn {
+export function twoClientsScenario(params: Parameters<typeof twoClients>[0]): Scenario {
   const crash = params.bank === "idempotent" ? { receiver: Math.min(0.1, 1 / params.keys) } : 0;
   return {
     cluster: twoClients(params),
     faults: faultsOf(["client", "other-client"], crash, 0.2),
     always: receiving,
-    eventually: [...allIsSettled, mismatchesAreTold],
+    eventually: [...receiverGoals, reportsEveryMismatch],
   };
 }
 
 /** All charges come before the bank's first reply, and then all refunds. After a crash, either can be the next request under a key. */
-export function rush(keys: number): Drawn {
-  const drawn = talk({ keys, atOnce: keys, passes: ["charge"], withdraws: true, bank: "idempotent", declines: 0 });
-  const eventually = [...drawn.eventually!, allAreAtTheBank(keys)];
-  return { ...drawn, latency: uniform(70, 75), faults: { ...drawn.faults!, drop: 0 }, eventually };
+export function concurrentCharges(keys: number): Scenario {
+  const scenario = twoClientsScenario({
+    keys,
+    atOnce: keys,
+    passes: ["charge"],
+    withdraws: true,
+    bank: "idempotent",
+    declines: 0,
+  });
+  const eventually = [...scenario.eventually!, allAreAtTheBank(keys)];
+  return { ...scenario, latency: uniform(70, 75), faults: { ...scenario.faults!, drop: 0 }, eventually };
 }
 
 /** A day on which your receiver needs so many keys at once, and may forget as many. No message is later than `timing` says. */
-export function day(keys: number, retryForMs: number, maxDelayMs: number): Drawn {
+export function expiringKeys(keys: number, retryForMs: number, maxDelayMs: number): Scenario {
   const spacingMs = Math.ceil((retryForMs + maxDelayMs) / keys);
   const times = { spacingMs, retryForMs, maxDelayMs };
   const faults = faultsOf(["crowd"], { receiver: Math.min(0.1, 0.5 / keys) }, 0.3);
@@ -96,3 +103,24 @@ export function day(keys: number, retryForMs: number, maxDelayMs: number): Drawn
     eventually: answering,
   };
 }
+
+/** @deprecated Use `expiringKeys`. @hidden */
+export const day = expiringKeys;
+
+/** @deprecated Use `manySagas`. @hidden */
+export const orders = manySagas;
+
+/** @deprecated Use `Scenario`. @hidden */
+export type Drawn = Scenario;
+
+/** @deprecated Use `twoClientsScenario`. @hidden */
+export const talk = twoClientsScenario;
+
+/** @deprecated Use `unavailableReceiver`. @hidden */
+export const obstacles = unavailableReceiver;
+
+/** @deprecated Use `concurrentCharges`. @hidden */
+export const rush = concurrentCharges;
+
+/** @deprecated Use `senderProperties`. @hidden */
+export const sending = senderProperties;

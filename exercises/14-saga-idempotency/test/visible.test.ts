@@ -5,40 +5,47 @@ import { eventually, none } from "@workbook/harness";
 import { conserved, logHoldsAtMost } from "@workbook/properties";
 import { constant, exponential, calm as noFaults, type Swarm, uniform } from "@workbook/simulator";
 import { expect } from "vitest";
-import { conversation, courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
+import { courseOfTime, manyKeys, order, silence, similarSteps, twoOrders } from "#given/cluster.ts";
 import { patience } from "#given/payments.ts";
-import { isAnswered, mismatchIsTold, refundIsFirst } from "./answers.ts";
+import { isAnswered, refundIsFirst, reportsMismatch } from "./answers.ts";
 import { balanceIsKept, begunIsKept } from "./balance.ts";
+import { checkConversations } from "./conversations.ts";
 import { duplicates, receiverCrashes } from "./faults.ts";
-import { eachIsAnsweredHisOwn, twoAreAtTheBank } from "./keys.ts";
+import { responsesMatchRequests, twoAreAtTheBank } from "./keys.ts";
 import { allArePaid, money } from "./ledger.ts";
-import { allAre, allComeOut, comesOut } from "./outcomes.ts";
-import { allIsSettled, bothAreRight, receiverIsRight, senderIsRight } from "./properties.ts";
+import { allAre, allOutcomesReported, reportsOutcome } from "./outcomes.ts";
+import { checkSlowBank } from "./outlast.ts";
+import { callsOverlap, refundsWhileItRecovers } from "./overlaps.ts";
+import { endToEndInvariants, receiverGoals, receiverInvariants, senderInvariants } from "./properties.ts";
 import { servesWhileItRecovers } from "./recovery.ts";
-import type { Drawn } from "./settings.ts";
+import type { Scenario } from "./settings.ts";
 
 const calm = { network: "multiset", faults: none } as const;
 
+const charged = [isAnswered("charged")];
+const refused = [isAnswered("refused")];
+
+/** Two requests never overlap here, since that's a problem for step 3. */
+const plainCrash = { faults: receiverCrashes, deliverAfterRestart: false };
+
 /** A single fault-free run, for checks that take more than a hundred requests. */
-const oneLongRun = { seeds: [1], latency: constant(1), faults: noFaults, faultsMs: 0, healingMs: 120_000 } as const;
+const oneLongRun = { seeds: 1, latency: constant(1), faults: noFaults, faultsMs: 0, healingMs: 120_000 } as const;
 
 requirement(
   "a retried charge takes effect once and gets the same response",
   { id: "once", points: 10, concept: "deduplication", mutant: "remembers-nothing", hint: "what-a-key-knows" },
-  async ({ explore, simulate }) => {
-    for (const says of ["charge k 4200, charge k 4200", "charge k 4200 + charge l 500"]) {
-      const result = await explore(conversation({ says, bank: "idempotent", declines: 0 }), {
-        ...calm,
-        always: receiverIsRight,
-        sometimes: [isAnswered("charged")],
-        eventually: allIsSettled,
-      });
-      expect(result).toHold();
-    }
-    const result = await simulate(manyKeys({ others: 120, bank: "idempotent", declines: 0 }), {
+  async (tools) => {
+    await checkConversations(tools, { sometimes: charged }, [
+      { says: "charge k 4200, charge k 4200" },
+      { says: "charge k 4200 + charge l 500" },
+      { says: "charge k 4200, charge k 4200", bank: "forgetful", declines: 1, sometimes: refused },
+      { says: "charge k 4200, charge k 4200", ...plainCrash },
+    ]);
+
+    const result = await tools.simulate(manyKeys({ others: 120, bank: "idempotent", declines: 0 }), {
       ...oneLongRun,
-      always: receiverIsRight,
-      eventually: allIsSettled,
+      always: receiverInvariants,
+      eventually: receiverGoals,
     });
     expect(result).toHold();
   },
@@ -53,16 +60,13 @@ requirement(
     mutant: "answers-by-what-stands",
     hint: "what-a-key-knows",
   },
-  async ({ explore }) => {
-    for (const says of ["charge k 4200, refund k, refund k", "charge k 4200, refund k, charge k 4200, refund k"]) {
-      const result = await explore(conversation({ says, bank: "idempotent", declines: 0 }), {
-        ...calm,
-        always: receiverIsRight,
-        sometimes: [isAnswered("charged")],
-        eventually: allIsSettled,
-      });
-      expect(result).toHold();
-    }
+  async (tools) => {
+    await checkConversations(tools, { sometimes: charged }, [
+      { says: "charge k 4200, refund k, refund k" },
+      { says: "charge k 4200, refund k, charge k 4200, refund k" },
+      { says: "charge k 4200, refund k, refund k", bank: "forgetful" },
+      { says: "charge k 4200, refund k, charge k 4200", bank: "forgetful", declines: 1, sometimes: refused },
+    ]);
   },
 );
 
@@ -73,9 +77,9 @@ requirement(
     for (const declines of [0, 1]) {
       const result = await explore(order({ payments: 2, bank: "idempotent", declines }), {
         ...calm,
-        always: [...bothAreRight, ...senderIsRight],
-        sometimes: declines === 0 ? [comesOut("paid")] : [comesOut("paid"), comesOut("refused")],
-        eventually: [allComeOut(2), conserved(eventually, money)],
+        always: [...endToEndInvariants, ...senderInvariants],
+        sometimes: declines === 0 ? [reportsOutcome("paid")] : [reportsOutcome("paid"), reportsOutcome("refused")],
+        eventually: [allOutcomesReported(2), conserved(eventually, money)],
       });
       expect(result).toHold();
     }
@@ -83,7 +87,7 @@ requirement(
       const outcome = unheard < patience ? "paid" : "withdrawn";
       const result = await explore(silence({ unheard }), {
         ...calm,
-        always: senderIsRight,
+        always: senderInvariants,
         eventually: [allAre(outcome, 2)],
       });
       expect(result).toHold();
@@ -91,7 +95,7 @@ requirement(
     const result = await explore(silence({ unheard: patience }), {
       network: "multiset",
       faults: { ...none, drops: Infinity },
-      always: senderIsRight,
+      always: senderInvariants,
       eventually: [allAre("withdrawn", 2)],
     });
     expect(result).toHold();
@@ -101,81 +105,57 @@ requirement(
 requirement(
   "a duplicate that arrives during the bank call isn't executed again, even if the bank ignores keys",
   { id: "guard", points: 10, concept: "deduplication", mutant: "marks-nothing-as-under-way", hint: "under-way" },
-  async ({ explore }) => {
-    for (const says of ["charge k 4200", "charge k 4200, refund k"]) {
-      const result = await explore(conversation({ says, bank: "forgetful", declines: 0 }), {
-        network: "multiset",
-        faults: { ...none, duplicates: { "client->receiver": 2 } },
-        always: receiverIsRight,
-        sometimes: [isAnswered("charged")],
-        eventually: allIsSettled,
-      });
-      expect(result).toHold();
-    }
-    const others = conversation({ says: "charge k 4200 + charge l 500", bank: "forgetful", declines: 0 });
-    const result = await explore(others, {
-      network: "multiset",
-      faults: none,
-      always: receiverIsRight,
-      sometimes: [twoAreAtTheBank],
-      eventually: allIsSettled,
-    });
-    expect(result).toHold();
-    const afterCrash = await explore(
-      conversation({ says: "charge k 4200 + charge l 500", bank: "idempotent", declines: 0 }),
+  async (tools) => {
+    const twoDuplicates = { duplicates: { "client->receiver": 2 } };
+    await checkConversations(tools, { bank: "forgetful", sometimes: charged }, [
+      { says: "charge k 4200", faults: twoDuplicates },
+      { says: "charge k 4200, refund k", faults: twoDuplicates },
+      { says: "charge k 4200, refund k", faults: { duplicates, timeouts: { receiver: 1 } } },
+      { says: "charge k 4200 + charge l 500", sometimes: [twoAreAtTheBank] },
       {
-        network: "multiset",
-        faults: { ...receiverCrashes, timeouts: { client: 1 } },
-        always: receiverIsRight,
-        sometimes: [servesWhileItRecovers],
-        eventually: allIsSettled,
+        says: "charge k 4200, refund k + charge l 500",
+        faults: { duplicates },
+        sometimes: [callsOverlap("debit", "credit"), callsOverlap("credit", "debit")],
       },
-    );
-    expect(afterCrash).toHold();
+      { says: "charge k 4200, charge l 500, refund k + refund l", sometimes: [callsOverlap("credit", "credit")] },
+    ]);
+
+    await checkConversations(tools, { faults: { ...receiverCrashes, timeouts: { client: 1 } } }, [
+      { says: "charge k 4200 + charge l 500", sometimes: [servesWhileItRecovers] },
+      { says: "charge k 4200, refund k + charge l 500", faults: receiverCrashes, sometimes: [refundsWhileItRecovers] },
+    ]);
+
+    await checkSlowBank(tools);
   },
 );
 
 requirement(
   "a different request with a known key gets mismatch, whatever happened to the original; a retry never does",
   { id: "mismatch", points: 8, concept: "idempotency", mutant: "serves-another-request", hint: "what-a-key-knows" },
-  async ({ explore }) => {
-    for (const [declines, other] of [
-      [0, "4300"],
-      [1, "4300"],
-      [1, "4200 ben"],
-    ] as const) {
-      const says = `charge k 4200, charge k ${other}, charge k 4200`;
-      const result = await explore(conversation({ says, bank: "idempotent", declines }), {
-        network: "multiset",
-        faults: receiverCrashes,
-        always: [...receiverIsRight, eachIsAnsweredHisOwn],
-        sometimes: [isAnswered(declines === 0 ? "charged" : "refused")],
-        eventually: [...allIsSettled, mismatchIsTold],
-      });
-      expect(result).toHold();
-    }
-    for (const [says, bank, faults] of [
-      ["charge k 4200 + charge k 4300", "forgetful", none],
-      ["charge k 4200 + charge k 4300, charge k 4200", "idempotent", receiverCrashes],
-      ["charge k 4200, charge k 4200 ben", "forgetful", none],
-      ["charge k 4200, refund k, charge k 4300", "forgetful", none],
-      ["charge k 4200, refund k + charge k 4300", "forgetful", none],
+  async (tools) => {
+    const properties = { always: [responsesMatchRequests], sometimes: charged, eventually: [reportsMismatch] };
+    const declined = { declines: 1, sometimes: refused };
+    const faults = receiverCrashes;
+
+    await checkConversations(tools, properties, [
+      { says: "charge k 4200, charge k 4300, charge k 4200", faults },
+      { says: "charge k 4200, charge k 4300, charge k 4200", faults, ...declined },
+      { says: "charge k 4200, charge k 4200 ben, charge k 4200", faults, ...declined },
+      { says: "charge k 4200 + charge k 4300", bank: "forgetful" },
+      { says: "charge k 4200 + charge k 4300, charge k 4200", faults },
+      { says: "charge k 4200, charge k 4200 ben", bank: "forgetful" },
+      { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful" },
+      { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful", ...declined },
+      { says: "charge k 4200, refund k + charge k 4300", bank: "forgetful" },
+      // A mismatch must not end the guard of the charge that's in progress.
+      { says: "charge k 4200 + charge k 4200 ben + charge k 4200", bank: "forgetful" },
       // The same letters and digits, split differently.
-      ["charge k 4200 ann1, charge k 14200 ann", "forgetful", none],
+      { says: "charge k 4200 ann1, charge k 14200 ann", bank: "forgetful" },
       // A falsy amount, which a program may mistake for a missing one.
-      ["charge k 0, charge k 4200, refund k", "idempotent", receiverCrashes],
+      { says: "charge k 0, charge k 4200, refund k", faults },
       // The refund returns what was charged, not what was requested last.
-      ["charge k 4200 + charge k 500 ben, refund k, charge k 4200", "idempotent", receiverCrashes],
-    ] as const) {
-      const result = await explore(conversation({ says, bank, declines: 0 }), {
-        network: "multiset",
-        faults,
-        always: [...receiverIsRight, eachIsAnsweredHisOwn],
-        sometimes: [isAnswered("charged")],
-        eventually: [...allIsSettled, mismatchIsTold],
-      });
-      expect(result).toHold();
-    }
+      { says: "charge k 4200 + charge k 500 ben, refund k, charge k 4200", faults },
+    ]);
   },
 );
 
@@ -183,17 +163,18 @@ requirement(
   "each step of each saga has its own key, and keeps it when the sender crashes",
   { id: "steps", points: 6, concept: "saga_id + step_id", mutant: "key-without-a-step", hint: "whose-key" },
   async ({ explore }) => {
-    for (const [declines, crashes] of [
-      [0, { sender: 1 }],
-      [1, { sender: 1 }],
-      [1, { receiver: 1 }],
-    ] as const) {
+    const rows = [
+      { declines: 0, crashes: { sender: 1 } },
+      { declines: 1, crashes: { sender: 1 } },
+      { declines: 1, crashes: { receiver: 1 } },
+    ] as const;
+    for (const { declines, crashes } of rows) {
       const result = await explore(order({ payments: 2, bank: "idempotent", declines }), {
         network: "multiset",
         faults: { ...none, crashes, restarts: crashes, timeouts: 1, duplicates: 1, drops: { "receiver->sender": 1 } },
-        always: [...bothAreRight, ...senderIsRight],
-        sometimes: [comesOut("paid")],
-        eventually: [allComeOut(2), conserved(eventually, money)],
+        always: [...endToEndInvariants, ...senderInvariants],
+        sometimes: [reportsOutcome("paid")],
+        eventually: [allOutcomesReported(2), conserved(eventually, money)],
       });
       expect(result).toHold();
     }
@@ -201,8 +182,8 @@ requirement(
     const three = await explore(order({ payments: 3, bank: "idempotent", declines: 0 }), {
       network: "multiset",
       faults: { ...none, duplicates: { "receiver->sender": 1 } },
-      always: [...bothAreRight, ...senderIsRight],
-      eventually: [allComeOut(3), conserved(eventually, money)],
+      always: [...endToEndInvariants, ...senderInvariants],
+      eventually: [allOutcomesReported(3), conserved(eventually, money)],
     });
     expect(three).toHold();
     // The first step's name is a prefix of the second's.
@@ -215,7 +196,7 @@ requirement(
     const both = await explore(twoOrders({ bank: "idempotent", declines: 0 }), {
       network: "multiset",
       faults: none,
-      always: receiverIsRight,
+      always: receiverInvariants,
       eventually: [allArePaid(3 * 500)],
     });
     expect(both).toHold();
@@ -231,70 +212,97 @@ requirement(
     mutant: "ignores-a-charge-still-to-come",
     hint: "tombstones",
   },
-  async ({ explore }) => {
-    for (const says of ["charge k 4200 + refund k", "refund k, charge k 4200, refund k"]) {
-      const result = await explore(conversation({ says, bank: "idempotent", declines: 0 }), {
-        network: "multiset",
-        faults: { ...receiverCrashes, duplicates },
-        always: receiverIsRight,
-        sometimes: [refundIsFirst, isAnswered("refused")],
-        eventually: allIsSettled,
-      });
-      expect(result).toHold();
-    }
+  async (tools) => {
+    const defaults = { faults: { ...receiverCrashes, duplicates }, sometimes: [refundIsFirst, ...refused] };
+    await checkConversations(tools, defaults, [
+      { says: "charge k 4200 + refund k" },
+      { says: "refund k, charge k 4200, refund k" },
+      { says: "charge k 4200 + refund k", declines: 1 },
+      { says: "charge k 4200 + refund k", bank: "forgetful", faults: { duplicates } },
+    ]);
   },
 );
 
-type Day = Parameters<typeof courseOfTime>[0] & { crash: Swarm["crash"]; outageMs: number; seeds: number };
+type Day = Parameters<typeof courseOfTime>[0] & {
+  crash: Swarm["crash"];
+  outageMs: number;
+  seeds: number;
+  exact?: boolean;
+};
 
 function simulateDay(
   { simulate }: RequirementTools,
-  { crash, outageMs, seeds, ...day }: Day,
-  properties: Omit<Drawn, "cluster">,
+  { crash, outageMs, seeds, exact = false, ...day }: Day,
+  properties: Omit<Scenario, "cluster">,
 ) {
   const requests = { "crowd->receiver": 0.3 };
-  const faults = { ...noFaults, crash, drop: requests, duplicate: requests, outage: exponential(outageMs) };
+  const faults = { ...noFaults, crash, drop: requests, duplicate: requests, outage: exponential(outageMs), exact };
   const latency = uniform(1, day.maxDelayMs);
   return simulate(courseOfTime(day), { seeds, latency, faults, faultsMs: 30_000, ...properties });
 }
+
+const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {}, seeds: 40 };
+const slowly = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
+const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowly } as const;
+const days: Record<string, Day> = {
+  "no retries": {
+    payments: 30,
+    spacingMs: 600,
+    bank: "idempotent",
+    declines: 0,
+    sends: "charge@0",
+    ...usual,
+    seeds: 2,
+  },
+  crashes: { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
+  // These runs are long, so none is spent on low rates of faults.
+  "sixty keys at once": {
+    payments: 100,
+    spacingMs: 50,
+    bank: "forgetful",
+    declines: 3,
+    ...usual,
+    seeds: 12,
+    exact: true,
+  },
+  "refusals that outlive the first keys": { payments: 12, spacingMs: 300, bank: "idempotent", declines: 10, ...usual },
+  "only refusals and tombstones": {
+    payments: 120,
+    spacingMs: 500,
+    bank: "idempotent",
+    declines: 120,
+    varied: true,
+    ...usual,
+    seeds: 2,
+  },
+  "a slow network": slowDay,
+};
+
+// The brief days come first, because a failing run includes every request that is sent before the failure.
+const brief = { payments: 1, spacingMs: 500, bank: "idempotent", declines: 0, ...usual } as const;
+const briefDays: readonly Day[] = [
+  { ...brief, sends: "charge@0 charge@1", seeds: 100 },
+  { ...brief, sends: "charge@0 charge@1", bank: "forgetful", declines: 1 },
+  { ...brief, sends: "refund@0 charge@1", seeds: 10 },
+  { ...brief, sends: "charge@0", payments: 2, spacingMs: 9_000, seeds: 10 },
+  { ...brief, sends: "charge@0 refund@1", payments: 2, spacingMs: 9_000, seeds: 10 },
+  { ...brief, sends: "charge@0 refund@1", payments: 2, crash: { receiver: 0.5 } },
+  { ...brief, sends: "charge@0 mistake@1", payments: 2, spacingMs: 3_000, declines: 2 },
+  { ...brief, sends: "charge@0 charge@1 refund@1", payments: 2, spacingMs: 3_400, seeds: 100 },
+  { ...brief, sends: "charge@0 charge@1", payments: 13, spacingMs: 200, seeds: 60 },
+];
 
 requirement(
   "the receiver forgets a key once no request with it can arrive, and not before; it never forgets the money",
   { id: "expiry", points: 5, concept: "deduplication", mutant: "forgets-too-early", hint: "how-long" },
   async (tools) => {
-    const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {}, seeds: 40 };
-    const slowly = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
-    const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowly } as const;
-    // A day without retries, and one with crashes. A busy one: its bank declines at first and knows no keys, and sixty keys are needed at once. A day on which
-    // refusals are still needed when the first keys are forgotten. A long day with nothing but refusals and tombstones. And a slow one.
-    const days: readonly Day[] = [
-      { payments: 30, spacingMs: 600, bank: "idempotent", declines: 0, sends: "charge@0", ...usual, seeds: 2 },
-      { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
-      { payments: 100, spacingMs: 50, bank: "forgetful", declines: 3, ...usual },
-      { payments: 12, spacingMs: 300, bank: "idempotent", declines: 10, ...usual },
-      { payments: 120, spacingMs: 500, bank: "idempotent", declines: 120, varied: true, ...usual, seeds: 2 },
-      slowDay,
-    ];
-    // The brief days come first, because a failing run includes every request that is sent before the failure.
-    const brief = { payments: 1, spacingMs: 500, bank: "idempotent", declines: 0, ...usual } as const;
-    const briefDays: readonly Day[] = [
-      { ...brief, sends: "charge@0 charge@1", seeds: 100 },
-      { ...brief, sends: "charge@0 charge@1", bank: "forgetful", declines: 1 },
-      { ...brief, sends: "refund@0 charge@1", seeds: 10 },
-      { ...brief, sends: "charge@0", payments: 2, spacingMs: 9_000, seeds: 10 },
-      { ...brief, sends: "charge@0 refund@1", payments: 2, spacingMs: 9_000, seeds: 10 },
-      { ...brief, sends: "charge@0 refund@1", payments: 2, crash: { receiver: 0.5 } },
-      { ...brief, sends: "charge@0 mistake@1", payments: 2, spacingMs: 3_000, declines: 2 },
-      { ...brief, sends: "charge@0 charge@1 refund@1", payments: 2, spacingMs: 3_400, seeds: 100 },
-      { ...brief, sends: "charge@0 charge@1", payments: 13, spacingMs: 200, seeds: 60 },
-    ];
-    const isCorrect = [...receiverIsRight, eachIsAnsweredHisOwn, balanceIsKept];
+    const isCorrect = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
     for (const day of briefDays) expect(await simulateDay(tools, day, { always: isCorrect })).toHold();
 
-    for (const day of days) {
+    for (const day of Object.values(days)) {
       // Twice the keys that can be needed at once, with four records each: a charge and a refund, each begun and made.
-      const most = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
-      const always = [...isCorrect, logHoldsAtMost("receiver", most)];
+      const maxRecords = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
+      const always = [...isCorrect, logHoldsAtMost("receiver", maxRecords)];
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }

@@ -1,4 +1,9 @@
-/** The hidden requirements: all guarantees together, across two deployments, and under fuzzing. */
+/**
+ * The hidden requirements: all guarantees together, across two deployments, and under fuzzing.
+ *
+ * The worker gets the next of its `releases` at each restart. A release is a name from `given/releases.ts`, or is
+ * written out: `[tax? charge:42]` calls `patched("tax")`, and then runs the step `charge(42)`.
+ */
 
 import { requirement } from "@workbook/grading";
 import { calm, type Rng, uniform } from "@workbook/simulator";
@@ -6,26 +11,47 @@ import { expect } from "vitest";
 import { type Shop, shop } from "#given/cluster.ts";
 import { type ReleaseName, releases } from "#given/releases.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { check, propertiesOf } from "../test/properties.ts";
+import { check, propertiesOf, type Trial } from "../test/properties.ts";
+
+const deployments: Record<string, Trial> = {
+  "a second patch": { releases: ["patched-check", "two-patches"] },
+  "one patch after another": { releases: ["first", "patched-check", "two-patches"], items: [] },
+  "a rollback of one patch": { releases: ["two-patches", "patched-check"], items: [], reaches: "stuck" },
+  "a patch at the end returns": {
+    releases: ["patched-survey", "first", "patched-survey"],
+    items: [],
+    reaches: "stuck",
+  },
+  "a rollback of a moved step": { releases: ["first", "pay-later", "first"], items: [] },
+  "a patch in a stuck order": { releases: ["first", "apologises", "first"], items: [], reaches: "stuck" },
+  "a moved step returns": { releases: ["pay-later", "first", "pay-later"], items: [], reaches: "stuck" },
+  "changes with similar names": {
+    releases: ["[tax-1? charge:42]", "[tax? tax-10? tax-1? charge:42 gift? tax?]"],
+    items: [],
+  },
+  "a change named after the next step": { releases: ["[charge:42]", "[charge?insure:42 charge:42]"], items: [] },
+  "a replay of markers in a row": {
+    releases: ["[tax? gift? charge:42 sale? survey?mail:survey]"],
+    items: [],
+    crashes: 1,
+  },
+  "the second marker is gone": {
+    releases: ["[tax? gift? charge:42]", "[tax? charge:42]"],
+    items: [],
+    reaches: "stuck",
+  },
+  "the first marker is gone": {
+    releases: ["[tax? gift? charge:42]", "[gift? charge:42]"],
+    items: [],
+    reaches: "stuck",
+  },
+};
 
 requirement(
   "each change has its own patch marker, and a mismatched release leaves the history unchanged",
   { id: "rollbacks", points: 10, concept: "workflow versioning", mutant: "one-mark-for-all", hint: "marks" },
   async (tools) => {
-    await check(tools, { releases: ["patched-check", "two-patches"] });
-    await check(tools, { releases: ["first", "patched-check", "two-patches"], items: [] });
-    await check(tools, { releases: ["two-patches", "patched-check"], items: [], reaches: "stuck" });
-    await check(tools, { releases: ["patched-survey", "first", "patched-survey"], items: [], reaches: "stuck" });
-    await check(tools, { releases: ["first", "pay-later", "first"], items: [] });
-    await check(tools, { releases: ["first", "apologises", "first"], items: [], reaches: "stuck" });
-    await check(tools, { releases: ["pay-later", "first", "pay-later"], items: [], reaches: "stuck" });
-    await check(tools, { releases: ["[tax-1? charge:42]", "[tax? tax-10? tax-1? charge:42 gift? tax?]"], items: [] });
-    // A change that is named after the step that follows it.
-    await check(tools, { releases: ["[charge:42]", "[charge?insure:42 charge:42]"], items: [] });
-    // Markers with no step between them: a replay passes all of them, and a release that lacks one is stuck.
-    await check(tools, { releases: ["[tax? gift? charge:42 sale? survey?mail:survey]"], items: [], crashes: 1 });
-    for (const rollback of ["[tax? charge:42]", "[gift? charge:42]"] as const)
-      await check(tools, { releases: ["[tax? gift? charge:42]", rollback], items: [], reaches: "stuck" });
+    for (const deployment of Object.values(deployments)) await check(tools, deployment);
   },
 );
 
@@ -62,11 +88,11 @@ const markers = ["tax?", "tax-1?", "tax-10?", "gift?"];
 const calls = ["reserve:book", "reserve:book-1", "reserve:book-10", "charge:4", "charge:42", "insure:42", "mail:book"];
 
 const scenarios = {
-  "short workflows, edited in each release": (rng: Rng) => withEdits(rng, randomWords(rng, rng.size(6))),
+  "short workflows, edited in each release": (rng: Rng) => withEdits(rng, randomTerms(rng, rng.size(6))),
   "one order through the shop's releases": (rng: Rng) => withGivenReleases(rng, 1),
-  "long workflows, edited in each release": (rng: Rng) => withEdits(rng, randomWords(rng, rng.size(30))),
-  "many steps at once": (rng: Rng) => withEdits(rng, [batch(rng, 14), ...randomWords(rng, rng.size(4))]),
-  "patch markers in a row": (rng: Rng) => withEdits(rng, [...randomWords(rng, 1), ...markers, batch(rng, 1)]),
+  "long workflows, edited in each release": (rng: Rng) => withEdits(rng, randomTerms(rng, rng.size(30))),
+  "many steps at once": (rng: Rng) => withEdits(rng, [batch(rng, 14), ...randomTerms(rng, rng.size(4))]),
+  "patch markers in a row": (rng: Rng) => withEdits(rng, [...randomTerms(rng, 1), ...markers, batch(rng, 1)]),
   "several orders at once": (rng: Rng) => withGivenReleases(rng, rng.oneOf([2, 11])),
 };
 
@@ -75,8 +101,8 @@ function batch(rng: Rng, steps: number): string {
   return rng.list(steps, () => rng.oneOf(calls)).join("+");
 }
 
-/** Each word is one step, up to three steps at once, or a call of `patched` that guards up to two steps. */
-function randomWords(rng: Rng, length: number): string[] {
+/** Each term is one step, up to three steps at once, or a call of `patched` that guards up to two steps. */
+function randomTerms(rng: Rng, length: number): string[] {
   const kinds = [
     () => batch(rng, 1),
     () => batch(rng, 1 + rng.below(3)),
@@ -85,9 +111,9 @@ function randomWords(rng: Rng, length: number): string[] {
   return rng.list(length, () => rng.oneOf(kinds)());
 }
 
-/** Two to five releases. Each adds, removes or replaces one word of this workflow, or leaves it as it is. */
-function withEdits(rng: Rng, words: readonly string[]) {
-  const edit = () => words.toSpliced(rng.below(words.length), rng.below(2), ...randomWords(rng, rng.below(2)));
+/** Two to five releases. Each adds, removes or replaces one term of this workflow, or leaves it as it is. */
+function withEdits(rng: Rng, terms: readonly string[]) {
+  const edit = () => terms.toSpliced(rng.below(terms.length), rng.below(2), ...randomTerms(rng, rng.below(2)));
   return withFaults({ releases: rng.list(2 + rng.below(4), () => `[${edit().join(" ")}]` as const), items: [] });
 }
 

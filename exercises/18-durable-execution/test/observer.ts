@@ -8,7 +8,7 @@ import type { Done, Request } from "#given/service.ts";
 import type { Shown } from "#given/worker.ts";
 
 /** The guarantees of an execution, in the order in which the lesson adds them. */
-export const promises = [
+export const guarantees = [
   "a true outcome",
   "one key a step",
   "replay",
@@ -20,7 +20,8 @@ export const promises = [
 
 /** A violated guarantee, or a mismatch between code and history that violates it if the execution continues. */
 interface RuleViolation {
-  readonly promise: (typeof promises)[number];
+  /** The guarantee's name. */
+  readonly promise: (typeof guarantees)[number];
   readonly sentence: string;
   /** Set where the citation table tells violations of one guarantee apart. */
   readonly code?: string | undefined;
@@ -282,3 +283,6 @@ function inRun(order: Order, change: Partial<Run>): Order {
 function broken(promise: RuleViolation["promise"], sentence: string, code?: string): Order {
   return { ...newOrder, breach: { promise, sentence, code } };
 }
+
+/** @deprecated Use `guarantees`. @hidden */
+export const promises = guarantees;

@@ -14,7 +14,7 @@ import { expect } from "vitest";
 import { type Shop, shop } from "#given/cluster.ts";
 import type { Outcome } from "#given/contract.ts";
 import type { Done, Request } from "#given/service.ts";
-import { type Order, observerOf, promises } from "./observer.ts";
+import { guarantees, type Order, observerOf } from "./observer.ts";
 
 const owners: Monitor<{ readonly of: Readonly<Record<string, string>>; readonly shared?: Diagnosis }> = {
   name: "the owners of keys",
@@ -58,18 +58,18 @@ const chargedOnce = always(
 );
 
 /** The last guarantee that a requirement checks. A run that breaks a later one is left to the requirements of later steps. */
-type UpTo = (typeof promises)[number];
+type UpTo = (typeof guarantees)[number];
 
 /** The guarantees for each order, and that each order reaches an outcome. */
 export function propertiesOf({ orders = 1 }: Shop, upTo: UpTo = "version marks") {
   const workers = Array.from({ length: orders }, (_, index) => `worker${index + 1}`);
   const observers = workers.map(observerOf);
-  const kept = observers.flatMap((observer, index) =>
-    promises.slice(0, promises.indexOf(upTo) + 1).map((promise): Always => {
+  const invariants = observers.flatMap((observer, index) =>
+    guarantees.slice(0, guarantees.indexOf(upTo) + 1).map((guarantee): Always => {
       const whose = orders > 1 ? `${workers[index]}: ` : "";
       return lasting(
-        always(promise, observer, ({ breach }) => {
-          if (breach?.promise !== promise) return undefined;
+        always(guarantee, observer, ({ breach }) => {
+          if (breach?.promise !== guarantee) return undefined;
           const sentence = whose + breach.sentence;
           return { code: breach.code ?? "invariant-violated", sentence, subjects: orders > 1 ? [workers[index]!] : [] };
         }),
@@ -78,7 +78,7 @@ export function propertiesOf({ orders = 1 }: Shop, upTo: UpTo = "version marks")
   );
   return {
     workers,
-    always: orders > 1 ? [keysApart, ...kept] : kept,
+    always: orders > 1 ? [keysApart, ...invariants] : invariants,
     eventually: observers.map((observer, index) =>
       eventually(
         `an outcome at ${workers[index]}`,

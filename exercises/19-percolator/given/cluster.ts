@@ -4,6 +4,7 @@ import { Shard } from "#submission/shard.ts";
 import { Transaction } from "#submission/transaction.ts";
 import { BusyClient, planLastClient } from "./busy-client.ts";
 import { Client, type OpenTransaction } from "./client.ts";
+import { DyingWriters, lastOldTimestamp, yieldToWriters } from "./dying-writers.ts";
 import { Oracle } from "./oracle.ts";
 import { parsePlans } from "./plan.ts";
 
@@ -49,11 +50,25 @@ export const store = defineCluster("store", (plans: Readonly<Record<NodeId, stri
   return { nodes, inFlightCap: 40, answersAtOnce: true };
 });
 
+/** T1 runs its plan until it commits, and finds another transaction's lock on ann whenever it asks. */
+export const hotKey = defineCluster("hot-key", ({ T1 }: { readonly T1: string }) => {
+  const shards = { A: ["ann"] };
+  const plans = parsePlans(T1).map((plan) => ({ ...plan, attempts: Number.MAX_SAFE_INTEGER }));
+  const nodes: Record<NodeId, NodeFactory> = {
+    T1: (ctx) => new Client(ctx, (own) => connect(shards)(yieldToWriters(own)), plans),
+    writers: (ctx) => new DyingWriters(ctx, connect(shards)),
+    ...createServers(shards),
+    oracle: () => new Oracle(lastOldTimestamp),
+  };
+  return { nodes, inFlightCap: 2_000 };
+});
+
 /** The size of a busy store. */
 export type BusyStore = {
   readonly clients: number;
-  /** The number of transactions per client, and the most keys that one of them uses. */
+  /** The number of transactions per client. */
   readonly each: number;
+  /** The most keys that one transaction uses. */
   readonly width: number;
   readonly shards: number;
   readonly keys: number;

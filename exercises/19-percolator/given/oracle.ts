@@ -4,7 +4,11 @@ import type { GetTimestamp, Reply, Timestamp } from "./messages.ts";
 
 /** Hands out strictly increasing timestamps. */
 export class Oracle implements Node<GetTimestamp> {
-  last: Timestamp = 0;
+  last: Timestamp;
+
+  constructor(last: Timestamp = 0) {
+    this.last = last;
+  }
 
   onTimestamp(): Reply<GetTimestamp> {
     this.last += 1;

@@ -1,4 +1,14 @@
-/** Plans: the transactions that a client runs, in the notation that requirements and reports use. */
+/**
+ * Plans: the transactions that a client runs, in the notation that requirements and reports use, such as
+ * `w x 2, pause, w z 2; pause, r y`. Commas separate steps. A semicolon commits, and begins the next transaction.
+ *
+ * | step | what the client does |
+ * | --- | --- |
+ * | `r x` | reads x |
+ * | `w x 2` | writes 2 to x |
+ * | `pause` | lets the other clients run; as the first step, it does so before the transaction begins |
+ * | `retry` | as the last step, runs the transaction up to five times if it aborts |
+ */
 
 /** One statement. A pause lets other clients run, and in a search it ends when no message is in flight. */
 export type Step =

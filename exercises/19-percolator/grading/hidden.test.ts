@@ -1,10 +1,10 @@
-/** Several transactions on one primary key, and busy stores under random faults. */
+/** Several transactions on one primary key, and busy stores under random faults. `given/plan.ts` has the notation. */
 
 import { requirement } from "@workbook/grading";
 import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
 import { type BusyStore, busyStore } from "#given/cluster.ts";
-import { checkLongFaults } from "../test/outlast.ts";
+import { checkLongFaults, checkRepeatedLocks } from "../test/outlast.ts";
 import { allFinish, canCommit, safety } from "../test/properties.ts";
 import { check } from "../test/search.ts";
 
@@ -23,13 +23,20 @@ requirement(
 
 const faultsMs = 10_000;
 
-/** A busy store in which clients and shards crash at these rates. The oracle and the last client never do. */
-function busy(size: Omit<BusyStore, "lastAtMs">, crash: { clients: number; shards: number }, faults: Partial<Swarm>) {
+interface Scenario extends Omit<BusyStore, "each" | "width" | "lastAtMs"> {
+  readonly transactionsPerClient: number;
+  readonly keysPerTransaction: number;
+  /** The probability of a crash in each step. The oracle and the last client never crash. */
+  readonly crash: { readonly clients: number; readonly shards: number };
+  readonly faults?: Partial<Swarm>;
+}
+
+function createScenario({ transactionsPerClient: each, keysPerTransaction: width, crash, faults, ...size }: Scenario) {
   const clients = Array.from({ length: size.clients }, (_, index) => `c${index + 1}`);
   const shards = Array.from({ length: size.shards }, (_, index) => `s${index + 1}`);
   const rates = [...clients.map((id) => [id, crash.clients]), ...shards.map((id) => [id, crash.shards])];
   return {
-    cluster: busyStore({ ...size, lastAtMs: 3 * faultsMs }),
+    cluster: busyStore({ ...size, each, width, lastAtMs: 3 * faultsMs }),
     faults: { ...calm, outage: exponential(200), ...faults, crash: Object.fromEntries(rates) },
     always: safety,
     sometimes: [canCommit("c1")],
@@ -41,26 +48,57 @@ const lossy = { drop: 0.1, duplicate: 0.1, slow: 0.1, partition: 0.001 };
 
 const scenarios = {
   "clients crash in the middle of their commits": (rng: Rng) =>
-    busy({ clients: rng.size(4, 6), each: 6, width: 3, shards: 2, keys: 3 }, { clients: 0.15, shards: 0 }, {}),
+    createScenario({
+      clients: rng.size(4, 6),
+      transactionsPerClient: 6,
+      keysPerTransaction: 3,
+      shards: 2,
+      keys: 3,
+      crash: { clients: 0.15, shards: 0 },
+    }),
   "slow links and duplicates, on a few contended keys": (rng: Rng) =>
-    busy(
-      { clients: 1 + rng.size(3), each: rng.size(6, 12), width: 2, shards: 2, keys: 2 },
-      { clients: 0, shards: 0 },
-      { drop: 0.2, duplicate: 1, slow: 0.5 },
-    ),
+    createScenario({
+      clients: 1 + rng.size(3),
+      transactionsPerClient: rng.size(6, 12),
+      keysPerTransaction: 2,
+      shards: 2,
+      keys: 2,
+      crash: { clients: 0, shards: 0 },
+      faults: { drop: 0.2, duplicate: 1, slow: 0.5 },
+    }),
   "shards restart many times in a row": (rng: Rng) =>
-    busy(
-      { clients: rng.size(3), each: rng.size(6, 20), width: 3, shards: 2, keys: 4 },
-      { clients: 0.02, shards: 0.05 },
-      { ...lossy, crashLoop: 0.5 },
-    ),
+    createScenario({
+      clients: rng.size(3),
+      transactionsPerClient: rng.size(6, 20),
+      keysPerTransaction: 3,
+      shards: 2,
+      keys: 4,
+      crash: { clients: 0.02, shards: 0.05 },
+      faults: { ...lossy, crashLoop: 0.5 },
+    }),
   "wide transactions on keys with confusable names": (rng: Rng) => {
     const keys = Math.min(2 + rng.size(10, 24), 100);
-    const size = { clients: 2, each: 3, width: keys, shards: rng.size(4), keys, lookalikes: true };
-    return busy(size, { clients: 0.3 / keys, shards: 0.05 / keys }, { drop: 0.02, duplicate: 0.1 });
+    return createScenario({
+      clients: 2,
+      transactionsPerClient: 3,
+      keysPerTransaction: keys,
+      shards: rng.size(4),
+      keys,
+      lookalikes: true,
+      crash: { clients: 0.3 / keys, shards: 0.05 / keys },
+      faults: { drop: 0.02, duplicate: 0.1 },
+    });
   },
   "a key gets many versions while another stays locked": (rng: Rng) =>
-    busy({ clients: 2, each: rng.size(12, 30), width: 2, shards: 2, keys: 6 }, { clients: 0.05, shards: 0.01 }, lossy),
+    createScenario({
+      clients: 2,
+      transactionsPerClient: rng.size(12, 30),
+      keysPerTransaction: 2,
+      shards: 2,
+      keys: 6,
+      crash: { clients: 0.05, shards: 0.01 },
+      faults: lossy,
+    }),
 };
 
 requirement(
@@ -69,6 +107,7 @@ requirement(
   async (tools) => {
     const { fuzz } = tools;
     await checkLongFaults(tools);
+    await checkRepeatedLocks(tools);
 
     const network = { latency: logNormal(8, 120), faultsMs, healingMs: 600_000 };
     expect(await fuzz({ clusters: 10, ...network, scenarios })).toHold();

@@ -76,7 +76,7 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
  * Aborted ones come first, so that a value that a retry writes again belongs to the retry.
  */
 export function listTransactions({ attempts }: Seen): Transaction[] {
-  const all = fieldsOf(attempts).sort(([, one], [, other]) => rank(one) - rank(other));
+  const all = fieldsOf(attempts).sort(([, left], [, right]) => rank(left) - rank(right));
   const versionsRead = new Set(all.flatMap(([, { accesses }]) => listForeignReads(accesses).map(nameVersion)));
   return all.map(([id, { accesses, beganAt, decision, endedAt }]): Transaction => {
     const isVisible = accesses.some((access) => access.type === "write" && versionsRead.has(nameVersion(access)));

@@ -1,7 +1,8 @@
-/** Losses and outages that outlast every limit in your code. */
+/** Losses, outages and refusals that outlast every limit in your code. */
 import type { RequirementTools } from "@workbook/grading";
+import { calm, constant, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
-import { store } from "#given/cluster.ts";
+import { hotKey, store } from "#given/cluster.ts";
 import { allFinish, safety } from "./properties.ts";
 
 const exempt = { crashes: { oracle: "The oracle never crashes.", T2: "It has to finish, and no client restarts." } };
@@ -11,4 +12,21 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   const cluster = store({ T1: "w x 1, w y 1", T2: "pause, r y, r x" });
   const properties = { always: safety, eventually: [allFinish(["T1", "T2"])] };
   expect(await outlast(cluster, { ...properties, staysDown: ["T1"], exempt })).toHold();
+}
+
+const lockedOut: Witness = {
+  name: 'the reply "locked"',
+  matches: (event) => event.kind === "send" && event.to === "T1" && Object(event.message).type === "locked",
+  times: 12,
+  exceedsCounts: true,
+};
+
+/** However often a key is locked, a reader neither throws nor makes up a value, and a writer at most aborts. */
+export async function checkRepeatedLocks({ simulate }: RequirementTools): Promise<void> {
+  const oneRun = { seeds: 1, latency: constant(1), faults: calm, audits: false, shrinkingEvents: 500 };
+  // The writers never stop, so the run ends with its witness. A backoff may make that take very long.
+  const length = { witness: lockedOut, faultsMs: 1e12, healingMs: 0 };
+
+  for (const T1 of ["r ann", "w ann 1"])
+    expect(await simulate(hotKey({ T1 }), { ...oneRun, ...length, always: safety })).toHold();
 }

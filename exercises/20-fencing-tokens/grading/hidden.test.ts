@@ -15,9 +15,11 @@ const healingMs = 200_000;
 /** Delayed duplicates arrive in the middle of the healing phase. One more worker starts after that, and must find every entry. */
 const lastAtMs = faultsMs + 0.6 * healingMs;
 
-function busy(count: number, each: number, workMs: number, faults: Partial<Swarm>) {
+type Size = { readonly workerCount: number; readonly jobsPerWorker: number; readonly workMs: number };
+
+function createScenario({ workerCount, jobsPerWorker, workMs }: Size, faults: Partial<Swarm>) {
   // Each job reads and writes the whole list, and each waiting worker polls, so larger clusters would take too long.
-  const jobs = Array.from({ length: Math.min(count, 12) }, () => Math.min(each, 40));
+  const jobs = Array.from({ length: Math.min(workerCount, 12) }, () => Math.min(jobsPerWorker, 40));
   const workload = { jobs: [...jobs, 1], workMs, lastAtMs };
   return {
     cluster: workers(workload),
@@ -31,11 +33,22 @@ const lossy = { drop: 0.1, duplicate: 0.2, partition: 0.005 };
 
 const scenarios = {
   "many workers pause and crash": (rng: Rng) =>
-    busy(1 + rng.size(4, 8), 1, 500, { ...lossy, pause: 0.1, crash: { w1: 0.1, w2: 0.1 } }),
-  "requests of earlier jobs arrive late": (rng: Rng) => busy(2, 1 + rng.size(4, 12), 0, { drop: 0.2, duplicate: 0.6 }),
+    createScenario(
+      { workerCount: 1 + rng.size(4, 8), jobsPerWorker: 1, workMs: 500 },
+      { ...lossy, pause: 0.1, crash: { w1: 0.1, w2: 0.1 } },
+    ),
+  "requests of earlier jobs arrive late": (rng: Rng) =>
+    createScenario({ workerCount: 2, jobsPerWorker: 1 + rng.size(4, 12), workMs: 0 }, { drop: 0.2, duplicate: 0.6 }),
   "the servers restart many times": (rng: Rng) =>
-    busy(3, rng.size(3, 6), 500, { ...lossy, crash: { leases: 0.1, storage: 0.3 }, outage: exponential(200) }),
-  "long jobs meet every fault": (rng: Rng) => busy(2, rng.size(2), 4_000, { ...lossy, pause: 0.05, crash: 0.03 }),
+    createScenario(
+      { workerCount: 3, jobsPerWorker: rng.size(3, 6), workMs: 500 },
+      { ...lossy, crash: { leases: 0.1, storage: 0.3 }, outage: exponential(200) },
+    ),
+  "long jobs meet every fault": (rng: Rng) =>
+    createScenario(
+      { workerCount: 2, jobsPerWorker: rng.size(2), workMs: 4_000 },
+      { ...lossy, pause: 0.05, crash: 0.03 },
+    ),
 };
 
 requirement(

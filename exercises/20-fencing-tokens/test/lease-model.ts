@@ -184,7 +184,8 @@ function judgeReply(arrival: Arrival, reply: Reply<ToLeases> | undefined): Model
   if (request.type === "renew" && (reply?.type === "renewed" || reply?.type === "expired"))
     return judgeRenewal(arrival, request.token, reply.type === "renewed");
 
-  const action = `replies ${JSON.stringify(reply ?? null)} to ${request.type}; see the lesson's table of messages`;
+  const response = reply?.type ? `"${reply.type}"` : "without a type";
+  const action = `replies ${response} to ${request.type}; see the lesson's table of messages`;
   return diagnose("unknown-reply", action, before);
 }
 

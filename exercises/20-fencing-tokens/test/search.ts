@@ -25,7 +25,7 @@ export const sampledSafety: readonly Always[] = [...safety, storageKeepsItsFence
 export const pair: Workload = { jobs: [1, 1] };
 
 /** Jobs that fit into a lease, but take long enough for a fault to interrupt them. */
-export const shift: Workload = { jobs: [2, 2, 1], workMs: 1_000 };
+export const shortJobs: Workload = { jobs: [2, 2, 1], workMs: 1_000 };
 
 /** Pauses and crashes that often outlast a lease. */
 export const outage = uniform(0, 3 * leaseMs);
@@ -129,3 +129,6 @@ export async function probe({ simulate }: RequirementTools, faults?: Partial<Swa
     expect(result).toHold();
   }
 }
+
+/** @deprecated Use `shortJobs`. @hidden */
+export const shift = shortJobs;

@@ -24,7 +24,7 @@ import {
   sample,
   sampledSafety,
   search,
-  shift,
+  shortJobs,
 } from "./search.ts";
 import { stopsRenewing } from "./worker-model.ts";
 
@@ -63,7 +63,7 @@ requirement(
   { id: "stale-write", points: 14, concept: "fencing token", mutant: "checks-the-lease-instead", hint: "fence" },
   async (tools) => {
     await search(tools, pair, [noStaleWrite, doneMeansWritten], { pauses: { w1: 1 } });
-    await sample(tools, shift, [noStaleWrite, doneMeansWritten], { seeds: 30, faults: { pause: { w1: 0.4 } } });
+    await sample(tools, shortJobs, [noStaleWrite, doneMeansWritten], { seeds: 30, faults: { pause: { w1: 0.4 } } });
     // A lock that never expires would pass the checks above.
     await checkTakeover(tools);
   },
@@ -75,7 +75,7 @@ requirement(
   async (tools) => {
     await search(tools, pair, safety, { pauses: { w1: 1 } });
     await search(tools, pair, safety, { timeouts: { leases: 2 } });
-    await sample(tools, shift, sampledSafety, { seeds: 60, faults: { pause: 0.2, drop: 0.2, duplicate: 0.2 } });
+    await sample(tools, shortJobs, sampledSafety, { seeds: 60, faults: { pause: 0.2, drop: 0.2, duplicate: 0.2 } });
     await checkTakeover(tools);
   },
 );
@@ -116,7 +116,7 @@ requirement(
   async (tools) => {
     await search(tools, pair, safety, { crashes: { leases: 2 }, restarts: { leases: 2 } });
     await probe(tools, { crash: { leases: 0.4 }, outage: uniform(0, 1_000) });
-    await sample(tools, shift, [tokensGrow], { seeds: 20, faults: { crash: { leases: 0.2 } } });
+    await sample(tools, shortJobs, [tokensGrow], { seeds: 20, faults: { crash: { leases: 0.2 } } });
   },
 );
 

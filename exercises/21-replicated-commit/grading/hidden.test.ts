@@ -23,10 +23,13 @@ requirement(
 
 const faultsMs = 4_000;
 
-/** A busy store. Replicas crash at this rate, except the last of each group. */
-function busy(size: Omit<BusyStore, "calmAtMs">, crash: number, faults: Partial<Swarm>) {
+/** `each` is the number of transactions per client. Replicas crash at the rate `crash`, except each group's last. */
+function createScenario(
+  size: Omit<BusyStore, "calmAtMs">,
+  { crash = 0, ...faults }: Partial<Swarm> & { crash?: number },
+) {
   const params = { ...size, calmAtMs: faultsMs };
-  const mortals = listReplicas(params).filter((id) => Number(id.slice(1)) < size.replicas);
+  const crashable = listReplicas(params).filter((id) => Number(id.slice(1)) < size.replicas);
   const clients = Array.from({ length: size.clients }, (_, index) => `u${index + 1}`);
   return {
     cluster: busyStore(params),
@@ -34,7 +37,7 @@ function busy(size: Omit<BusyStore, "calmAtMs">, crash: number, faults: Partial<
       ...calm,
       outage: constant(Infinity),
       ...faults,
-      crash: Object.fromEntries(mortals.map((id) => [id, crash])),
+      crash: Object.fromEntries(crashable.map((id) => [id, crash])),
     },
     always: [...safety, replicatedYes, replicatedDecision],
     sometimes: [someCommit],
@@ -44,23 +47,25 @@ function busy(size: Omit<BusyStore, "calmAtMs">, crash: number, faults: Partial<
 
 const scenarios = {
   "leaders die in the middle of commits": (rng: Rng) =>
-    busy({ clients: Math.min(rng.size(3), 8), each: 4, groups: 2, keys: 2, replicas: 3, termMs: 500 }, 0.05, {}),
+    createScenario(
+      { clients: Math.min(rng.size(3), 8), each: 4, groups: 2, keys: 2, replicas: 3, termMs: 500 },
+      { crash: 0.05 },
+    ),
   "deposed leaders keep running, on slow links with duplicates": (rng: Rng) =>
-    busy({ clients: 3, each: Math.min(rng.size(4, 6), 12), groups: 2, keys: 2, replicas: 4, termMs: 300 }, 0, {
-      duplicate: 0.3,
-      slow: 0.3,
-    }),
+    createScenario(
+      { clients: 3, each: Math.min(rng.size(4, 6), 12), groups: 2, keys: 2, replicas: 4, termMs: 300 },
+      { duplicate: 0.3, slow: 0.3 },
+    ),
   "wide transactions on a lossy network": (rng: Rng) =>
-    busy({ clients: 2, each: 4, groups: Math.min(1 + rng.size(3), 4), keys: 3, replicas: 2, termMs: 900 }, 0.01, {
-      drop: 0.15,
-      duplicate: 0.05,
-    }),
+    createScenario(
+      { clients: 2, each: 4, groups: Math.min(1 + rng.size(3), 4), keys: 3, replicas: 2, termMs: 900 },
+      { crash: 0.01, drop: 0.15, duplicate: 0.05 },
+    ),
   "a long log, and partitions": (rng: Rng) =>
-    busy({ clients: 2, each: Math.min(rng.size(10, 16), 40), groups: 1, keys: 4, replicas: 3, termMs: 1_200 }, 0, {
-      drop: 0.05,
-      partition: 0.003,
-      outage: exponential(300),
-    }),
+    createScenario(
+      { clients: 2, each: Math.min(rng.size(10, 16), 40), groups: 1, keys: 4, replicas: 3, termMs: 1_200 },
+      { drop: 0.05, partition: 0.003, outage: exponential(300) },
+    ),
 };
 
 requirement(
@@ -72,7 +77,7 @@ requirement(
 
     // Writes often equal each other, or the value that their key already has.
     const size = { clients: 2, each: 4, groups: 1, keys: 2, values: 3, replicas: 3, termMs: 300 };
-    const { cluster, ...options } = busy(size, 0.05, { drop: 0.05, duplicate: 0.1 });
+    const { cluster, ...options } = createScenario(size, { crash: 0.05, drop: 0.05, duplicate: 0.1 });
     expect(
       await simulate({ ...cluster, inFlightCap: 10_000 }, { ...network, ...options, seeds: 12, waitsForGoals: true }),
     ).toHold();

@@ -61,10 +61,10 @@ export async function fuzzParticipant({ fuzz }: RequirementTools): Promise<void>
 export async function fuzzStore({ fuzz }: RequirementTools): Promise<void> {
   const generate = (rng: Rng, faults: Partial<Swarm>) => {
     const params = generateForStore(rng);
-    const mortals = Object.entries(params.elections).flatMap(([group, times]) =>
+    const crashable = Object.entries(params.elections).flatMap(([group, times]) =>
       times.map((_, index) => `${group}${index + 1}`),
     );
-    const crash = Object.fromEntries(mortals.map((id) => [id, 0.05]));
+    const crash = Object.fromEntries(crashable.map((id) => [id, 0.05]));
     return createTrial(params, { crash, ...faults }, [confirmedReads]);
   };
   const scenarios = {

@@ -7,9 +7,9 @@ import type { Market } from "#given/cluster.ts";
 import { checkLongFaults } from "../test/outlast.ts";
 import { restarting, sample, search, single, withLaterCustomer } from "../test/search.ts";
 
-const network = { drop: 0.3, duplicate: 0.6, delayedDuplicate: 0.5, slow: 0.3 };
+const networkFaults = { drop: 0.3, duplicate: 0.6, delayedDuplicate: 0.5, slow: 0.3 };
 const pause = { agency: 0.2, airline: 0.3, hotel: 0.3 };
-const providers = { airline: 0.3, hotel: 0.3 };
+const providerCrashes = { airline: 0.3, hotel: 0.3 };
 
 requirement(
   "the rules hold when a late message meets a restart",
@@ -21,8 +21,8 @@ requirement(
     }
     await search(tools, [single], { crashes: { agency: 1 }, timeouts: 1, drops: 1 });
 
-    const crash = { ...providers, agency: 0.1 };
-    await sample(tools, { ...network, pause, crash, outage: exponential(1_500), sparesStarts: true }, 150);
+    const crash = { ...providerCrashes, agency: 0.1 };
+    await sample(tools, { ...networkFaults, pause, crash, outage: exponential(1_500), sparesStarts: true }, 150);
   },
 );
 
@@ -34,14 +34,14 @@ function createMarket(rng: Rng, share: number): Market {
   return { seats: stock + rng.below(2), rooms: stock + rng.below(2), customers: 4, agencies: 2, trips };
 }
 
-const brief = { ...network, drop: 0.1, outage: exponential(300), sparesStarts: true };
+const briefFaults = { ...networkFaults, drop: 0.1, outage: exponential(300), sparesStarts: true };
 
 const scenarios = {
-  "many customers want few trips": (rng: Rng) => withLaterCustomer(createMarket(rng, 0.3), { ...brief, pause }),
+  "many customers want few trips": (rng: Rng) => withLaterCustomer(createMarket(rng, 0.3), { ...briefFaults, pause }),
   "the providers restart many times": (rng: Rng) =>
-    withLaterCustomer(createMarket(rng, 0.7), { ...brief, crash: providers }),
+    withLaterCustomer(createMarket(rng, 0.7), { ...briefFaults, crash: providerCrashes }),
   "an agency dies with several trips under way": (rng: Rng) =>
-    withLaterCustomer(createMarket(rng, 1), { ...brief, crash: { agency: 0.2, airline: 0.1, hotel: 0.1 } }),
+    withLaterCustomer(createMarket(rng, 1), { ...briefFaults, crash: { agency: 0.2, airline: 0.1, hotel: 0.1 } }),
 };
 
 requirement(

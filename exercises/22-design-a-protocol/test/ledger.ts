@@ -68,7 +68,7 @@ function addAnswer(ledger: Ledger, { node, to, message }: Send): Ledger {
   const { type, trip } = readFields(message);
   if (isAnswer(type) && findEntry(ledger, trip)?.customer === to) return update(ledger, trip, { [type]: true });
 
-  const sentence = `${to} is sent ${JSON.stringify(message)}, but expects "booked" or "refused" with a \`trip\` that ${to} has asked for`;
+  const sentence = `${to} is sent "${type}" ${describeTrip(trip)}, but expects "booked" or "refused" with a \`trip\` that ${to} has asked for`;
   return { ...ledger, stray: { code: "stray-answer", sentence, nodes: [node] } };
 }
 
@@ -79,7 +79,7 @@ function addSale(ledger: Ledger, provider: Provider, record: Plain): Ledger {
   const entry = findEntry(ledger, trip);
   if (entry) return update(ledger, trip, { [provider]: entry[provider] + 1 });
 
-  const sentence = `the ${provider} records ${JSON.stringify(record)}, but a sale needs a \`trip\` that a customer has asked for`;
+  const sentence = `the ${provider} records a sale ${describeTrip(trip)}, but a sale needs a \`trip\` that a customer has asked for`;
   return { ...ledger, stray: { code: "stray-sale", sentence, nodes: [provider] } };
 }
 
@@ -88,6 +88,10 @@ function addNewSales(ledger: Ledger, provider: Provider, records: readonly Plain
   return records
     .filter((record) => !findEntry(ledger, readFields(record).trip)?.[provider])
     .reduce<Ledger>((before, record) => addSale(before, provider, record), ledger);
+}
+
+function describeTrip(trip: Trip): string {
+  return trip === "" ? "without a trip" : `for ${trip}`;
 }
 
 function update(ledger: Ledger, trip: Trip, change: Partial<Entry>): Ledger {

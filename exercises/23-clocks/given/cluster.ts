@@ -13,6 +13,8 @@ export type Setup = {
   readonly story: Story;
   /** The nodes whose clocks are ε ahead. All others are ε behind. */
   readonly fast?: readonly NodeId[];
+  /** The nodes whose clocks are ε ahead at their first use, and ε behind from then on. */
+  readonly setBack?: readonly NodeId[];
   /** Makes Ann's clock jump: its offset at each use. */
   readonly annsClock?: readonly number[];
 };
@@ -42,9 +44,10 @@ function buildCluster(plan: Plan, offsetOf: (node: NodeId, index: number) => Off
 }
 
 /** A few people, whose clocks are as wrong as they may be. */
-export const bank = defineCluster("bank", ({ story, fast = [], annsClock }: Setup) =>
+export const bank = defineCluster("bank", ({ story, fast = [], setBack = [], annsClock }: Setup) =>
   buildCluster(stories[story], (node) => {
     if (node === "ann" && annsClock) return annsClock;
+    if (setBack.includes(node)) return [epsilonMs, -epsilonMs];
     return fast.includes(node) ? epsilonMs : -epsilonMs;
   }),
 );

@@ -25,6 +25,7 @@ function audit(shards: readonly NodeId[], timing?: Timing): Job {
 const x = ["x"];
 const y = ["y"];
 const both = ["x", "y"];
+const three = ["x", "y", "z"];
 
 /** The small plans, which are searched exhaustively. */
 export const stories = {
@@ -68,6 +69,27 @@ export const stories = {
     bob: [audit(x, { phones: "carol" })],
     carol: [audit(y, { after: "bob" })],
   },
+  // Bob hears of Ann's deposit before he makes his own, and Carol's audit overlaps both.
+  "deposits-in-order": {
+    ann: [pay(1, x, { phones: "bob" })],
+    bob: [pay(2, y, { after: "ann" })],
+    carol: [audit(both)],
+  },
+  "race-with-a-deposit": { ann: [pay(1, y), pay(2, both)], bob: [audit(both)] },
+  "race-with-a-second-audit": { ann: [pay(1, both)], bob: [audit(y), audit(both)] },
+  "race-on-three-shards": { ann: [pay(1, three)], bob: [audit(["y", "x", "z"])] },
+  "transfer-during-a-wide-audit": { ann: [pay(1, ["x", "z"])], bob: [audit(three)] },
+  "payments-on-three-shards": { ann: [pay(1, three)], bob: [pay(2, ["y", "z"])] },
+  "quiet-audit-of-three": {
+    ann: [pay(1, three, { phones: "bob" })],
+    bob: [audit(three, { after: "ann", isLate: true }), audit(x)],
+  },
+  "quiet-audit-by-the-payer": { ann: [pay(1, both), audit(both, { isLate: true }), audit(y)] },
+  "call-after-three-payments": {
+    ann: [pay(1, x), pay(2, both), pay(3, ["y", "z"], { phones: "bob" })],
+    bob: [audit(three, { after: "ann" })],
+  },
+  "call-between-audits": { ann: [pay(1, y, { phones: "bob" })], bob: [audit(y), audit(y, { after: "ann" })] },
 } satisfies Record<string, Plan>;
 
 /** The name of a small plan. */

@@ -1,20 +1,42 @@
-/** Measures what a design pays for fresh snapshots. */
+/** Measures what a design pays for fresh snapshots, and whether it also keeps payments in their real order. */
 import type { RequirementTools } from "@workbook/grading";
-import type { Observed } from "@workbook/harness";
+import { none, type Observed, sometimes } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { bank } from "#given/cluster.ts";
 import { epsilonMs } from "#given/messages.ts";
-import { sentBy } from "./properties.ts";
+import { sawOnlyTheLaterDeposit, sentBy } from "./properties.ts";
+import { bound } from "./search.ts";
 
 /** What {@link compareCosts} measures for the reference, and for the variant `uncertainty-restarts`. */
 const knownDesigns = [
-  ["commit wait", "21", "0"],
-  ["uncertainty restarts", "0", "1"],
+  ["commit wait", "21", "0", "yes"],
+  ["uncertainty restarts", "0", "1", "no"],
 ];
 
+/** A goal and not an invariant, because reaching it is no failure. */
+const anomaly = sometimes("a later deposit without an earlier one", sawOnlyTheLaterDeposit, (hasSeen) => hasSeen);
+
+/** Ann's clocks are fast and Bob's are slow. Carol's may be either. */
+const fastClocks = [
+  ["ann", "x"],
+  ["ann", "x", "carol"],
+];
+
+async function judgeExternalConsistency({ explore }: RequirementTools): Promise<"yes" | "no" | "unknown"> {
+  for (const fast of fastClocks) {
+    const cluster = bank({ story: "deposits-in-order", fast });
+    const result = await explore(cluster, { network: "multiset", faults: none, bound, sometimes: [anomaly] });
+
+    const isReached = result.unreached.length === 0;
+    if (result.outcome !== "exhausted" || result.tested) return "unknown";
+    if (isReached) return "no";
+  }
+  return "yes";
+}
+
 /** Runs one payment and one audit, and sets their cost beside those of the known designs. */
-export async function compareCosts({ simulate }: RequirementTools) {
+export async function compareCosts(tools: RequirementTools) {
   let waitedMs = 0;
   const reads = new Set<number>();
   const observe = (event: Observed) => {
@@ -26,11 +48,12 @@ export async function compareCosts({ simulate }: RequirementTools) {
 
   const cluster = bank({ story: "phone-call", fast: ["ann"] });
   const timing = { latency: constant(5), faultsMs: 0, healingMs: 60_000 };
-  expect(await simulate(cluster, { ...timing, seeds: 1, faults: calm, audits: false, observe })).toHold();
+  expect(await tools.simulate(cluster, { ...timing, seeds: 1, faults: calm, audits: false, observe })).toHold();
 
+  const isConsistent = await judgeExternalConsistency(tools);
   return {
-    caption: `The cost of Ann's payment and Bob's audit in step 4; see "Wait or restart" in the lesson.`,
-    columns: ["design", "waiting (ms)", "restarts"],
-    rows: [["yours", String(waitedMs), String(reads.size - 1)], ...knownDesigns],
+    caption: `What step 4's run costs, and what that buys; see "Wait or restart" in the lesson.`,
+    columns: ["design", "waiting (ms)", "restarts", "externally consistent"],
+    rows: [["yours", String(waitedMs), String(reads.size - 1), isConsistent], ...knownDesigns],
   };
 }

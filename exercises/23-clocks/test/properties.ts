@@ -24,7 +24,7 @@ export function sentBy(event: Observed): Numbered<Request> | Now | Waited | unde
   return event.kind === "send" ? (event.message as Numbered<Request> | Now | Waited) : undefined;
 }
 
-/** The payments that somebody could phone about, each with a person who knows. */
+/** By id, the payments that a later audit must see: `witness` has finished each one, or has seen it in an audit. */
 type News = Readonly<Record<string, { readonly witness: NodeId; readonly how: "paid" | "seen" }>>;
 
 interface History {
@@ -138,6 +138,24 @@ export const whole = always("snapshots are whole", history, ({ torn }) => torn);
 
 /** Rule 2: an audit sees every payment that was done, or that another audit had returned, when it began. */
 export const fresh = always("snapshots are fresh", history, ({ stale }) => stale);
+
+/** In the story `deposits-in-order`, whether Carol's audit had Bob's deposit into y, but not Ann's into x. */
+export const sawOnlyTheLaterDeposit: Monitor<boolean> = {
+  name: "the order of two deposits",
+  watches: ["emit"],
+  initial: () => false,
+  observe(hasSeen, event) {
+    const report = reportOf(event);
+    if (report?.type !== "audited") return hasSeen;
+    return report.balances.x === openingBalance && report.balances.y !== openingBalance;
+  },
+};
+
+/** External consistency in the story `deposits-in-order`. No rule demands it. */
+export const externallyConsistent = always("external consistency", sawOnlyTheLaterDeposit, (hasSeen) => {
+  const sentence = "carol sees bob's deposit T2 without ann's T1, although T1 was done before T2 began";
+  return hasSeen && { code: "later-without-earlier", sentence, subjects: [] };
+});
 
 type Counts = Readonly<Record<NodeId, number>>;
 

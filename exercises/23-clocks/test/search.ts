@@ -1,6 +1,6 @@
 /** The search that the requirements share. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Always, type Faults, none } from "@workbook/harness";
+import { type Always, type Faults, type NodeId, none } from "@workbook/harness";
 import { expect } from "vitest";
 import { bank, type Setup } from "#given/cluster.ts";
 import { stories } from "#given/stories.ts";
@@ -8,6 +8,14 @@ import { allFinish, fresh, whole } from "./properties.ts";
 
 /** The invariants that hold under all faults. */
 export const safety: readonly Always[] = [whole, fresh];
+
+/** Each of these shards may crash and restart so many times. */
+export function restarting(crashes: Readonly<Record<NodeId, number>>): Partial<Faults> {
+  return { crashes, restarts: crashes };
+}
+
+/** A shard that reads its clock at every retry lets time pass without end, and is then tested with random runs. */
+export const bound = { states: 40_000, executions: 3_000 };
 
 /** Checks every schedule of a story under these faults, and that all of its jobs finish. */
 export async function search(
@@ -19,8 +27,7 @@ export async function search(
   const result = await explore(bank(setup), {
     network: "multiset",
     faults: { ...none, ...faults },
-    // A shard that reads its clock at every retry lets time pass without end, and is then tested with random runs.
-    bound: { states: 40_000, executions: 3_000 },
+    bound,
     always,
     eventually: [allFinish(stories[setup.story])],
   });

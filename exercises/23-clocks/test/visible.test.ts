@@ -3,7 +3,7 @@
 import { requirement } from "@workbook/grading";
 import { compareCosts } from "./costs.ts";
 import { neverWaits, whole } from "./properties.ts";
-import { safety, search } from "./search.ts";
+import { restarting, safety, search } from "./search.ts";
 
 requirement(
   "an audit long after two payments sees both",
@@ -11,6 +11,7 @@ requirement(
   async (tools) => {
     await search(tools, { story: "two-deposits", fast: ["ann"] }, safety, { duplicates: { "ann->y": 1 } });
     await search(tools, { story: "two-transfers", fast: ["bob", "x"] }, safety);
+    await search(tools, { story: "payments-on-three-shards" }, safety);
   },
 );
 
@@ -19,6 +20,8 @@ requirement(
   { id: "lone-audit", points: 8, concept: "TrueTime", mutant: "waits-out-each-audit", hint: "lone-audit" },
   async (tools) => {
     await search(tools, { story: "quiet-audit", fast: ["bob"] }, [...safety, neverWaits]);
+    await search(tools, { story: "quiet-audit-of-three", fast: ["ann", "x", "z"] }, [...safety, neverWaits]);
+    await search(tools, { story: "quiet-audit-by-the-payer", fast: ["ann"] }, [...safety, neverWaits]);
   },
 );
 
@@ -51,6 +54,7 @@ requirement(
     await search(tools, { story: "race-in-reverse", fast: ["bob", "x"] }, [whole]);
     await search(tools, { story: "race" }, [whole]);
     await search(tools, { story: "race-with-two-audits", fast: ["bob"] }, [whole]);
+    await search(tools, { story: "race-on-three-shards", fast: ["bob"] }, [whole]);
   },
 );
 
@@ -61,6 +65,9 @@ requirement(
     await search(tools, { story: "phone-call", fast: ["ann", "y"] }, safety);
     await search(tools, { story: "call-before-payment", fast: ["ann"] }, safety);
     await search(tools, { story: "pay-and-check", fast: ["ann"] }, safety);
+    await search(tools, { story: "call-after-three-payments", fast: ["ann", "z"] }, safety);
+    await search(tools, { story: "call-between-audits", fast: ["ann"] }, safety);
+    await search(tools, { story: "own-payment", setBack: ["ann"] }, safety);
 
     return { debrief: await compareCosts(tools) };
   },
@@ -75,15 +82,13 @@ requirement(
   },
 );
 
-const restartOf = (shard: string) => ({ crashes: { [shard]: 1 }, restarts: { [shard]: 1 } });
-
 requirement(
   "snapshots stay whole and fresh when a shard restarts",
   { id: "shard-restart", points: 14, concept: "crash recovery", mutant: "forgets-its-reads", hint: "restarts" },
   async (tools) => {
-    await search(tools, { story: "race", fast: ["bob"] }, safety, restartOf("x"));
-    await search(tools, { story: "phone-call", fast: ["ann", "y"] }, safety, restartOf("y"));
+    await search(tools, { story: "race", fast: ["bob"] }, safety, restarting({ x: 1 }));
+    await search(tools, { story: "phone-call", fast: ["ann", "y"] }, safety, restarting({ y: 1 }));
     // Bob's deposit lets time pass while x recovers.
-    await search(tools, { story: "race-after-a-deposit", fast: ["bob"] }, safety, restartOf("x"));
+    await search(tools, { story: "race-after-a-deposit", fast: ["bob"] }, safety, restarting({ x: 1 }));
   },
 );

@@ -52,6 +52,12 @@ function listJobs(length: number, createJob: (index: number) => Job): Job[] {
   return Array.from({ length }, (_, index) => createJob(index));
 }
 
+/** Each kind of job in turn. The deposit after the delete is an insert. */
+function pickKind(index: number): Job {
+  const jobs: Job[] = [deposit, transfer, read, { kind: "delete", key: "x1" }];
+  return jobs[index % jobs.length] ?? deposit;
+}
+
 function listReadsAndDeposits(key: string): Job[] {
   return listJobs(40, (index) => ({ ...(index % 2 === 0 ? deposit : read), key, delayMs: 20 }));
 }
@@ -90,11 +96,14 @@ const stories = {
     bob: [{ ...transfer, key: "x2", payer: "y1", delayMs: 25 }],
   }),
   "late-retry": () => ({ ann: [overdraft, deposit, { ...overdraft, repeats: 1, delayMs: 200 }] }),
+  transfer: () => ({ ann: [transfer] }),
   "transfer-and-read": () => ({ ann: [transfer, freshRead] }),
   "aborted-transfer": () => ({ ann: [{ ...transfer, aborts: true }] }),
   "deposit-afterwards": () => ({ ann: [{ ...deposit, delayMs: 200 }] }),
   "late-deposit": () => ({ ann: [deposit, { ...deposit, delayMs: 200 }] }),
   "steady-deposits": () => ({ ann: listJobs(40, () => ({ ...deposit, delayMs: 35 })) }),
+  // Ann is never idle for long, and keeps going for longer than a move may take.
+  "every-kind": () => ({ ann: listJobs(250, (index) => ({ ...pickKind(index), delayMs: 8 })) }),
   "busy-other-ranges": () => ({ ann: listReadsAndDeposits("y1"), bob: listReadsAndDeposits("z1") }),
   // In the order of the keys, Ann and Bob work near the start of a large range, and Cat at its end.
   "scattered-writes": () => ({

@@ -1,37 +1,130 @@
-/** Moves back, crashes of the shards, long faults, and many clients and moves under random faults. */
+/** Later moves, pairs of faults, long faults, and many clients and moves under random faults. */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { calm, constant, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
+import { calm, constant, exponential, logNormal, type Rng, type Swarm, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
 import { bank, rush } from "#given/cluster.ts";
 import { moveTimeoutMs } from "#given/messages.ts";
-import { planRush, planStory, type Rush } from "#given/stories.ts";
-import { servesOtherRanges } from "../test/availability.ts";
+import { planRush, planStory, type Rush, type Setup } from "#given/stories.ts";
+import { copiesOnlineAgain, servesOtherRanges } from "../test/availability.ts";
+import type { Fault } from "../test/faults.ts";
 import { listRules } from "../test/properties.ts";
-import { checkArrival, restartOf, search, slowMove } from "../test/search.ts";
+import { checkArrival, search, searchEach, searchOnly, slowMove } from "../test/search.ts";
+import { recordOf } from "../test/world.ts";
 
 requirement(
   "a range can move back, while messages of its first move are still in flight",
   { id: "move-back", points: 6, concept: "fencing token", mutant: "obeys-an-old-drop", hint: "duplicates" },
   async (tools) => {
     await search(tools, { story: "deposit-afterwards", stops: ["b", "a"] }, { duplicates: 1 });
+    await searchEach(tools, { story: "deposit", stops: ["b", "a"] }, [["a duplicate"], ["a restarts"], ["b restarts"]]);
+    await searchOnly(tools, { story: "deposit-and-read", stops: ["b", "c"] }, copiesOnlineAgain);
+
     await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
     // The client works through all moves, and afterwards at the first epoch that has two digits.
     await checkArrival(tools, { story: "steady-deposits", stops: [..."bcabacbcab"] });
   },
 );
 
+/** What the other requirements leave out. Each row of `faults` is one search. GRADER.md says what isn't here. */
+const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
+  "a first move": {
+    story: "deposit",
+    faults: [
+      ["b restarts"],
+      ["b times out", "the mover times out"],
+      ["the mover dies", "b restarts"],
+      ["the mover dies", "a times out"],
+      ["the mover dies", "a loss"],
+      ["the mover dies", "a duplicate"],
+      ["a times out", "a restarts"],
+      ["a times out", "b restarts"],
+      ["a times out", "a loss"],
+      ["a times out", "a duplicate"],
+      ["a times out", "the mover restarts"],
+      ["a restarts", "b restarts"],
+      ["a restarts", "a loss"],
+      ["a restarts", "a duplicate"],
+      ["b restarts", "a loss"],
+      ["b restarts", "a duplicate"],
+      ["the mover restarts", "a loss"],
+      ["the mover restarts", "a restarts"],
+      ["the mover restarts", "b restarts"],
+    ],
+  },
+  "a transfer in doubt": {
+    story: "transfer",
+    faults: [["a loss"], ["b restarts"], ["the mover restarts"], ["the mover dies", "a restarts"]],
+  },
+  // The second attempt has work to do only if the first was cancelled.
+  "a second attempt": {
+    story: "deposit",
+    stops: ["b", "b"],
+    faults: [["a times out"], ["a times out", "the mover dies"], ["a times out", "a duplicate"]],
+  },
+  "a delete between two attempts": { story: "delete", stops: ["b", "b"], faults: [["a times out"]] },
+  "a move back": {
+    story: "deposit-afterwards",
+    stops: ["b", "a"],
+    faults: [
+      ["the mover restarts"],
+      ["the mover dies", "b restarts"],
+      ["the mover dies", "a duplicate"],
+      ["a restarts", "a duplicate"],
+      ["b restarts", "a duplicate"],
+    ],
+  },
+  "a third shard": {
+    story: "deposit-afterwards",
+    stops: ["b", "c"],
+    faults: [["the mover dies"], ["a times out", "a duplicate"]],
+  },
+};
+
+const isProvided = "The client's retries are provided.";
+const isLikeLoss = "It keeps all of its state, so an outage looks like the faults of its links.";
+const isCovered = "The first story covers that.";
+
+const longFaults = {
+  "any link or node of a move": {
+    setup: { story: "deposit-afterwards" },
+    staysDown: ["mover"],
+    exempt: {
+      crashes: { ann: "Clients don't crash.", directory: isLikeLoss },
+      pauses: { ann: isProvided, directory: isLikeLoss },
+      drops: { "ann->*": isProvided, "*->ann": isProvided },
+    },
+  },
+  "a mover that comes back much later": {
+    setup: { story: "deposit-afterwards" },
+    exempt: {
+      crashes: { ann: "Clients don't crash.", directory: isLikeLoss, a: isCovered, b: isCovered },
+      pauses: isCovered,
+      drops: isCovered,
+    },
+  },
+  "a transfer that stays in doubt": {
+    setup: { story: "transfer" },
+    refusals: ["busy"],
+    exempt: {
+      crashes: isCovered,
+      pauses: { a: isCovered, b: isCovered, mover: isCovered, directory: isLikeLoss },
+      drops: { "mover->*": isCovered, "*->mover": isCovered, "directory->*": isCovered, "*->directory": isCovered },
+    },
+  },
+} as const;
+
 async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  const setup = { story: "deposit-afterwards" } as const;
-  const isProvided = "The client's retries are provided.";
-  const isLikeLoss = "It keeps all of its state, so an outage looks like the faults of its links.";
-  const exempt = {
-    crashes: { ann: "Clients don't crash.", directory: isLikeLoss },
-    pauses: { ann: isProvided, directory: isLikeLoss },
-    drops: { "ann->*": isProvided, "*->ann": isProvided },
-  };
-  expect(await outlast(bank(setup), { ...listRules(planStory(setup)), exempt, staysDown: ["mover"] })).toHold();
+  for (const { setup, ...faults } of Object.values(longFaults))
+    expect(await outlast(bank(setup), { ...listRules(planStory(setup)), ...faults })).toHold();
 }
+
+/** The story's length is fixed, so this can only report a limit that it doesn't reach. */
+const moreReceiptsThanAnyLimit: Witness = {
+  name: "a write before the move",
+  matches: (event) => event.node === "a" && recordOf(event)?.type === "executed",
+  exceedsCounts: true,
+};
 
 /** Rows change on both sides of a page's cursor, and leave a long catch-up. */
 async function checkLargeRange({ simulate }: RequirementTools): Promise<void> {
@@ -49,7 +142,7 @@ async function checkInterruptedCopy({ simulate }: RequirementTools): Promise<voi
   expect(await simulate(bank(setup), { ...options, faults, ...listRules(planStory(setup)) })).toHold();
 }
 
-function busy(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
+function createRush(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
   const { clients = 2, jobs = 5, rows = 2, moves = 2, movers = 1, pauseMs = 100 } = sizes;
   // The serial orders grow exponentially with the clients, and each move carries all rows and receipts.
   const capped = {
@@ -74,23 +167,23 @@ const longOutage = exponential(2 * moveTimeoutMs);
 
 const scenarios = {
   "many clients and rows": (rng: Rng) =>
-    busy(rng, { clients: 1 + rng.size(3, 5), rows: rng.size(12, 40), movers: 2 }, { drop: 0.05 }),
+    createRush(rng, { clients: 1 + rng.size(3, 5), rows: rng.size(12, 40), movers: 2 }, { drop: 0.05 }),
   "messages of earlier moves arrive late": (rng: Rng) =>
-    busy(rng, { moves: 1 + rng.size(2, 4) }, { drop: 0.05, duplicate: 0.6, delayedDuplicate: 0.5 }),
+    createRush(rng, { moves: 1 + rng.size(2, 4) }, { drop: 0.05, duplicate: 0.6, delayedDuplicate: 0.5 }),
   "the nodes restart many times": (rng: Rng) =>
-    busy(
+    createRush(
       rng,
       { jobs: 1 + rng.size(6, 12), movers: 2, pauseMs: 500 },
       { crash: { a: 0.1, b: 0.1, c: 0.1, mover: 0.1, directory: 0.03 } },
     ),
   "slow movers have their moves cancelled": (rng: Rng) =>
-    busy(
+    createRush(
       rng,
       { jobs: 1 + rng.size(6, 8), moves: 3, pauseMs: moveTimeoutMs },
       { pause: { mover: 0.2 }, crash: { mover: 0.1 }, duplicate: 0.2, outage: longOutage },
     ),
   "the movers die": (rng: Rng) =>
-    busy(
+    createRush(
       rng,
       { jobs: rng.size(2, 3), moves: 1, movers: 2 },
       { crash: { mover: 0.3, mover2: 0.2 }, staysDown: ["mover", "mover2"] },
@@ -101,9 +194,7 @@ requirement(
   "every rule holds through crashes, long faults and many moves",
   { id: "everything", points: 10, concept: "resharding", mutant: "freezes-only-once", hint: "trace" },
   async (tools) => {
-    await search(tools, { story: "deposit" }, restartOf("b"));
-    // The second attempt has work to do only if the first was cancelled.
-    await search(tools, { story: "deposit", stops: ["b", "b"] }, { timeouts: { a: 1 } });
+    for (const { faults, ...setup } of Object.values(searches)) await searchEach(tools, setup, faults);
     await checkLongFaults(tools);
 
     const { fuzz } = tools;
@@ -114,6 +205,6 @@ requirement(
     // These come last, because their failing runs are the longest.
     await checkLargeRange(tools);
     await checkInterruptedCopy(tools);
-    await checkArrival(tools, { story: "many-retries", moveAtMs: 1_300 });
+    await checkArrival(tools, { story: "many-retries", moveAtMs: 1_300 }, { witness: moreReceiptsThanAnyLimit });
   },
 );

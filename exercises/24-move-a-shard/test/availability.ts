@@ -1,5 +1,13 @@
 /** Rule 4. The bulk copy is recognized by the balance of a row that nobody writes, so its messages may have any shape. */
-import { type Always, always, type Diagnosis, type Monitor, type Observed, sometimes } from "@workbook/harness";
+import {
+  type Always,
+  always,
+  type Diagnosis,
+  type Monitor,
+  type NodeId,
+  type Observed,
+  sometimes,
+} from "@workbook/harness";
 import type { Envelope } from "#given/channel.ts";
 import { listRequests } from "#given/client.ts";
 import { coldRow, type Plan } from "#given/stories.ts";
@@ -11,10 +19,10 @@ export function findRefusal(event: Observed, types = ["rejected", "busy"]): stri
   return message && types.includes(message.type) ? message.answersAsk : undefined;
 }
 
-/** No monitor sees the reply to a `ctx.call` arrive, so a message to b that could be one counts from when it's sent. */
-export function mayReachDestination(event: Observed): boolean {
-  if (event.node === "b") return true;
-  if (event.kind !== "send" || event.to !== "b") return false;
+/** No monitor sees the reply to a `ctx.call` arrive, so a message that could be one counts from when it's sent. */
+export function mayReachDestination(event: Observed, destination: NodeId = "b"): boolean {
+  if (event.node === destination) return true;
+  if (event.kind !== "send" || event.to !== destination) return false;
 
   const { askId, answersAsk } = (event.message ?? {}) as Partial<Envelope>;
   return askId === undefined && answersAsk === undefined;
@@ -29,15 +37,15 @@ interface BulkCopy {
   readonly outage?: Diagnosis;
 }
 
-function observeCopy(state: BulkCopy, event: Observed): BulkCopy {
+function observeCopy(state: BulkCopy, event: Observed, source: NodeId, destination: NodeId): BulkCopy {
   if (state.isOver) return state;
   if (recordOf(event)?.type === "routed") return { sent: [], isOver: true };
 
   const text = JSON.stringify(event);
   const hasColdRow = new RegExp(`\\b${coldRow.balance}\\b`).test(text);
-  if (hasColdRow && !state.hasArrived && mayReachDestination(event))
-    return { ...state, hasArrived: true, sent: event.node === "a" ? [...state.sent, text] : state.sent };
-  if (event.node !== "a") return state;
+  if (hasColdRow && !state.hasArrived && mayReachDestination(event, destination))
+    return { ...state, hasArrived: true, sent: event.node === source ? [...state.sent, text] : state.sent };
+  if (event.node !== source) return state;
   if (state.hasArrived && recordOf(event)?.type === "executed") return { ...state, hasWrittenSince: true };
   if (event.kind !== "send") return state;
 
@@ -47,10 +55,10 @@ function observeCopy(state: BulkCopy, event: Observed): BulkCopy {
     outage: { code, sentence, subjects: [] },
   });
   if (!state.hasArrived && event.to === "ann" && findRefusal(event))
-    return fail("freezes-early", "a turns ann away before the bulk copy has reached b");
+    return fail("freezes-early", `${source} turns ann away before the bulk copy has reached ${destination}`);
   if (!hasColdRow || state.sent.includes(text)) return state;
   if (state.hasArrived)
-    return fail("copies-twice", `a sends ${coldRow.key} again, although it hasn't changed since the bulk copy`);
+    return fail("copies-twice", `${source} sends ${coldRow.key} again, although it hasn't changed since the bulk copy`);
   return { ...state, sent: [...state.sent, text] };
 }
 
@@ -58,10 +66,10 @@ const bulkCopy: Monitor<BulkCopy> = {
   name: "the bulk copy",
   watches: ["send", "deliver", "stable"],
   initial: () => ({ sent: [] }),
-  observe: observeCopy,
+  observe: (state, event) => observeCopy(state, event, "a", "b"),
 };
 
-/** For a story without faults or transfers, in which x moves from a to b. */
+/** For a story with one client and no faults, in which x moves from a to b. */
 export const copiesOnline = always("the bulk copy stops nobody", bulkCopy, ({ outage }) => outage);
 
 /** Catches a source that holds requests back instead of rejecting them. */
@@ -70,6 +78,31 @@ export const writesDuringCopy = sometimes(
   bulkCopy,
   ({ hasWrittenSince }) => hasWrittenSince === true,
 );
+
+type SecondCopy = BulkCopy & { readonly phase: "first move" | "b owns" | "b serves" };
+
+function observeSecondCopy(state: SecondCopy, event: Observed): SecondCopy {
+  const { phase } = state;
+  if (phase === "first move") {
+    const record = recordOf(event);
+    return record?.type === "routed" && record.owner === "b" ? { ...state, phase: "b owns" } : state;
+  }
+
+  // Until b has served a request, a refusal may still be part of the first cutover.
+  const repliesToAnn = event.kind === "send" && event.node === "b" && event.to === "ann";
+  if (phase === "b owns" && repliesToAnn) return findRefusal(event) ? state : { ...state, phase: "b serves" };
+  return { ...observeCopy(state, event, "b", "c"), phase };
+}
+
+const secondCopy: Monitor<SecondCopy> = {
+  name: "the second bulk copy",
+  watches: bulkCopy.watches,
+  initial: () => ({ sent: [], phase: "first move" }),
+  observe: observeSecondCopy,
+};
+
+/** Like {@link copiesOnline}, for a range that goes on from b to c. */
+export const copiesOnlineAgain = always("the bulk copy stops nobody", secondCopy, ({ outage }) => outage);
 
 type Bystanders = { readonly hasCrashed?: boolean; readonly outage?: Diagnosis };
 

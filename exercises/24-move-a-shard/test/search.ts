@@ -1,22 +1,25 @@
 /** The search and the simulations that the requirements share. */
 import type { RequirementTools } from "@workbook/grading";
-import { type Always, type Faults, type Goal, type NodeId, none } from "@workbook/harness";
-import { calm, constant } from "@workbook/simulator";
+import { type Always, type Faults, type Goal, none } from "@workbook/harness";
+import { calm, constant, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
 import { bank } from "#given/cluster.ts";
+import { moveTimeoutMs } from "#given/messages.ts";
 import { planStory, type Setup } from "#given/stories.ts";
+import { combine, type Fault } from "./faults.ts";
 import { type Demands, listRules } from "./properties.ts";
 import { latencyMs } from "./waits.ts";
+import { recordOf } from "./world.ts";
+
+export { restartOf } from "./faults.ts";
 
 type Options = Demands & {
   readonly always?: readonly Always[];
   readonly sometimes?: readonly Goal[];
 };
 
-/** One crash of this node, which then restarts. */
-export function restartOf(node: NodeId): Partial<Faults> {
-  return { crashes: { [node]: 1 }, restarts: { [node]: 1 } };
-}
+/** A mover that retries a cancelled move raises the epoch without end, and is then tested with random runs. */
+const bound = { states: 60_000, executions: 3_000 };
 
 /** Checks the rules in every schedule of a story under these faults. */
 export async function search(
@@ -29,8 +32,7 @@ export async function search(
   const result = await explore(bank(setup), {
     network: "multiset",
     faults: { ...none, ...faults },
-    // A mover that retries a cancelled move raises the epoch without end, and is then tested with random runs.
-    bound: { states: 30_000, executions: 3_000 },
+    bound,
     always: [...rules.always, ...always],
     eventually: rules.eventually,
     sometimes,
@@ -38,32 +40,64 @@ export async function search(
   expect(result).toHold();
 }
 
+/** Searches a story once for each row of faults. The faults of a row happen in the same run. */
+export async function searchEach(tools: RequirementTools, setup: Setup, rows: readonly Fault[][]): Promise<void> {
+  for (const faults of rows) await search(tools, setup, combine(faults));
+}
+
+/** Checks only this invariant, without faults, so that the story may have jobs that a later step deals with. */
+export async function searchOnly({ explore }: RequirementTools, setup: Setup, invariant: Always): Promise<void> {
+  expect(await explore(bank(setup), { network: "multiset", faults: none, bound, always: [invariant] })).toHold();
+}
+
 /** Checks the rules in one run without faults and with punctual timers, in which no move may be cancelled. */
-export async function checkArrival({ simulate }: RequirementTools, setup: Setup, demands?: Demands): Promise<void> {
+export async function checkArrival(
+  { simulate }: RequirementTools,
+  setup: Setup,
+  { witness, ...demands }: Demands & { readonly witness?: Witness } = {},
+): Promise<void> {
   const rules = listRules(planStory(setup), { ...demands, mustArrive: true });
   const timing = { latency: constant(5), faultsMs: 0, healingMs: 60_000 };
   // Without faults, shrinking has little to remove.
   const oneRun = { seeds: 1, faults: calm, audits: false, shrinkingEvents: 5_000 };
-  expect(await simulate(bank(setup), { ...timing, ...rules, ...oneRun })).toHold();
+  expect(await simulate(bank(setup), { ...timing, ...rules, ...oneRun, witness })).toHold();
 }
 
-/** Slows down each step of a move, but neither the clients nor the directory. A seed picks among the links, and this one takes all four. */
+/** Slows down each step of a move, but neither the clients nor the directory. */
 export const slowMove = {
-  faults: { ...calm, slow: { "a->mover": 1, "b->mover": 1, "a->b": 1, "b->a": 1 } },
-  seeds: [403],
+  faults: { ...calm, slow: { "a->mover": 1, "b->mover": 1, "a->b": 1, "b->a": 1 }, exact: true },
+  seeds: 1,
   audits: false,
 };
 
-/** Checks invariants during a slow move, or else a fast one. The run ends before anybody may cancel the move. */
+/** The directory makes b the owner. */
+const cutover: Witness = {
+  name: "the cutover",
+  matches: (event) => {
+    const record = recordOf(event);
+    return record?.type === "routed" && record.owner === "b";
+  },
+};
+
+const endOfMove: Witness = { name: "the end of the move", matches: (event) => recordOf(event)?.type === "returned" };
+
+const paces = {
+  // Shows whether a request waits for the move. That includes the clean-up.
+  slow: { ...slowMove, latency: constant(latencyMs), witness: endOfMove },
+  // A large copy in small pages can't finish in time at that pace, so this run is only about how it begins.
+  "slow, first pages": { ...slowMove, latency: constant(latencyMs), faultsMs: 2_000 },
+  // Leaves time for dozens of pages, and for a request between any two steps.
+  moderate: { ...slowMove, latency: constant(1), witness: cutover, shrinkingEvents: 500 },
+  fast: { ...slowMove, faults: calm, latency: constant(1), witness: cutover },
+};
+
+/** Checks invariants during a move without faults. The run ends before anybody may cancel the move. */
 export async function checkDuringMove(
   { simulate }: RequirementTools,
   setup: Setup,
-  pace: "slow" | "fast",
+  pace: keyof typeof paces,
   always: readonly Always[],
 ): Promise<void> {
-  const network =
-    pace === "slow"
-      ? { ...slowMove, latency: constant(latencyMs) }
-      : { faults: calm, seeds: 1, audits: false, latency: constant(1) };
-  expect(await simulate(bank(setup), { ...network, faultsMs: 2_000, healingMs: 0, always })).toHold();
+  const deadline = { faultsMs: moveTimeoutMs - 100, healingMs: 0 };
+  expect(await simulate(bank(setup), { ...deadline, ...paces[pace], always })).toHold();
 }

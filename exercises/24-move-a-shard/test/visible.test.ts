@@ -4,7 +4,7 @@ import { requirement } from "@workbook/grading";
 import { planStory } from "#given/stories.ts";
 import { copiesOnline, servesOtherRanges, writesDuringCopy } from "./availability.ts";
 import { copiesOnce, servesUntilLastPage } from "./large-copy.ts";
-import { checkArrival, checkDuringMove, restartOf, search } from "./search.ts";
+import { checkArrival, checkDuringMove, restartOf, search, searchEach, searchOnly } from "./search.ts";
 import { repliesPromptly } from "./waits.ts";
 
 const beforeCleanUp = { allowsLeftovers: true };
@@ -19,6 +19,14 @@ requirement(
   },
 );
 
+/** Ranges that a design may copy in several pages, while Ann keeps working. */
+const pagedCopies = [
+  { story: "steady-deposits", extraRows: 12, pace: "slow" },
+  { story: "every-kind", extraRows: 12, pace: "slow" },
+  { story: "steady-deposits", extraRows: 250, pace: "slow, first pages" },
+  { story: "every-kind", extraRows: 250, pace: "moderate" },
+] as const;
+
 requirement(
   "clients keep working during the bulk copy",
   { id: "online", points: 8, concept: "resharding", mutant: "stops-the-world", hint: "online" },
@@ -29,6 +37,7 @@ requirement(
       {},
       { ...beforeCleanUp, always: [copiesOnline], sometimes: [writesDuringCopy] },
     );
+    for (const story of ["read", "delete", "transfer"] as const) await searchOnly(tools, { story }, copiesOnline);
 
     const setup = { story: "other-ranges" } as const;
     await search(tools, setup, {}, { ...beforeCleanUp, always: [servesOtherRanges(planStory(setup))] });
@@ -36,10 +45,8 @@ requirement(
     const busy = { story: "busy-other-ranges" } as const;
     await checkDuringMove(tools, busy, "slow", [servesOtherRanges(planStory(busy)), repliesPromptly]);
 
-    for (const extraRows of [12, 250]) {
-      const paged = { story: "steady-deposits", extraRows } as const;
-      await checkDuringMove(tools, paged, "slow", [servesUntilLastPage(planStory(paged))]);
-    }
+    for (const { pace, ...paged } of pagedCopies)
+      await checkDuringMove(tools, paged, pace, [servesUntilLastPage(planStory(paged))]);
 
     const large = { story: "deposit", extraRows: 250 } as const;
     await checkDuringMove(tools, large, "fast", [copiesOnce(planStory(large))]);
@@ -51,7 +58,7 @@ requirement(
   { id: "old-route", points: 12, concept: "fencing token", mutant: "serves-old-reads", hint: "fence" },
   async (tools) => {
     await search(tools, { story: "old-route" });
-    await search(tools, { story: "read" }, restartOf("a"));
+    for (const story of ["read", "deposit"] as const) await search(tools, { story }, restartOf("a"));
   },
 );
 
@@ -70,6 +77,7 @@ requirement(
   async (tools) => {
     await search(tools, { story: "transfer-and-read" });
     await search(tools, { story: "aborted-transfer" }, { drops: { "a->ann": 1 } });
+    await searchEach(tools, { story: "transfer" }, [["a restarts"]]);
     await checkArrival(tools, { story: "transfers" });
   },
 );
@@ -80,6 +88,7 @@ requirement(
   async (tools) => {
     await search(tools, { story: "deposit-and-read" }, { duplicates: { "mover->b": 1 } });
     await search(tools, { story: "delete" }, { duplicates: 1 });
+    await searchEach(tools, { story: "transfer" }, [["a duplicate"]]);
   },
 );
 
@@ -89,6 +98,8 @@ requirement(
   async (tools) => {
     await search(tools, { story: "deposit" }, { crashes: { a: 1, mover: 1 }, restarts: { a: 1 } });
     await search(tools, { story: "deposit" }, { timeouts: { a: 1 } });
+    await searchEach(tools, { story: "transfer" }, [["the mover dies"], ["a times out"]]);
+    await searchEach(tools, { story: "deposit", stops: ["b", "a"] }, [["the mover dies"], ["b times out"]]);
   },
 );
 

@@ -32,7 +32,11 @@ export function recordOf(event: Observed): Change | Routed | Returned | undefine
 
 /** A key's balance in a shard's store, by default its owner's. */
 export function findBalance({ stores, owners }: World, key: string, shard = owners[rangeOf(key)]): number | null {
-  return stores[shard ?? ""]?.[rangeOf(key)]?.rows.find((row) => row.key === key)?.balance ?? null;
+  if (shard === undefined) return null;
+
+  const rows = stores[shard]?.[rangeOf(key)]?.rows ?? [];
+  const row = rows.find((candidate) => candidate.key === key);
+  return row?.balance ?? null;
 }
 
 /** A request for this key that has been executed more than once. */

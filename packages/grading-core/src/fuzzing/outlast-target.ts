@@ -53,7 +53,9 @@ export async function outlastTarget(
 
   const search = async ([executor]: readonly TargetExecutor[]): Promise<Simulation> => {
     const { capacities: counts = [], durations: durationsMs = [] } = await platform().load(testCase);
-    const limits = { counts, durationsMs, refusals: options.refusals ?? [] };
+    // Other code may make a request wait instead, and then there's no refusal to check.
+    const expectsRefusals = testCase.graded.target.kind === "solution";
+    const limits = { counts, durationsMs, refusals: options.refusals ?? [], expectsRefusals };
     const spec = { description, ...readExemptions(options), ...limits, faults: faultsByDepth[depth] };
 
     const { failure, ...result } = await outlast(cluster, { ...simulation, ...controls, executor: executor! }, spec);

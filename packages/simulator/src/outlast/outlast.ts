@@ -22,8 +22,10 @@ export interface OutlastSpec {
   readonly description: string;
   allows(fault: LongFault): boolean;
   mayDuplicate(link: Link): boolean;
-  /** The types of the replies that tell a node to try again later. Some fault has to keep each of them coming. */
+  /** The types of the replies that tell a node to try again later. */
   readonly refusals: readonly string[];
+  /** True if some fault has to keep each of them coming. */
+  readonly expectsRefusals: boolean;
   /** The numbers in the code that may limit retries. */
   readonly counts: readonly number[];
   readonly durationsMs: readonly number[];
@@ -139,7 +141,7 @@ class Search {
     }
 
     await this.testLongRuns();
-    this.checkRefusals();
+    if (this.spec.expectsRefusals) this.checkRefusals();
     if (this.skippedFaults > 0) this.unchecked.push({ code: "faults-skipped", skipped: this.skippedFaults });
     return this.failed;
   }
