@@ -98,7 +98,7 @@ it("a client that gives up after a minute and a half fails", async () => {
 it.each([
   ["beyond the longest run", "attempts", 1e9, "compares a counter with 1,000,000,000 (client.ts:9)"],
   ["that is no constant", "attempts", undefined, "compares a counter with a limit (client.ts:9)"],
-  ["on a counter that the search didn't see grow", "other", 1e9, "The field attempts of client"],
+  ["on a counter that the search didn't see grow", "other", 1e9, "the field attempts of client"],
 ])("code with a limit %s isn't told that nothing needs to change", async (_, name, limit, text) => {
   const limitChecks = [{ names: [name], limit, isTime: false, location: "client.ts:9" }];
   const { status, unproved } = await grade(underAnyLosses({ maxAttempts: 1e9 }), { limitChecks });

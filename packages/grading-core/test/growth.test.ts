@@ -25,7 +25,7 @@ const step = (fields: string, ...types: string[]) => ({
   log: types.map((type) => ({ type })),
 });
 
-const describeGrowth = (...args: Parameters<typeof findGrowth>) => findGrowth(...args)?.text;
+const describeGrowth = (...[history, code]: Parameters<typeof findGrowth>) => findGrowth(history, code, "pumped")?.text;
 
 describe("the note on a search that does not finish names", () => {
   it("the field that kept changing, and its line", () => {
@@ -65,14 +65,16 @@ describe("the note on a search that does not finish names", () => {
   it("the log that repeats a record, and the line that writes it", () => {
     const steps = [1, 2, 3, 4, 5].map((count) => step("attempts: 1", "commit", ...Array(count).fill("end")));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(
-      'The log of coordinator kept growing: {"type":"end"}, {"type":"end"}, {"type":"end"} (coordinator.ts:8, in onAck from p1).',
+      "The log of coordinator kept growing, to 6 records (coordinator.ts:8, in onAck from p1).",
     );
   });
 
   it.each([["c++("], [null]])("the log also where its records are unusual, and gone at the end: %s", (type) => {
     const record = type === null ? null : { type };
     const steps = [1, 2, 3, 4, 5, 0].map((count) => ({ ...step("n: 1"), log: Array(count).fill(record) }));
-    expect(describeGrowth({ node: "coordinator", steps }, bundle)).toMatch(/^The log of coordinator kept growing: /);
+    expect(describeGrowth({ node: "coordinator", steps }, bundle)).toMatch(
+      /^The log of coordinator kept growing, to 5 records/,
+    );
   });
 
   it.each([
@@ -109,6 +111,22 @@ describe("the note on a search that does not finish names", () => {
         findWriteSite({ code: `${code}\nvar Last = class extends _Coordinator {}`, map }, part),
     };
     expect(describeGrowth({ node: "coordinator", steps }, extended)).toContain("(coordinator.ts:6,");
+  });
+
+  it("nothing where a log only has a few records for each request", () => {
+    const steps = Array.from({ length: 20 }, (_, at) => step("n: 1", ...Array(at >> 1).fill("end")));
+    expect(findGrowth({ node: "coordinator", steps }, bundle)).toBeUndefined();
+  });
+
+  it("nothing in provided code", () => {
+    const steps = Array.from({ length: 20 }, (_, count) => step(`attempts: ${count}`));
+    const inGiven = steps.map((_, at) => ({
+      ...step("n: 1"),
+      variables: [{ name: "i", value: `${at}`, place: "given/a.ts:1" }],
+    }));
+
+    expect(describeGrowth({ node: "c", steps }, { ...bundle, labels: { provided: ["Coordinator"] } })).toBeUndefined();
+    expect(describeGrowth({ node: "c", steps: inGiven }, bundle)).toBeUndefined();
   });
 
   it("nothing where each part of the state returns to earlier values", () => {

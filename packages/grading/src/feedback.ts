@@ -302,7 +302,8 @@ function listCitedEvents({ run }: Graded): number[] | undefined {
   if (!run?.violation?.citedSteps) return undefined;
 
   const startCount = run.steps.length - stepsAfterStarts(run.steps.map(({ choice }) => choice));
-  return [...new Set(run.violation.citedSteps.map((step) => Math.max(0, step + 1 - startCount)))];
+  const toNumber = (step: number) => (step < startCount ? 0 : step + 1 - startCount + (run.omittedEvents ?? 0));
+  return [...new Set(run.violation.citedSteps.map(toNumber))];
 }
 
 /** The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first that does. */

@@ -59,7 +59,7 @@ export function failedToLoad({
 export function rankPlainness(failure: Failure, citesRule: boolean): number {
   const shows = classify(failure, citesRule);
   const rank = kinds.findIndex((kind) => kind.shows === shows && (kind.citesRule ?? citesRule) === citesRule);
-  return rank * kindWeight + (failure.run?.steps.length ?? 0);
+  return rank * kindWeight + (failure.run?.steps.length ?? 0) + (failure.run?.omittedEvents ?? 0);
 }
 
 function classify(failure: Failure, citesRule: boolean): Kind["shows"] {

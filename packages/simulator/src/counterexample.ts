@@ -1,15 +1,17 @@
 /** Turns a failing seed into a short counterexample that can be replayed anywhere. */
-import { type Cluster, playback, Run, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
+import { type Cluster, playback, Run, stepsAfterStarts, type Violation } from "@workbook/harness";
 import type { RunToCheck, RunVerdict } from "@workbook/harness/internal";
 import type { ScriptedMove } from "./move.ts";
 import type { PropertyFailure } from "./property-checker.ts";
+import { showEnding } from "./run-ending.ts";
 import { type Recording, type SeedResult, SeedRunner } from "./seed-runner.ts";
 import { shrinkRecording } from "./shrink-recording.ts";
 import { completeConfig, type SampledViolation, type SimulateOptions } from "./simulation.ts";
 import { placeAtEnd, showStuckRun } from "./stuck-run.ts";
 
-/** The number of moves to show from a long healing phase, or from a run that is too long to play back. */
+/** The number of moves to show from a long healing phase. */
 const maxShownMoves = 60;
+/** Of a longer run, only the end is kept. */
 const maxMoves = 2000;
 
 /** Repeats a failing seed while recording it, then shrinks it and plays it back. Returns undefined if it is aborted before it fails. */
@@ -50,15 +52,15 @@ async function replayViolation(
 }
 
 async function showRecording(
-  options: RunOptions,
+  options: ReturnType<typeof runOptions>,
   { moves, healingStart, result }: Recording,
-): Promise<Violation & Pick<SampledViolation, "isTruncated">> {
+): Promise<Violation> {
   const failure = result.violation!;
   const allChoices = moves.map(({ choice }) => choice);
   const end = result.failedAtEnd ? healingStart + maxShownMoves : moves.length;
-  const isTooLong = end > maxMoves;
+  if (end > maxMoves) return showEnding(options, allChoices.slice(0, end), failure);
 
-  if (result.failedAtEnd && !isTooLong)
+  if (result.failedAtEnd)
     return showStuckRun(options, {
       choices: allChoices,
       calmFrom: healingStart,
@@ -67,12 +69,11 @@ async function showRecording(
       failure,
     });
 
-  const choices = allChoices.slice(0, isTooLong ? maxShownMoves : end);
+  const choices = allChoices.slice(0, end);
   const trace = await playback(options, choices);
   const violation = placeAtEnd(failure, trace);
   const { property, sentence } = violation;
-  const shown = { property, sentence, choices, steps: stepsAfterStarts(choices), trace: { ...trace, violation } };
-  return isTooLong ? { ...shown, isTruncated: true } : shown;
+  return { property, sentence, choices, steps: stepsAfterStarts(choices), trace: { ...trace, violation } };
 }
 
 /** The violation for two runs of one seed that differ. It has no run to show, because the next one could differ again. */
@@ -124,6 +125,7 @@ export async function judgeSimulatedRun(
   const { result } = await new SeedRunner(cluster, options).replay(seed, moves, judgesEnd);
   if (result.violation) return placeAtEnd(result.violation, run.trace());
 
+  // Tokens up to 0.3.0 hold only this many moves of a very long run.
   const mayBeTruncated = choices.length === maxShownMoves;
   return mayBeTruncated ? undefined : "holds";
 }

@@ -1,7 +1,9 @@
 /** The simulator's entry point: it checks a cluster on a random sample of its runs. */
+
 import { type Cluster, describeCluster } from "@workbook/harness";
 import { buildCounterexample, reportNondeterminism } from "./counterexample.ts";
 import { type FaultCounts, type FaultKind, noFaults } from "./fault-injector.ts";
+import { describeEnding } from "./run-ending.ts";
 import { type SeedResult, SeedRunner } from "./seed-runner.ts";
 import { yieldInterval } from "./simulated-run.ts";
 import {
@@ -187,10 +189,11 @@ export function summarizeCoverage(
   };
 }
 
-function describeShrinking({ seed, foundSteps, steps, isTruncated }: SampledViolation): string[] {
+function describeShrinking(violation: SampledViolation): string[] {
+  const { seed, foundSteps, steps, trace } = violation;
   if (foundSteps === 0) return [];
 
   const found = `found with seed ${seed} after ${formatCount(foundSteps)} events`;
-  if (isTruncated) return [`${found}; only the first ${formatCount(steps)} are shown, and the failure comes later`];
+  if (trace.omittedEvents) return [`${found}; ${describeEnding(violation)}`];
   return [`${found}, of which ${formatCount(steps)} are needed`];
 }

@@ -139,8 +139,6 @@ export interface SampledViolation extends Violation {
   readonly seed: number;
   /** The number of steps of the run before shrinking. */
   readonly foundSteps: number;
-  /** True if the run is too long to play back, so that `choices` and `trace` have only its beginning. @internal */
-  readonly isTruncated?: true;
 }
 
 /** A summary of one run. */

@@ -210,10 +210,14 @@ describe("a simulation", () => {
     expect(totalTicks - unshrunk.totalTicks).toBeLessThan(300_000);
   });
 
-  it("says so if it shows only the beginning of a failing run", async () => {
-    const { notes } = await failAfter(2_500, false);
+  it("keeps the end of a very long failing run, with the violation on its last event", async () => {
+    const { notes, violation } = await failAfter(2_500, false);
+    const { steps, omittedEvents, violation: verdict } = violation!.trace;
+
+    expect({ omittedEvents, step: verdict?.step }).toEqual({ omittedEvents: 2_350, step: 150 });
+    expect(steps.at(-1)?.choice).toBe(violation!.choices[2_500]);
     expect(notes[0]).toMatchInlineSnapshot(
-      `"found with seed 1 after 2,500 events; only the first 59 are shown, and the failure comes later"`,
+      `"found with seed 1 after 2,500 events; the run is too long to replay, so the report has only its last 150 events"`,
     );
   });
 

@@ -181,7 +181,8 @@ function followUpLines(failure: ShownFailure, { records, target, typeErrors }: E
     // A long run has pushed the note off the screen.
     ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
     ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),
-    ...(trace ? [labelled("replay", describeReplay(root, record, target)), labelled("page", page)] : []),
+    ...(trace ? [labelled("replay", describeReplay(root, record, target))] : []),
+    ...(run ? [labelled("page", page)] : []),
     ...sameCauseLines(failure),
     ...(failureCount > 1 && !failedToLoad(record) ? [dim("To see every run, add --all.")] : []),
   ];

@@ -29,12 +29,15 @@ export const paint: Painter = (text, style) => styles[style]?.(text) ?? text;
 /** The width when stdout isn't a terminal. */
 const defaultColumns = 100;
 
+export function readColumns(): number {
+  return process.stdout.columns || defaultColumns;
+}
+
 /** Draws a run to fit the terminal. With `maxLines`, the heading is left out, and a long run is reduced to its key steps. */
 export function drawRun(trace: Trace, indentation = 0, maxLines?: number): string {
-  const columns = process.stdout.columns ?? defaultColumns;
   return toText(trace, {
     ...(maxLines === undefined ? {} : { atMost: maxLines }),
-    width: Math.max(40, columns - indentation),
+    width: Math.max(40, readColumns() - indentation),
     paint,
   });
 }

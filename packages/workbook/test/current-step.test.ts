@@ -87,12 +87,12 @@ it("heading, rules and hint follow the violated property", () => {
 
 it("a run that doesn't show its cause states the guarantee alone, without the step's title", () => {
   const { grade } = show(fail("forgets", "AC1 agreement"));
-  expect(grade).toMatch(/Step 6 of \d \(forgets\) .* broken: All nodes that decide reach the same decision\./);
-  expect(grade).not.toMatch(/rule:|hint:/);
+  expect(grade).toMatch(/Step 6 of \d \(forgets\) .* Broken: All nodes that decide reach the same decision\./);
+  expect(grade).not.toMatch(/Rule \d|hint:/);
 });
 
 it("code that throws cites nothing", () => {
-  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/rule:|hint:|broken:/);
+  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/Rule \d|hint:|Broken:/);
 });
 
 it("the grade names the step when nothing fails and only a todo is left", () => {

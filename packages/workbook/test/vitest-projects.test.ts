@@ -143,7 +143,7 @@ describe("mine", () => {
     for (const { out } of [vitest(at(warmUp)), workbook("grade", "00")]) {
       expect(out).toMatch(message);
       expect(out).toContain("Your code doesn't load");
-      expect(out).not.toMatch(/rule:|hint/i);
+      expect(out).not.toMatch(/rule \d|hint/i);
     }
   });
 }

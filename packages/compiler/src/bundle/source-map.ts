@@ -125,10 +125,10 @@ const methodPatterns = {
   call: ["\\.call\\([^;]*timeoutMs", "\\.call\\("],
 };
 
-/** A write of this type of record is the best match, and any write to the log is the next best. */
+/** A record with a type counts only where that type is spelled out, because another write may be innocent. */
 function listLogWritePatterns(record = ""): string[] {
   const anyWrite = "\\.log\\.(write|force)\\(";
-  return [`${anyWrite}[^;]*"${escapeRegExp(record)}"`, anyWrite];
+  return [record === "" ? anyWrite : `${anyWrite}[^;]*"${escapeRegExp(record)}"`];
 }
 
 /** An update in place is a better match than an assignment, which may only initialize the field. */

@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { setTimeout } from "node:timers/promises";
 import { toHtml, toSvg } from "@workbook/diagram";
 import { toOverviewSvg } from "@workbook/diagram/compact";
+import type { RequirementRecord } from "@workbook/grading";
 import { addPathsAsGraded } from "@workbook/grading/internal/add-paths";
 import type { Trace } from "@workbook/harness";
 import type { TestCase, Vitest } from "vitest/node";
@@ -14,6 +15,11 @@ export const runPagesPath = "/__workbook__/run/";
 /** Asks for a picture that fits below the banner's text, in a window of 1280×720. */
 export const overviewQuery = "overview";
 const overviewRoom = { width: 808, height: 470 };
+
+/** The end of a run's URL: its token, or a name if it's too long to have one. */
+export function identifyRun({ trace, exercise, id, steps }: RequirementRecord): string {
+  return trace || encodeURIComponent(`${exercise}-${id}-${steps}`);
+}
 
 /** Serves a run in two forms at one URL: a browser asks for a picture to draw it, and for a page to open it. */
 export async function serveRunPage(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -36,7 +42,10 @@ const recordTimeoutMs = 5_000;
 async function findTest(vitest: Vitest, token: string): Promise<TestCase | undefined> {
   for (const deadline = Date.now() + recordTimeoutMs; Date.now() < deadline; await setTimeout(50)) {
     const tests = vitest.state.getTestModules().flatMap(({ children }) => [...children.allTests()]);
-    const match = tests.find((test) => test.meta().requirement?.trace === token);
+    const match = tests.find((test) => {
+      const record = test.meta().requirement;
+      return record?.run && identifyRun(record) === token;
+    });
     if (match) return match;
   }
   return undefined;

@@ -11,7 +11,7 @@ import type { TestCase, TestModule, Vitest } from "vitest/node";
 import { readCourseStatus } from "../course-status.ts";
 import { readFeedback } from "../feedback.ts";
 import { root } from "../installation.ts";
-import { overviewQuery, runPagesPath } from "./run-pages.ts";
+import { identifyRun, overviewQuery, runPagesPath } from "./run-pages.ts";
 import { advise, describeCause, describeScore, type Score, tallyScores } from "./scoreboard.ts";
 
 /** The path at which the page polls for its banner. The query has the UI's ids of the open `file` and `test`. */
@@ -122,9 +122,9 @@ function explainRun(record: RequirementRecord): string[] {
   return [record.message, ...describeCause(explain(readLesson(root, record.exercise), record))];
 }
 
-function findPicture(record: Pick<RequirementRecord, "run" | "trace" | "message"> | undefined): Banner["picture"] {
-  if (!record?.run || !record.trace) return undefined;
-  return { url: `${runPagesPath}${record.trace}?${overviewQuery}`, description: record.message };
+function findPicture(record: RequirementRecord | undefined): Banner["picture"] {
+  if (!record?.run) return undefined;
+  return { url: `${runPagesPath}${identifyRun(record)}?${overviewQuery}`, description: record.message };
 }
 
 function hasEnded(module: TestModule): boolean {

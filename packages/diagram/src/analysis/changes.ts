@@ -30,7 +30,8 @@ export function listChanges(trace: Trace): StepChanges[] {
   const latest = new Map<NodeId, { readonly text: string; readonly value: Plain }>();
   return trace.steps.map((step) => {
     const { node, fields: text, choice, effects } = step;
-    // A step that fails has empty fields.
+    // A step that fails has empty fields, and so has one of a very long run.
+    if (node !== undefined && text === "") latest.delete(node);
     if (node === undefined || !text) return { changes: [], storesNothing: false };
 
     const before = latest.get(node);

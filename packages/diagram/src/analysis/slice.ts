@@ -73,6 +73,12 @@ export function findKeyRows(trace: Trace, rows: readonly Row[]): ReadonlySet<num
   return new Set(markedRows.length > 1 ? markedRows : []);
 }
 
+/** The rows that a fold keeps although they have no mark. */
+export function findKeptRows(trace: Trace, rows: readonly Row[]): ReadonlySet<number> {
+  const rankedRows = trace.violation && rows.length >= minRowsToMark ? rankRows(trace, rows) : [];
+  return new Set(rankedRows.filter(({ isKey, isRequired }) => isKey && !isRequired).map(({ row }) => row));
+}
+
 /** The violation, the rule's events, and the faults. A run may have hundreds of drops, so the kinds take turns. */
 function listMarkedSteps(trace: Trace): number[] {
   const faults = trace.steps.flatMap((step, index) => listFaults(step).map((kind) => ({ kind, index }))).reverse();

@@ -340,12 +340,12 @@ export class RunBoard {
   }
 
   private drawArrow(arrow: PlacedArrow): void {
-    const { route, end, sender, key, isFaint } = arrow;
+    const { route, end, sender, key } = arrow;
     const from = route[0]!;
     const to = route.at(-1)!;
     const isLost = end.kind === "lost";
     const origin = this.findOriginal(arrow) ?? { ex: from.x, ey: from.y };
-    const look = { d: end.kind === "in flight" ? 0 : 1, size: this.scene.compact ? 0.68 : 1, o: isFaint ? 0.45 : 1 };
+    const look = { d: end.kind === "in flight" ? 0 : 1, size: this.scene.compact ? 0.68 : 1, o: 1 };
     const target = { sx: from.x, sy: from.y, ex: to.x, ey: to.y, ...look };
 
     const line = this.motion.put(`${key} ${isLost}`, target, { ex: origin["ex"]!, ey: origin["ey"]!, d: 0 }, () =>

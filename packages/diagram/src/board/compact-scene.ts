@@ -112,8 +112,7 @@ function placeArrow(arrow: ArrowOnBoard, run: RunOnBoard, rows: Rows): PlacedArr
   const isToSelf = sender === arrow.receiver && lastRow > sentIn;
   const points = isToSelf ? [...route(from, turn), ...route(turn, to).slice(1)] : route(from, to);
 
-  const isFaint = end.kind === "delivered" && !run.rows[lastRow]!.isKey && run.rows.some(({ isKey }) => isKey);
-  return [{ ...arrow, key: `arrow ${arrow.key}`, route: points, isFaint }];
+  return [{ ...arrow, key: `arrow ${arrow.key}`, route: points }];
 }
 
 /** A delivered message ends just before its mark, a lost one before its receiver's lane, and one in flight is a stub. */

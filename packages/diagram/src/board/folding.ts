@@ -65,9 +65,9 @@ function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefine
 
   const stretches: Fold[] = [];
   let from = 0;
-  for (const [index, { isKey, isBroken, isAtFault, isInLoop, marks }] of rows.entries()) {
+  for (const [index, { isKey, isKept, isBroken, isAtFault, isInLoop, marks }] of rows.entries()) {
     const isFault = marks.some(({ kind }) => faultKinds.includes(kind));
-    const staysOpen = pinned.has(index) || isKey || isBroken || isAtFault || isInLoop || isFault;
+    const staysOpen = pinned.has(index) || isKey || isKept || isBroken || isAtFault || isInLoop || isFault;
     if (!staysOpen) continue;
     if (index > from) stretches.push({ from, to: index });
     from = index + 1;

@@ -1,7 +1,9 @@
 /** The board's view model of a run: lanes, captioned rows and messages. It is plain data, so that a page needs no model checker. */
+
 import type { NodeId, Trace } from "@workbook/harness";
 import { describeChange, listChanges, type StepChanges } from "../analysis/changes.ts";
 import { isProvided } from "../analysis/roles.ts";
+import { findKeptRows } from "../analysis/slice.ts";
 import { buildSnapshots, type Snapshot } from "../analysis/snapshots.ts";
 import { findNodesAtFault, findStepsAtFault, isStuck } from "../analysis/verdict.ts";
 import { type Arrow, layOutForReader } from "../layout/layout.ts";
@@ -36,8 +38,10 @@ export interface RowOnBoard {
   readonly isAtFault?: boolean;
   /** True for the rows of one turn of a loop that can repeat forever. */
   readonly isInLoop?: boolean;
-  /** True for the steps of a long failing run that matter most: its faults, and what the violation depends on. */
+  /** True for the marked events of a failing run: its faults, those that the rule matched, and the violation. */
   readonly isKey?: boolean;
+  /** True if it's one of the last events that changed what the verdict is about. A fold keeps those. @internal */
+  readonly isKept?: boolean;
   /** One mark per active lane: the most significant one of the step. */
   readonly marks: readonly {
     readonly lane: number;
@@ -88,6 +92,7 @@ export function runOnBoard(trace: Trace): RunOnBoard {
   const nodesAtFault = findNodesAtFault(trace);
   const fault = trace.violation && isStuck(trace.violation) ? "stuck" : "wrong";
   const stepsAtFault = findStepsAtFault(trace);
+  const keptRows = findKeptRows(trace, layout.rows);
   const { loopFrom = Number.POSITIVE_INFINITY } = trace.violation ?? {};
 
   return {
@@ -109,6 +114,7 @@ export function runOnBoard(trace: Trace): RunOnBoard {
       ...(row.steps.some((step) => stepsAtFault.includes(step)) ? { isAtFault: true } : {}),
       ...(row.steps[0]! >= loopFrom ? { isInLoop: true } : {}),
       ...(layout.keyRows?.has(index) ? { isKey: true } : {}),
+      ...(keptRows.has(index) ? { isKept: true } : {}),
       marks: summarizeLanes(row),
     })),
     arrows: layout.arrows.map(toArrowOnBoard),

@@ -36,8 +36,6 @@ export interface Stage {
 /** An arrow with its points. A message in flight points to its chip. */
 export interface PlacedArrow extends ArrowOnBoard {
   readonly route: readonly Point[];
-  /** True if it leads to an event that matters little. */
-  readonly isFaint?: boolean;
 }
 
 export interface Scene extends Lanes, Omit<Past, "tipOf"> {

@@ -142,7 +142,8 @@ function describeFinalState(
     trace.steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"));
   const outcomes: string[] = decisions.map((decision) => (decision === "commit" ? "committed" : "aborted"));
   if (outcomes.length > 0 && forgotten) outcomes.push("forgot it");
-  const decisionText = outcomes.length > 0 ? [outcomes.join(", then ")] : expectsDecisions ? ["undecided"] : [];
+  const decisionText =
+    outcomes.length > 0 ? [outcomes.join(", then ")] : expectsDecisions && !trace.omittedEvents ? ["undecided"] : [];
   return [...decisionText, ...(idle && idle.untilRow === undefined ? [idle.status] : [])].join(", ");
 }
 

@@ -74,7 +74,7 @@ export function buildRows(trace: Trace): Row[] {
     const time = formatTime(trace, step);
     return {
       steps: [step],
-      number: index + 1,
+      number: index + 1 + (trace.omittedEvents ?? 0),
       marks: placedMarks(step, startRows.length + index),
       ...(time === undefined ? {} : { time }),
       ...(banner === undefined ? {} : { banner }),

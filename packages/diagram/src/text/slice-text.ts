@@ -253,11 +253,13 @@ function packChanges(
 
 /** Says how many events are left out, if any, and counts the faults among them. */
 export function describeHiddenRows({ rows }: Layout, hiddenRows: readonly RankedRow[]): string | undefined {
-  const count = hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
+  const omittedCount = (rows.find(({ number }) => number !== undefined)?.number ?? 1) - 1;
+  const count = omittedCount + hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
   if (count === 0) return undefined;
 
   const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
-  const faultNote = faults.length === 0 ? "" : `, with ${faults.join(", ")}`;
+  // The faults in the beginning of a very long run aren't known.
+  const faultNote = faults.length === 0 || omittedCount > 0 ? "" : `, with ${faults.join(", ")}`;
   return `Not shown: ${count} of ${rows.at(-1)!.number} events${faultNote}.`;
 }
 

@@ -202,7 +202,8 @@ export function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): st
   const since = rows.slice(from.row + 1, index);
   if (!since.some(({ marks }) => marks.some(({ lane }) => lane === from.lane))) return "";
   const number = rows[from.row]?.number;
-  return number === undefined ? ", sent at start" : `, sent at ${number}`;
+  if (number !== undefined) return `, sent at ${number}`;
+  return rows[1]?.number === 1 ? ", sent at start" : ", sent earlier";
 }
 
 // Marks on a lane, each with a sign and a text. Sending the same message to several nodes is one mark.

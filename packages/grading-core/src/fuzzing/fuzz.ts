@@ -243,7 +243,7 @@ async function stressTest(context: SearchContext, options: FuzzOptions): Promise
 
   for (const size of sizes) {
     const numbers = capacities.filter((capacity) => sizeFor(capacity) === size);
-    const note = `this cluster is this large because your code contains the number ${numbers.join(" and ")}: look for a limit that the rules do not allow`;
+    const note = `the smaller clusters passed, and this one was made larger than ${numbers.join(" and ")}, which occurs in your code and may well be legal`;
     const hasPassed = await runStressTrials(context, generateStressTrials(options, size), maxEvents, note);
     if (!hasPassed) return;
   }

@@ -212,7 +212,7 @@ function describeOutcome({ outcome, played, tested }: SearchResult): string {
 function createToken({ exercise, graded, settings }: TestCase, search: Search): string {
   const { cluster, conditions } = search;
   const run = runOf(search);
-  if (!run) return "";
+  if (!run || run.trace.omittedEvents) return "";
 
   return encodeToken({
     exercise,

@@ -77,7 +77,7 @@ async function exploreOrTest(
 
   if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
   const history = widening.history ?? result.longest;
-  const growth = history && findGrowth(history, code);
+  const growth = history && findGrowth(history, code, widening.isEndless ? "pumped" : "searched");
   if (growth) platform().reportSlowness?.(testCase, growth.text);
 
   showProgress("the search can't finish, so the checker is trying long random runs");

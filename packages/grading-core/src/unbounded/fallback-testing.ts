@@ -7,17 +7,8 @@
  * code.
  */
 import type { Exploration, LongHistory } from "@workbook/explorer";
-import {
-  type Cluster,
-  type Executor,
-  playback,
-  type RunOptions,
-  type StepRequest,
-  type StepResult,
-  stepsAfterStarts,
-  type Violation,
-} from "@workbook/harness";
-import { showStuckRun } from "@workbook/simulator/internal";
+import { type Cluster, playback, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
+import { describeEnding, followLiveRun, showEnding, showStuckRun } from "@workbook/simulator/internal";
 import { formatCount } from "../numbers.ts";
 import { platform, type TargetCode, type TargetExecutor } from "../platform.ts";
 import type { Search } from "../searches/search-log.ts";
@@ -42,10 +33,8 @@ const limitSteps = { min: 100_000, perRound: 60, max: 1_500_000 };
 const clockStalls = { rounds: 2_500, defaultMs: 60_000, minLimitMs: 10_000 };
 /** Starting a run takes as long as this many steps. */
 const stepsPerRun = 25;
-/** A trace holds the log after each step, so a very long run is truncated to its first steps. */
-const traceLimits = { steps: 4_000, logRecords: 200_000, beginning: 400 };
-/** Reading a node's fields re-executes its history, so a trace has them only for histories up to this length. */
-const maxHistoryWithFields = 100;
+/** A trace holds the log after each step, so only the end of a very long run is kept. */
+const traceLimits = { steps: 4_000, logRecords: 200_000 };
 /** How many steps of a failed recovery are shown, unless its repeating part ends elsewhere. */
 const recoveryStepsShown = 12;
 
@@ -80,8 +69,10 @@ export async function testRandomly(search: UnfinishedSearch): Promise<Exploratio
 
   if (failedRun) {
     const isLong = failedRun.rounds > shortRuns.rounds;
-    const notes = [...result.notes, ...(isLong ? describeLongFailure(failedRun, growth, code) : [])];
     const violation = await tester.buildViolation(failedRun);
+    const notes = [...result.notes];
+    if (isLong) notes.push(describeLongFailure(failedRun, growth, code));
+    if (violation.trace.omittedEvents) notes.push(describeEnding(violation));
     return { ...result, outcome: "violated", violation, notes, coverage: summarize("violated") };
   }
 
@@ -105,17 +96,20 @@ function describeUnchecked(goals: readonly string[]): string {
   return goals.length === 0 ? "" : ` The checker couldn't tell whether any run leads to ${names}.`;
 }
 
-/** The runs can miss a limit, so code that has one is never told that all is well. */
+/** The runs can miss a limit, so code with both a growing value and a limit is never told that all is well. */
 function describePass(growth: Growth | undefined, { limitChecks = [] }: TargetCode): string {
-  const cause = growth?.text ?? "Your code has too many schedules to try them all.";
-  if (growth?.check) {
+  const passed = "passed with full points";
+  const isFine = `${passed}, and you don't need to change anything`;
+  if (!growth) return `${isFine}: the search was just too large to finish.`;
+
+  if (growth.check) {
     const { limit, location } = growth.check;
-    const comparison = `Your code compares a counter with ${limit ? formatCount(limit) : "a limit"} (${location})`;
-    return `passed with full points. ${cause} ${comparison}: if it gives up there, make sure that the rules allow that.`;
+    const comparison = `your code compares a counter with ${limit ? formatCount(limit) : "a limit"} (${location})`;
+    return `${passed}, but ${comparison}: if it gives up there, make sure that the rules allow that.`;
   }
 
   const hasLimit = limitChecks.some(({ limit }) => limit !== undefined);
-  return `passed with full points${hasLimit ? "" : ", and you don't need to change anything"}. ${cause}`;
+  return `${hasLimit ? passed : isFine}; the search can't finish because ${growth.cause}.`;
 }
 
 /** The `sometimes` goals that no run has reached. They fail the code unless they're unchecked. */
@@ -234,16 +228,12 @@ class RandomTester {
   /** Replays a failed run to get its trace. */
   async buildViolation(run: LongRun): Promise<Violation> {
     const { cluster, spec, executor } = this.search;
-    const liveRun = executor.begin();
-    const step = async (request: StepRequest): Promise<StepResult> => {
-      const { effects, failure } = await liveRun.step(request.node, request.input);
-      const [fullResult] = request.history.length > maxHistoryWithFields ? [] : await executor.execute([request]);
-      return fullResult ?? ({ effects, failure, fields: "", printed: [] } as unknown as StepResult);
-    };
+    const { choices, checker } = run.walk;
+    const options = { cluster, network: "multiset", crashCuts: spec.crashCuts, executor } as const;
+    if (isTooLongToKeep(run)) return showEnding(options, choices.slice(0, countFailureSteps(run)), checker.violation!);
 
-    const steppingExecutor: Executor = { execute: (requests) => Promise.all(requests.map(step)) };
-    const options = { cluster, network: "multiset", crashCuts: spec.crashCuts, executor: steppingExecutor } as const;
-    return showRun(options, run).finally(() => liveRun.close());
+    const liveRun = executor.begin();
+    return showRun({ ...options, executor: followLiveRun(executor, liveRun) }, run).finally(() => liveRun.close());
   }
 
   /** @param kind the part of the budget that pays for it */
@@ -267,9 +257,8 @@ class RandomTester {
 async function showRun(options: RunOptions, run: LongRun): Promise<Violation> {
   const { walk, stuckAt } = run;
   const failure = walk.checker.violation!;
-  const usualLength = countShownSteps(run);
-  const showsWholeFailure = usualLength === countFailureSteps(run);
-  if (stuckAt !== undefined && showsWholeFailure)
+  const usualLength = countFailureSteps(run);
+  if (stuckAt !== undefined)
     return showStuckRun(options, { choices: walk.choices, calmFrom: stuckAt, usualLength, failure });
 
   const choices = walk.choices.slice(0, usualLength);
@@ -315,11 +304,10 @@ function planLongStalls(search: UnfinishedSearch): (Omit<RunPlan, "seed"> & { st
   return [...plans, { rounds: clockStalls.rounds, untilMs, steps: countSteps(0, hasLongLimit) }];
 }
 
-function countShownSteps(run: LongRun): number {
+function isTooLongToKeep(run: LongRun): boolean {
   const length = countFailureSteps(run);
   const logRecords = length * Math.max(...run.walk.model.nodes.map(({ local }) => local.log.length));
-  const isTooLong = length > traceLimits.steps || logRecords > traceLimits.logRecords;
-  return isTooLong ? Math.min(length, traceLimits.beginning) : length;
+  return length > traceLimits.steps || logRecords > traceLimits.logRecords;
 }
 
 /** The number of steps that make up a failure. */
@@ -330,7 +318,7 @@ function countFailureSteps({ walk, stuckAt = Infinity }: LongRun): number {
 /** How the note on a long failing run begins. The self-test finds the note by it. */
 export const longFailureOpening = "this failure took a long run";
 
-function describeLongFailure(run: LongRun, growth: Growth | undefined, code: TargetCode): string[] {
+function describeLongFailure(run: LongRun, growth: Growth | undefined, code: TargetCode): string {
   const { capacities = [], durations = [], limitChecks = [] } = code;
   const elapsedMs = Math.max(...run.walk.model.nodes.map(({ local }) => local.clock));
   const isTime = run.plan.untilMs !== undefined;
@@ -338,12 +326,9 @@ function describeLongFailure(run: LongRun, growth: Growth | undefined, code: Tar
   const check = limitChecks.findLast((check) => check.isTime === isTime && check.limit === passed.at(-1));
   const comparison = `${formatCount(passed.at(-1) ?? 0)}${check ? ` (${check.location})` : ""}`;
   const kind = isTime ? "time" : "retry";
-  const suspect = passed.length === 0 ? "" : ` Your code compares a value with ${comparison}: is that a ${kind} limit?`;
 
-  const shownSteps = countShownSteps(run);
-  const length = countFailureSteps(run);
-  return [
-    `${longFailureOpening}, with ${formatCount(run.rounds)} timeouts in a row.${suspect}${growth ? ` ${growth.text}` : ""}`,
-    ...(shownSteps < length ? [`these are the first ${shownSteps} of its ${formatCount(length)} events`] : []),
-  ];
+  const opening = `${longFailureOpening}, with ${formatCount(run.rounds)} timeouts in a row`;
+  const pastLimit = `${opening}, and your code compares a value with ${comparison}: is that a ${kind} limit?`;
+  if (check) return pastLimit;
+  return [passed.length > 0 ? pastLimit : `${opening}.`, growth?.text].filter(Boolean).join(" ");
 }

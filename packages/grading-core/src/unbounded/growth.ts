@@ -1,6 +1,6 @@
 /**
  * Diagnoses a search that didn't finish: finds a counter, a collection or a log that kept changing in a node's longest history.
- * This is a heuristic, which reports what it saw and doesn't prove that the state is unbounded.
+ * It reports what it saw, and only if that went on for longer than a bounded protocol explains.
  */
 import type { LongHistory } from "@workbook/explorer";
 import { privateMark } from "@workbook/harness";
@@ -14,10 +14,11 @@ import {
 } from "@workbook/harness/internal";
 import type { TargetCode } from "../platform.ts";
 
-/** Fewer values than this are no sign that a part of the state grows. */
-const minValues = 5;
-/** Longer values are truncated at the start, because lists grow at the end. */
-const maxValueLength = 40;
+/**
+ * Fewer values than this are no sign that a part of the state grows. A pump repeats one input, so it needs few. In any
+ * other history, each new request may rightly add one.
+ */
+const minValues = { pumped: 5, searched: 16 };
 
 /** A Map's entry with a longer key is too hard to name. */
 const maxKeyLength = 40;
@@ -44,31 +45,48 @@ interface Reading {
 /** The readings in which a part changed, each with the index of its input. */
 type Changes = (Reading & { readonly at: number })[];
 
-type Code = Pick<TargetCode, "changes" | "limitChecks">;
+type Code = Pick<TargetCode, "changes" | "limitChecks" | "labels">;
 type LimitCheck = NonNullable<Code["limitChecks"]>[number];
 
 /** What keeps a search from finishing. */
 export interface Growth {
   /** A sentence with the line that causes it. */
   readonly text: string;
+  /** The same as a clause. */
+  readonly cause: string;
   /** Where the code compares a value that kept changing with a limit. */
   readonly check: LimitCheck | undefined;
   /** True if only the ids of calls grow. */
   readonly isOfCalls: boolean;
 }
 
-/** Returns `undefined` if nothing seems to grow. */
-export function findGrowth(history: LongHistory, code: Code): Growth | undefined {
-  const { steps } = history;
+/**
+ * Returns `undefined` unless something in the learner's own code is seen to grow.
+ *
+ * @param origin `pumped` if the history repeats one input, and the state still changed at its end
+ */
+export function findGrowth(
+  history: LongHistory,
+  code: Code,
+  origin: keyof typeof minValues = "searched",
+): Growth | undefined {
+  const { steps, node } = history;
+  const provided = code.labels?.provided ?? [];
+  const isProvided = provided.includes(node) || provided.includes(readClassName(steps.at(-1)?.fields ?? ""));
+  const minCount = minValues[origin];
+  if (isProvided || steps.length < minCount) return undefined;
+
   // If the node reads the clock, that may explain the long history, so ignore parts that rarely change.
   const readsClock = steps.at(-1)?.readsClock ?? false;
-  const threshold = Math.max(minValues, readsClock ? steps.length / 10 : 0);
-  const changingParts = listChanges(steps).filter((changes) => countDistinct(changes) >= threshold);
+  const threshold = Math.max(minCount, readsClock ? steps.length / 10 : 0);
+  const changingParts = listChanges(steps).filter(
+    (changes) => countDistinct(changes) >= threshold && isInOwnCode(changes),
+  );
   // A part that stopped changing in the first half of the history can't be what keeps the search going.
   // Next to repeated calls, neither can one that has missed the last few, such as a capped backoff.
   const callIndexes = steps.flatMap(({ endsCall }, at) => (endsCall ? at : []));
-  const repeatsCalls = callIndexes.length >= minValues;
-  const recent = Math.max(steps.length / 2, repeatsCalls ? callIndexes.at(-minValues)! : 0);
+  const repeatsCalls = callIndexes.length >= minCount;
+  const recent = Math.max(steps.length / 2, repeatsCalls ? callIndexes.at(-minValues.pumped)! : 0);
   const suspects = changingParts.filter((changes) => changes.at(-1)!.at >= recent);
 
   const rank = (changes: Changes) => measures.indexOf(changes.at(-1)!.measure);
@@ -84,9 +102,17 @@ export function findGrowth(history: LongHistory, code: Code): Growth | undefined
   if (!plainest && !readsClock && !repeatsCalls) return undefined;
 
   const describe = plainest?.[0]?.name === "" ? describeLog : describeChanges;
-  const text = plainest ? describe(plainest, history, code) : describeHarnessState(history, readsClock, code);
+  const cause = plainest ? describe(plainest, history, code) : describeHarnessState(history, readsClock, code);
+  if (cause === undefined) return undefined;
+
+  const text = plainest ? `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.` : `${cause}.`;
   const checks = [...suspects, ...changingParts].flatMap((changes) => findCheck(changes, code) ?? []);
-  return { text, check: checks[0], isOfCalls: !plainest && !readsClock };
+  return { text, cause, check: checks[0], isOfCalls: !plainest && !readsClock };
+}
+
+/** False for a variable of provided code. */
+function isInOwnCode(changes: Changes): boolean {
+  return !changes.some(({ place }) => place.startsWith("given/"));
 }
 
 /** Finds the comparison of a counter or a size with its largest limit. */
@@ -101,14 +127,14 @@ function findCheck(changes: Changes, { limitChecks = [] }: Code): LimitCheck | u
 }
 
 /** The clock and the ids of calls are part of a node's state, although no field shows them. */
-function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): string {
+function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): string | undefined {
   const location = code.changes({
     className: readClassName(steps.at(-1)!.fields),
     method: readsClock ? "now" : "call",
   });
-  const where = location === undefined ? "" : ` (${location})`;
-  if (readsClock) return `${node} reads ctx.now()${where}, which makes the time part of its state.`;
-  return `${node} repeats a ctx.call${where}, and the id of each call makes a new state.`;
+  if (location === undefined) return undefined;
+  if (readsClock) return `${node} reads ctx.now() (${location}), which makes the time part of its state`;
+  return `${node} repeats a ctx.call (${location}), and the id of each call makes a new state`;
 }
 
 function rankName(changes: Changes): number {
@@ -126,7 +152,7 @@ function listChanges(steps: LongHistory["steps"]): Changes[] {
   for (const [at, { handler, fields, log, variables = [] }] of steps.entries()) {
     const state = inlineClosures(parseState(fields));
     const readings: Reading[] = [
-      { name: "", measure: "size", value: log.map((record) => JSON.stringify(record)).join(" "), place: handler },
+      { name: "", measure: "size", value: String(log.length), place: handler },
       ...listMembers(state).flatMap(({ key, value }) => readField(key, value, handler)),
       ...variables.map((variable): Reading => ({ ...variable, name: `variable ${variable.name}`, measure: "number" })),
     ];
@@ -193,9 +219,10 @@ function sizeOf(tree: StateTree): number {
 function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Code): string {
   const { name, measure, field, place } = changes.at(-1)!;
   const className = readClassName(steps.at(-1)!.fields);
-  const lastThree = changes.slice(-3).map(({ value }) => truncateStart(value));
+  const lastThree = changes.slice(-3).map(({ value }) => value);
+  const values = measure === "text" ? "" : `: ${lastThree.join(", then ")}`;
   const where = field === undefined ? place : describeLocation(code.changes({ className, field }), place);
-  return `The ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing: ${lastThree.join(", then ")} (${where}).`;
+  return `the ${measure === "size" ? "size of the " : ""}${name} of ${node} kept changing${values} (${where})`;
 }
 
 function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code): string {
@@ -203,17 +230,13 @@ function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code)
   const className = readClassName(last.fields);
 
   // The last input may have emptied the log.
-  const records = (steps.findLast(({ log }) => log.length > 0) ?? last).log.slice(-3);
+  const records = (steps.findLast(({ log }) => log.length > 0) ?? last).log;
   const record = records.at(-1);
   const type = record !== null && typeof record === "object" && "type" in record ? String(record["type"]) : "";
   const location = code.changes({ className, record: type });
 
-  const lastThree = records.map((record) => truncateStart(JSON.stringify(record)));
-  return `The log of ${node} kept growing: ${lastThree.join(", ")} (${describeLocation(location, changes.at(-1)!.place)}).`;
-}
-
-function truncateStart(value: string): string {
-  return value.length <= maxValueLength ? value : `…${value.slice(-maxValueLength)}`;
+  const where = describeLocation(location, changes.at(-1)!.place);
+  return `the log of ${node} kept growing, to ${records.length} records (${where})`;
 }
 
 function describeLocation(location: string | undefined, handler: string): string {

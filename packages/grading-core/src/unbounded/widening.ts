@@ -37,6 +37,8 @@ interface WidenedResult {
 export class Widening {
   /** The pump that best shows why the searches are widened. */
   history: LongHistory | undefined;
+  /** True if the state still changed at the end of that pump. A capped backoff has settled by then. */
+  isEndless = false;
   /** The pumps that found something. */
   private readonly pumps: Pump[] = [];
   private omissions = new Map<string, Omissions>();
@@ -118,9 +120,13 @@ export class Widening {
     const omissions = collectOmissions(this.pumps);
     if (describeOmissions(omissions) !== describeOmissions(this.omissions)) this.omissions = omissions;
 
-    const [best] = this.pumps.filter(showsGrowth).sort((left, right) => rankPump(right) - rankPump(left));
+    const [best] = this.pumps
+      .filter(showsGrowth)
+      .sort((left, right) => Number(right.isEndless) - Number(left.isEndless) || rankPump(right) - rankPump(left));
     // An earlier pump may belong to another cluster, which this executor can't run.
-    if (best && pumps.includes(best)) this.history = await replayHistory(best.node, best.inputs, executor);
+    if (!best || !pumps.includes(best)) return;
+    this.history = await replayHistory(best.node, best.inputs, executor);
+    this.isEndless = best.isEndless;
   }
 }
 

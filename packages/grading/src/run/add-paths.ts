@@ -33,6 +33,8 @@ export async function addPathsAsGraded(
  * @throws Refusal when the code can't be loaded
  */
 export async function addPaths(run: Trace, bundle: Bundle, where: SandboxLevel | "in-process"): Promise<Trace> {
+  if (run.omittedEvents) return run;
+
   const { cluster, network, crashCuts, steps, nodes } = run;
   const recorded = {
     cluster,

@@ -7,7 +7,7 @@ import type { Choice, CrashCuts, Network, Trace, TraceStep, TraceViolation } fro
 import { makeChoice, type Turn } from "./choices.ts";
 import { ClusterModel } from "./cluster-model.ts";
 import { type Input, prefixOf } from "./effect.ts";
-import type { Executor } from "./executor.ts";
+import type { Executor, LiveRun, LiveStep } from "./executor.ts";
 import type { InFlight, ModelNode } from "./in-flight.ts";
 import type { LocalState } from "./local-state.ts";
 import type { NodeStatus } from "./node-events.ts";
@@ -31,7 +31,7 @@ export class Run {
   /** The state of the cluster after these steps. */
   readonly model: ClusterModel;
   /** The inputs of each node since it last started. */
-  private readonly histories = new Map<NodeId, readonly Input[]>();
+  private readonly histories = new Map<NodeId, Input[]>();
   private readonly options: RunOptions;
   /** The numbers of the messages that the current step has lost. */
   private lost: number[] = [];
@@ -76,6 +76,19 @@ export class Run {
     return step;
   }
 
+  /** Applies one choice on a live run, and records no step. @internal */
+  async skip(choice: Choice, liveRun: LiveRun): Promise<void> {
+    this.lost = [];
+    const turn = makeChoice(this.model, choice);
+    if (!turn) return;
+
+    const { node, input } = turn;
+    const history = input.kind === "start" ? [] : (this.histories.get(node.id) ?? []);
+    history.push(input);
+    this.histories.set(node.id, history);
+    this.applyResult(turn, choice, await liveRun.step(node.id, input));
+  }
+
   /** A node's status, and the state that the harness tracks for it. */
   stateOf(id: NodeId): { readonly status: NodeStatus; readonly local: LocalState } {
     const { status, local } = this.model.node(id);
@@ -113,11 +126,7 @@ export class Run {
     if (!result) throw new Error("the executor did not answer");
 
     this.histories.set(node.id, [...history, input]);
-    node.suspended = result.suspended;
-
-    const crash = "crash" in choice ? choice.crash : undefined;
-    const effects = crash ? prefixOf(result.effects, crash.afterEffects) : result.effects;
-    this.model.react(node, input, effects, crash && (() => crash.survivors));
+    const { effects, crash } = this.applyResult({ node, input }, choice, result);
 
     return {
       node: node.id,
@@ -127,6 +136,15 @@ export class Run {
       printed: [...result.printed],
       ...(result.failure && !crash && { failure: result.failure.sentence }),
     };
+  }
+
+  private applyResult({ node, input }: Turn, choice: Choice, result: LiveStep) {
+    node.suspended = result.suspended;
+
+    const crash = "crash" in choice ? choice.crash : undefined;
+    const effects = crash ? prefixOf(result.effects, crash.afterEffects) : result.effects;
+    this.model.react(node, input, effects, crash && (() => crash.survivors));
+    return { effects, crash };
   }
 
   /** The trace fields for a choice that affects a node without running its code. */

@@ -185,6 +185,8 @@ export const traceSchema = z.object({
   nodes: z.array(nodeId),
   messages: z.array(tracedMessageSchema),
   steps: z.array(traceStepSchema),
+  /** The number of events that are missing after the starts, if only the end of a very long run is kept. */
+  omittedEvents: z.number().int().positive().optional(),
   violation: violationSchema.optional(),
   /** How diagrams word this run. */
   labels: labelTableSchema.optional(),

@@ -51,8 +51,8 @@ function askTerminal(id: string): Said {
       .levels[0].replaceAll("`", "");
   return {
     verdict: findAll(out, /^ {2}✗ (.*)/gm)[0],
-    rules: findAll(out, /^ {2}(?:rule|or): +(.*) \(exercises/gm),
-    guarantee: findAll(out, /^ {2}broken: (.*)/gm)[0],
+    rules: findAll(out, /^ {2}(?:Rule|Or rule) (.*) \(exercises/gm),
+    guarantee: findAll(out, /^ {2}Broken: (.*)/gm)[0],
     hints: findAll(out, /^ {2}hint: .* (\S+)$/gm).map(question),
   };
 }
@@ -102,7 +102,7 @@ async function askSite(id: string, files: Files): Promise<Said> {
   const said = {
     verdict: (await read(".message"))[0],
     rules: (await read(".rule")).map((text) => text.replace(/^(Rule|Or rule) /, "")),
-    guarantee: (await read(".guarantee"))[0]?.replace("The broken guarantee: ", ""),
+    guarantee: (await read(".guarantee"))[0]?.replace("Broken: ", ""),
     hints: await read("[aria-live] p"),
   };
   await page.close();

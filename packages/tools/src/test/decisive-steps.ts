@@ -35,6 +35,13 @@ export async function surveyReports(root: string, records: readonly RequirementR
     // A call of a function has no steps to choose from.
     if (findFailedCall(run)) continue;
 
+    const name = `${exercise.slice(0, 2)} ${target.slice("mutant:".length)}`;
+    // Without its beginning, a run can't be replayed on the reference, so it counts as a miss.
+    if (run.omittedEvents) {
+      reports.push({ name, showsDecisiveStep: false, blamesAnotherNode: false });
+      continue;
+    }
+
     const options = { root, exerciseId: exercise, target: { kind: "solution" }, debug: true } as const;
     if (!references.has(exercise)) references.set(exercise, await bundleSubmission(options));
     const token = decodeToken(trace);
@@ -43,7 +50,7 @@ export async function surveyReports(root: string, records: readonly RequirementR
     const isFaultyRun = steps.some(({ code }) => code) && run.violation?.kind !== "unreached";
     if (decisiveStep < 0 && !isFaultyRun) continue;
     reports.push({
-      name: `${exercise.slice(0, 2)} ${target.slice("mutant:".length)}`,
+      name,
       showsDecisiveStep: decisiveStep >= 0 && !findHiddenSteps(run).includes(decisiveStep),
       blamesAnotherNode: decisiveStep >= 0 && listWrongNodes(run).some((node) => node !== steps[decisiveStep]!.node),
     });

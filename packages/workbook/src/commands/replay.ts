@@ -7,6 +7,7 @@ import { printJson } from "@workbook/course/internal/json";
 import { findShownFailure, progressOf, readProgress } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { describe as sentenceOf, toHtml, toSvg } from "@workbook/diagram";
+import { CodeFrames } from "@workbook/diagram/internal";
 import {
   bundleSubmission,
   replayCommand as commandToReplay,
@@ -17,7 +18,8 @@ import {
   parseTarget,
   type Target,
 } from "@workbook/grading";
-import { matchByName, matchByPath, resolveTypedPath } from "@workbook/grading/course";
+import { markCitedSteps } from "@workbook/grading/citation";
+import { matchByName, matchByPath, readExercise, resolveTypedPath } from "@workbook/grading/course";
 import { openRunJudge } from "@workbook/grading/run";
 import type { JudgedRun, RecordedRun } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
@@ -30,13 +32,15 @@ import { dim, yellow } from "../colours.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root, version } from "../installation.ts";
 import { renderCall } from "../replay-call.ts";
-import { drawRun } from "../run-diagram.ts";
+import { drawRun, paint, readColumns } from "../run-diagram.ts";
 import { parseTargetOptions } from "../targets.ts";
 
 interface Options {
   readonly svg?: string;
   readonly html?: string;
   readonly debug?: number;
+  /** True for the event that the other views open at. */
+  readonly event?: number | true;
   readonly json?: boolean;
   readonly submission?: string;
   readonly sample?: boolean;
@@ -48,6 +52,7 @@ export function replayCommand(): Command {
     .argument("<TOKEN|FILE|NN>", "a token (wb1.…), a file that contains one, or an exercise whose last grade failed")
     .argument("[REQUIREMENT]", "the failed requirement to replay (default: the one that the grade showed)")
     .option("--sample", "show a run of the exercise in which your code prints, even if nothing fails")
+    .option("--event [N]", "also show the lines that this event ran (default: the rule's last event)", parseStep)
     .option("--svg <FILE>", "write the diagram as a picture")
     .option("--html <FILE>", "write a page to step through the run")
     .option("--json", "print the result as JSON")
@@ -68,11 +73,14 @@ async function replay(name: string, requirement: string | undefined, options: Op
 
   const isExercise = /^\d/.test(name) || matchByName(name, exerciseIds(root)).length > 0 || isInExercise(name);
   const text = sample?.token ?? fileToken ?? (isExercise ? findSavedToken(name, requirement) : name);
-  const { exercise, trace, notes, render } = await replayToken(text, target, options.debug);
+  const { exercise, trace, notes, render, replayed } = await replayToken(text, target, options.debug);
+  const code = drawCode(replayed, options);
 
   for (const note of notes) process.stderr.write(`${yellow(note)}\n`);
   if (options.json) printJson("replay", { exercise, trace });
-  else process.stdout.write(`${render.text()}\n`);
+  else process.stdout.write(`${render.text()}\n${code}`);
+  if (code === "" && !options.json && replayed.steps.some(({ path }) => path))
+    process.stderr.write(`\n${dim("to see the lines that an event ran, add --event and its number")}\n`);
 
   const isFromLastGrade = !sample && fileToken === undefined && isExercise;
   if (isFromLastGrade) {
@@ -82,6 +90,16 @@ async function replay(name: string, requirement: string | undefined, options: Op
 
   if (options.svg !== undefined) writeAtomic(options.svg, render.svg());
   if (options.html !== undefined) writeAtomic(options.html, render.html());
+}
+
+function drawCode(trace: Trace, { event }: Options): string {
+  if (event === undefined) return "";
+
+  const frames = new CodeFrames(trace);
+  const row = event === true ? frames.openingRow : frames.events.indexOf(event);
+  if (row < 0)
+    throw new Error(`this run has no event ${event}; choose one up to ${frames.events.at(-1)}, or 0 for the start`);
+  return `\n${frames.draw(row, readColumns(), paint).join("\n")}\n`;
 }
 
 /** A run in which the code prints, or else one without faults. */
@@ -148,24 +166,15 @@ function findSavedToken(name: string, requirement: string | undefined): string {
   throw new Error(`the last grade of ${id} has no failing run for ${requirement}; choose one of ${failedIds}`);
 }
 
-/**
- * Replays a token, and writes its HTML page.
- *
- * @param knownVerdict the verdict of a grade that has just ended, which saves starting a worker
- */
-export async function writeRunPage(text: string, target: Target | undefined, knownVerdict?: RunVerdict): Promise<void> {
-  const { exercise, render } = await replayToken(text, target, undefined, knownVerdict);
+/** Replays a token, and writes its HTML page. */
+export async function writeRunPage(text: string): Promise<void> {
+  const { exercise, render } = await replayToken(text, undefined);
   const file = runPagePath(exercise);
   save(file, () => writeAtomic(file, render.html()));
 }
 
 /** Replays a run and checks its properties. The target defaults to the token's. */
-async function replayToken(
-  text: string,
-  targetOverride: Target | undefined,
-  debug?: number,
-  knownVerdict?: RunVerdict,
-) {
+async function replayToken(text: string, targetOverride: Target | undefined, debug?: number) {
   const token = decodeToken(text);
   const { exercise } = token;
   if (!exerciseIds(root).includes(exercise)) throw new Error(`there is no exercise ${exercise} here`);
@@ -174,19 +183,17 @@ async function replayToken(
   const replayResult = await execute(token, target, debug);
 
   const choices = replayResult.trace.steps.map(({ choice }) => choice);
-  const isKnown = knownVerdict !== undefined && replayResult.isSame;
-  const judged: JudgedRun = isKnown ? { verdict: knownVerdict } : await judge(exercise, target, { ...token, choices });
-
-  const { verdict, repeated } = judged;
+  const { verdict, repeated } = await judge(exercise, target, { ...token, choices });
   if (repeated) {
     const trace = { ...repeated.trace, labels: replayResult.trace.labels };
     const notes = trace.violation ? [] : [`to try the other inputs: ${gradeCommand(exercise, root, target)}`];
-    return { exercise, trace, notes, render: trace.violation ? renderRun(trace) : renderCall(repeated) };
+    const render = trace.violation ? renderRun(trace) : renderCall(repeated);
+    return { exercise, trace, notes, render, replayed: { ...replayResult.trace, violation: trace.violation } };
   }
 
-  const trace = applyVerdict(replayResult, verdict);
+  const trace = markCitedSteps(readExercise(root, exercise), applyVerdict(replayResult, verdict));
   const notes = [...listNotes(token, target, { ...replayResult, trace }, verdict)];
-  return { exercise, trace, notes, render: renderRun(trace) };
+  return { exercise, trace, notes, render: renderRun(trace), replayed: trace };
 }
 
 async function judge(exercise: string, target: Target, run: RecordedRun): Promise<JudgedRun> {

@@ -125,7 +125,7 @@ async function showRun({ id, number, failure }: DashboardChoice["exercise"]): Pr
 
   const { writeRunPage } = await import("../commands/replay.ts");
   try {
-    await writeRunPage(failure.trace, undefined);
+    await writeRunPage(failure.trace);
     await openUrl(pathToFileURL(runPagePath(id)).href);
   } catch (error) {
     // Code that was saved since the grade may not load.

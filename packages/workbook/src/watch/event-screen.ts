@@ -16,7 +16,8 @@ export class EventScreen {
   /** Takes the replayed run, and selects its opening event. */
   load(run: Trace): void {
     if (!run.steps.some(({ path }) => path)) {
-      this.remark = "There are no lines to show: this run doesn't enter your code, or your code has changed since.";
+      const reason = run.omittedEvents ? "is too long to replay" : "doesn't enter your code as it is now";
+      this.remark = `There are no lines to show, because this run ${reason}.`;
       return;
     }
 

@@ -281,7 +281,7 @@ export class WatchSession {
     const { finished, feedback } = this.view;
     const url = pathToFileURL(runPagePath(this.exercise)).href;
     if (!finished) this.say("The run's page will be ready when the grade ends.");
-    else if (!feedback?.failure?.record.trace) this.say("There's no failing run to show.");
+    else if (!feedback?.failure?.record.run) this.say("There's no failing run to show.");
     else {
       this.say(`${dim("Opening")} ${url}`);
       await this.runPage;

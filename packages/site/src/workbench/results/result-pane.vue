@@ -4,6 +4,7 @@ import { computed, ref, watch } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import RunBoard from "../runs/run-board.vue";
+import RunView from "../runs/run-view.vue";
 import MessageText from "../widgets/message-text.vue";
 import type { Workbench } from "../workbench.ts";
 import FailureReport from "./failure-report.vue";
@@ -16,6 +17,8 @@ const { tests, isGrading, isOutdated, results } = bench;
 const { failure, viewedStep, stage } = results;
 const pane = ref<HTMLElement>();
 const token = computed(() => failure.value?.record.trace);
+/** The end of a run that is too long to replay. */
+const ending = computed(() => (!token.value && failure.value?.run ? { run: failure.value.run } : undefined));
 const isPassed = computed(() => !failure.value && viewedStep.value?.isPassed);
 /** True while the last grade's failing run is shown, replayed on the code that is being graded. */
 const isRetrying = computed(() => isGrading.value && bench.hadFailingRun.value && !failure.value && !isPassed.value);
@@ -48,13 +51,14 @@ watch([() => failure.value?.record.id, isPassed], () => pane.value?.scrollTo(0, 
     </template>
     <PassedStep v-else-if="isPassed && panes" :key="viewedStep!.title" :bench="bench" :panes="panes" :step="viewedStep!" @tests="$emit('tests')" />
     <template v-else>
-      <FailureReport v-if="failure" :bench="bench" :failure="failure" :class="{ 'above-run': token }" @go="$emit('go', $event)" />
+      <FailureReport v-if="failure" :bench="bench" :failure="failure" :class="{ 'above-run': token || ending }" @go="$emit('go', $event)" />
       <p v-else-if="isGrading" class="report waiting">Checking {{ panes ? "this step" : "your code" }}…</p>
       <p v-else-if="panes && stage === 'none'" class="report waiting">Grade your code. If the checker finds a run that breaks it, you'll see that run here.</p>
       <RunBoard v-if="token || isRetrying" :key="boardKey" :run="bench.run" :is-grading="isRetrying">
         <p v-if="news" class="news-of-run" role="status">{{ news }}</p>
         <p v-else-if="failure" class="requirement" :title="failure.record.title">Fails: <MessageText :text="failure.record.title" /></p>
       </RunBoard>
+      <RunView v-else-if="ending" :shown="ending"><p>This run is too long to replay, so here is its end.</p></RunView>
     </template>
   </div>
 </template>
