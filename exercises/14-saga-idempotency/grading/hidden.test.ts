@@ -75,6 +75,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     // The sender gives up both payments, and a duplicate of the first `refunded` arrives while it waits for the second.
     // A sender that looks for its answer after each sleep needs two early timeouts more for that.
     const lateRefunded = await explore(silence({ unheard: patience }), {

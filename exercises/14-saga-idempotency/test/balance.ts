@@ -48,6 +48,7 @@ const open: Monitor<Open> = {
       const { type, key } = event.message as unknown as Answer;
       return type === "refunded" && fieldOf(before.keys, key) ? { ...before, forgotten: key } : before;
     }
+
     const movement = event.node === "bank" && event.kind === "stable" && (event.record as unknown as Movement);
     if (movement && movement.type === "debit") return { ...before, keys: withField(before.keys, movement.key, true) };
     return {

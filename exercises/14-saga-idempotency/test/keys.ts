@@ -33,6 +33,7 @@ const mismatches: Monitor<Mismatches> = {
       return { ...before, come: withField(before.come, message.key, known === what ? what : "several") };
     }
     if (message?.type !== "mismatch" || before.unearned !== undefined) return before;
+
     const { key } = message;
     return fieldOf(before.come, key) === "several" ? before : { ...before, unearned: key };
   },
@@ -78,6 +79,7 @@ const uses: Monitor<Uses> = {
   observe: (before, event) => {
     if (event.node !== "receiver") return before;
     if (event.kind === "crash") return { ...before, owed: noFields };
+
     const message = messageOf(event);
     if (message?.key === undefined) return before; // A reply of the bank.
     const { type, key } = message;
@@ -100,6 +102,7 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       sentence: `a different request with key ${key} got conflict instead of mismatch`,
       subjects: [],
     };
+
   const same = fieldOf(come, begun) ?? 0;
   if (answered > same)
     return {
@@ -107,6 +110,7 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       sentence: `a different request with key ${key} got the original request's response instead of mismatch`,
       subjects: [],
     };
+
   const others = fieldsOf(come).reduce((sum, [, count]) => sum + count, -same);
   return mismatched > others
     ? {
@@ -190,10 +194,12 @@ const conflicts: Monitor<Conflicts> = {
   observe: (before, event) => {
     const message = event.node === "receiver" ? messageOf(event) : undefined;
     if (message?.key === undefined || before.unearned !== undefined) return before;
+
     const { type, key } = message;
     const work = fieldOf(before.work, key);
     if (type !== "conflict") return { work: withField(before.work, key, workAfter(work, type)) };
     if (work === "charging" || work === "refunding") return before;
+
     const why =
       work === "answered" || work === "refunded" ? "the bank had already replied" : "it had never seen that key";
     return { ...before, unearned: `the receiver responded conflict for ${key}, although ${why}` };
@@ -227,6 +233,7 @@ const atTheBank: Monitor<AtTheBank> = {
   initial: () => ({ debits: 0, entries: 0 }),
   observe: (before, event) => {
     if (event.node !== "bank") return { ...before, entries: before.entries + entriesOf(event).length };
+
     const isDebit = event.kind === "stable" && (event.record as unknown as Movement).type === "debit";
     return isDebit ? { ...before, debits: before.debits + 1 } : before;
   },

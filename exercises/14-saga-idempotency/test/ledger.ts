@@ -49,6 +49,7 @@ function nameOf(node: NodeId, record: Plain, which: (it: Entry | Debit | Credit)
   const entry = node === "receiver" ? entryOf(record) : undefined;
   if (entry) return `the ${entry.kind} ${which(entry)}`;
   if (node !== "bank") return undefined;
+
   const movement = record as unknown as Movement;
   if (movement.type === "declined") return undefined;
   return `the bank's ${movement.type} ${which(movement)}`;
@@ -62,6 +63,7 @@ export const money = followAmounts("money", { accounts: 10_000 }, (event, heldIn
     return [{ place: "accounts", amount: movement.type === "debit" ? -movement.cents : movement.cents }];
   }
   if (event.node !== "receiver") return [];
+
   const cents = centsIn(recordsOf(event));
   return [{ place: "ledger", amount: event.kind === "compact" ? cents - heldIn("ledger") : cents }];
 });

@@ -47,6 +47,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
       const { node } = event;
       const list = lists[node];
       if (!list || before.broken) return before;
+
       const progress = fieldOf(before.all, node) ?? atStart;
       const next = (now: Progress | Diagnosis, owners = before.owners): Senders =>
         "code" in now
@@ -56,6 +57,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
       if (event.kind === "emit") return next(afterOutcome(progress, list, event.observation as unknown as Outcome));
       if (event.kind !== "send")
         return next({ begun: progress.begun.map((it) => ({ ...it, charges: 0 })), conflicts: 0 });
+
       const request = event.message as unknown as Request;
       const owner = fieldOf(before.owners, request.key) ?? node;
       if (owner !== node)
@@ -106,6 +108,7 @@ function afterRequest(progress: Progress, list: readonly Payment[], request: Req
       return { code: "too-many-keys", sentence: `used more keys than it has payments: ${key}` };
     return afterRequest({ ...progress, begun: [...progress.begun, { key, heard: [], charges: 0 }] }, list, request);
   }
+
   const { step, account, cents } = list[index]!;
   const { charges, gaveUp, shown } = progress.begun[index]!;
   if (request.type === "refund")
@@ -134,6 +137,7 @@ function afterOutcome(
   { type, step, outcome }: Outcome,
 ): Progress | Diagnosis {
   if (type !== "outcome") return progress;
+
   const index = list.findIndex((it) => it.step === step);
   const begun = progress.begun[index];
   if (!begun)
@@ -143,9 +147,11 @@ function afterOutcome(
     };
   if (begun.shown && begun.shown !== outcome)
     return { code: "outcome-changed", sentence: `reported ${step} as ${begun.shown}, and then as ${outcome}` };
+
   const { heard, gaveUp } = begun;
   if (outcome !== "withdrawn" && gaveUp)
     return { code: "outcome-after-giving-up", sentence: `reported ${step} as ${outcome} after giving up on it` };
+
   const answer = ({ paid: "charged", refused: "refused", withdrawn: "refunded" } as const)[outcome];
   if (!heard.includes(answer))
     return {

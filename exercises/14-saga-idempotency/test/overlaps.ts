@@ -19,6 +19,7 @@ function observe(calls: Calls, event: Observed): Calls {
     return { ...calls, open: [...calls.open, (event.message as unknown as Debit | Credit).type].slice(-2) };
 
   if (event.kind !== "deliver" || event.node !== "receiver" || calls.hasCrashed) return calls;
+
   const { type, key } = event.message as unknown as Request;
   return { ...calls, early: [...new Set([...calls.early, `${type} ${key}`])].sort() };
 }

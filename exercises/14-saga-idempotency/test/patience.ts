@@ -21,6 +21,7 @@ const requestCounts: Monitor<RequestCounts> = {
     if (event.node !== "sender" || before.hasty !== undefined) return before;
     if (event.kind === "crash") return { ...before, crashes: before.crashes + 1 };
     if (event.kind !== "send") return before;
+
     const { type, key } = event.message as unknown as Request;
     const count = fieldOf(before.charges, key) ?? 0;
     if (type === "charge") return { ...before, charges: withField(before.charges, key, Math.min(count + 1, patience)) };

@@ -49,10 +49,12 @@ function sent(before: Books, { node, message }: Extract<Observed, { readonly kin
     const untrue = before.untrue ?? findFalseReceipt(before, message as unknown as Answer);
     return untrue === before.untrue ? before : { ...before, untrue: untrue! };
   }
+
   const request = message as unknown as Request;
   const account = accountOf(before, request.key);
   if (request.type === "refund")
     return account.unwanted ? before : withAccount(before, request.key, { unwanted: true });
+
   const what = describeCharge(request);
   if (account.asked.includes(what)) return before;
   return withAccount(before, request.key, { asked: [...account.asked, what].sort() });
@@ -62,6 +64,7 @@ function afterBankRecord(before: Books, movement: Movement): Books {
   const { type, key } = movement;
   const next = { ...before, moved: before.moved + 1 };
   if (type === "declined") return withAccount(next, key, { declined: true });
+
   const noted = withAccount(next, key, type === "debit" ? { receipt: next.moved } : { returned: true });
   return moved(noted, movement, type === "debit", "at the bank");
 }
@@ -73,6 +76,7 @@ function moved(before: Books, movement: Debit | Credit | Entry, isCharge: boolea
   if (before.unasked || what === charge) return before;
   if (isCharge && charge === undefined && asked.includes(what))
     return withAccount(before, movement.key, { charge: what });
+
   const right = charge ?? ((isCharge && asked.join(" or ")) || "nothing");
   const kind = isCharge ? "charge" : "refund";
   return { ...before, unasked: `the ${kind} with key ${movement.key} ${where} is for ${what} instead of ${right}` };
@@ -81,6 +85,7 @@ function moved(before: Books, movement: Debit | Credit | Entry, isCharge: boolea
 function findFalseReceipt(books: Books, answer: Answer): string | undefined {
   const { type, key } = answer;
   if (type === "mismatch" || type === "conflict") return undefined;
+
   const { receipt, returned, declined, unwanted } = accountOf(books, key);
   if (type === "charged" && receipt !== answer.receipt)
     return `the charge with key ${key} was answered with receipt ${answer.receipt}, but the bank issued a different one`;

@@ -24,6 +24,7 @@ function next(before: Recovery, event: Observed): Recovery {
     return before.crashed || event.from === "bank" ? before : { ...before, old: withKeyOf(before.old, event.message) };
   if (event.kind === "send")
     return event.to === "bank" ? { ...before, open: withKeyOf(before.open, event.message) } : before;
+
   const entered = entriesOf(event).map(({ key }) => key);
   return { ...before, open: before.open.filter((key) => !entered.includes(key)) };
 }

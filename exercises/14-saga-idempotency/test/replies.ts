@@ -11,8 +11,10 @@ const unanswered: Monitor<PersistentRecord<number>> = {
   observe: (before, event) => {
     if (event.node !== "receiver") return before;
     if (event.kind !== "deliver" && event.kind !== "send") return noFields;
+
     const [sender, change] = event.kind === "deliver" ? [event.from, 1] : [event.to, -1];
     if (sender === "bank") return before;
+
     const name = `${sender} with key ${(event.message as unknown as Request | Answer).key}`;
     const open = (fieldOf(before, name) ?? 0) + change;
     return withField(before, name, open > 0 ? open : undefined);

@@ -32,6 +32,7 @@ export function withTold(all: AllTold, name: string, change: (told: Told) => Tol
   const before = fieldOf(all.charges, name) ?? untold;
   const after = before.untrue === undefined ? change(before) : before;
   if (after === before) return all;
+
   const untrue = all.untrue ?? after.untrue;
   const charges = withField(all.charges, name, after);
   return untrue === undefined ? { charges } : { charges, untrue };
@@ -50,6 +51,7 @@ export function chargesIn({ charges }: AllTold): Told[] {
 export function entered(told: Told, name: string, { kind }: Entry): Told {
   if (kind === "refund") {
     if (told.charge === "undone") return told;
+
     const untrue = told.charge
       ? undefined
       : {
@@ -60,6 +62,7 @@ export function entered(told: Told, name: string, { kind }: Entry): Told {
     return { ...told, charge: "undone", untrue };
   }
   if (told.charge) return told;
+
   const word = told.refunded ? "refunded" : told.said?.replace(/ .*/, "");
   const sentence = `${name} was reported as ${word}, and then it took effect`;
   return {

@@ -17,6 +17,7 @@ const turns: Monitor<Turns> = {
     if (event.node !== "sender" || before.answered || before.early) return before;
     if (event.kind === "deliver")
       return (event.message as unknown as Answer).type === "conflict" ? before : { ...before, answered: true };
+
     const request = event.kind === "send" ? (event.message as unknown as Request) : undefined;
     const isSecond = request?.type === "charge" && request.cents === orderOf(2)[1]!.cents;
     return isSecond ? { ...before, early: true } : before;

@@ -83,6 +83,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     for (const unheard of [patience - 1, patience]) {
       const outcome = unheard < patience ? "paid" : "withdrawn";
       const result = await explore(silence({ unheard }), {
@@ -92,6 +93,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     const result = await explore(silence({ unheard: patience }), {
       network: "multiset",
       faults: { ...none, drops: Infinity },
@@ -178,6 +180,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     // A response for the first payment arrives during the third.
     const three = await explore(order({ payments: 3, bank: "idempotent", declines: 0 }), {
       network: "multiset",
@@ -186,6 +189,7 @@ requirement(
       eventually: [allOutcomesReported(3), conserved(eventually, money)],
     });
     expect(three).toHold();
+
     // The first step's name is a prefix of the second's.
     const similar = await explore(similarSteps({ bank: "idempotent", declines: 0 }), {
       network: "multiset",
@@ -193,6 +197,7 @@ requirement(
       eventually: [allArePaid(2 * 500)],
     });
     expect(similar).toHold();
+
     const both = await explore(twoOrders({ bank: "idempotent", declines: 0 }), {
       network: "multiset",
       faults: none,
@@ -306,6 +311,7 @@ requirement(
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
+
     // The last refunds arrive too late for a correct response. They only test whether the receiver still knows the charges it has begun.
     for (const day of [{ ...slowDay, payments: 1, sends: "charge@0", crash: { receiver: 0.5 } }, slowDay]) {
       const properties = { always: [begunIsKept], sometimes: [isAnswered("charged")] };

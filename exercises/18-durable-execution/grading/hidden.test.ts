@@ -78,6 +78,7 @@ requirement(
     await check(tools, { releases: ["survey", "first", "survey"], items: [], reaches: "stuck" });
     await check(tools, { releases: ["at-once"], items: [], orders: 2, crashes: 1 });
     await checkLongFaults(tools);
+
     // An execution may perform its steps one after another, which takes long on a slow link.
     const result = await tools.fuzz({ clusters: 45, healingMs: 3_600_000, scenarios });
     expect(result).toHold();

@@ -84,6 +84,7 @@ export function observerOf(worker: NodeId): Monitor<Order> {
 
 function atOtherNode(order: Order, event: Observed): Order {
   if (event.kind !== "stable" || event.node.startsWith("worker")) return order;
+
   const { key, answer } = event.record as unknown as Done;
   const entry = order.sure.find((known) => known.key === String(key));
   return entry ? changed(order, entry, { answer }) : order;
@@ -96,6 +97,7 @@ function atWorker(order: Order, event: Observed): Order {
     return { ...rest, run: newRun };
   }
   if (event.kind !== "emit") return order;
+
   const shown = Object(event.observation) as Shown;
   switch (shown.type) {
     case "runs":
@@ -134,11 +136,13 @@ function compareWithHistory(order: Order, what: string): Order {
   const differs = (entry: Entry) => entry.what !== what && (entry.at === run.steps.length || what === "the end");
   const other = ahead(run, order.sure).find(differs);
   if (!other) return ahead(run, order.perhaps).some(differs) ? inRun(order, { mayBeStuck: true }) : order;
+
   const sentence = `the code has ${what} where the history has ${other.what}`;
   const code = what === "the end" ? "ends-before-marker" : undefined;
   if (other.key === undefined) return inRun(order, { mismatch: { promise: "version marks", sentence, code } });
   if (what === "the end") return inRun(order, { mismatch: { promise: "the end", sentence } });
   if (other.isSeen) return inRun(order, { mismatch: { promise: "agreement", sentence } });
+
   const underWay = `the code has ${what} where ${other.what} was in flight at a crash`;
   return inRun(order, { mismatch: { promise: "steps under way", sentence: underWay } });
 }
@@ -157,6 +161,7 @@ function gets(order: Order, { nth, step, answer }: Extract<Shown, { type: "gets"
   const entry = stepAt(order, nth - 1);
   if (entry?.what === step && entry.answer === answer && answer !== undefined)
     return changed(order, entry, { isSeen: true });
+
   const owner = order.sure.find((other) => other.answer === answer && answer !== undefined);
   const whose = owner ? `which is the response to ${owner.what}` : "which no service returned for it";
   const sentence = `${step} got ${JSON.stringify(answer)}, ${whose}${owner?.what === step ? " at another position" : ""}`;
@@ -190,6 +195,7 @@ function sends(order: Order, request: Request): Order {
   if (at >= 0) return addRecordedEntry(order, { at, what, key });
   if (!steps.includes(what))
     return broken("agreement", `${what} is sent, although the workflow isn't waiting for this step`, "sent-unasked");
+
   const first = stepAt(order, steps.lastIndexOf(what))?.key;
   return broken("one key a step", `${what} had the key ${first} and now has ${key}, so it will take effect twice`);
 }
@@ -211,11 +217,13 @@ function asksPatched(order: Order, mark: string): Order {
 
 function getsPatched(order: Order, { change, path }: Extract<Shown, { type: "gets-patched" }>): Order {
   if (isOver(order)) return order;
+
   const { run } = order;
   const what = markOf(change);
   const answer = path === "new";
   const wrong = (why: string) => broken("version marks", `patched("${change}") is ${answer}, although ${why}`);
   if (what in run.paths) return run.paths[what] === answer ? order : wrong(`it was ${!answer} earlier in this run`);
+
   const entries = ahead(run, order.sure);
   const isHere = (entry: Entry) => entry.what === what && entry.at === run.steps.length;
   const next = inRun(order, { paths: { ...run.paths, [what]: answer } });
@@ -237,6 +245,7 @@ function returns(before: Order, result: Answer): Order {
 
 function finishes(order: Order, result: Answer): Order {
   if (order.results.includes(result)) return { ...order, results: [result], isFinished: true, outcome: "finished" };
+
   const { mismatch, isBroken } = order.run;
   const finished = `the order finished with ${JSON.stringify(result)}`;
   if (order.isFinished) return broken("the end", `${finished}, but its result was ${JSON.stringify(order.results[0])}`);

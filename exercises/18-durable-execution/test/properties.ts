@@ -22,6 +22,7 @@ const owners: Monitor<{ readonly of: Readonly<Record<string, string>>; readonly 
   initial: () => ({ of: {} }),
   observe: (state, event) => {
     if (event.kind !== "send" || !event.node.startsWith("worker") || state.shared) return state;
+
     const key = `the key ${(event.message as unknown as Request).key}`;
     const owner = state.of[key];
     if (owner === undefined) return { of: { ...state.of, [key]: event.node } };
@@ -70,6 +71,7 @@ export function propertiesOf({ orders = 1 }: Shop, upTo: UpTo = "version marks")
       return lasting(
         always(guarantee, observer, ({ breach }) => {
           if (breach?.promise !== guarantee) return undefined;
+
           const sentence = whose + breach.sentence;
           return { code: breach.code ?? "invariant-violated", sentence, subjects: orders > 1 ? [workers[index]!] : [] };
         }),
@@ -100,6 +102,7 @@ function diagnoseWait(worker: string, { run, sure }: Order): Diagnosis {
       sentence: `${neverEnds}, although ${run.mismatch.sentence}`,
       nodes: [worker],
     };
+
   const unanswered = run.steps.find((_, at) => !sure.some((entry) => entry.at === at && entry.isSeen));
   return unanswered
     ? {

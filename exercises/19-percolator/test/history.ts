@@ -60,13 +60,17 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
     const attempts = withField(before.attempts, nameAttempt(client, nth + 1), attempt);
     return { ...before, attempts, begun: withField(before.begun, client, nth + 1) };
   }
+
   const name = nameAttempt(client, nth);
   const attempt = fieldOf(before.attempts, name);
+
   // A shard may emit values of its own.
   if (!attempt) return before;
+
   const update = (change: Partial<Attempt>) => withField(before.attempts, name, { ...attempt, ...change });
   if ("key" in report) return { ...before, attempts: update({ accesses: [...attempt.accesses, report] }) };
   if (report.type === "abort") return { ...before, attempts: update({ decision: "abort" }) };
+
   const attempts = update({ decision: "commit", endedAt: before.commits + 0.5 });
   return { ...before, attempts, commits: before.commits + 1 };
 }

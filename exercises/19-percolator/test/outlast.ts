@@ -24,6 +24,7 @@ const lockedOut: Witness = {
 /** However often a key is locked, a reader neither throws nor makes up a value, and a writer at most aborts. */
 export async function checkRepeatedLocks({ simulate }: RequirementTools): Promise<void> {
   const oneRun = { seeds: 1, latency: constant(1), faults: calm, audits: false, shrinkingEvents: 500 };
+
   // The writers never stop, so the run ends with its witness. A backoff may make that take very long.
   const length = { witness: lockedOut, faultsMs: 1e12, healingMs: 0 };
 

@@ -39,6 +39,7 @@ function diagnoseFracturedRead({ attempts }: Seen): Diagnosis | undefined {
     const writer = { name, keys: new Set(writes.map(({ key }) => key)) };
     for (const write of writes) writers.set(nameVersion(write), writer);
   }
+
   for (const [reader, { accesses }] of all) {
     const reads = listForeignReads(accesses).map((read) => ({ ...read, writer: writers.get(nameVersion(read)) }));
     for (const { key, writer } of reads) {
@@ -67,7 +68,9 @@ function describeAnomaly(state: Seen): Diagnosis | undefined {
     isForbidden(name),
   );
   if (!anomaly) return undefined;
+
   const { name, sentence, dependencies } = anomaly;
+
   // The isolation checker explains a cycle in terms of serializability, which this exercise doesn't require.
   return {
     code: name,

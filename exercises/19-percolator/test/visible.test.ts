@@ -21,6 +21,7 @@ requirement(
   { id: "snapshot", points: 8, concept: "snapshot isolation", mutant: "reads-the-latest-version", hint: "snapshots" },
   async (tools) => {
     await check(tools, { transfer: `pause, ${transfer}`, auditor: "r ann, pause, r bob" }, {}, ["transfer"]);
+
     // The writer begins before the reader, and commits after the reader has begun.
     await check(tools, { T1: "r z, pause, w x 1, w y 1", T2: "r x, pause, r y, r x" }, {}, ["T1"]);
   },
@@ -60,6 +61,7 @@ requirement(
   async (tools) => {
     await check(tools, { transfer, auditor: audit });
     await check(tools, { T1: "w x 1, w y 1; r y, r x" }, {}, ["T1"]);
+
     // A read that passes a lock can also lose an update.
     await check(tools, { T1: "r y, w x 1, w y 1", T2: "r y, w y 2" });
   },
@@ -80,8 +82,10 @@ requirement(
   async (tools) => {
     const faults = { crashes: { T1: 1 } };
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, w y 2; r x, r y" }, faults);
+
     // The primary key has a newer version by the time that somebody asks about the crashed transaction.
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, r x, w x 2; r x, r y" }, faults);
+
     // A lock may expire by a shard's timer, which a search can postpone beyond any number of retries. A simulation keeps the time.
     const result = await tools.simulate(store({ T1: "w x 1, w y 1", T2: "pause, w y 2, retry" }), {
       seeds: 30,
@@ -102,9 +106,11 @@ requirement(
   async (tools) => {
     await check(tools, { transfer, auditor: auditAfter("ann") }, { timeouts: { auditor: 2 } });
     await check(tools, { transfer, auditor: auditAfter("bob") }, { timeouts: { auditor: 2 } });
+
     // The transaction that ends the slow client's lock takes the key for itself.
     await check(tools, { T1: "w x 1, w y 1; pause, r x, r y", T2: "w x 2, w y 2" }, { timeouts: { T2: 1 } });
     await check(tools, { T1: "w x 1, w y 1", T2: "w z 2, w y 2; r z, r y" }, { timeouts: { T2: 1 } });
+
     // Each writer can hold the lock that the other one needs, until one of them times out.
     await check(tools, { T1: "w x 1, w y 1", T2: "w y 2, w x 2; r x, r y" });
   },
@@ -144,6 +150,7 @@ requirement(
 
     // A restored lock still has to expire, although the shard's timers are gone.
     await check(tools, { T1: "w x 1", T2: "pause, r x" }, { crashes: { T1: 1, A: 1 }, restarts: { A: 1 } });
+
     // A restored rollback still has to stop a delayed prewrite.
     const latePrewrite = { ...restarts("A"), duplicates: { "T1->A": 1 }, timeouts: { T2: 1 } };
     await check(tools, { T1: "w x 1", T2: "r x, r x" }, { ...latePrewrite, deliverAfterRestart: true });

@@ -4,6 +4,7 @@ import { LeaseService } from "#submission/lease-service.ts";
 import { Storage } from "#submission/storage.ts";
 import { Worker } from "#submission/worker.ts";
 import { Prober } from "./prober.ts";
+import { Reader } from "./reader.ts";
 import { Runner } from "./runner.ts";
 import { type Script, Zombie } from "./zombie.ts";
 
@@ -17,6 +18,8 @@ export type Workload = {
   readonly lastAtMs?: number;
   /** Adds the node `zombie`, with this script. */
   readonly zombie?: Script;
+  /** Adds the node `reader`, which takes the lease and reads the list at this interval. */
+  readonly readsEveryMs?: number;
 };
 
 /** The jobs are named a to z, and then a2 to z2, and so on. */
@@ -33,13 +36,14 @@ export function assignJobs({ jobs }: Workload): [NodeId, string[]][] {
 
 /** Some workers, the lease service `leases`, and the storage `storage`. */
 export const workers = defineCluster("workers", (workload: Workload) => {
-  const { workMs = 0, lastAtMs = 0, zombie } = workload;
+  const { workMs = 0, lastAtMs = 0, zombie, readsEveryMs } = workload;
 
   const clients = assignJobs(workload).map(([id, jobs], index, all): [NodeId, NodeFactory] => {
     const plan = { jobs, workMs, startMs: index === all.length - 1 ? lastAtMs : 0 };
     return [id, (ctx) => new Runner(ctx, (restricted) => new Worker(restricted), plan)];
   });
   if (zombie) clients.unshift(["zombie", (ctx) => new Zombie(ctx, zombie)]);
+  if (readsEveryMs) clients.push(["reader", (ctx) => new Reader(ctx, readsEveryMs)]);
 
   const servers: [NodeId, NodeFactory][] = [
     ["leases", (ctx) => new LeaseService(ctx)],

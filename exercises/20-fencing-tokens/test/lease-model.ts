@@ -167,6 +167,7 @@ function judgeRenewal(arrival: Arrival, token: Token, isRenewed: boolean): Model
 
   if (isRenewed) {
     if (lease.termFromMs !== undefined) return renew(before, atMs);
+
     const code = lease.isReleased ? "ended-lease-renewed" : "renewed-after-expiry";
     return diagnose(code, `replies renewed, although ${describeLease(lease, atMs)}`, before);
   }
@@ -198,6 +199,7 @@ export const leasesEndOnTime = invariant<State>("leases end on time", {
   initial: () => ({ model: { waiters: {} } }),
   observe(state, event, clock) {
     if (event.node !== "leases" || !clock) return state;
+
     const { model, arrival } = state;
 
     switch (event.kind) {
@@ -208,6 +210,7 @@ export const leasesEndOnTime = invariant<State>("leases end on time", {
       }
       case "send": {
         if (event.to !== arrival?.from) return state;
+
         const result = judgeReply(arrival, messageOf(event) as Reply<ToLeases> | undefined);
         return "code" in result ? { model, violation: result } : { model: result };
       }

@@ -5,8 +5,8 @@ import { expect } from "vitest";
 import { assignJobs, workers } from "#given/cluster.ts";
 import { leaseMs } from "#given/messages.ts";
 import { leasesEndOnTime } from "./lease-model.ts";
-import { reportOf } from "./monitors.ts";
-import { allFinish } from "./properties.ts";
+import { messageOf } from "./monitors.ts";
+import { allFinish, doneMeansWritten } from "./properties.ts";
 import { sampledSafety } from "./search.ts";
 import { keepsRenewing } from "./worker-model.ts";
 
@@ -20,46 +20,40 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   ).toHold();
 }
 
-const startsOver: Witness = {
-  name: "a new attempt at w1's job",
-  matches: (event) => event.node === "w1" && reportOf(event)?.type === "work",
+const newLease: Witness = {
+  name: "a new lease for w1",
+  matches: (event) => event.kind === "send" && event.to === "w1" && messageOf(event)?.type === "granted",
 };
 
-const rivalries = {
-  // An attempt takes few events here, so there's room for very many.
-  "two workers that pause after every step": {
-    workload: { jobs: [1, 1], workMs: 20_000, lastAtMs: 10_000 },
-    pause: { w1: 1, w2: 1 },
-    witness: { ...startsOver, times: 6, exceedsCounts: true },
-    faultsMs: 100_000_000,
-  },
-  // Among more workers, a backoff doesn't end the fight so soon.
-  "four workers with long jobs": {
-    workload: { jobs: [1, 1, 1, 1], workMs: 50_000, lastAtMs: 25_000 },
-    pause: { w1: 0.5, w2: 0.5, w3: 0.5, w4: 0.5 },
-    witness: { ...startsOver, times: 36 },
-    faultsMs: 4_000_000,
-  },
-};
+const oneRun = { seeds: 1, latency: uniform(1, 100), audits: false, shrinkingEvents: 5_000 };
+const longPauses = { ...calm, outage: constant(1.5 * leaseMs), exact: true };
 
-/** One fault costs a worker only one lease. Here the workers keep pausing, so they fence each other again and again. */
+/** One fault costs a worker only one lease. Here the workers keep pausing, so they're fenced again and again. */
 export async function checkRepeatedFencing({ simulate }: RequirementTools): Promise<void> {
-  for (const { workload, pause, ...length } of Object.values(rivalries)) {
-    const result = await simulate(workers(workload), {
-      ...length,
-      seeds: 1,
-      audits: false,
-      shrinkingEvents: 20_000,
-      latency: uniform(1, 100),
-      faults: { ...calm, pause, outage: constant(1.5 * leaseMs), exact: true },
-      // A backoff may have grown very long.
-      healingMs: 4_000_000,
-      waitsForGoals: true,
-      always,
-      eventually: [allFinish(assignJobs(workload))],
-    });
-    expect(result).toHold();
-  }
+  // An attempt takes few events here, so there's room for very many. The reader never stops, so there's no goal.
+  const againstReader = await simulate(workers({ jobs: [1], workMs: 10_000, readsEveryMs: 10_000 }), {
+    ...oneRun,
+    faults: { ...longPauses, pause: { w1: 1 } },
+    witness: { ...newLease, times: 8, exceedsCounts: true },
+    faultsMs: 100_000_000,
+    healingMs: 0,
+    always: [...always, doneMeansWritten],
+  });
+  expect(againstReader).toHold();
+
+  const workload = { jobs: [1, 1, 1, 1], workMs: 50_000, lastAtMs: 25_000 };
+  const faultsMs = 80 * workload.workMs;
+  const amongWorkers = await simulate(workers(workload), {
+    ...oneRun,
+    faults: { ...longPauses, pause: { w1: 0.5, w2: 0.5, w3: 0.5, w4: 0.5 } },
+    witness: { ...newLease, times: 40 },
+    faultsMs,
+    // A backoff may have grown for as long as the faults lasted.
+    healingMs: faultsMs,
+    always,
+    eventually: [allFinish(assignJobs(workload))],
+  });
+  expect(amongWorkers).toHold();
 }
 
 /** A worker keeps its lease through a very long job, in which every other renewal is lost. */

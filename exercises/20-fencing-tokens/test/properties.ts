@@ -25,6 +25,7 @@ export const noLostUpdate = invariant<Progress>("no lost update", {
           subjects: [event.node],
         },
       };
+
     const unseen = done.find((other) => !found[job]!.includes(other) && !found[other]!.includes(job));
     if (!unseen) return { found, done: [...done, job].sort() };
     return {
@@ -57,9 +58,11 @@ export const oneHolder = invariant<Tenure>("one holder at a time", {
       if (!lease || lease.holder === event.to) return { lease: { holder: event.to, token: message.token } };
 
       const sentence = `${event.to} gets the lease, although ${lease.holder} hasn't released token ${lease.token}`;
+
       // If the lease has expired, either its holder or the service may be at fault.
       return { violation: { code: "two-holders", sentence, nodes: state.isAfterStaleRelease ? [event.node] : [] } };
     }
+
     const report = reportOf(event);
     if (report?.type !== "work" || lease?.holder === event.node) return state;
     return {
@@ -79,6 +82,7 @@ export const tokensGrow = invariant<Verdict & { readonly latest?: Lease }>("toke
   observe(state, event) {
     const message = messageOf(event);
     if (event.kind !== "send" || message?.type !== "granted") return state;
+
     const { latest } = state;
     const { token } = message;
     if (!latest || token > latest.token) return { latest: { holder: event.to, token } };
@@ -153,6 +157,7 @@ function acknowledge(state: Writes, { token, entries }: Write): Writes {
   const { tokens } = state;
   const highest = tokens.at(-1) ?? 0;
   const next = { ...state, entries: [...new Set([...state.entries, ...entries])].sort() };
+
   // A storage may acknowledge a retransmitted write again, without applying it.
   if (tokens.includes(token)) return next;
   if (token >= highest) return { ...next, tokens: [...tokens, token] };
@@ -176,6 +181,7 @@ const writes: Monitor<Writes> = {
         },
       };
     if (event.node !== "storage") return state;
+
     const message = messageOf(event);
     const { asked, ...idle } = state;
     if (message?.type === "write") return { ...idle, asked: message };

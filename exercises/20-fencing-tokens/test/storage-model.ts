@@ -60,6 +60,7 @@ function judgeReply(model: Model, request: ToStorage, reply: Reply<ToStorage>): 
 
   // Only a token's first read must see the current list: a duplicate may get the earlier reply again.
   if (reply.type !== "found" || !isNew) return undefined;
+
   const lost = findMissing(required, reply.entries);
   if (lost) return diagnose("entry-lost", `returns a list without the entry ${lost}, whose write it has accepted`);
 
@@ -78,12 +79,14 @@ export const storageKeepsItsFence = invariant<Model>("the fence guards the list"
   initial: () => ({ fence: 0, required: [], allowed: [] }),
   observe(model, event) {
     if (event.node !== "storage") return model;
+
     const message = messageOf(event) as ToStorage | Reply<ToStorage> | undefined;
     if (!message || hasMalformedList(message)) return { ...model, request: undefined };
     if (message.type === "read" || message.type === "write") return applyRequest(model, message);
 
     const { request } = model;
     if (!request) return model;
+
     const next = { ...model, request: undefined, violation: judgeReply(model, request, message) };
     if (message.type === "fenced" || request.token < model.fence) return next;
     return { ...next, fence: request.token, required: request.type === "write" ? request.entries : model.required };

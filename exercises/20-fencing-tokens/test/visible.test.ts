@@ -42,6 +42,7 @@ requirement(
   { id: "takeover", points: 12, concept: "lease", mutant: "never-expires", hint: "expiry" },
   async (tools) => {
     await checkTakeover(tools);
+
     // Every job fits into its lease, but a timer that is left over from an earlier lease would cut it short.
     await checkNoTakeover(tools, { jobs: [1, 1, 1, 1], workMs: 2_000 });
     await checkDeadWaiter(tools);
@@ -64,6 +65,7 @@ requirement(
   async (tools) => {
     await search(tools, pair, [noStaleWrite, doneMeansWritten], { pauses: { w1: 1 } });
     await sample(tools, shortJobs, [noStaleWrite, doneMeansWritten], { seeds: 30, faults: { pause: { w1: 0.4 } } });
+
     // A lock that never expires would pass the checks above.
     await checkTakeover(tools);
   },
@@ -86,6 +88,7 @@ requirement(
   async (tools) => {
     await checkNoTakeover(tools, { ...pair, workMs: 30_000, lastAtMs: 2_800 });
     await checkTakeover(tools, 7_000);
+
     // w2 starts late, so the run goes on after w1 has finished.
     await sample(tools, { ...pair, lastAtMs: 10_000 }, [stopsRenewing], { seeds: 2 });
     await checkOneLoss(tools);
@@ -94,6 +97,7 @@ requirement(
     const lossy = { drop: { "w1->leases": 0.5, "w2->leases": 0.5 } };
     await checkRenewals(tools, longJobs, { seeds: 20, faults: lossy });
     await checkRenewals(tools, longJobs, { seeds: 20, faults: { pause: { w1: 0.2, w2: 0.05, storage: 0.3 } } });
+
     // These jobs end while a renewal is in flight, so its reply can arrive during the next lease.
     await checkRenewals(tools, { jobs: [4], workMs: 3_830 }, { seeds: 100, faults: lossy });
     await checkScatteredLosses(tools);
@@ -125,9 +129,11 @@ requirement(
   { id: "storage-restart", points: 8, concept: "crash recovery", mutant: "forgets-the-fence", hint: "restarts" },
   async (tools) => {
     await search(tools, pair, safety, { crashes: { storage: 1 }, restarts: { storage: 1 }, timeouts: { leases: 1 } });
+
     // Lost renewals let w2 take over while w1 is still working.
     const faults = { crash: { storage: 0.8 }, drop: { "w1->leases": 0.9 }, outage: uniform(0, 200) };
     await sample(tools, { ...pair, workMs: 8_000, lastAtMs: 2_000 }, sampledSafety, { seeds: 40, faults });
+
     // With more jobs, somebody reads what the storage has recovered after a zombie's request.
     const zombies = { crash: { storage: 0.5 }, pause: { w1: 0.4, w2: 0.4 } };
     await sample(tools, { jobs: [2, 2, 2] }, sampledSafety, { seeds: 40, faults: zombies });

@@ -16,6 +16,7 @@ export const onlyGrantedTokens = invariant<Verdict & { readonly owners: Readonly
 
       const isForStorage = message?.type === "read" || message?.type === "write";
       if (!isForStorage || state.owners[message.token] === event.node) return state;
+
       const sentence = `${event.node} sends a ${message.type} with token ${message.token}, which it was never granted`;
       return { ...state, violation: { code: "token-not-granted", sentence, nodes: [event.node] } };
     },
@@ -53,6 +54,7 @@ function mayPresumeExpiry({ activeMs, renewedMs, renewedBeforeMs }: Attempt, pun
 function findSilentWorker({ byWorker }: Attempts, clock: Clock): Diagnosis | undefined {
   for (const [worker, attempt] of Object.entries(byWorker)) {
     if (!attempt?.job) continue;
+
     const { job, token, activeMs, renewedMs } = attempt;
     const silentMs = Math.min(clock.nowMs, job.endMs) - Math.max(activeMs, renewedMs);
     if (silentMs <= leaseMs + roundTripMs || mayPresumeExpiry(attempt, clock.punctualSinceMs(worker))) continue;
@@ -113,6 +115,7 @@ export function keepsRenewing(workMs: number): Always {
     initial: () => ({ byWorker: {} }),
     observe(state, event, clock) {
       if (!clock) return state;
+
       const violation = findSilentWorker(state, clock);
       if (violation) return { ...state, violation };
 
@@ -136,6 +139,7 @@ export function survivesOneLoss(workMs: number): Always {
     initial: () => ({ renewedMs: 0 }),
     observe(state, event, clock) {
       if (!clock) return state;
+
       const { job, renewedMs } = state;
       const gapMs = Math.min(clock.nowMs, job?.endMs ?? 0) - renewedMs;
       if (job && gapMs > leaseMs) {
@@ -165,12 +169,14 @@ export const stopsRenewing = invariant<Verdict & { readonly releasedMs: Readonly
     initial: () => ({ releasedMs: {} }),
     observe(state, event, clock) {
       if (!clock) return state;
+
       const message = messageOf(event);
       if (message?.type === "release") return { releasedMs: { ...state.releasedMs, [message.token]: clock.nowMs } };
       if (message?.type !== "renew") return state;
 
       const sinceReleaseMs = clock.nowMs - (state.releasedMs[message.token] ?? Infinity);
       if (sinceReleaseMs <= leaseMs + roundTripMs) return state;
+
       const sentence = `${event.node} still renews token ${message.token}, ${formatMs(sinceReleaseMs)} after releasing it`;
       return { ...state, violation: { code: "renews-after-release", sentence, nodes: [event.node] } };
     },

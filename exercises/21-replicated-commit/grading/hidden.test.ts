@@ -15,6 +15,7 @@ requirement(
     await checkStore(tools, { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" }, { duplicates: { "A1->C1": 1 } }, [
       abortsOnlyIfSlow,
     ]);
+
     // The old and the new leader of group A both vote.
     const twoVoters = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 A2 B1" };
     await checkStore(tools, twoVoters, { timeouts: failover("A") });

@@ -20,6 +20,7 @@ const audience: Monitor<Audience> = {
   observe(state, event) {
     const message = messageOf(event);
     if (event.kind !== "send") return state;
+
     const isYes = message?.type === "vote" && message.vote === "yes";
     if (!isYes && message?.type !== "begin" && message?.type !== "inquire" && message?.type !== "decision")
       return state;

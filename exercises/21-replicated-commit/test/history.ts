@@ -45,6 +45,7 @@ export const history: Monitor<History> = {
   }),
   observe(state, event) {
     if (event.kind !== "send" || state.violation) return state;
+
     const message = messageOf(event);
     switch (message?.type) {
       case "begin":
@@ -98,11 +99,13 @@ function noteYes(state: History, replica: NodeId, { tx }: Vote): History {
   const group = groupOfNode(replica);
   const key = transaction.writes.find((write) => groupOfKey(write.key) === group)?.key;
   if (key === undefined || transaction.decision || transaction.yes.includes(group)) return state;
+
   const holder = fieldOf(state.holders, key);
   if (holder !== undefined) {
     const sentence = `${replica} votes Yes for ${tx}, although its group has promised ${key} to ${holder}, which is undecided`;
     return violate(state, "exclusive locks", "promised-twice", replica, sentence);
   }
+
   const voted = update(state, tx, { ...transaction, yes: [...transaction.yes, group].sort() });
   return { ...voted, holders: withField(state.holders, key, tx) };
 }
@@ -114,11 +117,13 @@ function noteDecision(state: History, replica: NodeId, { tx, decision }: Announc
     const sentence = `${replica} announces ${decision} for ${tx}, but ${earlier} has already been announced`;
     return violate(state, "one decision", "two-decisions", replica, sentence);
   }
+
   const silent = writes.map(({ key }) => groupOfKey(key)).find((group) => !yes.includes(group));
   if (decision === "commit" && silent) {
     const sentence = `${replica} announces commit for ${tx}, although group ${silent} hasn't voted Yes`;
     return violate(state, "unanimous commit", "commit-without-yes", replica, sentence);
   }
+
   let { holders, versions } = state;
   for (const { key, value } of writes) {
     if (fieldOf(holders, key) === tx) holders = withField(holders, key, undefined);
@@ -137,9 +142,11 @@ function checkValue(state: History, replica: NodeId, client: NodeId, { key, valu
   const values = [null, ...(fieldOf(state.versions, key) ?? [])];
   const oldestAllowed = fieldOf(state.reads, `${client} ${key}`) ?? 0;
   if (values.includes(value, oldestAllowed)) return state;
+
   const claim = `${replica} reports ${value === null ? `that ${key} is empty` : `${key}=${value}`}`;
   if (!values.includes(value))
     return violate(state, "fresh reads", "dirty-read", replica, `${claim}, which no transaction has committed`);
+
   const sentence = `${claim}, but ${key}=${values[oldestAllowed]} had committed before the read began`;
   return violate(state, "fresh reads", "stale-read", replica, sentence);
 }

@@ -68,6 +68,7 @@ function followRequests(clients: readonly NodeId[]): Monitor<PersistentRecord<st
     observe(state, event) {
       if (!clients.includes(event.node)) return state;
       if (event.kind !== "send") return withField(state, event.node, "done");
+
       const request = describeRequest(event.message as unknown as FromReplica | Begin | Get);
       return request === undefined ? state : withField(state, event.node, request);
     },

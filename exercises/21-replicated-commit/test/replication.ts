@@ -87,6 +87,7 @@ const confirmations: Monitor<Confirmations> = {
 
     const unconfirmed = fieldOf(state.unconfirmed, event.node) ?? noFields;
     if (!fieldOf(unconfirmed, `${event.node} ${event.to} ${message.key}`)) return state;
+
     const sentence = `${event.node} responds to a read of ${message.key}, but the log hasn't confirmed its leadership since that read arrived, so another leader could have changed the value`;
     return { ...state, violation: { code: "unconfirmed-read", sentence, nodes: [event.node] } };
   },

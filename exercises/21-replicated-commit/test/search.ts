@@ -47,6 +47,7 @@ async function check(
   properties: readonly Property[],
 ): Promise<SearchResult> {
   const { script } = cluster.params as ParticipantAlone | Store;
+
   // A simultaneous inquiry always beats an append that waits for a timer.
   const mayAlwaysAbort = script.includes("abort T1") || script.includes(", inquire T1");
 

@@ -29,11 +29,13 @@ requirement(
   async (tools) => {
     const rivals = "prepare T1 ann=1, prepare T2 ann=2; decide T1";
     await checkParticipant(tools, { script: rivals, replicas: 1 });
+
     // T2's abort must not release T1's lock.
     const loser = "prepare T1 ann=1; prepare T2 ann=2; decide T2; pause; prepare T3 ann=3; decide T1; get ann";
     await checkParticipant(tools, { script: loser, replicas: 1 });
     const inTurn = "prepare T1 ann=1; prepare T2 amy=2; decide T1; pause; prepare T3 ann=3; decide T2, decide T3";
     await checkParticipant(tools, { script: inTurn, replicas: 1 }, {}, [abortsOnlyIfSlow]);
+
     // A write needs the lock even if its value is the key's current one, or the same as the holder's.
     const sameValue = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=1; prepare T3 ann=1";
     await checkParticipant(tools, { script: sameValue, replicas: 1 });
@@ -46,8 +48,10 @@ requirement(
   async (tools) => {
     const duplicated = { script: "prepare T1 ann=1; decide T1; pause; get ann", replicas: 1 };
     await checkParticipant(tools, duplicated, { duplicates: { "coordinator->A1": 1 } }, [replicatedYes, neverAborts]);
+
     // T2's abort can overtake its prepare, or arrive while that is being replicated.
     await checkParticipant(tools, { script: `prepare T2 ann=2, decide T2; pause; ${oneWrite}`, replicas: 1 });
+
     // T1's messages arrive again after T2 has overwritten its value.
     const twoWrites = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=2; decide T2; pause";
     await checkParticipant(tools, { script: `${twoWrites}; prepare T1 ann=1, decide T1; get ann`, replicas: 1 });
@@ -62,6 +66,7 @@ requirement(
   async (tools) => {
     await checkParticipant(tools, { script: "prepare T1 ann=1; pause; prepare T2 ann=2; decide T1", replicas: 2 });
     await checkParticipant(tools, { script: oneWrite, replicas: 2, after: 1 }, { timeouts: failover("A") });
+
     // The records of two writers of one key must reach the log in an order that the new leader can replay.
     const handover = "prepare T1 ann=1; decide T1, prepare T2 ann=2; decide T2; pause; get ann";
     await checkParticipant(tools, { script: handover, replicas: 2 });
@@ -71,13 +76,16 @@ requirement(
     ];
     for (const script of histories)
       await checkParticipant(tools, { script, replicas: 2 }, lateRecord, [grantsFreeKeys]);
+
     // T2 changes nothing, but a successor needs both of its records: one to reject T3, and one to keep T4's value.
     const unchanged = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=1; pause; prepare T3 ann=3; pause; abort T3";
     const overwritten = `${unchanged}; pause; decide T2; pause; prepare T4 ann=4; decide T4; pause; get ann`;
     await checkParticipant(tools, { script: overwritten, replicas: 2 }, {}, [replicatedYes]);
+
     // The successor inherits two promises. It has to repeat one, and to defend the other.
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
     await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
+
     // A duplicate of `elected` must not wipe out what the successor has promised since the first one.
     const rivals = { script: "prepare T1 ann=1; prepare T2 ann=2; decide T1", replicas: 2 };
     await checkParticipant(tools, rivals, { timeouts: failover("A"), duplicates: { "logA->A2": 1 } });
@@ -94,9 +102,11 @@ requirement(
       announcesToAll,
       replicatedDecision,
     ]);
+
     // Neither a duplicate nor a transaction on another key is a reason to abort.
     for (const other of ["T1 ann=1", "T2 amy=2"])
       await checkStore(tools, { script: `begin T1 ann=1, begin ${other}`, replicas: "C1 A1" }, {}, [abortsOnlyIfSlow]);
+
     // Equal writes don't make two transactions one, and a key can return to an earlier value.
     const backAgain = "begin T1 ann=1; pause; begin T2 ann=2; pause; begin T3 ann=1; get ann";
     await checkStore(tools, { script: backAgain, replicas: "C1 A1" });
@@ -124,6 +134,7 @@ requirement(
     const asksSuccessor = { script: "begin T1 ann=1; pause; begin T1 ann=1", replicas: "C1 C2 A1" };
     await checkStore(tools, asksSuccessor, { timeouts: { C1: 1 } });
     await checkStore(tools, { script: "begin T1 ann=1", replicas: "C1 A1" }, { drops: { "logC->C1": 1 } });
+
     // If T1's append times out and T2 gets the key, a successor can find both records, in either order.
     for (const rivals of ["prepare T1 ann=1; prepare T2 ann=2", "prepare T1 ann=1, prepare T2 ann=2"]) {
       const script = `${rivals}; decide T1; pause; prepare T3 ann=3`;
@@ -142,6 +153,7 @@ requirement(
     await checkParticipant(tools, { script: oneWrite, replicas: 2 }, { timeouts: failover("A") });
     const overlapping = "prepare T1 ann=1; decide T1, get ann, get amy";
     const { todos } = await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
+
     // A reader can get its response before the run reaches any `todo`.
     if (todos.length === 0) await fuzzParticipant(tools);
   },
@@ -157,6 +169,7 @@ requirement(
       { script: "begin T1 ann=1; inquire T1", replicas: "C1 C2 A1" },
       { timeouts: failover("C") },
     );
+
     // The successor inherits both proposals, in either order.
     const contested = "begin T1 ann=1, inquire T1; pause; inquire T1; pause; begin T1 ann=1";
     await checkStore(tools, { script: contested, replicas: "C1 C2 A1" }, {}, [replicatedDecision]);
@@ -170,6 +183,7 @@ requirement(
     const script = "abandon T1 ann=1; pause; get ann";
     await checkStore(tools, { script, replicas: "C1 C2 A1" }, { crashes: { C1: 1 } });
     await checkStore(tools, { script, replicas: "C1 A1 A2" }, { crashes: { A1: 1 } });
+
     // A vote never arrives, and no client comes back.
     const forgotten = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 B1" };
     await checkStore(tools, forgotten, { drops: { "C1->B1": 1 } }, [resolvesDoubts]);

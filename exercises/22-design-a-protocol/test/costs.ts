@@ -26,6 +26,7 @@ interface Hop {
 export async function compareCosts({ simulate }: RequirementTools) {
   const hops: Hop[] = [];
   let forcedWrites = 0;
+
   // An observer doesn't see a call's reply arrive, so arrivals are computed from the constant latency.
   const observe = (event: Observed, atMs: number) => {
     if (event.kind === "force") forcedWrites++;

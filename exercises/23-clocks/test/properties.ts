@@ -201,6 +201,7 @@ function observeLoneAudit(state: LoneAudit, event: Observed): LoneAudit {
 
   const message = sentBy(event);
   if (!reader || !message) return state;
+
   const fail = (code: string, action: string) => ({
     delay: { code, sentence: `${reader}'s audit ${action}, although no payment has run for a second`, subjects: [] },
   });

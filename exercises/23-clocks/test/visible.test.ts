@@ -88,6 +88,7 @@ requirement(
   async (tools) => {
     await search(tools, { story: "race", fast: ["bob"] }, safety, restarting({ x: 1 }));
     await search(tools, { story: "phone-call", fast: ["ann", "y"] }, safety, restarting({ y: 1 }));
+
     // Bob's deposit lets time pass while x recovers.
     await search(tools, { story: "race-after-a-deposit", fast: ["bob"] }, safety, restarting({ x: 1 }));
   },

@@ -21,6 +21,7 @@ requirement(
     await searchOnly(tools, { story: "deposit-and-read", stops: ["b", "c"] }, copiesOnlineAgain);
 
     await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
+
     // The client works through all moves, and afterwards at the first epoch that has two digits.
     await checkArrival(tools, { story: "steady-deposits", stops: [..."bcabacbcab"] });
   },
@@ -129,6 +130,7 @@ const moreReceiptsThanAnyLimit: Witness = {
 /** Rows change on both sides of a page's cursor, and leave a long catch-up. */
 async function checkLargeRange({ simulate }: RequirementTools): Promise<void> {
   const setup = { story: "scattered-writes", extraRows: 250 } as const;
+
   // Every write is part of the story, so shrinking would take long and remove little.
   const options = { latency: constant(1), faultsMs: 500, healingMs: 200_000, shrinkingEvents: 1_000 };
   expect(await simulate(bank(setup), { ...slowMove, ...options, ...listRules(planStory(setup)) })).toHold();
@@ -144,6 +146,7 @@ async function checkInterruptedCopy({ simulate }: RequirementTools): Promise<voi
 
 function createRush(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
   const { clients = 2, jobs = 5, rows = 2, moves = 2, movers = 1, pauseMs = 100 } = sizes;
+
   // The serial orders grow exponentially with the clients, and each move carries all rows and receipts.
   const capped = {
     clients: Math.min(clients, 6),

@@ -112,6 +112,7 @@ export function servesOtherRanges({ clients, movers, shards }: Plan): Always {
   const requests = Object.entries(clients)
     .flatMap(([client, jobs]) => jobs.flatMap((job, index) => listRequests(client, job, index)))
     .filter(({ range }) => !moving.includes(range));
+
   const refusals = requests.some(({ kind }) => kind === "prepare") ? ["rejected"] : ["rejected", "busy"];
 
   const observe = (state: Bystanders, event: Observed): Bystanders => {

@@ -85,6 +85,7 @@ export function listRules(plan: Plan, demands: Demands = {}): { always: Always[]
   const monitor = watchWorld(plan);
   const goal = (name: string, findProblem: (world: World) => Diagnosis | undefined) =>
     eventually(name, monitor, (world) => !findProblem(world), findProblem);
+
   const onceSettled = (findProblem: typeof findDamage) => (world: World) =>
     listSettledRanges(plan, world)
       .map((range) => findProblem(world, range))

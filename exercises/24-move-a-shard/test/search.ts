@@ -58,6 +58,7 @@ export async function checkArrival(
 ): Promise<void> {
   const rules = listRules(planStory(setup), { ...demands, mustArrive: true });
   const timing = { latency: constant(5), faultsMs: 0, healingMs: 60_000 };
+
   // Without faults, shrinking has little to remove.
   const oneRun = { seeds: 1, faults: calm, audits: false, shrinkingEvents: 5_000 };
   expect(await simulate(bank(setup), { ...timing, ...rules, ...oneRun, witness })).toHold();

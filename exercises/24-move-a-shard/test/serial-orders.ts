@@ -54,6 +54,7 @@ export function extendOrders(orders: readonly Order[], running: Running, client:
 
     for (const [next, nextJob] of conflicts) {
       if (next in order.outcomes) continue;
+
       const longer = append(order, next, nextJob);
       reached.set(canonical(longer), longer);
     }

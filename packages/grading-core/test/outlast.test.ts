@@ -197,6 +197,14 @@ it("a node that stays down never restarts", async () => {
   expect((await grade({}, { staysDown: ["client"] })).status).toBe("failed");
 });
 
+it("a fault that an uncapped backoff cuts short doesn't count as having outlasted a limit", async () => {
+  const { status, unchecked } = await grade({ maxAttempts: 500, backoff: 2 });
+  expect({ status, unchecked }).toMatchObject({
+    status: "passed",
+    unchecked: [{ code: "count-not-exceeded", count: 500 }],
+  });
+});
+
 it("the work for an enormous limit is bounded", async () => {
   const { status, transitions } = await gradeCluster(createBody({}), { capacities: [100_000, 1e9] });
   expect(status).toBe("passed");

@@ -20,7 +20,7 @@ export type Unchecked =
   | { readonly code: "count-not-exceeded"; readonly count: number; readonly skipped: number; readonly planned: number };
 
 /** A run stops waiting for its witness after this many events. */
-export const maxWitnessEvents = 50_000;
+export const maxWitnessEvents = 60_000;
 
 /** @param sightings how often each run saw the witness. It's enough that one of them got there */
 export function checkWitness({ name, times = 1 }: Witness, sightings: readonly number[]): Unchecked[] {

@@ -19,6 +19,7 @@ import {
   describeReplay,
   describeTodo,
   formatDebrief,
+  formatUnchecked,
   locateRule,
   locateVerdict,
   maxReportLines,
@@ -166,7 +167,7 @@ export function closingText(grade: ExerciseGrade): string {
   const remarks =
     next === "write"
       ? [[...positionLines(feedback), describeTodo(root, feedback.todo, target), todoAdvice].join("\n")]
-      : [describeUnproved(records), ...debriefs];
+      : [describeUnproved(records), ...formatUnchecked(records).map((line) => dim(`note: ${line}`)), ...debriefs];
   return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
 }
 

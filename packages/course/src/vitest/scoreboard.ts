@@ -10,7 +10,13 @@ import {
   listCauseLines,
   todoAdvice,
 } from "@workbook/grading/feedback";
-import { describeReplay, describeTodo, isCourseFile, locateVerdict } from "@workbook/grading/report-text";
+import {
+  describeReplay,
+  describeTodo,
+  formatUnchecked,
+  isCourseFile,
+  locateVerdict,
+} from "@workbook/grading/report-text";
 import { inReportOrder } from "@workbook/grading/run";
 import { isOwnWork } from "@workbook/grading-core";
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason, Vitest } from "vitest/node";
@@ -98,7 +104,7 @@ export class Scoreboard implements Reporter {
     const skipped = modules.filter((module) => module.meta().firstTodo !== undefined);
     if (reason === "interrupted" || scores.length + skipped.length === 0) return;
 
-    const notes: string[] = [];
+    const notes = scores.flatMap(({ records }) => formatUnchecked(records));
     for (const { records, target } of scores) notes.push(...(await remarks.describe(records, target)));
     notes.push(...scores.flatMap((one) => (isOwnWork(one.target) && describeStarterEdits(root, one.exercise)) || []));
 

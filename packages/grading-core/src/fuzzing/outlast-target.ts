@@ -7,7 +7,7 @@ import { formatCount } from "../numbers.ts";
 import { platform, type TargetExecutor } from "../platform.ts";
 import { runSearch, type SearchContext } from "../searches/run-search.ts";
 import type { Exemption, OutlastOptions, SimulationOptions } from "../searches/search-options.ts";
-import { createProgressLine, emptySimulation, shrinksFailures } from "../searches/search-target.ts";
+import { createProgressLine, emptySimulation, listRetryCounts, shrinksFailures } from "../searches/search-target.ts";
 import type { Depth } from "../settings.ts";
 import { checkerLimits } from "./fuzz.ts";
 
@@ -52,7 +52,8 @@ export async function outlastTarget(
   const controls = { shrinks: shrinksFailures(testCase), onProgress, pause: platform().turn, signal };
 
   const search = async ([executor]: readonly TargetExecutor[]): Promise<Simulation> => {
-    const { capacities: counts = [], durations: durationsMs = [] } = await platform().load(testCase);
+    const counts = await listRetryCounts(testCase);
+    const { durations: durationsMs = [] } = await platform().load(testCase);
     // Other code may make a request wait instead, and then there's no refusal to check.
     const expectsRefusals = testCase.graded.target.kind === "solution";
     const limits = { counts, durationsMs, refusals: options.refusals ?? [], expectsRefusals };

@@ -7,10 +7,13 @@ export function describeUnchecked(gap: Unchecked): string {
   switch (gap.code) {
     case "witness-not-reached":
       if (gap.seen === 0) return `no run got as far as ${gap.witness}.`;
-      return `a run should have had ${gap.witness} ${formatCount(gap.needed)} times, but ended after ${formatCount(gap.seen)}.`;
+      return `${gap.witness} occurred only ${formatCount(gap.seen)} of the ${formatCount(gap.needed)} times planned.`;
     case "faults-skipped":
-      return `the checker's budget ran out before it had tried ${formatCount(gap.skipped)} of its long faults.`;
+      return `the checker's budget ran out with at least ${formatCount(gap.skipped)} of its long faults untried.`;
     case "count-not-exceeded":
-      return `the code contains the number ${formatCount(gap.count)}, and ${gap.skipped} of ${gap.planned} long faults didn't outlast that many retries.`;
+      return (
+        `${gap.skipped} of ${gap.planned} long faults stopped short of ${formatCount(gap.count)} retries, ` +
+        "which the constants in the code suggest as a limit."
+      );
   }
 }

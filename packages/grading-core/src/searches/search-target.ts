@@ -145,12 +145,21 @@ export async function simulateTarget(
   return depth === "sampled" ? { ...result, unreached: [] } : result;
 }
 
+/** A larger number, such as 2 ** 32, is meant as "never". */
+const maxRetryCount = 1_000_000;
+
+/** The numbers in a target's code that may limit its retries. */
+export async function listRetryCounts(testCase: TestCase): Promise<number[]> {
+  const { capacities = [] } = await platform().load(testCase);
+  return capacities.filter((count) => count <= maxRetryCount);
+}
+
 /** A limit should be passed by more than one, since code may not count its first attempt. */
 async function scaleWitness(testCase: TestCase, { witness }: SimulationOptions): Promise<SimulationOptions["witness"]> {
   if (!witness?.exceedsCounts) return witness;
 
-  const { capacities = [] } = await platform().load(testCase);
-  return { ...witness, times: Math.max(witness.times ?? 1, ...capacities.map((count) => count + 3)) };
+  const counts = await listRetryCounts(testCase);
+  return { ...witness, times: Math.max(witness.times ?? 1, ...counts.map((count) => count + 3)) };
 }
 
 function sampleSeeds(seeds: SimulationOptions["seeds"], depth: Depth): SimulationOptions["seeds"] {

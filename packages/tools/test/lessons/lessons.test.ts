@@ -142,7 +142,7 @@ describe("a marker that can't be generated", () => {
     [`<!-- steps: ${toy} mutant=none --><!-- /steps -->`, `${toy} has no mutant "none"; available: counts-twice`],
     [
       `<!-- steps: ${toy} --><!-- /steps -->`,
-      "write <!-- steps: ID mutant=NAME [requirement=ID]|demonstration=NAME [mutant=NAME] -->",
+      "write <!-- steps: ID mutant=NAME [requirement=ID]|demonstration=NAME [mutant=NAME|variant=NAME] -->",
     ],
     [
       `<!-- steps: ${toy} demonstration=none --><!-- /steps -->`,

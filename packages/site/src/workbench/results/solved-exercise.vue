@@ -66,6 +66,14 @@ const count = (number: number, one: string, several = `${one}s`) =>
           <p v-for="{ title, reason } in proof.unproved" :key="title">“<MessageText :text="title" />”: <MessageText :text="reason" /></p>
         </dd>
       </template>
+      <template v-if="proof.unchecked.length > 0">
+        <dt>Not checked</dt>
+        <dd>
+          <p v-for="{ title, reason } in proof.unchecked" :key="title + reason">
+            “<MessageText :text="title" />”: <MessageText :text="reason" /> That costs no points.
+          </p>
+        </dd>
+      </template>
     </dl>
     <ReferenceChanges v-if="hasReference(id)" :exercise="id" :files="bench.files.texts.value" />
   </section>

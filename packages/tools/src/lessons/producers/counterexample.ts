@@ -11,7 +11,7 @@ import type { Marker } from "../marker.ts";
 import { expectArgs, type GradeRequest, type Producer, type ProducerContext } from "../producer.ts";
 
 /** The arguments that name a mutant or a demonstration. */
-export const failureUsage = "mutant=NAME [requirement=ID]|demonstration=NAME [mutant=NAME]";
+export const failureUsage = "mutant=NAME [requirement=ID]|demonstration=NAME [mutant=NAME|variant=NAME]";
 
 export const counterexample: Producer = {
   name: "counterexample",
@@ -24,8 +24,8 @@ export const counterexample: Producer = {
   },
   produce(marker, context) {
     const { run, trace: token } = findFailure(marker, context);
-    const { mutant, demonstration, requirement } = marker.options;
-    const name = [mutant, demonstration, requirement].filter((part) => part !== undefined).join("-");
+    const { mutant, variant, demonstration, requirement } = marker.options;
+    const name = [mutant, variant, demonstration, requirement].filter((part) => part !== undefined).join("-");
     const picture = `exercises/${marker.args[0]}/pictures/${name}.svg`;
     const url = relativeUrl(context.page, picture);
     const svg = embedToken(toSvg(run, { playable: true }), token);
@@ -73,13 +73,13 @@ function escapeMarkdown(text: string): string {
 /** @throws Error if the marker's arguments name neither a mutant nor a demonstration */
 export function expectFailure(usage: string, marker: Marker): void {
   if (marker.options["demonstration"] === undefined) expectArgs({ usage }, marker, 1, ["mutant"], ["requirement"]);
-  else expectArgs({ usage }, marker, 1, ["demonstration"], ["mutant"]);
+  else expectArgs({ usage }, marker, 1, ["demonstration"], ["mutant", "variant"]);
 }
 
 /** The grade that a marker needs. A mutant is graded in its declared setting, unless the marker names a different requirement. */
 export function toGradeRequest({ args: [exercise = ""], options }: Marker, root: string): GradeRequest {
   const name = options["demonstration"];
-  if (name !== undefined) return toDemonstrationRequest(root, exercise, name, options["mutant"]);
+  if (name !== undefined) return toDemonstrationRequest(root, exercise, name, options);
 
   const mutant = findMutant(root, exercise, options["mutant"] ?? "");
   const target = { kind: "mutant", name: mutant.name } as const;
@@ -87,12 +87,19 @@ export function toGradeRequest({ args: [exercise = ""], options }: Marker, root:
   return { exercise, target, requirement, setting: requirement === mutant.fails ? mutant.setting : undefined };
 }
 
-/** A demonstration runs on the reference, unless the marker also names a mutant. */
-function toDemonstrationRequest(root: string, exercise: string, name: string, mutant?: string): GradeRequest {
+/** A demonstration runs on the reference, unless the marker also names a mutant or a variant. */
+function toDemonstrationRequest(
+  root: string,
+  exercise: string,
+  name: string,
+  { mutant, variant }: Marker["options"],
+): GradeRequest {
   const names = readDemonstrations(root, exercise);
   if (!names.includes(name))
     throw new Error(`${exercise} has no demonstration "${name}"; available: ${names.join(", ") || "none"}`);
 
+  if (variant !== undefined)
+    return { exercise, target: { kind: "variant", name: variant }, requirement: name, demonstration: name };
   if (mutant === undefined) return { exercise, target: { kind: "solution", name }, requirement: name };
   const target = { kind: "mutant", name: findMutant(root, exercise, mutant).name } as const;
   return { exercise, target, requirement: name, demonstration: name };
