@@ -15,7 +15,7 @@ const numbersOf = ({ rows }: RunOnBoard, flag: keyof RowOnBoard) =>
   rows.filter((row) => row[flag]).map(({ number }) => number);
 
 describe("a run that gets stuck", () => {
-  it("has red on the stuck node's last event, and cites its code with the verdict", async () => {
+  it("has red on the stuck node's last event, and the verdict on the last event", async () => {
     const trace = await countingRun();
     const steps = trace.steps.map((step) => ({ ...step, code: { place: `${step.node}.ts:1`, text: "" } }));
     const run = narrateRun({ ...trace, steps });
@@ -23,7 +23,6 @@ describe("a run that gets stuck", () => {
     expect(numbersOf(run, "isAtFault")).toEqual([29]);
     expect(run.told.at(-1)).toMatchObject({
       broken: ["counter never stops"],
-      cited: [{ place: "counter.ts:1", number: 29 }],
     });
   });
 

@@ -1,4 +1,4 @@
-/** The causal slice: which steps of a long failing run are printed and marked. */
+/** Which steps of a long failing run are printed and marked. */
 import type { Choice, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { runOnBoard, toHtml, toSvg, toText } from "../src/index.ts";
@@ -72,14 +72,14 @@ const buried = new QueueRun().poll(10).loseJob().poll(20).trace();
 describe("a run that doesn't fit", () => {
   it("shows the cause and the fault, and folds the polling", () => {
     expect(toText(buried, { atMost: 12 })).toMatchInlineSnapshot(`
-      "• marks the events that matter most. Not shown: 57 of 64 events.
-         •1  worker: timer tick; sends poll to queue
-         •2  queue: gets poll from worker
+      "• marks faults and the rule's events. Not shown: 57 of 64 events.
+          1  worker: timer tick; sends poll to queue
+          2  queue: gets poll from worker
           ⋮  18 events of polling and retries
-        •21  worker: timer tick; sends trim upTo=9 to queue
-        •22  queue: gets trim upTo=9 from worker; emits deleted
+         21  worker: timer tick; sends trim upTo=9 to queue
+         22  queue: gets trim upTo=9 from worker; emits deleted
         •23  worker: crashes
-        •24  worker: restarts
+         24  worker: restarts
           ⋮  39 events of polling and retries
         ✗64  queue: gets poll from worker"
     `);
@@ -104,7 +104,7 @@ describe("a run that doesn't fit", () => {
 
   it("keeps the turn of a loop, although it repeats the polling before it", () => {
     const looping = { ...buried, violation: { ...buried.violation!, loopFrom: 62 } };
-    expect(toText(looping, { atMost: 12 })).toMatch(/can repeat forever:\n +•63 .* sends poll to queue\n +✗64 /);
+    expect(toText(looping, { atMost: 12 })).toMatch(/can repeat forever:\n +63 .* sends poll to queue\n +✗64 /);
   });
 
   it("never drops a part of a message", () => {
@@ -128,13 +128,28 @@ describe("a run that doesn't fit", () => {
   });
 });
 
-it("the terminal, the picture and the board mark the same steps", () => {
+it("the terminal, the picture and the board mark only the faults and the rule's events", () => {
+  const cited = { ...buried, violation: { ...buried.violation!, citedSteps: [20] } };
   const marked = (text: string) => [...text.matchAll(/•(\d+)/g)].map(([, number]) => Number(number));
-  const onBoard = runOnBoard(buried).rows.flatMap(({ isKey, isBroken, number }) =>
-    isKey && !isBroken ? [number] : [],
-  );
-  expect(onBoard).toEqual(expect.arrayContaining([21, 22, 23]));
-  for (const text of [toText(buried), toText(buried, { atMost: 45 }), toSvg(buried)])
+  const onBoard = runOnBoard(cited).rows.flatMap(({ isKey, isBroken, number }) => (isKey && !isBroken ? [number] : []));
+
+  expect(onBoard).toEqual([21, 23]);
+  for (const text of [toText(cited), toText(cited, { atMost: 45 }), toSvg(cited)])
     expect(marked(text)).toEqual(onBoard);
-  expect(toHtml(buried)).toContain(`matter most: ${onBoard.join(", ")}, 64<`);
+  expect(toHtml(cited)).toContain("events: 21, 23, 64<");
+});
+
+it("a fold keeps the last change to the key that the verdict names, however many others follow", () => {
+  const run = new QueueRun().loseJob();
+  for (let job = 10; job < 50; job++)
+    run.ask({ type: "trim", upTo: job }).arrive({ type: "deleted", job: `job-${job}` });
+
+  expect(toText(run.trace(), { atMost: 8 })).toContain("gets trim upTo=9 ");
+});
+
+it("the end of a very long run keeps the numbers of its events", () => {
+  const text = toText({ ...buried, omittedEvents: 5_000 }, { atMost: 12 });
+
+  expect(text).toContain("Not shown: 5057 of 5064 events.");
+  expect(text.match(/✗\d+/g)).toEqual(["✗5064"]);
 });

@@ -1,7 +1,7 @@
 /** The patterns with which a citation table finds faulty behavior in a run. */
 import type { Trace } from "@workbook/harness";
 import { expect, it } from "vitest";
-import { occursIn } from "../src/event-patterns.ts";
+import { findMatch, occursIn } from "../src/event-patterns.ts";
 import { listEvents } from "../src/run-events.ts";
 
 const write = { type: "write", tx: "T1", keys: ["x", "y"], at: { ballot: 10 } };
@@ -54,4 +54,12 @@ it.each([
   ["B loses state", false],
 ])("%s: %s", (patterns, occurs) => {
   expect(occursIn(patterns.split("; "), listEvents(run))).toBe(occurs);
+});
+
+it.each([
+  ["$n receives write; no B restarts; $n crashes", [2, 3]],
+  ["A restarts; then A sends vote", [7]],
+  ["A crashes; the run ends", [3]],
+])("%s matches in the steps %j", (patterns, steps) => {
+  expect(findMatch(patterns.split("; "), listEvents(run))).toEqual(steps);
 });

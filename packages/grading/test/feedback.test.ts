@@ -1,7 +1,16 @@
 /** What a grade tells the learner: which failure, with which rule and hint. */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { describe, expect, it } from "vitest";
-import { createFeedback, extendHistory, type History, isFinal, type Lesson } from "../src/feedback.ts";
+import { withCitedSteps } from "../src/citation.ts";
+import {
+  createFeedback,
+  extendHistory,
+  formatCauseLine,
+  type History,
+  isFinal,
+  type Lesson,
+  listCauseLines,
+} from "../src/feedback.ts";
 
 const lesson: Lesson = {
   steps: [
@@ -99,6 +108,37 @@ describe("the failure to show", () => {
     };
     expect([isKnown("cited", 3), isKnown("uncited", 2), isKnown("uncited", 3)]).toEqual([true, true, false]);
   });
+});
+
+describe("a long run", () => {
+  const show = (outcomes: Record<string, Outcome>) => {
+    const records = grade(outcomes).map(({ run, ...record }) => ({
+      ...record,
+      run: run && record.id === "b" ? { ...run, omittedEvents: 100 } : run,
+    }));
+    return createFeedback(lesson, records).failure;
+  };
+
+  it("gives way to a short one with the same verdict, and the report says why", () => {
+    expect(show({ b: "cited", d: "cited" })).toMatchObject({
+      record: { id: "d" },
+      aside: "This run is from step 3, because those of step 2 are much longer.",
+    });
+  });
+
+  it("stays if the short one has another verdict, or comes from a step that may be unwritten", () => {
+    expect(show({ b: "cited", d: "either" })?.record.id).toBe("b");
+    expect(show({ b: "cited", d: "cited", e: "not-started" })?.record.id).toBe("b");
+  });
+});
+
+it.each<[Outcome, string[]]>([
+  ["after a crash", ["Rule 2: event 1. Force first.", "Hint: When?"]],
+  ["either", ["Rule 1. Count voters.", "Or rule 2. Force first.", "Hint: Who?", "Hint: When?"]],
+  ["uncited", ["Broken: A."]],
+])("a violation of %j gets its labelled lines", (outcome, lines) => {
+  const records = grade({ a: outcome }).map((record) => withCitedSteps(() => lesson, record));
+  expect(listCauseLines(createFeedback(lesson, records).failure!).map(formatCauseLine)).toEqual(lines);
 });
 
 it("each cited rule has its text and a hint, even if its row names none", () => {

@@ -40,7 +40,8 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
   };
   /** A run of 66 events, whose full report is taller than either window. */
   const longRun = "a-bit-for-each-order";
-  const wholeFailure = /customer +shop\n[\s\S]*•\d+ [\s\S]*✗\d+ [\s\S]*\n✗ .*\n[\s\S]*Rule \d\. [\s\S]*q (quit|back)/;
+  const wholeFailure =
+    /customer +shop\n[\s\S]*•\d+ [\s\S]*✗\d+ [\s\S]*\n✗ .*\n[\s\S]*Rule \d: events? [^.]+\. [\s\S]*q (quit|back)/;
   const finishedGrade = /^(?![\s\S]*Grading…)[\s\S]* of 100 points[\s\S]*q (quit|back)/;
 
   it.each(["first", "later"])("a watch takes single keys on a %s start, and gives the terminal back", async () => {
@@ -59,6 +60,19 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await press("q", "exit code 0");
     expect(terminal.isRaw).toBe(false);
     expect(terminal.rows.join("\n")).toContain("0 of 100 points");
+  });
+
+  it("the arrow keys of a watch select an event, and show the lines that it ran", async () => {
+    write("forgets-what-it-shipped");
+    start("grade 00 --watch");
+    expect(await terminal.waitForText(finishedGrade)).not.toContain("▌");
+
+    const opening = await press("\x1b[A", /In event \d+, shop ran[\s\S]*other events/);
+    const number = Number(/(\d+)▶/.exec(opening)?.[1]);
+    expect(opening).toMatch(/▌ .*ctx\.emit/);
+
+    expect(await press("\x1b[A", `In event ${number - 1},`)).toContain(`${number - 1}▶`);
+    expect(await press("q", finishedGrade)).not.toContain("▌");
   });
 
   it("a watch fits a failure to the window, also after a resize, and has the rest behind keys", async () => {
@@ -133,7 +147,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
 
     const screen = await terminal.waitForText("exit code 1");
     expect(screen).toMatch(/^00-warm-up: \d+ of 100 points\n/);
-    expect(screen).toMatch(/\nstart [\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nTo fix: .*\nRule \d\. .*\nHint: /);
+    expect(screen).toMatch(/\nstart [\s\S]*•\d+ [\s\S]*✗66 [\s\S]*\nTo fix: .*\nRule \d: events? [^.]+\. .*\nHint: /);
     expect(screen).toMatch(/Not shown: \d+ of 66 events.*\n.*npm run replay -- 00 \S+\n/);
   });
 
@@ -145,7 +159,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await terminal.waitForText("g grade");
 
     const screen = await press(which === "first" ? "g" : "w", finishedGrade);
-    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1\. /);
+    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1: events? [^.]+\. /);
     expect(terminal.isRaw).toBe(true);
 
     await press("q", "g grade");

@@ -33,7 +33,7 @@ const maxKeptSteps = 10;
 /** How far the messages that led to the violation are followed back. */
 const maxChainLength = 4;
 /** In a shorter run, marks wouldn't help. */
-const minRowsToMark = 8;
+const minRowsToMark = 14;
 
 /** All rows of a run, in the order in which they get room. */
 export function rankRows(trace: Trace, rows: readonly Row[]): RankedRow[] {

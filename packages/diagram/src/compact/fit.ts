@@ -28,7 +28,6 @@ export interface FittedRun {
 /** The events that got lines. */
 type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
 
-const numberColumns = 5;
 /** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
 const markedLines = 2;
 /** Lanes are easier to read than a list, unless their notes make them this much taller. */
@@ -43,7 +42,9 @@ export class CompactRun {
   private ranked: readonly RankedRow[];
   private selectedRow: number | undefined;
   private readonly loopFrom: number;
-  /** The columns for a mark and a number, the sign of a loop, and a time. */
+  /** The columns for a mark and a number. */
+  private readonly numberColumns: number;
+  /** Those, and the columns for the sign of a loop and for a time. */
   private readonly gutter: number;
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
@@ -61,7 +62,8 @@ export class CompactRun {
     this.changes = listRowChanges(trace, this.layout);
 
     const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
-    this.gutter = numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+    this.numberColumns = Math.max("start".length, `✗${rows.at(-1)?.number ?? ""}`.length);
+    this.gutter = this.numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
   }
 
   /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
@@ -188,15 +190,15 @@ export class CompactRun {
     const mark = isViolating ? "✗" : keyRows?.has(row) ? "•" : "";
     const label = number === undefined ? "start" : `${mark}${number}`;
 
-    lines[0]!.write(0, label.padStart(numberColumns), isViolating ? "violation" : "muted");
+    lines[0]!.write(0, label.padStart(this.numberColumns), isViolating ? "violation" : "muted");
     lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
-    if (row === this.selectedRow) lines[0]!.write(numberColumns, "▶", "timer");
-    if (row >= this.loopFrom) for (const line of lines) line.write(numberColumns + 1, "↻", "wait");
+    if (row === this.selectedRow) lines[0]!.write(this.numberColumns, "▶", "timer");
+    if (row >= this.loopFrom) for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
     return lines;
   }
 
   private drawRemark(width: number, text: string, style: "muted" | "wait"): TextLine {
-    return new TextLine(width).write(numberColumns + 1, clip(text, width - numberColumns - 1), style);
+    return new TextLine(width).write(this.numberColumns + 1, clip(text, width - this.numberColumns - 1), style);
   }
 }
 

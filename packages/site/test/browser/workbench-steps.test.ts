@@ -227,6 +227,9 @@ describe("a grade that fails", () => {
     expect(await bench.locator(".cm-running").getAttribute("data-note")).toMatch(/^events \d, \d$/);
     expect(await bench.locator(".cm-running.cm-activeLine").count()).toBe(0);
 
+    const notes = await bench.locator(".cm-ran").evaluateAll((lines) => lines.map((line) => line.dataset["note"]));
+    expect(notes).toEqual(expect.arrayContaining(["true", expect.stringMatching(/^sends .* to customer$/)]));
+
     // Selecting hides none of the later events.
     await board.press("ArrowUp");
     expect(await bench.locator(".row.later").count()).toBe(0);
