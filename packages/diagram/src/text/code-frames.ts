@@ -2,12 +2,14 @@
 import type { Trace } from "@workbook/harness";
 import { findOpeningRow } from "../analysis/opening-row.ts";
 import { buildRows, type Row } from "../layout/rows.ts";
-import { clip, displayWidth, printable, wrap } from "../printable.ts";
+import { clip, displayWidth, printable, wrap, wrapWithin } from "../printable.ts";
 import { describePath, type NotedLine } from "../words/path-notes.ts";
 import { type Painter, TextLine } from "./text-chart.ts";
 
 /** The columns for a line's number and its bar. */
 const gutter = 7;
+const minCodeColumns = 8;
+const maxRowsPerLine = 3;
 /** The notes begin at this share of the width, if the code and the note allow. */
 const marginShare = 0.6;
 
@@ -58,22 +60,39 @@ export class CodeFrames {
 function drawLine({ file, line, text, ran, startsFunction, note, isCut }: NotedLine, width: number): TextLine[] {
   const location = startsFunction ? file : "";
   const margin = printable([note && `← ${note}`, location].filter(Boolean).join("  "));
-  const isOnlyHeader = startsFunction && !ran;
-  const code = clip(text, Math.max(1, width - gutter - (isOnlyHeader ? displayWidth(margin) + 2 : 0)));
-  const first = new TextLine(width)
-    .write(0, String(line).padStart(gutter - 3), "muted")
-    .write(gutter - 2, ran ? "▌" : " ", "timer")
-    .write(gutter, code, ran || isCut ? undefined : "muted");
-  if (margin === "") return [first];
+  const isOnlyHeader = !ran && !isCut;
+  const room = Math.max(minCodeColumns, width - gutter - (isOnlyHeader ? displayWidth(margin) + 2 : 0));
+  const pieces = isOnlyHeader ? [clip(text, room)] : wrapCode(text, room);
+
+  const lines = pieces.map((piece, index) =>
+    new TextLine(width)
+      .write(0, index === 0 ? String(line).padStart(gutter - 3) : "", "muted")
+      .write(gutter - 2, ran ? "▌" : " ", "timer")
+      .write(gutter, piece, isOnlyHeader ? "muted" : undefined),
+  );
+  if (margin === "") return lines;
 
   const noteStyle = note === "" ? "muted" : "send";
   const style = isCut ? "name" : noteStyle;
-  const codeEnd = gutter + displayWidth(code) + 2;
+  const codeEnd = gutter + displayWidth(pieces.at(-1) ?? "") + 2;
   const lastColumn = width - displayWidth(margin);
   const column = Math.min(Math.floor(width * marginShare), lastColumn);
-  if (codeEnd <= lastColumn) return [first.write(Math.max(codeEnd, column), margin, style)];
+  if (codeEnd <= lastColumn) {
+    lines.at(-1)?.write(Math.max(codeEnd, column), margin, style);
+    return lines;
+  }
 
   const start = Math.max(gutter + 4, column);
   const below = wrap(margin.replace("←", "↑"), Math.max(1, width - start));
-  return [first, ...below.map((part) => new TextLine(width).write(start, part, style))];
+  return [...lines, ...below.map((part) => new TextLine(width).write(start, part, style))];
+}
+
+/** The end of a long line may be what is wrong, so it goes on the next row. */
+function wrapCode(text: string, columns: number): string[] {
+  if (displayWidth(text) <= columns) return [text];
+
+  const code = text.trimStart();
+  const indentation = " ".repeat(Math.min(text.length - code.length, columns / 2));
+  const pieces = wrapWithin(code, columns - indentation.length - 2, maxRowsPerLine);
+  return pieces.map((piece, index) => indentation + (index === 0 ? piece : `  ${piece}`));
 }
