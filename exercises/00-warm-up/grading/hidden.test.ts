@@ -6,6 +6,12 @@ import { expect } from "vitest";
 import { warmUp } from "#given/cluster.ts";
 import { rules } from "../test/rules.ts";
 
+const earlyRetries = {
+  "one order is retried twice": { orders: 1, faults: { timeouts: 2 } },
+  "a retry overlaps the next order": { orders: 2, faults: { timeouts: 2 } },
+  "an early retry meets a lost message": { orders: 2, faults: { timeouts: 1, drops: 1 } },
+};
+
 requirement(
   "an order that the customer retries too early is shipped once",
   {
@@ -16,9 +22,9 @@ requirement(
     hint: "the-missing-line",
   },
   async ({ explore, fuzz }) => {
-    const early = [1, 2].map((orders) => ({ orders, faults: { ...none, timeouts: 2 } }));
-    for (const { orders, faults } of [...early, { orders: 2, faults: { ...none, timeouts: 1, drops: 1 } }])
-      expect(await explore(warmUp({ orders }), rules(orders, faults))).toHold();
+    for (const { orders, faults } of Object.values(earlyRetries))
+      expect(await explore(warmUp({ orders }), rules(orders, { ...none, ...faults }))).toHold();
+
     const result = await fuzz({
       clusters: 10,
       // A message can take longer than many orders.

@@ -9,6 +9,7 @@ import {
   noEffectTwice,
   repeatsOnlyAfterWaiting,
 } from "@workbook/properties";
+import { reword, verdicts } from "./verdicts.ts";
 
 const shipped = { node: "shop", field: "shipped" };
 const received = { node: "customer", field: "received" };
@@ -21,15 +22,15 @@ export function rules(orders: number, faults: Faults) {
     network: "multiset" as const,
     faults,
     always: [
-      noEffectTwice,
-      effectOnlyWith(shipped, ids),
-      effectOnlyAfter(received, shipped),
-      repeatsOnlyAfterWaiting(receipts),
+      reword(noEffectTwice, verdicts.twice),
+      reword(effectOnlyWith(shipped, ids), verdicts.unwanted),
+      reword(effectOnlyAfter(received, shipped), verdicts.earlyReceipt),
+      reword(repeatsOnlyAfterWaiting(receipts), verdicts.needlessRetry),
     ],
     sometimes: [effect(sometimes, `order ${orders} is shipped`, "shop", { shipped: orders })],
     eventually: [
-      effectWithEach(eventually, "the shipping of each order", shipped, ids),
-      effectWithEach(eventually, "the receipt of each order", received, ids),
+      reword(effectWithEach(eventually, "the shipping of each order", shipped, ids), verdicts.neverShipped),
+      reword(effectWithEach(eventually, "the receipt of each order", received, ids), verdicts.noReceipt),
       everyRequestAnswered(receipts),
     ],
   };

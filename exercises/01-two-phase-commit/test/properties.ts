@@ -22,7 +22,7 @@ const names = (votes: readonly Vote["vote"][]) => votes.map((_, index) => `p${in
 export const acks = (votes: readonly Vote["vote"][]) => ({ teller: "coordinator", by: names(votes) });
 
 /** Checked in every search: no two nodes decide differently, no vote or decision changes, and the outcome that the votes allow is reached. */
-export function promises(votes: readonly Vote["vote"][], participants = names(votes)) {
+export function commitProperties(votes: readonly Vote["vote"][], participants = names(votes)) {
   const unanimous = !votes.includes("no");
   return {
     always: [
@@ -64,13 +64,13 @@ export const hasEveryAck: Goal = eventually(
 export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {
   const silence = [silentOnceAcknowledged("coordinator"), fallsSilent({ ...acks(votes), by: participants })];
   return {
-    always: [...silence, ...promises(votes, participants).always],
+    always: [...silence, ...commitProperties(votes, participants).always],
     eventually: [everyDecisionAcknowledged("coordinator"), everybodyDecides(eventually)],
   };
 }
 
 /** The search treats participants with the same vote as interchangeable. */
-export const alike = { symmetry: true } as const;
+export const symmetry = { symmetry: true } as const;
 
 /** A loss, and with it a duplicate or an early timer. */
 export const withALoss = [
@@ -83,3 +83,9 @@ export const pairsOfFaults = [...withALoss, { ...none, duplicates: 1, timeouts: 
 
 /** Any number of losses. The decision and its ack must be retransmitted without limit, so a node that ever gives up fails. */
 export const anyLosses = { ...none, drops: Infinity };
+
+/** @deprecated Use {@link commitProperties}. */
+export const promises = commitProperties;
+
+/** @deprecated Use {@link symmetry}. */
+export const alike = symmetry;

@@ -22,7 +22,7 @@ import {
 import { expect } from "vitest";
 import { eagerParticipant, fickleParticipant, twoFacedCoordinator, twoPhaseCommit } from "#given/cluster.ts";
 import { keepsItsPromise } from "./kept-promise.ts";
-import { anyLosses, pairsOfFaults, promises, withALoss } from "./properties.ts";
+import { anyLosses, commitProperties, pairsOfFaults, withALoss } from "./properties.ts";
 
 requirement(
   "if all participants vote Yes and nothing fails, every node commits",
@@ -69,7 +69,7 @@ requirement(
       const result = await explore(twoPhaseCommit({ votes }), {
         network: "multiset",
         faults: { ...none, timeouts: 1 },
-        ...promises(votes),
+        ...commitProperties(votes),
       });
       expect(result).toHold();
     }
@@ -91,8 +91,8 @@ requirement(
         const result = await explore(twoPhaseCommit({ votes }), {
           network: "multiset",
           faults: { ...none, timeouts },
-          always: [noDecisionInDoubt, ...promises(votes).always],
-          sometimes: promises(votes).sometimes,
+          always: [noDecisionInDoubt, ...commitProperties(votes).always],
+          sometimes: commitProperties(votes).sometimes,
         });
         expect(result).toHold();
       }
@@ -108,16 +108,18 @@ requirement(
       const result = await explore(twoPhaseCommit({ votes }), {
         network: "multiset",
         faults: { ...none, duplicates: 1 },
-        ...promises(votes),
+        always: [...commitProperties(votes).always, ...(votes.includes("no") ? [] : [nobodyAborts])],
+        sometimes: commitProperties(votes).sometimes,
       });
       expect(result).toHold();
     }
+
     for (const vote of ["yes", "no"] as const) {
       for (const faults of [none, ...withALoss]) {
         const result = await explore(eagerParticipant({ vote }), {
           network: "multiset",
           faults,
-          ...promises(["yes", vote]),
+          ...commitProperties(["yes", vote]),
         });
         expect(result).toHold();
       }
@@ -133,17 +135,18 @@ requirement(
       const result = await explore(twoPhaseCommit({ votes }), {
         network: "multiset",
         faults: { ...none, drops: 1 },
-        ...promises(votes),
+        ...commitProperties(votes),
         nonBlocking: "all",
         deciders: ["coordinator"],
       });
       expect(result).toHold();
     }
+
     // The coordinator may ask again before it aborts, but not forever.
     const unheard = await explore(twoPhaseCommit({ votes: allYes(1) }), {
       network: "multiset",
       faults: anyLosses,
-      always: promises(allYes(1)).always,
+      always: commitProperties(allYes(1)).always,
       sometimes: [everybody(sometimes, "commit"), everybody(sometimes, "abort")],
     });
     expect(unheard).toHold();
@@ -155,15 +158,15 @@ requirement(
   { id: "AC5", points: 10, concept: "2PC", mutant: "never-retransmits", hint: "until-they-have-heard" },
   async ({ explore }) => {
     const searches = [
-      ...assignmentsUpTo(3).map((votes) => [votes, { ...none, drops: 1 }] as const),
-      ...assignmentsUpTo(2).flatMap((votes) => pairsOfFaults.map((faults) => [votes, faults] as const)),
-      ...[1, 2].map((participants) => [allYes(participants), anyLosses] as const),
+      ...assignmentsUpTo(3).map((votes) => ({ votes, faults: { ...none, drops: 1 } })),
+      ...assignmentsUpTo(2).flatMap((votes) => pairsOfFaults.map((faults) => ({ votes, faults }))),
+      ...[1, 2].map((participants) => ({ votes: allYes(participants), faults: anyLosses })),
     ];
-    for (const [votes, faults] of searches) {
+    for (const { votes, faults } of searches) {
       const result = await explore(twoPhaseCommit({ votes }), {
         network: "multiset",
         faults,
-        ...promises(votes),
+        ...commitProperties(votes),
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();

@@ -15,15 +15,34 @@ import { coordinatorRecovery } from "#given/cluster.ts";
 import { checkLongFaults } from "../test/outlast.ts";
 import {
   anyLosses,
+  commitProperties,
   crash,
   crashAndLoss,
   names,
   oneOrTwo,
-  promises,
   toldByAPeer,
   twoCrashes,
 } from "../test/properties.ts";
 import { scenarios } from "./scenarios.ts";
+
+/** Two faults, which each meet one or two participants with any votes, on both kinds of network. */
+const doubleFaults = {
+  "two crashes": twoCrashes,
+  "a crash and an early timeout": { ...crash, timeouts: 1 },
+};
+
+/** Faults after which a participant may be asked for its vote again. */
+const repeatedPrepares = {
+  "a crash and an early timeout": { voteLists: oneOrTwo, faults: { ...crash, timeouts: 1 } },
+  "a crash loop": { voteLists: [allYes(1)], faults: { ...none, crashes: 4, restarts: 4 } },
+};
+
+/** Faults that end, after which every node has to decide. */
+const repairedFaults = {
+  "a crash and a loss": { voteLists: oneOrTwo, faults: crashAndLoss },
+  "two crashes": { voteLists: oneOrTwo, faults: twoCrashes },
+  "any number of losses": { voteLists: [allYes(1), allYes(2)], faults: anyLosses },
+};
 
 requirement(
   "no two nodes decide differently after two crashes, or after a crash and an early timeout",
@@ -37,10 +56,13 @@ requirement(
   async ({ explore }) => {
     for (const votes of oneOrTwo)
       for (const network of ["multiset", "forgetless"] as const)
-        for (const faults of [twoCrashes, { ...crash, timeouts: 1 }])
-          expect(await explore(coordinatorRecovery({ votes }), { network, faults, ...promises(votes) })).toHold();
-    const asked = { network: "multiset", faults: toldByAPeer, ...promises(allYes(2)) } as const;
-    expect(await explore(coordinatorRecovery({ votes: allYes(2) }), asked)).toHold();
+        for (const faults of Object.values(doubleFaults))
+          expect(
+            await explore(coordinatorRecovery({ votes }), { network, faults, ...commitProperties(votes) }),
+          ).toHold();
+
+    const options = { network: "multiset", faults: toldByAPeer, ...commitProperties(allYes(2)) } as const;
+    expect(await explore(coordinatorRecovery({ votes: allYes(2) }), options)).toHold();
   },
 );
 
@@ -48,10 +70,13 @@ requirement(
   "a participant that is asked again votes the same way",
   { id: "constant-vote", points: 5, concept: "failure recovery", mutant: "ignores-its-log", hint: "the-promise" },
   async ({ explore }) => {
-    const searches = oneOrTwo.map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } }));
-    for (const { votes, faults } of [...searches, { votes: allYes(1), faults: { ...none, crashes: 4, restarts: 4 } }]) {
-      const asked = { ...promises(votes), always: [constantVote, ...promises(votes).always] };
-      expect(await explore(coordinatorRecovery({ votes }), { network: "forgetless", faults, ...asked })).toHold();
+    for (const { voteLists, faults } of Object.values(repeatedPrepares)) {
+      for (const votes of voteLists) {
+        const properties = { ...commitProperties(votes), always: [constantVote, ...commitProperties(votes).always] };
+        expect(
+          await explore(coordinatorRecovery({ votes }), { network: "forgetless", faults, ...properties }),
+        ).toHold();
+      }
     }
   },
 );
@@ -71,8 +96,8 @@ requirement(
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "forgetless",
         faults: { ...none, crashes: 1, restarts: { p1: 1 }, timeouts: Infinity },
-        always: [noDecisionInDoubt, ...promises(votes).always],
-        sometimes: promises(votes).sometimes,
+        always: [noDecisionInDoubt, ...commitProperties(votes).always],
+        sometimes: commitProperties(votes).sometimes,
         nonBlocking: "all",
         deciders: names(votes),
         mayBlock: nobodyCanAnswer(sometimes, names(votes)),
@@ -80,6 +105,7 @@ requirement(
       expect(result).toHold();
       expect(result).toBlock(names(votes));
     }
+
     // The coordinator stays down, so a participant has to keep asking, even across its own restarts.
     const faults = { ...none, crashes: { coordinator: 1, p1: 2 }, restarts: { p1: 2 }, drops: 1 };
     const learns = { faults, eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])] };
@@ -92,13 +118,13 @@ requirement(
   { id: "AC5", points: 5, concept: "safety vs liveness", mutant: "assumes-it-told-everybody", hint: "whom-to-ask" },
   async (tools) => {
     const { explore, fuzz } = tools;
-    for (const [votes, faults] of [
-      ...oneOrTwo.flatMap((mixture) => [crashAndLoss, twoCrashes].map((some) => [mixture, some] as const)),
-      ...[1, 2].map((participants) => [allYes(participants), anyLosses] as const),
-    ]) {
-      const asked = { faults, ...promises(votes), eventually: [everybodyDecides(eventually)] };
-      expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", ...asked })).toHold();
+    for (const { voteLists, faults } of Object.values(repairedFaults)) {
+      for (const votes of voteLists) {
+        const properties = { ...commitProperties(votes), eventually: [everybodyDecides(eventually)] };
+        expect(await explore(coordinatorRecovery({ votes }), { network: "multiset", faults, ...properties })).toHold();
+      }
     }
+
     await checkLongFaults(tools);
     expect(await fuzz({ clusters: 18, scenarios })).toHold();
   },

@@ -1,7 +1,8 @@
-/** The coordinator writes `end` after every commit, and not before the last ack. */
+/** The coordinator writes `end` after every commit, and not before the last ack. It gets the acks it needs. */
 import {
   type Always,
   always,
+  type Diagnosis,
   eventually,
   type Goal,
   type Monitor,
@@ -75,4 +76,69 @@ export const endAfterEveryAck: Always = always(
       sentence: `coordinator writes end without an ack from ${missing[0]}`,
       subjects: ["coordinator"],
     },
+);
+
+interface Acks {
+  /** The coordinator is `idle` before its decision, after `end`, and while it's down. */
+  readonly stage: "idle" | "committed" | "aborted" | "aborted, and a timer fires";
+  /** The participants that have received a decision from the coordinator, and sent no ack since. */
+  readonly silent: readonly NodeId[];
+  /** Those of them to which it has retransmitted an abort. */
+  readonly reminded: readonly NodeId[];
+}
+
+const withNode = (ids: readonly NodeId[], id: NodeId) => [...new Set([...ids, id])].sort();
+
+function observeCoordinator(state: Acks, event: Observed): Acks {
+  const { stage, silent, reminded } = state;
+  if (event.kind === "crash" || writesEnd(event)) return { stage: "idle", silent, reminded: [] };
+  if (event.kind === "decide" && stage === "idle")
+    return { ...state, stage: event.decision === "commit" ? "committed" : "aborted" };
+  if (stage === "idle" || stage === "committed") return state;
+
+  const isTimeout = event.kind === "timer" || event.kind === "wake";
+  if (isTimeout && silent.length > 0) return { ...state, stage: "aborted, and a timer fires" };
+  if (event.kind === "deliver") return { ...state, stage: "aborted" };
+
+  const isReminder = event.kind === "send" && stage !== "aborted" && silent.includes(event.to);
+  return isReminder ? { ...state, reminded: withNode(reminded, event.to) } : state;
+}
+
+function observeParticipant(state: Acks, event: Observed): Acks {
+  if (event.kind === "deliver" && event.from === "coordinator" && is(event.message, { type: "decision" }))
+    return { ...state, silent: withNode(state.silent, event.node) };
+
+  const owesNothing = event.kind === "crash" || (event.kind === "send" && is(event.message, { type: "ack" }));
+  if (!owesNothing) return state;
+
+  const isOther = (id: NodeId) => id !== event.node;
+  return { ...state, silent: state.silent.filter(isOther), reminded: state.reminded.filter(isOther) };
+}
+
+const acks: Monitor<Acks> = {
+  name: "awaited acks",
+  watches: ["crash", "decide", "deliver", "send", "timer", "wake", "write", "stable", "compact"],
+  initial: () => ({ stage: "idle", silent: [], reminded: [] }),
+  observe: (state, event) =>
+    event.node === "coordinator" ? observeCoordinator(state, event) : observeParticipant(state, event),
+};
+
+function diagnoseMissingAck({ stage, silent, reminded }: Acks): Diagnosis | undefined {
+  const [id] = stage === "committed" ? silent : reminded;
+  if (id === undefined) return undefined;
+
+  const need = stage === "committed" ? "hasn't written end" : "retransmits it";
+  const sentence = `${id} receives a decision and never acknowledges it, although the coordinator ${need}`;
+  return { code: "decision-unacknowledged", sentence, nodes: [id] };
+}
+
+/**
+ * A participant acknowledges every decision whose ack the coordinator waits for: a commit until `end`, and an abort
+ * that it retransmits. So the outcome that a coordinator presumes needs no ack. [MLO86]
+ */
+export const awaitedAcksAreSent: Goal = eventually(
+  "an ack of every decision",
+  acks,
+  (state) => diagnoseMissingAck(state) === undefined,
+  diagnoseMissingAck,
 );

@@ -10,7 +10,6 @@ import {
   everybody,
   everybodyDecides,
   everybodyLearnsIfOneCanAnswer,
-  everyDecisionAcknowledged,
   everyInquiryAnswered,
   fallsSilent,
   finality,
@@ -25,10 +24,10 @@ import {
   type YesOrNo,
 } from "@workbook/properties";
 import { calm, constant, uniform } from "@workbook/simulator";
-import { endAfterEveryAck, endOfEveryCommit } from "./end-of-every-commit.ts";
+import { awaitedAcksAreSent, endAfterEveryAck, endOfEveryCommit } from "./end-of-every-commit.ts";
 
 /** Checked in every search: no two nodes decide differently, and the outcomes that the votes allow are reached. */
-export function promises(votes: readonly YesOrNo[]) {
+export function commitProperties(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");
   return {
     always: [agreement, finality, ...(unanimous ? [] : [nobodyCommits])],
@@ -53,13 +52,18 @@ export function everyRule({ votes, names: by }: Voters, failures: "none" | "repa
     forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }),
   ];
   const atTheEnd = [endAfterEveryAck, staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
-  const always = [...promises(votes).always, ...ofParticipants, commitNeedsEveryYes("coordinator", by), ...atTheEnd];
+  const always = [
+    ...commitProperties(votes).always,
+    ...ofParticipants,
+    commitNeedsEveryYes("coordinator", by),
+    ...atTheEnd,
+  ];
   if (failures === "none" && !votes.includes("no")) always.push(nobodyAborts, ...inTime);
   const ends =
     failures === "lasting"
       ? [everybodyLearnsIfOneCanAnswer(eventually, by)]
       : [everybodyDecides(eventually), endOfEveryCommit];
-  return { always, eventually: [...ends, everyDecisionAcknowledged("coordinator"), everyInquiryAnswered] };
+  return { always, eventually: [...ends, awaitedAcksAreSent, everyInquiryAnswered] };
 }
 
 /** Every mixture of votes for one or two participants; their names make no difference. */
@@ -103,3 +107,6 @@ export function rareFaults(participants: number) {
 export function goneForGood(crash: Readonly<Record<string, number>>) {
   return { faults: { ...calm, crash, outage: constant(Infinity) }, faultsMs: 500, healingMs: 10_000 };
 }
+
+/** @deprecated Use {@link commitProperties}. */
+export const promises = commitProperties;

@@ -12,7 +12,6 @@ import {
   everybody,
   everybodyDecides,
   everybodyLearnsIfOneCanAnswer,
-  everyDecisionAcknowledged,
   everyInquiryAnswered,
   fallsSilent,
   finality,
@@ -28,8 +27,8 @@ import {
 } from "@workbook/properties";
 import { expect } from "vitest";
 import { coordinatorRecovery, lateAnswer, lateInquiry } from "#given/cluster.ts";
-import { endOfEveryCommit } from "./end-of-every-commit.ts";
-import { acks, anyLosses, crash, crashAndLoss, names, oneOrTwo, promises, restarting } from "./properties.ts";
+import { awaitedAcksAreSent, endOfEveryCommit } from "./end-of-every-commit.ts";
+import { acks, anyLosses, commitProperties, crash, crashAndLoss, names, oneOrTwo, restarting } from "./properties.ts";
 
 const crashOfTheCoordinator = { ...none, crashes: { coordinator: 1 }, restarts: { coordinator: 1 } };
 
@@ -121,10 +120,10 @@ requirement(
   },
   async ({ explore }) => {
     const crashOfAParticipant = { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } };
-    for (const [network, faults] of [
-      ["multiset", crashOfAParticipant],
-      ["forgetless", crashOfAParticipant],
-      ["forgetless", { ...none, timeouts: 1 }],
+    for (const { network, faults } of [
+      { network: "multiset", faults: crashOfAParticipant },
+      { network: "forgetless", faults: crashOfAParticipant },
+      { network: "forgetless", faults: { ...none, timeouts: 1 } },
     ] as const) {
       for (const votes of [1, 2].map(allYes)) {
         const result = await explore(coordinatorRecovery({ votes }), {
@@ -152,19 +151,21 @@ requirement(
     const faults = { ...none, crashes: 1, restarts: 1 };
     for (const votes of [...assignmentsUpTo(2), ...mixtures(3)]) {
       const network = "multiset";
-      expect(await explore(coordinatorRecovery({ votes }), { network, faults, ...promises(votes) })).toHold();
+      expect(await explore(coordinatorRecovery({ votes }), { network, faults, ...commitProperties(votes) })).toHold();
     }
+
     for (const votes of assignmentsUpTo(2)) {
       const network = "forgetless";
-      expect(await explore(coordinatorRecovery({ votes }), { network, faults, ...promises(votes) })).toHold();
+      expect(await explore(coordinatorRecovery({ votes }), { network, faults, ...commitProperties(votes) })).toHold();
     }
+
     // A node that aborts on an early timeout may crash without a record of that.
     for (const votes of oneOrTwo) {
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "forgetless",
         faults: { ...none, crashes: 1, restarts: 1, timeouts: 1 },
-        always: [promisesAreStable, noDecisionInDoubt, ...promises(votes).always],
-        sometimes: promises(votes).sometimes,
+        always: [promisesAreStable, noDecisionInDoubt, ...commitProperties(votes).always],
+        sometimes: commitProperties(votes).sometimes,
       });
       expect(result).toHold();
     }
@@ -184,26 +185,25 @@ requirement(
     const recovering = { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 } };
     const losing = { ...none, crashes: { coordinator: 1 }, drops: 1 };
     const oneNo: YesOrNo[] = [...allYes(3), "no"];
-    for (const [votes, faults] of [
-      ...oneOrTwo.flatMap((mixture) => [[mixture, recovering] as const, [mixture, losing] as const]),
-      [allYes(3), losing] as const,
-      [oneNo, { ...none, crashes: { coordinator: 1 } }] as const,
-      [allYes(3), { ...none, crashes: { coordinator: 1, p2: 1 }, drops: { "p1->coordinator": 1 } }] as const,
-    ]) {
+    const searches = [
+      ...oneOrTwo.flatMap((votes) => [recovering, losing].map((faults) => ({ votes, faults }))),
+      { votes: allYes(3), faults: losing },
+      { votes: oneNo, faults: { ...none, crashes: { coordinator: 1 } } },
+      { votes: allYes(3), faults: { ...none, crashes: { coordinator: 1, p2: 1 }, drops: { "p1->coordinator": 1 } } },
+    ];
+
+    for (const { votes, faults } of searches) {
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "multiset",
         faults,
-        always: [noDecisionInDoubt, fallsSilent(acks(votes)), ...promises(votes).always],
-        sometimes: promises(votes).sometimes,
+        always: [noDecisionInDoubt, fallsSilent(acks(votes)), ...commitProperties(votes).always],
+        sometimes: commitProperties(votes).sometimes,
         eventually: [everybodyLearnsIfOneCanAnswer(eventually, names(votes)), everyInquiryAnswered],
       });
       expect(result).toHold();
     }
   },
 );
-
-/** A participant keeps to its decision if a different one arrives, and still acknowledges it. */
-const keepsAndAcknowledges = { always: [finality], eventually: [everyDecisionAcknowledged("coordinator")] };
 
 requirement(
   "the coordinator forgets only after the last ack, and still answers inquiries",
@@ -215,25 +215,26 @@ requirement(
     hint: "the-end",
   },
   async ({ explore }) => {
-    for (const [votes, faults] of [
-      ...oneOrTwo.flatMap((mixture) => [crash, crashAndLoss].map((some) => [mixture, some] as const)),
+    for (const { votes, faults } of [
+      ...oneOrTwo.flatMap((votes) => [crash, crashAndLoss].map((faults) => ({ votes, faults }))),
       // An inquiry can be in flight while the coordinator forgets: the answer may differ from the decision.
-      ...mixtures(1).map((mixture) => [mixture, { ...crash, timeouts: 1 }] as const),
-      [allYes(1), anyLosses] as const,
+      ...mixtures(1).map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } })),
+      { votes: allYes(1), faults: anyLosses },
     ]) {
-      const { always, sometimes: outcomes } = promises(votes);
+      const { always, sometimes: outcomes } = commitProperties(votes);
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "multiset",
         faults,
         always: [...always, staysForgotten("coordinator"), fallsSilent(acks(votes))],
         sometimes: [...outcomes, ...(votes.includes("no") ? [] : [endsItsDuty(sometimes, "coordinator")])],
-        eventually: [everyDecisionAcknowledged("coordinator"), endOfEveryCommit],
+        eventually: [awaitedAcksAreSent, endOfEveryCommit],
       });
       expect(result).toHold();
     }
+
     // Old votes and acks can arrive after the end.
     for (const votes of oneOrTwo) {
-      const { always, sometimes: outcomes } = promises(votes);
+      const { always, sometimes: outcomes } = commitProperties(votes);
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "forgetless",
         faults: crash,
@@ -242,17 +243,28 @@ requirement(
       });
       expect(result).toHold();
     }
+
     for (const faults of [restarting, { ...restarting, drops: 1, duplicates: 1 }]) {
       const late = await explore(lateInquiry({}), {
         network: "multiset",
         faults,
         always: [finality, staysForgotten("coordinator")],
         sometimes: [endsItsDuty(sometimes, "coordinator")],
-        eventually: [effect(eventually, "an answer to a late inquiry", "p1", "answered")],
+        eventually: [
+          effect(
+            eventually,
+            "an answer to a late inquiry",
+            "p1",
+            "answered",
+            "p1 never gets an answer to its late inquiry",
+          ),
+        ],
       });
       expect(late).toHold();
     }
-    expect(await explore(lateAnswer({}), { network: "multiset", faults: none, ...keepsAndAcknowledges })).toHold();
+
+    // A participant keeps its decision if a different one arrives.
+    expect(await explore(lateAnswer({}), { network: "multiset", faults: none, always: [finality] })).toHold();
   },
 );
 

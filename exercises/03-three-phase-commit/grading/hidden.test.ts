@@ -25,9 +25,10 @@ requirement(
   async ({ explore, fuzz }) => {
     // Every order of the votes, because a coordinator may treat its first participant like no other.
     for (const { votes, crashes } of [...assignmentsUpTo(3), ...mixtures(4)].map(withCrashes)) {
-      const asked = { ...synchronous, faults: { ...none, crashes }, ...outcomes(votes) };
-      expect(await explore(threePhaseCommit({ votes }), asked)).toHold();
+      const options = { ...synchronous, faults: { ...none, crashes }, ...outcomes(votes) };
+      expect(await explore(threePhaseCommit({ votes }), options)).toHold();
     }
+
     // Messages are faster than any timer.
     const network = { latency: uniform(0, 0.01), crashCuts: "handlers" } as const;
     const result = await fuzz({ clusters: 60, ...network, faults: crashStop, scenarios });
@@ -46,12 +47,12 @@ requirement(
   },
   async ({ explore }) => {
     for (const { votes, crashes } of [1, 2, 3, 4].flatMap(mixtures).map(withCrashes)) {
-      const { always, sometimes: seen } = outcomes(votes);
+      const { always, sometimes: reachable } = outcomes(votes);
       const result = await explore(threePhaseCommit({ votes }), {
         ...synchronous,
         faults: { ...none, crashes },
         always: [...always, fallsSilent()],
-        sometimes: seen,
+        sometimes: reachable,
         nonBlocking: "all",
         eventually: [everybodyUpDecides(eventually), toldByTheCoordinator],
       });

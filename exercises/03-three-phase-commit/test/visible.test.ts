@@ -131,12 +131,14 @@ requirement(
   },
   async ({ explore }) => {
     for (const votes of [...mixtures(2), ...mixtures(3)]) {
-      const { always, sometimes: seen } = outcomes(votes);
+      const { always, sometimes: reachable } = outcomes(votes);
       const result = await explore(threePhaseCommit({ votes }), {
         ...synchronous,
         faults: { ...none, crashes: votes.length + 1 },
         always: [...always, preCommitSettles],
-        sometimes: seen,
+        sometimes: reachable,
+        nonBlocking: "all",
+        deciders: ["coordinator"],
       });
       expect(result).toHold();
     }

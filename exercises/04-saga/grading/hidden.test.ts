@@ -3,7 +3,7 @@ import { requirement } from "@workbook/grading";
 import { uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { patternsUpTo } from "#given/patterns.ts";
-import { askOf, failing, outcomeFor, patiently } from "../test/properties.ts";
+import { checkTrips, failing, outcomeFor, slowReplies } from "../test/properties.ts";
 import { guaranteeOf, nothingFrom, undoesItsOwnResult } from "../test/trip-properties.ts";
 import { scenarios } from "./scenarios.ts";
 
@@ -17,7 +17,7 @@ requirement(
     hint: "what-has-happened",
   },
   (tools) =>
-    askOf(tools, failing(patternsUpTo(3)), "says", (pattern) => ({
+    checkTrips(tools, failing(patternsUpTo(3)), "says", (pattern) => ({
       always: [nothingFrom(pattern.full, pattern), guaranteeOf(pattern).guarantee],
     })),
 );
@@ -26,13 +26,13 @@ requirement(
   "each compensation gets the result of its own step, whatever the steps return or throw",
   { id: "results", points: 10, concept: "compensation", mutant: "mixes-up-results", hint: "what-has-happened" },
   async (tools) => {
-    await askOf(tools, failing(patternsUpTo(3)), "says", () => ({ always: [undoesItsOwnResult] }));
-    expect(await tools.fuzz({ clusters: 30, ...patiently, latency: uniform(0, 1_000), scenarios })).toHold();
+    await checkTrips(tools, failing(patternsUpTo(3)), "says", () => ({ always: [undoesItsOwnResult] }));
+    expect(await tools.fuzz({ clusters: 30, ...slowReplies, latency: uniform(0, 1_000), scenarios })).toHold();
   },
 );
 
 requirement(
   "the outcome names the step that failed, and its reason",
   { id: "outcome", points: 10, concept: "saga pattern", mutant: "swallows-the-error", hint: "the-outcome" },
-  (tools) => askOf(tools, patternsUpTo(3), "says", outcomeFor("says")),
+  (tools) => checkTrips(tools, patternsUpTo(3), "says", outcomeFor("says")),
 );

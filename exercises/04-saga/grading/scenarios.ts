@@ -2,7 +2,7 @@
 import { confusableId } from "@workbook/properties";
 import type { Rng } from "@workbook/simulator";
 import { oddTrip } from "#given/cluster.ts";
-import { goesBack, showsItself } from "../test/properties.ts";
+import { goesBack, statusProperties } from "../test/properties.ts";
 import { outcomeIs, undoesItsOwnResult } from "../test/trip-properties.ts";
 
 export const scenarios = {
@@ -28,7 +28,7 @@ function trip(rng: Rng, stumbles: number[], failingStep: "last" | "any" | "none"
   const full = { last: services.at(-1)!, any: rng.oneOf(services), none: "none" }[failingStep];
   const pattern = { services, full, stumbles, names: services.map((_, nth) => confusableId("step", nth)) };
   const back = goesBack(pattern);
-  const shows = showsItself(pattern);
+  const shows = statusProperties(pattern);
   const outcome = outcomeIs();
   return {
     cluster: oddTrip(pattern),

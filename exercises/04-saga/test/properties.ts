@@ -9,7 +9,7 @@ import { failsAt, forEver, type Pattern } from "#given/patterns.ts";
 import type { Manner } from "#given/travel-agency.ts";
 import { expectedOutcome, guaranteeOf, outcomeIs, turnsBackInPublic } from "./trip-properties.ts";
 
-export interface Asked {
+export interface TripProperties {
   readonly always: readonly Always[];
   readonly eventually?: readonly Goal[];
 }
@@ -18,28 +18,28 @@ export interface Asked {
 export const bound = { states: 10_000 };
 
 /** Checks the given properties for each pattern. It also checks that the end of the pattern can be reached at all. */
-export async function askOf(
+export async function checkTrips(
   { explore }: RequirementTools,
-  all: readonly Pattern[],
+  patterns: readonly Pattern[],
   manner: Manner,
-  ask: (pattern: Pattern) => Asked,
+  propertiesOf: (pattern: Pattern) => TripProperties,
 ): Promise<void> {
-  for (const pattern of all) {
+  for (const pattern of patterns) {
     const { end } = guaranteeOf(pattern);
-    const asked = ask(pattern);
+    const properties = propertiesOf(pattern);
     const conditions = { network: "multiset", faults: none, bound } as const;
-    expect(await explore(trip({ ...pattern, manner }), { ...conditions, ...asked, sometimes: [end] })).toHold();
+    expect(await explore(trip({ ...pattern, manner }), { ...conditions, ...properties, sometimes: [end] })).toHold();
   }
 }
 
 /** The saga guarantee holds, and the saga comes to an end. */
-export function goesBack(pattern: Pattern): Asked {
+export function goesBack(pattern: Pattern): TripProperties {
   const { guarantee, ends } = guaranteeOf(pattern);
   return { always: [guarantee], eventually: [ends] };
 }
 
 /** The saga returns the outcome that the pattern and the manner demand. */
-export function outcomeFor(manner: Manner): (pattern: Pattern) => Asked {
+export function outcomeFor(manner: Manner): (pattern: Pattern) => TripProperties {
   return (pattern) => {
     const outcome = outcomeIs(expectedOutcome(pattern, manner));
     return { always: [outcome.always], eventually: [outcome.eventually] };
@@ -47,33 +47,42 @@ export function outcomeFor(manner: Manner): (pattern: Pattern) => Asked {
 }
 
 /** The saga shows its status before each effect, and ends with the right one. */
-export function showsItself(pattern: Pattern): Asked {
+export function statusProperties(pattern: Pattern): TripProperties {
   const { truthful, announced } = guaranteeOf(pattern);
   const last = pattern.full === "none" ? "completed" : "compensated";
-  const shown = effect(eventually, `the status ${last}`, "agency", { type: "saga", status: last });
+  const verdict = `the saga never publishes the status "${last}" with show`;
+  const shown = effect(eventually, `the status ${last}`, "agency", { type: "saga", status: last }, verdict);
   return { always: [truthful, announced, turnsBackInPublic], eventually: [shown] };
 }
 
 /** The first compensation fails this often, and the next one never. Any retry limit is a bug, even if the saga then goes on to the next one. */
 export const stubborn = (times: number) => ({ ...failsAt(3, 3), stumbles: [0, times] });
 
+/** Trips in which the car is full, and one of the two compensations never succeeds. */
+const endlessFailures = {
+  "the first compensation, which another one waits for": stubborn(forEver),
+  "the last compensation": { ...failsAt(3, 3), stumbles: [forEver, 0] },
+};
+
 /** Checks that a saga never gives up on a compensation, and reports its status correctly throughout. */
-export async function askForEver(tools: RequirementTools, manner: Manner = "says"): Promise<void> {
-  const { guarantee, truthful, announced } = guaranteeOf(stubborn(forEver));
-  const result = await tools.explore(trip({ ...stubborn(forEver), manner }), {
-    network: "multiset",
-    faults: none,
-    bound,
-    always: [guarantee, truthful, announced],
-    ...asksAgain("agency", "failed"),
-  });
-  expect(result).toHold();
+export async function checkEndlessFailures(tools: RequirementTools, manner: Manner = "says"): Promise<void> {
+  for (const pattern of Object.values(endlessFailures)) {
+    const { guarantee, truthful, announced } = guaranteeOf(pattern);
+    const result = await tools.explore(trip({ ...pattern, manner }), {
+      network: "multiset",
+      faults: none,
+      bound,
+      always: [guarantee, truthful, announced],
+      ...asksAgain("agency", "failed"),
+    });
+    expect(result).toHold();
+  }
 }
 
 export const yearMs = 365 * 24 * 60 * 60 * 1_000;
 
 /** One fault-free run in which every response takes years. A saga with a time limit gives up. */
-export const patiently = {
+export const slowReplies = {
   seeds: 1,
   latency: { kind: "constant", ms: yearMs },
   repeatMs: 10 * yearMs,
@@ -82,13 +91,31 @@ export const patiently = {
 } as const;
 
 /** Checks the given properties in a run with slow answers. */
-export async function askPatiently(
+export async function checkSlowReplies(
   { simulate }: RequirementTools,
   pattern: Pattern,
-  ask: (pattern: Pattern) => Asked,
+  propertiesOf: (pattern: Pattern) => TripProperties,
   manner: Manner = "says",
 ): Promise<void> {
-  expect(await simulate(trip({ ...pattern, manner }), { ...patiently, ...ask(pattern) })).toHold();
+  expect(await simulate(trip({ ...pattern, manner }), { ...slowReplies, ...propertiesOf(pattern) })).toHold();
 }
 
-export const failing = (all: readonly Pattern[]) => all.filter(({ full }) => full !== "none");
+export const failing = (patterns: readonly Pattern[]) => patterns.filter(({ full }) => full !== "none");
+
+/** @deprecated Use {@link TripProperties}. */
+export type Asked = TripProperties;
+
+/** @deprecated Use {@link checkTrips}. */
+export const askOf = checkTrips;
+
+/** @deprecated Use {@link checkEndlessFailures}. */
+export const askForEver = checkEndlessFailures;
+
+/** @deprecated Use {@link checkSlowReplies}. */
+export const askPatiently = checkSlowReplies;
+
+/** @deprecated Use {@link slowReplies}. */
+export const patiently = slowReplies;
+
+/** @deprecated Use {@link statusProperties}. */
+export const showsItself = statusProperties;

@@ -149,14 +149,32 @@ export function nothingFrom(service: string, { services }: Pattern): Always {
 }
 
 interface Ending {
-  readonly due?: string;
+  readonly due?: Fields;
   readonly ended?: boolean;
   readonly wrong?: string | undefined;
 }
 
+/** Names the first field in which an outcome differs from the expected one. */
+function describeWrongOutcome(actual: Fields, expected: Fields): string | undefined {
+  const differs = (name: string) =>
+    canonical({ value: actual[name] } as Plain) !== canonical({ value: expected[name] } as Plain);
+  const field = ["status", ...Object.keys({ ...expected, ...actual })].find(differs);
+  if (field === undefined) return undefined;
+  if (expected[field] === undefined) return `runSaga returned an outcome with the extra field "${field}"`;
+
+  const noun = field === "failed" ? "failed step" : field;
+  const wanted = formatValue(expected[field]);
+  if (actual[field] === undefined) return `runSaga returned an outcome without "${field}", which should be ${wanted}`;
+  return `runSaga returned ${formatValue(actual[field])} as the ${noun}, but should have returned ${wanted}`;
+}
+
+function formatValue(value: unknown): string {
+  if (!Array.isArray(value)) return JSON.stringify(value);
+  return value.length === 0 ? "an empty list" : `the list ${value.map(formatValue).join(", ")}`;
+}
+
 /** `runSaga` returns the expected outcome. An agency with random steps emits the expected outcome itself. */
 export function outcomeIs(expected: Fields = {}): { always: Always; eventually: Goal } {
-  const wanted = canonical(expected as Plain);
   const ending: Monitor<Ending> = {
     name: "ending",
     watches: ["emit"],
@@ -165,13 +183,8 @@ export function outcomeIs(expected: Fields = {}): { always: Always; eventually: 
       const shownAs = findObservation(event, "due", "ended");
       if (!shownAs) return state;
       const { type, ...outcome } = shownAs;
-      const said = canonical(outcome as Plain);
-      if (type === "due") return { due: said };
-      const { due = wanted } = state;
-      return {
-        ended: true,
-        wrong: said === due ? undefined : `runSaga returned ${said}, but should have returned ${due}`,
-      };
+      if (type === "due") return { due: outcome };
+      return { ended: true, wrong: describeWrongOutcome(outcome, state.due ?? expected) };
     },
   };
   return {

@@ -5,7 +5,16 @@ import { effect } from "@workbook/properties";
 import { expect } from "vitest";
 import { observedTrip, trip } from "#given/cluster.ts";
 import { failsAt, flights, patterns, patternsUpTo, smooth } from "#given/patterns.ts";
-import { askForEver, askOf, askPatiently, failing, goesBack, outcomeFor, showsItself, stubborn } from "./properties.ts";
+import {
+  checkEndlessFailures,
+  checkSlowReplies,
+  checkTrips,
+  failing,
+  goesBack,
+  outcomeFor,
+  statusProperties,
+  stubborn,
+} from "./properties.ts";
 import { expectedOutcome, guaranteeOf, outcomeIs } from "./trip-properties.ts";
 
 requirement(
@@ -44,8 +53,8 @@ requirement(
   },
   async (tools) => {
     const trips = [1, 2, 3, 4].flatMap((n) => Array.from({ length: n }, (_, index) => failsAt(index + 1, n)));
-    await askOf(tools, [...trips, failsAt(3, 3, flights)], "says", goesBack);
-    await askOf(tools, [failsAt(2, 2)], "returns-null", goesBack);
+    await checkTrips(tools, [...trips, failsAt(3, 3, flights)], "says", goesBack);
+    await checkTrips(tools, [failsAt(2, 2)], "returns-null", goesBack);
   },
 );
 
@@ -53,9 +62,9 @@ requirement(
   "a failed compensation is retried until it succeeds, before the next one starts",
   { id: "retries", points: 20, concept: "message retries", mutant: "gives-up", hint: "no-way-out" },
   async (tools) => {
-    await askPatiently(tools, failsAt(2, 2), goesBack); // Comes first: the searches only say of a limited time that they do not end.
-    await askOf(tools, [...patternsUpTo(5), stubborn(9)], "says", goesBack);
-    await askForEver(tools);
+    await checkSlowReplies(tools, failsAt(2, 2), goesBack); // Comes first: the searches only say of a limited time that they do not end.
+    await checkTrips(tools, [...patternsUpTo(5), stubborn(9)], "says", goesBack);
+    await checkEndlessFailures(tools);
   },
 );
 
@@ -64,7 +73,7 @@ requirement(
   { id: "throws", points: 10, concept: "saga pattern", mutant: "lets-it-throw", hint: "what-throws" },
   async (tools) => {
     for (const manner of ["throws", "throws-blank", "throws-at-once"] as const)
-      await askOf(tools, patternsUpTo(3), manner, (pattern) => {
+      await checkTrips(tools, patternsUpTo(3), manner, (pattern) => {
         const back = goesBack(pattern);
         const outcome = outcomeFor(manner)(pattern);
         return {
@@ -72,7 +81,7 @@ requirement(
           eventually: [...(back.eventually ?? []), ...(outcome.eventually ?? [])],
         };
       });
-    await askForEver(tools, "throws");
+    await checkEndlessFailures(tools, "throws");
   },
 );
 
@@ -80,9 +89,9 @@ requirement(
   "a saga keeps its status up to date, because others see its bookings before it ends",
   { id: "observable", points: 10, concept: "isolation", mutant: "says-too-early", hint: "where-it-stands" },
   async (tools) => {
-    await askOf(tools, [...patternsUpTo(3), stubborn(9)], "says", showsItself);
+    await checkTrips(tools, [...patternsUpTo(3), stubborn(9)], "says", statusProperties);
     for (const manner of ["throws", "throws-blank", "returns-null"] as const)
-      await askOf(tools, patterns(2), manner, showsItself);
+      await checkTrips(tools, patterns(2), manner, statusProperties);
     for (const pattern of failing(patterns(2)).filter(({ full }) => full === "hotel")) {
       const { truthful, announced } = guaranteeOf(pattern);
       const result = await tools.explore(observedTrip(pattern), {

@@ -25,14 +25,14 @@ type SmallStore = { readonly transactions: string; readonly last?: string };
  * A few transactions that run concurrently: T1, T2, and so on, as in `w x 1, w y 1 | r x, r y`. Each is tried once. Key x is on
  * shard A, and key y is on shard B.
  */
-export const store = defineCluster("store", (asked: SmallStore, name) => ({
-  nodes: nodesOf(asked, name),
+export const store = defineCluster("store", (workload: SmallStore, name) => ({
+  nodes: nodesOf(workload, name),
   inFlightCap: 24,
 }));
 
 /** The same store on a network that can redeliver any message that was ever sent. */
-export const storeWithOldCopies = defineCluster("store-with-old-copies", (asked: SmallStore, name) => ({
-  nodes: nodesOf(asked, name),
+export const storeWithOldCopies = defineCluster("store-with-old-copies", (workload: SmallStore, name) => ({
+  nodes: nodesOf(workload, name),
   inFlightCap: 100,
 }));
 

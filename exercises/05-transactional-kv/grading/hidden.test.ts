@@ -1,4 +1,7 @@
-/** Further anomalies, lost messages, and a busy store. */
+/**
+ * Further anomalies, lost messages, and a busy store. In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|`
+ * separates concurrent transactions. Shard A holds x and z, and shard B holds y.
+ */
 
 import { requirement } from "@workbook/grading";
 import type { Rng } from "@workbook/simulator";
@@ -6,39 +9,59 @@ import { expect } from "vitest";
 import { learnsTheDecision } from "../test/decisions.ts";
 import * as store from "../test/faults.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { crashes, inEach, oneOf, onOneShard, serializable } from "../test/serializable.ts";
+import {
+  checkUnderEach,
+  crashes,
+  crashOfEach,
+  onOneShard,
+  type StoreSearch,
+  serializable,
+} from "../test/serializable.ts";
+
+const transfer = "w x 1, w y 1";
+
+const interruptedCommits: Record<string, StoreSearch> = {
+  "two messages are lost": { transactions: transfer, faults: { drops: 2 } },
+  "a node crashes, and a message is lost": { transactions: transfer, faults: { ...crashes(1), drops: 1 } },
+  "a message is lost during a deadlock": { transactions: "w x 1, w y 1 | w y 2, w x 2", faults: { drops: 1 } },
+  "two transactions commit on one shard at once": { transactions: "w x 1 | w z 2", last: "r z" },
+  "B votes No after a crash, and A is down when the abort arrives": {
+    transactions: transfer,
+    faults: crashes({ A: 1, B: 1 }),
+    goals: [learnsTheDecision("A")],
+  },
+};
+
+/** In these workloads, shard A can stay in doubt for any length of time. */
+const longDoubts: Record<string, StoreSearch> = {
+  "the shard keeps asking": { transactions: transfer, goals: [learnsTheDecision("A")] },
+  "the shard keeps its lock while a reader wants the key": { transactions: transfer, last: "r x" },
+};
 
 requirement(
   "no aborted read (G1a): a committed transaction never read a value written by an aborted one",
   { id: "G1a", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  (tools) => inEach(tools, "w x 1, abort | r x", onOneShard),
+  (tools) => checkUnderEach(tools, "w x 1, abort | r x", onOneShard),
 );
 
 requirement(
   "no intermediate read (G1b): a transaction never reads a value that its writer overwrites before the commit",
   { id: "G1b", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  (tools) => inEach(tools, "w x 1, w x 2 | r x", onOneShard),
+  (tools) => checkUnderEach(tools, "w x 1, w x 2 | r x", onOneShard),
 );
 
 requirement(
   "no circular information flow (G1c): two transactions never both read what the other one wrote",
   { id: "G1c", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
   // "G2" has the other half of the crashes. The two workloads are symmetric, except for the ages: only the older transaction waits, and it waits on B.
-  (tools) => inEach(tools, "w x 1, r y | w y 2, r x", oneOf("A", "T1", "manager")),
+  (tools) => checkUnderEach(tools, "w x 1, r y | w y 2, r x", crashOfEach("A", "T1", "manager")),
 );
 
 requirement(
   "every client finishes, even if messages are lost and nodes crash",
   { id: "ends", points: 5, concept: "failure recovery", mutant: "asks-for-votes-once", hint: "asking-again" },
   async (tools) => {
-    for (const faults of [{ drops: 2 }, { ...crashes(1), drops: 1 }])
-      await serializable(tools, { transactions: "w x 1, w y 1", faults });
-    await serializable(tools, { transactions: "w x 1, w y 1 | w y 2, w x 2", faults: { drops: 1 } });
-    await serializable(tools, { transactions: "w x 1 | w z 2", last: "r z" });
-
-    // B's crash makes it vote No, and A is down when the abort arrives.
-    const faults = crashes({ A: 1, B: 1 });
-    await serializable(tools, { transactions: "w x 1, w y 1", faults, goals: [learnsTheDecision("A")] });
+    for (const search of Object.values(interruptedCommits)) await serializable(tools, search);
   },
 );
 
@@ -69,13 +92,13 @@ requirement(
   async (tools) => {
     // Faults last only seconds in a simulation, so it takes a search to outlast every limit on retries.
     const faults = { drops: { "manager->A": Infinity } };
-    await serializable(tools, { transactions: "w x 1, w y 1", faults, goals: [learnsTheDecision("A")] });
+    for (const workload of Object.values(longDoubts)) await serializable(tools, { ...workload, faults });
 
     await checkLongFaults(tools);
 
     const { cluster, ...conditions } = store.orphanedLocks();
     expect(await tools.simulate(cluster, conditions)).toHold();
 
-    expect(await tools.fuzz({ clusters: 22, ...store.weather, scenarios })).toHold();
+    expect(await tools.fuzz({ clusters: 22, ...store.faultProfile, scenarios })).toHold();
   },
 );

@@ -14,7 +14,7 @@ import {
 const always = [strictlySerializable, oneAnswer];
 
 /** Most messages take a few milliseconds, and some take much longer. Any node may crash, and parts of the network fail. */
-export const weather = {
+export const faultProfile = {
   latency: logNormal(8, 120),
   faults: {
     crash: 0.02,
@@ -35,7 +35,7 @@ export function anyStore(rng: Rng, lookalikes: boolean) {
   const each = rng.size(40);
   const shards = rng.size(3);
   return {
-    cluster: busyStore({ clients, each, shards, lookalikes, readsAtMs: weather.faultsMs, overwrites: true }),
+    cluster: busyStore({ clients, each, shards, lookalikes, readsAtMs: faultProfile.faultsMs, overwrites: true }),
     always,
     eventually: [allAreOver(eventually, clients + 1), manyCommit(eventually, (clients * each) / 2 - 10)],
   };
@@ -46,8 +46,8 @@ export function crashLoops(rng: Rng) {
   const clients = rng.isLargeCluster ? 12 : rng.size(4);
   return {
     cluster: busyStore({ clients, each: 6, shards: 2 }),
-    latency: weather.latency,
-    faults: { ...weather.faults, crash: { A: 0.03, B: 0.03 }, drop: 0.02, crashLoop: 0.7, outage: constant(2) },
+    latency: faultProfile.latency,
+    faults: { ...faultProfile.faults, crash: { A: 0.03, B: 0.03 }, drop: 0.02, crashLoop: 0.7, outage: constant(2) },
     always,
     eventually: [allAreOver(eventually, clients)],
   };
@@ -87,8 +87,8 @@ export const writer = (rng: Rng) => loneClient(rng, false);
 
 /** A single client writes a few values again and again, while the store crashes. Then come old duplicates of messages, and a last reader. */
 export function fewValues(rng: Rng) {
-  const alike = rng.list(3, () => lookalike("v", rng.oneOf([0, 1, 4, 7, 8, 9])));
-  const values = ["", "null", `two\n${lookalike("lines", 8)}`, ...alike];
+  const confusable = rng.list(3, () => lookalike("v", rng.oneOf([0, 1, 4, 7, 8, 9])));
+  const values = ["", "null", `two\n${lookalike("lines", 8)}`, ...confusable];
   const store = { clients: 1, each: 20, shards: 2, keysEach: 5, long: 2 };
   return {
     cluster: busyStore({ ...store, values, readsAtMs: 170_000 }),
@@ -170,3 +170,6 @@ export function orphanedLocks() {
     eventually: [allAreOver(eventually, 2)],
   };
 }
+
+/** @deprecated Use {@link faultProfile}. */
+export const weather = faultProfile;

@@ -7,7 +7,7 @@ import { plansOf } from "#given/plan.ts";
 import { allAreOver, commits, strictlySerializable } from "./history.ts";
 
 /** The transactions and the faults of a search. */
-export interface Asked {
+export interface StoreSearch {
   /** As in `r x, w y 1 | w x 2, abort`. Here T1 and T2 begin at the same time. */
   readonly transactions: string;
   /** The transactions of a last client, which begins when all others have ended. It must not crash or miss a message from the others. */
@@ -26,13 +26,13 @@ export interface Asked {
  */
 export async function serializable(
   { explore }: RequirementTools,
-  { faults = {}, goals = [], conditions = {}, ...asked }: Asked,
+  { faults = {}, goals = [], conditions = {}, ...workload }: StoreSearch,
 ): Promise<void> {
-  const plans = plansOf(asked.transactions);
+  const plans = plansOf(workload.transactions);
   const names = plans.flatMap((plan, index) => (plan.end === "abort" ? [] : [`T${index + 1}`]));
-  const ends = [...goals, allAreOver(eventually, asked.last === undefined ? plans.length : plans.length + 1)];
+  const ends = [...goals, allAreOver(eventually, workload.last === undefined ? plans.length : plans.length + 1)];
   const isForgetless = conditions.network === "forgetless";
-  const result = await explore((isForgetless ? storeWithOldCopies : store)({ ...asked }), {
+  const result = await explore((isForgetless ? storeWithOldCopies : store)({ ...workload }), {
     network: "multiset",
     ...conditions,
     faults: { ...none, ...faults },
@@ -50,13 +50,22 @@ export const crashes = (budget: Faults["crashes"]): Partial<Faults> => ({ crashe
 export const onOneShard = [{}, crashes(1), crashes({ A: 2 })];
 
 /** One search for each node that crashes. Two commits that overlap on two shards have many more schedules than one. */
-export const oneOf = (...nodes: readonly string[]) => [{}, ...nodes.map((node) => crashes({ [node]: 1 }))];
+export const crashOfEach = (...nodes: readonly string[]) => [{}, ...nodes.map((node) => crashes({ [node]: 1 }))];
 
 /** Searches the schedules of these transactions, once for each kind of faults. */
-export async function inEach(
+export async function checkUnderEach(
   tools: RequirementTools,
   transactions: string,
-  weathers: readonly Partial<Faults>[],
+  budgets: readonly Partial<Faults>[],
 ): Promise<void> {
-  for (const faults of weathers) await serializable(tools, { transactions, faults });
+  for (const faults of budgets) await serializable(tools, { transactions, faults });
 }
+
+/** @deprecated Use {@link StoreSearch}. */
+export type Asked = StoreSearch;
+
+/** @deprecated Use {@link checkUnderEach}. */
+export const inEach = checkUnderEach;
+
+/** @deprecated Use {@link crashOfEach}. */
+export const oneOf = crashOfEach;

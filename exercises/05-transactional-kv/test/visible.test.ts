@@ -8,17 +8,22 @@ import type { Value } from "#given/messages.ts";
 import { sparesTheReader } from "./decisions.ts";
 import { checkEqualValues } from "./equal-values.ts";
 import { commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
-import { crashes, inEach, oneOf, onOneShard, serializable } from "./serializable.ts";
+import { checkUnderEach, crashes, crashOfEach, onOneShard, serializable } from "./serializable.ts";
 import { wishes } from "./waits.ts";
 
-interface Asked {
+interface Workload {
   readonly transactions: string;
   readonly last?: string;
 }
 
 /** The named client commits, and its reads have found these values. */
-async function ends({ explore }: RequirementTools, asked: Asked, name: string, ...values: Value[]): Promise<void> {
-  const result = await explore(store({ ...asked }), {
+async function checkReads(
+  { explore }: RequirementTools,
+  workload: Workload,
+  name: string,
+  ...values: Value[]
+): Promise<void> {
+  const result = await explore(store({ ...workload }), {
     network: "multiset",
     faults: none,
     always: [strictlySerializable],
@@ -31,8 +36,8 @@ requirement(
   "a transaction sees its own writes",
   { id: "own-writes", points: 5, concept: "transactions", mutant: "reads-the-old-value", hint: "where-writes-wait" },
   async (tools) => {
-    await ends(tools, { transactions: "r x, w x 1, r x" }, "T1", null, "1");
-    await ends(tools, { transactions: "w x 1, w x 2, w y 3, r x" }, "T1", "2");
+    await checkReads(tools, { transactions: "r x, w x 1, r x" }, "T1", null, "1");
+    await checkReads(tools, { transactions: "w x 1, w x 2, w y 3, r x" }, "T1", "2");
   },
 );
 
@@ -40,15 +45,15 @@ requirement(
   "a commit on two shards takes effect on both",
   { id: "commit", points: 10, concept: "distributed commit", mutant: "forgets-to-apply", hint: "where-writes-wait" },
   async (tools) => {
-    await ends(tools, { transactions: "w x 1, w y 1", last: "r x, r y" }, "T2", "1", "1");
-    await ends(tools, { transactions: "w y 1", last: "r x, r y, w x 2, r x" }, "T2", null, "1", "2");
+    await checkReads(tools, { transactions: "w x 1, w y 1", last: "r x, r y" }, "T2", "1", "1");
+    await checkReads(tools, { transactions: "w y 1", last: "r x, r y, w x 2, r x" }, "T2", null, "1", "2");
   },
 );
 
 requirement(
   "an abort leaves no trace",
   { id: "abort", points: 5, concept: "rollback", mutant: "applies-writes-at-once", hint: "where-writes-wait" },
-  (tools) => ends(tools, { transactions: "w x 1, w y 1, abort", last: "r x, r y" }, "T2", null, null),
+  (tools) => checkReads(tools, { transactions: "w x 1, w y 1, abort", last: "r x, r y" }, "T2", null, null),
 );
 
 requirement(
@@ -56,12 +61,17 @@ requirement(
   { id: "deadlock", points: 5, concept: "deadlock", mutant: "ignores-deadlock", hint: "deadlock" },
   async ({ explore }) => {
     for (const transactions of ["w x 1, w y 1 | w y 2, w x 2", "r x, w x 1 | r x, w x 2", "r x, w y 1 | r y, w x 2"]) {
-      const asked = { network: "multiset", faults: none, sometimes: [commits(sometimes, "T1", "T2")] } as const;
-      // Every cycle of waits ends. And from every state, each client can still decide without a fault.
-      const waits = [noDeadlock(wishes), noStarvation(wishes)];
-      expect(await explore(store({ transactions }), { ...asked, eventually: waits })).toHold();
-      const deciders = ["T1", "T2"];
-      expect(await explore(store({ transactions }), { ...asked, nonBlocking: "all", deciders })).toHold();
+      const result = await explore(store({ transactions }), {
+        network: "multiset",
+        faults: none,
+        always: [strictlySerializable],
+        sometimes: [commits(sometimes, "T1", "T2")],
+        // Every cycle of waits ends. And from every state, each client can still decide without a fault.
+        eventually: [noDeadlock(wishes), noStarvation(wishes)],
+        nonBlocking: "all",
+        deciders: ["T1", "T2"],
+      });
+      expect(result).toHold();
     }
   },
 );
@@ -70,12 +80,13 @@ requirement(
   "no dirty write (G0): two transactions that write the same keys write them in the same order",
   { id: "G0", points: 5, concept: "dirty write", mutant: "lets-writers-pass", hint: "what-to-force" },
   async (tools) => {
-    const asked = { transactions: "w x 1, w y 1 | w x 2, w y 2", last: "r x | r y" };
+    const workload = { transactions: "w x 1, w y 1 | w x 2, w y 2", last: "r x | r y" };
     // Both transactions use A first, so A and B are not symmetric.
-    for (const faults of oneOf("A", "T1")) await serializable(tools, { ...asked, faults });
+    for (const faults of crashOfEach("A", "T1")) await serializable(tools, { ...workload, faults });
+
     // This search has many more schedules, so crashes fall between handlers only. "durable" has crashes between effects, and of the manager.
     const conditions = { crashCuts: "handlers", bound: { states: 4_000_000 } } as const;
-    await serializable(tools, { ...asked, faults: crashes({ B: 1 }), conditions });
+    await serializable(tools, { ...workload, faults: crashes({ B: 1 }), conditions });
   },
 );
 
@@ -85,6 +96,7 @@ requirement(
   async (tools) => {
     for (const transactions of ["r x, w x 1 | r x, w x 2", "r x, w y 1 | w x 2, r y", "w x 1, w x 2, r x"])
       await serializable(tools, { transactions, faults: crashes({ A: 1 }) });
+
     // A client that retransmits a request can get an answer from before the restart and one from after it. It uses only the first.
     const twice = { ...crashes({ A: 1 }), timeouts: { T1: 1 } };
     // A store without locks has many more schedules than one with locks: more than seven million.
@@ -115,6 +127,7 @@ requirement(
         await serializable(tools, { transactions, last: "r x, w x 2", faults: { duplicates }, goals });
     const rewritten = { transactions: "w x 1, w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...rewritten, last: "r x", goals });
+
     // After the vote, another transaction holds a lock that conflicts with the duplicate.
     const voted = { transactions: "r x, w z 1 | w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...voted, last: "r x, r z", goals });
@@ -122,6 +135,7 @@ requirement(
     await serializable(tools, { transactions: "w x 1 | r x, w x 2", last: "r x", faults: { duplicates }, goals });
     const faults = crashes({ A: 1 });
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: atAnyTime });
+
     // A shard must keep its memory through a second restart, too.
     const conditions = { ...atAnyTime, crashCuts: "handlers", bound: { states: 500_000 } } as const;
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults: crashes({ A: 2 }), conditions });
@@ -132,7 +146,7 @@ requirement(
   "a commit survives on both shards, whichever nodes crash, even twice",
   { id: "durable", points: 5, concept: "write-ahead log", mutant: "does-not-force-prepared", hint: "what-to-force" },
   async (tools) => {
-    const asked = { transactions: "w x 1, w y 1", last: "r x | r y" };
+    const workload = { transactions: "w x 1, w y 1", last: "r x | r y" };
     const twice = ["T1", "manager", "A", "B"].map((node) => ({ [node]: 2 }));
     const both = [
       { manager: 1, A: 1 },
@@ -140,7 +154,8 @@ requirement(
       { T1: 1, A: 1 },
       { T1: 1, manager: 1 },
     ];
-    for (const budget of [...twice, ...both]) await serializable(tools, { ...asked, faults: crashes(budget) });
+    for (const budget of [...twice, ...both]) await serializable(tools, { ...workload, faults: crashes(budget) });
+
     // The manager crashes, and a shard that has voted Yes has not heard the decision. The other shard has written, too, or only read.
     const untold = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
     for (const transactions of ["w x 1, w y 1", "r x, w y 1"]) {
@@ -153,15 +168,19 @@ requirement(
           conditions: atAnyTime,
         });
     }
+
     // Two transactions have nothing in common but their shard, so both can be in doubt at once.
     for (const node of ["A", "manager"])
       await serializable(tools, { transactions: "w x 1 | w z 2", last: "r x, r z", faults: crashes({ [node]: 1 }) });
+
     // The client has not heard of its commit. The shard on which it has only read has forgotten the transaction.
     const unheard = { ...crashes({ A: 1 }), drops: { "manager->T1": 1 } };
     await serializable(tools, { transactions: "r x, w y 1", last: "r y", faults: unheard });
+
     // The manager tells a shard that the transaction is aborted, and crashes. Then the client asks to commit.
     const forgotten = crashes({ T1: 1, manager: 2 });
     await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgotten });
+
     // A timer of the manager fires early, and the manager crashes. Then an old duplicate of the commit request arrives.
     const impatient = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
     await serializable(tools, { transactions: "w x 1", last: "r x", faults: impatient, conditions: atAnyTime });
@@ -171,7 +190,7 @@ requirement(
 requirement(
   "no write skew (G2): two transactions never both read a value that the other one overwrites",
   { id: "G2", points: 5, concept: "serializability", mutant: "releases-read-locks-early", hint: "locks" },
-  (tools) => inEach(tools, "r x, w y 1 | r y, w x 2", oneOf("B", "T2", "manager")),
+  (tools) => checkUnderEach(tools, "r x, w y 1 | r y, w x 2", crashOfEach("B", "T2", "manager")),
 );
 
 /** Both transactions read x and then write it. A node may crash, or a timer of shard A may fire too early. */
@@ -193,10 +212,11 @@ requirement(
   "no read skew (G-single): a reader of two shards sees another transaction's writes on both or on neither",
   { id: "read-skew", points: 5, concept: "two-phase locking", mutant: "releases-read-locks-early", hint: "tickets" },
   async (tools) => {
-    for (const faults of oneOf("A", "B", "T1", "T2", "manager"))
+    for (const faults of crashOfEach("A", "B", "T1", "T2", "manager"))
       await serializable(tools, { transactions: "r x, r y | w x 1, w y 1", faults });
+
     // The writer reads its own write before it continues. Its lock must stay exclusive.
-    for (const faults of oneOf("A"))
+    for (const faults of crashOfEach("A"))
       await serializable(tools, { transactions: "w x 1, r x, w z 1 | r x, r z", faults });
   },
 );
@@ -210,7 +230,8 @@ requirement(
     mutant: "forces-for-readers",
     hint: "who-only-reads",
   },
-  async ({ explore }) => {
+  async (tools) => {
+    const { explore } = tools;
     const result = await explore(store({ transactions: "r x" }), {
       network: "multiset",
       faults: none,
@@ -226,5 +247,8 @@ requirement(
       sometimes: [commits(sometimes, "T1")],
     });
     expect(besideAWriter).toHold();
+
+    // A shard that has voted `read` may be asked again.
+    await serializable(tools, { transactions: "r x", faults: { drops: 1, duplicates: 1 } });
   },
 );

@@ -4,7 +4,7 @@ import { allYes, drawVoters, everybody, everybodyUpDecidesButForTotalFailure, ty
 import { calm, constant, type Rng, type Swarm, uniform } from "@workbook/simulator";
 import { halfway, termination, threePhaseCommit } from "#given/cluster.ts";
 import { electionWithoutCoordinator, uncertainArePreCommitted } from "../test/election.ts";
-import { everyRule, promises, situations } from "../test/properties.ts";
+import { commitProperties, everyRule, situations } from "../test/properties.ts";
 
 /** The participants of a large cluster. Correct code may keep a set of nodes in the 32 bits of a number. */
 const large = 24;
@@ -68,7 +68,7 @@ export const scenarios = {
     return {
       cluster: halfway({ participants: names.length, names }),
       faults: { ...steady, crash, outage: drawOutage(rng), sparesStarts: true },
-      always: [...promises(allYes(names.length)).always, electionWithoutCoordinator],
+      always: [...commitProperties(allYes(names.length)).always, electionWithoutCoordinator],
       eventually: [everybodyUpDecidesButForTotalFailure(eventually, names)],
     };
   },

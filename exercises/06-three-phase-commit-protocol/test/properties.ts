@@ -32,7 +32,7 @@ export const network = "multiset";
 export const bound = { states: 5_000_000 };
 
 /** Goals of most searches: no two nodes decide differently, and each outcome that the votes allow occurs. */
-export function promises(votes: readonly YesOrNo[]) {
+export function commitProperties(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");
   return {
     always: [agreement, finality, stableInTime, ...(unanimous ? [] : [nobodyCommits])],
@@ -46,7 +46,12 @@ export function promises(votes: readonly YesOrNo[]) {
  * @param crashing the nodes that may crash in the run
  */
 export function everyRule({ votes, names }: Voters, crashing: "none" | "coordinator" | "any") {
-  const always = [...promises(votes).always, commitNeedsEveryYes("coordinator", names), electionRules, asksNoMore];
+  const always = [
+    ...commitProperties(votes).always,
+    commitNeedsEveryYes("coordinator", names),
+    electionRules,
+    asksNoMore,
+  ];
   always.push(asksEveryNode("stateRequest", { askers: ["coordinator", ...names] }));
   const goals = [everybodyUpDecidesButForTotalFailure(eventually), answersOnceDecided("stateRequest", ["stateReply"])];
   if (crashing === "any") goals.push(adoptsTheDecision);
@@ -100,7 +105,11 @@ export const whoIsFreeAborts = eventually(
   "the abort of a participant that has promised nothing",
   promise,
   (state) => state !== "none, and back from a crash",
-  () => ({ code: "never-aborts", sentence: "p1 restarts without a Yes in its log, but never aborts with ctx.decide", nodes: ["p1"] }),
+  () => ({
+    code: "never-aborts",
+    sentence: "p1 restarts without a Yes in its log, but never aborts with ctx.decide",
+    nodes: ["p1"],
+  }),
 );
 
 /** A node that has decided still knows its decision after a crash. All other nodes may be down, so it could not ask. */
@@ -125,3 +134,6 @@ export function stillKnows(id: NodeId) {
     }),
   );
 }
+
+/** @deprecated Use {@link commitProperties}. */
+export const promises = commitProperties;

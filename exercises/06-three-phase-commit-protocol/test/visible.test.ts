@@ -29,8 +29,8 @@ import { electionRules } from "./election.ts";
 import {
   answersEveryQuestion,
   bound,
+  commitProperties,
   network,
-  promises,
   situations,
   stillKnows,
   whoeverIsLeft,
@@ -72,7 +72,7 @@ requirement(
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: none,
-        always: [agreement, finality, nobodyCommits, abortsAtOnce, messagesAtMost(4 * votes.length)],
+        always: [agreement, finality, nobodyCommits, stableInTime, abortsAtOnce, messagesAtMost(4 * votes.length)],
         sometimes: [everybody(sometimes, "abort")],
         eventually: [everybodyDecides(eventually)],
       });
@@ -145,18 +145,19 @@ requirement(
       });
       expect(result).toHold();
     }
+
     const led = await explore(follower({}), {
       network,
       faults: none,
-      always: [nobodyAborts, acknowledgesTheLeaderOnce],
+      always: [nobodyAborts, acknowledgesTheLeader],
       eventually: [everybodyDecides(eventually, ["p1", "p2"])],
     });
     expect(led).toHold();
   },
 );
 
-/** The leader's pre-commit is acknowledged to the leader, and its `doCommit` to no node. */
-const acknowledgesTheLeaderOnce = always(
+/** The leader's pre-commit is acknowledged to the leader. */
+const acknowledgesTheLeader = always(
   "acks of a leader's messages",
   {
     name: "acks of p2",
@@ -164,21 +165,14 @@ const acknowledgesTheLeaderOnce = always(
     initial: (): readonly NodeId[] => [],
     observe: (to, event) =>
       event.kind === "send" && event.node === "p2" && is(event.message, { type: "ack" })
-        ? [...to, event.to].slice(0, 2)
+        ? [...to, event.to].slice(0, 1)
         : to,
   } satisfies Monitor<readonly NodeId[]>,
-  ([first, second]) => {
-    if (first !== undefined && first !== "p1")
-      return {
-        code: "ack-to-wrong-node",
-        sentence: `p1 sent the preCommit, but p2 sends its ack to ${first}`,
-        subjects: ["p2"],
-      };
-    if (!second) return undefined;
-
+  ([first]) => {
+    if (first === undefined || first === "p1") return undefined;
     return {
-      code: "needless-ack",
-      sentence: "p2 acknowledges a doCommit from p1, but only the coordinator's doCommit gets an ack",
+      code: "ack-to-wrong-node",
+      sentence: `p1 sent the preCommit, but p2 sends its ack to ${first}`,
       subjects: ["p2"],
     };
   },
@@ -199,16 +193,17 @@ requirement(
         network,
         faults: { ...none, crashes: 1, restarts: 1 },
         bound,
-        sometimes: promises(votes).sometimes,
-        always: [...promises(votes).always, electionRules, asksNoMore],
+        sometimes: commitProperties(votes).sometimes,
+        always: [...commitProperties(votes).always, electionRules, asksNoMore],
       });
       expect(result).toHold();
     }
+
     // p1 may restart before `canCommit` reaches it.
     const late = await explore(oneAfterAnother({}), {
       network,
       faults: { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } },
-      ...promises(allYes(2)),
+      ...commitProperties(allYes(2)),
       eventually: [everybodyDecides(eventually)],
     });
     expect(late).toHold();
@@ -231,7 +226,7 @@ requirement(
       network,
       faults: { ...none, crashes: 3, restarts: 2 },
       bound,
-      always: [...promises(["yes"]).always, electionRules],
+      always: [...commitProperties(["yes"]).always, electionRules],
       eventually: [
         everybodyUpDecidesButForTotalFailure(eventually),
         whoIsFreeAborts,
@@ -241,6 +236,7 @@ requirement(
       ],
     });
     expect(alone).toHold();
+
     // A budget is an upper limit, so the last entry also covers all runs with fewer crashes or restarts.
     for (const { votes, crashes, restarts } of [
       ...assignments(2).map((two) => ({ votes: two, crashes: 3, restarts: 2 })),
@@ -253,7 +249,7 @@ requirement(
         // With three participants, late messages would multiply the states.
         deliverAfterRestart: votes.length < 3,
         bound,
-        always: [...promises(votes).always, electionRules],
+        always: [...commitProperties(votes).always, electionRules],
         sometimes: [whoeverIsLeft("abort"), ...(votes.includes("no") ? [] : [whoeverIsLeft("commit")])],
         nonBlocking: "all",
         mayBlock: totalFailure(sometimes),

@@ -59,9 +59,11 @@ export const side = defineCluster(
   "side",
   ({ own, others, yours = "p1", aborted, names, ...quorums }: Side & Quorums & Named, name) => {
     const participants = names ?? namesOf([own, ...others], name);
-    const mine = names ? yours : name("p", Number(yours.slice(1)));
+    // Without `names`, `yours` is one of p1, p2, …, and has to be renamed like the others.
+    const position = Number(yours.slice("p".length));
+    const yourId = names ? yours : name("p", position);
     const rest = participants
-      .filter((id) => id !== mine)
+      .filter((id) => id !== yourId)
       .map((id, index): readonly [NodeId, NodeFactory] => {
         const state = others[index]!;
         return [id, (ctx) => (state === "unreachable" ? new Unreachable() : new ScriptedParticipant(ctx, state))];
@@ -69,8 +71,8 @@ export const side = defineCluster(
 
     return {
       nodes: {
-        coordinator: (ctx) => new ScriptedCoordinator(ctx, mine, own, aborted),
-        [mine]: (ctx) => new Participant(ctx, "yes", "coordinator", participants, quorums),
+        coordinator: (ctx) => new ScriptedCoordinator(ctx, yourId, own, aborted),
+        [yourId]: (ctx) => new Participant(ctx, "yes", "coordinator", participants, quorums),
         ...Object.fromEntries(rest),
       },
       inFlightCap: 8 * (participants.length + 1) ** 2,

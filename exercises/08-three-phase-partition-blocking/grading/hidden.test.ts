@@ -1,16 +1,24 @@
 /** Any participant ends the transaction at any time, with partitions, crashes and early timers. */
 import { requirement } from "@workbook/grading";
-import { always, eventually, none } from "@workbook/harness";
+import { type Always, always, type Decision, eventually, type NodeId, none } from "@workbook/harness";
 import { agreement, everybody } from "@workbook/properties";
 import { uniform } from "@workbook/simulator";
 import { expect } from "vitest";
 import { analysis, quorumCommit, side } from "#given/cluster.ts";
-import { relapses, waitsBeforeItAborts } from "../test/every-rule.ts";
+import { crashLoop, waitsBeforeItAborts } from "../test/every-rule.ts";
 import { classifyOf } from "../test/judge-classify.ts";
 import { blockedOf, splitBrainOf } from "../test/judge-witnesses.ts";
 import { quorumIsReady } from "../test/quorum-is-ready.ts";
 import { besideAReadyOne, sides } from "../test/sides.ts";
 import { frequent, scenarios } from "./scenarios.ts";
+
+function neverDecides(participant: NodeId): Always {
+  return always("a side without a quorum waits", ({ nodes }) => {
+    const hasDecided = nodes.some(({ id, decision }) => id === participant && decision !== undefined);
+    const sentence = `${participant} decides without a quorum`;
+    return hasDecided && { code: "decided-without-quorum", sentence, subjects: [participant] };
+  });
+}
 
 requirement(
   "the script that splits three-phase commit is as short as possible, for two and three participants",
@@ -18,6 +26,7 @@ requirement(
   async ({ examine }) => {
     for (const participants of [2, 3])
       expect(await examine(analysis({}), splitBrainOf(participants, { shortest: true }))).toHold();
+
     for (const scriptOf of [splitBrainOf, blockedOf]) expect(await examine(analysis({}), scriptOf(10))).toHold();
   },
 );
@@ -30,6 +39,7 @@ requirement(
       for (let commit = 1; commit <= participants; commit++)
         for (let abort = participants + 1 - commit; abort <= participants; abort++)
           expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
+
     for (const commit of [12, 36])
       expect(await examine(analysis({}), classifyOf(70, { commit, abort: 71 - commit }))).toHold();
   },
@@ -39,20 +49,16 @@ requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
   { id: "sides", points: 10, concept: "quorums", mutant: "waits-for-everybody", hint: "count-the-votes" },
   async ({ explore }) => {
-    for (const { outcome, ...asked } of sides) {
-      const { yours = "p1" } = asked;
-      const waits = always("a side without a quorum waits", ({ nodes }) => {
-        return (
-          nodes.some(({ id, decision }) => id === yours && decision) && {
-            code: "decided-without-quorum",
-            sentence: `${yours} decides without a quorum`,
-            subjects: [yours],
-          }
-        );
+    for (const { outcome, ...partition } of sides) {
+      const { yours = "p1" } = partition;
+      const waits = { always: [neverDecides(yours), quorumIsReady(partition)] };
+      const decides = (decision: Decision) => ({
+        always: [agreement],
+        eventually: [everybody(eventually, decision, [yours])],
       });
-      const rules = outcome === "wait" ? { always: [waits, quorumIsReady(asked)] } : { always: [agreement] };
-      const ends = { eventually: outcome === "wait" ? [] : [everybody(eventually, outcome, [yours])] };
-      expect(await explore(side(asked), { network: "multiset", faults: none, ...rules, ...ends })).toHold();
+
+      const properties = outcome === "wait" ? waits : decides(outcome);
+      expect(await explore(side(partition), { network: "multiset", faults: none, ...properties })).toHold();
     }
   },
 );
@@ -65,7 +71,8 @@ requirement(
     const single = { votes: ["yes" as const], commit: 1, abort: 1 };
     const safe = [agreement, quorumIsReady(single), waitsBeforeItAborts];
     for (const cluster of [quorumCommit(single), side(besideAReadyOne)])
-      expect(await explore(cluster, { network: "forgetless", faults: relapses, always: safe })).toHold();
+      expect(await explore(cluster, { network: "forgetless", faults: crashLoop, always: safe })).toHold();
+
     const times = { latency: uniform(0, 40), faultsMs: 2_000, healingMs: 20_000 };
     const result = await fuzz({ clusters: 30, ...times, faults: frequent, scenarios });
     expect(result).toHold();

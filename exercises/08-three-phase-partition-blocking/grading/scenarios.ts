@@ -37,12 +37,12 @@ function withRareFaults(rng: Rng, voters: Voters) {
 
 /** Your participant among scripted ones, on one side of a partition. */
 function onOneSide(rng: Rng, names: NodeId[], wanted: "commit" | "abort" | "wait") {
-  const { outcome, ...asked } = drawSide(rng, names, wanted);
+  const { outcome, ...partition } = drawSide(rng, names, wanted);
   return {
-    cluster: side({ ...asked, names }),
+    cluster: side({ ...partition, names }),
     ...faultless,
-    always: [quorumIsReady(asked), asksAll(names)],
-    eventually: outcome === "wait" ? [] : [everybody(eventually, outcome, [asked.yours])],
+    always: [quorumIsReady(partition), asksAll(names)],
+    eventually: outcome === "wait" ? [] : [everybody(eventually, outcome, [partition.yours])],
   };
 }
 

@@ -16,7 +16,7 @@ import type { Quorums } from "#given/quorums.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
 
 /** A node can crash while it recovers, and again after that. */
-export const relapses = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
+export const crashLoop = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
 
 interface NoVotes {
   /** Nodes that have decided or crashed. */
@@ -118,3 +118,6 @@ export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultles
     eventually: [answers, ...(canEnd ? [everybodyDecides(eventually)] : [])],
   };
 }
+
+/** @deprecated Use {@link crashLoop}. */
+export const relapses = crashLoop;

@@ -79,11 +79,12 @@ function describeMissingQuorum(
   const others = Object.keys(ready).filter((id) => id !== node && ready[id] === wanted);
   const own = node !== "coordinator" && (ready[node] ?? wanted) === wanted ? 1 : 0;
   if (others.length + own >= quorums[outcome]) return {};
+  const voters = others.length + own === 1 ? "1 participant" : `${others.length + own} participants`;
   const needed = `${outcome === "commit" ? "a commit" : "an abort"} needs ${quorums[outcome]}`;
   return {
     broken: {
       code: "decided-without-quorum",
-      sentence: `${node} decides with ${others.length + own} participants ready, but ${needed}`,
+      sentence: `${node} decides with ${voters} ready, but ${needed}`,
       subjects: [node],
     },
   };

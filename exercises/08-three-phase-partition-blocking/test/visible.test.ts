@@ -1,7 +1,7 @@
 /** The visible requirements, in step order. The hidden ones ask for more sides, quorums and participants. */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
-import { type Budget, eventually, none, sometimes } from "@workbook/harness";
+import { type Budget, eventually, type Faults, none, sometimes } from "@workbook/harness";
 import {
   agreement,
   allYes,
@@ -12,6 +12,7 @@ import {
   finality,
   nobodyAborts,
   nobodyCommits,
+  type YesOrNo,
 } from "@workbook/properties";
 import { expect } from "vitest";
 import { analysis, quorumCommit } from "#given/cluster.ts";
@@ -68,6 +69,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     // With Va = 1, a participant that has heard of only one pre-commit must not begin to abort before its timer fires.
     for (const among of [quorums, { commit: 3, abort: 1 }]) {
       for (const votes of assignments(3)) {
@@ -85,7 +87,7 @@ requirement(
   },
 );
 
-interface Hasty extends Quorums {
+interface EarlyTimeoutSearch extends Quorums {
   readonly participants: number;
   readonly timeouts: Budget;
   /** True if the search ends only when two decisions differ, and not at the incomplete quorum before. */
@@ -93,7 +95,7 @@ interface Hasty extends Quorums {
 }
 
 /** The early timers in each search. A leader needs two: one to ask, one to act. */
-const hasty: readonly Hasty[] = [
+const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
   // The lesson shows how two nodes decide differently here.
   { participants: 3, ...quorums, timeouts: 2, untilTheyDiffer: true },
   // One participant asks, makes others ready, and applies the rule again.
@@ -111,7 +113,7 @@ requirement(
   "all decisions agree despite early timeouts and delayed, duplicated or lost messages",
   { id: "AC1", points: 15, concept: "split brain", mutant: "no-pre-abort", hint: "ready-first" },
   async ({ explore }) => {
-    for (const { participants, timeouts, untilTheyDiffer, ...quorums } of hasty) {
+    for (const { participants, timeouts, untilTheyDiffer, ...quorums } of earlyTimeoutSearches) {
       const result = await explore(quorumCommit({ votes: allYes(participants), ...quorums }), {
         network: "forgetless",
         symmetry: true,
@@ -122,6 +124,7 @@ requirement(
       });
       expect(result).toHold();
     }
+
     for (const votes of assignments(2).filter((one) => one.includes("no"))) {
       const refused = await explore(quorumCommit({ votes, commit: 2, abort: 1 }), {
         network: "forgetless",
@@ -157,10 +160,10 @@ requirement(
   async (tools) => {
     const { explore } = tools;
     // One of two participants can be a quorum. If it forgets its state in a crash, no other node remembers it.
-    for (const [commit, abort] of [
-      [1, 2],
-      [2, 1],
-    ] as const) {
+    for (const { commit, abort } of [
+      { commit: 1, abort: 2 },
+      { commit: 2, abort: 1 },
+    ]) {
       const result = await explore(quorumCommit({ votes: allYes(2), commit, abort }), {
         network: "forgetless",
         faults: { ...none, crashes: 1, restarts: 1, timeouts: 2 },
@@ -170,7 +173,9 @@ requirement(
       });
       expect(result).toHold();
     }
+
     await keepsToItsNo(tools);
+
     // Any of three crashes, also one that takes the lead by its name. A message may be late forever, so a crash between
     // two sends adds no new runs. A crash between a record and a send is part of the searches above.
     const three = await explore(quorumCommit({ votes: allYes(3), ...quorums }), {
@@ -193,11 +198,11 @@ requirement(
     const { explore } = tools;
     // The smallest cluster comes first: code that counts its retries and eventually gives up has the fewest states
     // here.
-    for (const [participants, commit, abort] of [
-      [1, 1, 1],
-      [2, 2, 1],
-      [2, 1, 2],
-    ] as const) {
+    for (const { participants, commit, abort } of [
+      { participants: 1, commit: 1, abort: 1 },
+      { participants: 2, commit: 2, abort: 1 },
+      { participants: 2, commit: 1, abort: 2 },
+    ]) {
       const result = await explore(quorumCommit({ votes: allYes(participants), commit, abort }), {
         network: "multiset",
         faults: { ...none, partitions: 1, crashes: 1, restarts: 1 },
@@ -214,17 +219,28 @@ requirement(
   },
 );
 
-/** A coordinator that restarts can finish the transaction for participants that don't help each other. This one stays down. */
+const duringPartition = { ...none, partitions: 1, crashes: { coordinator: 1 } };
+const duringRestart = { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 } };
+
+/** A coordinator that restarts can make up for participants that don't help each other. Here it stays down. */
+const withoutCoordinator: Record<string, Quorums & { votes: YesOrNo[]; faults: Faults }> = {
+  "a partition, and an abort needs both": { votes: allYes(2), commit: 1, abort: 2, faults: duringPartition },
+  "a partition, and a commit needs both": { votes: allYes(2), commit: 2, abort: 1, faults: duringPartition },
+  "a partition after a No": { votes: ["no", "yes"], commit: 1, abort: 2, faults: duringPartition },
+  "the only participant restarts": { votes: allYes(1), commit: 1, abort: 1, faults: duringRestart },
+  "a restart, and an abort needs both": { votes: allYes(2), commit: 1, abort: 2, faults: duringRestart },
+  "a restart, and a commit needs both": { votes: allYes(2), commit: 2, abort: 1, faults: duringRestart },
+  "a restart after a No": { votes: ["no", "yes"], commit: 1, abort: 2, faults: duringRestart },
+};
+
 async function finishWithoutTheCoordinator(explore: RequirementTools["explore"]): Promise<void> {
-  for (const among of [
-    { commit: 1, abort: 2 },
-    { commit: 2, abort: 1 },
-  ]) {
-    const result = await explore(quorumCommit({ votes: allYes(2), ...among }), {
+  for (const { votes, faults, ...quorums } of Object.values(withoutCoordinator)) {
+    const unanimous = !votes.includes("no");
+    const result = await explore(quorumCommit({ votes, ...quorums }), {
       network: "multiset",
-      faults: { ...none, partitions: 1, crashes: { coordinator: 1 } },
-      always: [agreement, finality, quorumIsReady(among)],
-      sometimes: outcomes,
+      faults,
+      always: [agreement, finality, unanimous ? quorumIsReady(quorums) : nobodyCommits],
+      sometimes: unanimous ? outcomes : [everybody(sometimes, "abort")],
       eventually: [everybodyUpDecides(eventually)],
       bound,
     });

@@ -11,39 +11,104 @@ import { checkLongFaults } from "../test/outlast.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/properties.ts";
 import { faults, scenarios } from "./scenarios.ts";
 
-interface Loss {
+/** By default, one resource manager votes `prepared`, F is 1, and F+1 acceptors are active. */
+interface Search {
   readonly votes?: readonly Value[];
   readonly f?: number;
   readonly active?: number;
+  /** The leader of each ballot. */
   readonly ballots: readonly string[];
   readonly faults: Partial<Faults>;
 }
 
-/** Nodes that are permanently down, and messages that are lost. Every resource manager still has to decide. */
-const losses: readonly Loss[] = [
-  ...["a1", "a3"].flatMap((acceptor) =>
-    [2, 3].map((active) => ({
-      votes: both,
-      ballots: twoLeaders,
-      active,
-      faults: { crashes: { [acceptor]: 1, l0: 1 } },
-    })),
-  ),
-  // One leader has decided, and its message to rm2 is lost. The other leader is down, perhaps with the acceptors' reports.
-  { votes: both, ballots: ["l0", "l1", "l0"], faults: { crashes: { l0: 1 }, drops: { "l1->rm2": 1 } } },
-  { votes: both, ballots: ["l0", "l1", "l0"], faults: { crashes: { l1: 1 }, drops: { "l0->rm2": 1 } } },
-  // No leader has another ballot here. So nodes that wait must repeat what may be lost, and must ask all nodes.
-  { f: 0, ballots: ["l0"], faults: { drops: Infinity } },
-  { f: 0, ballots: ["l0"], faults: { crashes: 1, restarts: 1 } },
-  { f: 0, ballots: ["l0", "l1"], faults: { crashes: { l0: 1 }, drops: Infinity } },
-  // l1 fails after starting a ballot, and l0 has none left, so l2 has to lead.
-  { f: 0, ballots: ["l0", "l1", "l2"], faults: { crashes: { l1: 1 }, timeouts: { l1: 1 } } },
-  // l1 overtakes a ballot of l0 and then fails, so l0 has to start another one.
-  { f: 0, ballots: ["l0", "l0", "l1", "l0"], faults: { crashes: { l1: 1 }, timeouts: { l0: 1, l1: 1 } } },
-  { ballots: ["l0"], faults: { crashes: { a1: 1, rm1: 1 }, restarts: { rm1: 1 } } },
-  // a3 has promised nothing, and still has to accept.
-  { ballots: ["l0", "l0"], faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } } },
-];
+const onePrepared: readonly Value[] = ["prepared"];
+
+/** This node crashes and restarts while l1 takes over from l0, which is still running. */
+function crashInDuel(id: string, { timeouts = 1 } = {}): Search {
+  return { ballots: twoLeaders, faults: { crashes: { [id]: 1 }, restarts: { [id]: 1 }, timeouts: { l1: timeouts } } };
+}
+
+/** No two outcomes may come of these. At a second timeout, l1 also proposes to an acceptor that hasn't promised. */
+const duels: Record<string, Search> = {
+  "the resource manager crashes": crashInDuel("rm1"),
+  "an active acceptor crashes": crashInDuel("a2"),
+  "the spare acceptor crashes": crashInDuel("a3"),
+  "the old leader crashes": crashInDuel("l0"),
+  // A second instance multiplies the states, so the other crashes in such a duel are left to fuzzing.
+  "an acceptor crashes with one of two votes in its memory": { ...crashInDuel("a1"), votes: both },
+  "any node crashes while both resource managers time out": {
+    votes: both,
+    ballots: ["l0"],
+    faults: { crashes: 1, restarts: 1, timeouts: { rm1: 1, rm2: 1 } },
+  },
+  "the new leader crashes, and times out twice": crashInDuel("l1", { timeouts: 2 }),
+  "an acceptor crashes, and the new leader times out twice": crashInDuel("a1", { timeouts: 2 }),
+  "one leader has ballots 1 and 10, which look alike as text": {
+    ballots: ["l0", "l0", ...Array<string>(8).fill(gone), "l0"],
+    faults: { timeouts: { l0: 2 } },
+  },
+};
+
+function withoutLeaderAnd(acceptor: string): Search {
+  return { votes: both, ballots: twoLeaders, faults: { crashes: { [acceptor]: 1, l0: 1 } } };
+}
+
+/** Nodes that stay down, and messages that are lost. The `deciders`, by default all resource managers, still decide. */
+const losses: Record<string, Search & { readonly deciders?: readonly string[] }> = {
+  "l0 and a1 are down": withoutLeaderAnd("a1"),
+  "l0 and a1 are down, and all acceptors get the votes": { ...withoutLeaderAnd("a1"), active: 3 },
+  "l0 and a3 are down": withoutLeaderAnd("a3"),
+  "l0 and a3 are down, and all acceptors get the votes": { ...withoutLeaderAnd("a3"), active: 3 },
+  "l0 is down, and l1's decision is lost": {
+    votes: both,
+    ballots: ["l0", "l1", "l0"],
+    faults: { crashes: { l0: 1 }, drops: { "l1->rm2": 1 } },
+  },
+  "l1 is down, and l0's decision is lost": {
+    votes: both,
+    ballots: ["l0", "l1", "l0"],
+    faults: { crashes: { l1: 1 }, drops: { "l0->rm2": 1 } },
+  },
+  "any number of losses, with no ballot left": { f: 0, ballots: ["l0"], faults: { drops: Infinity } },
+  "a restart, with no ballot left": { f: 0, ballots: ["l0"], faults: { crashes: 1, restarts: 1 } },
+  "any number of losses during a takeover": {
+    f: 0,
+    ballots: twoLeaders,
+    faults: { crashes: { l0: 1 }, drops: Infinity },
+  },
+  "l1 fails in its ballot, so a third leader takes over": {
+    f: 0,
+    ballots: ["l0", "l1", "l2"],
+    faults: { crashes: { l1: 1 }, timeouts: { l1: 1 } },
+  },
+  "l1 overtakes l0 and fails, so l0 starts another ballot": {
+    f: 0,
+    ballots: ["l0", "l0", "l1", "l0"],
+    faults: { crashes: { l1: 1 }, timeouts: { l0: 1, l1: 1 } },
+  },
+  "a restarted resource manager needs the spare acceptor": {
+    ballots: ["l0"],
+    faults: { crashes: { a1: 1, rm1: 1 }, restarts: { rm1: 1 } },
+  },
+  "a3 has promised nothing, and still has to accept": {
+    ballots: ["l0", "l0"],
+    faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } },
+  },
+  "rm1 is down, and a message is lost": {
+    votes: both,
+    f: 0,
+    ballots: ["l0", "l0"],
+    faults: { crashes: { rm1: 1 }, drops: 1 },
+    deciders: ["rm2"],
+  },
+  "rm1 is down, and rm2 restarts": {
+    votes: both,
+    f: 0,
+    ballots: ["l0", "l0"],
+    faults: { crashes: { rm1: 1, rm2: 1 }, restarts: { rm2: 1 } },
+    deciders: ["rm2"],
+  },
+};
 
 requirement(
   "while two leaders duel, no crash of a single node leads to two outcomes",
@@ -55,20 +120,7 @@ requirement(
     hint: "what-to-force",
   },
   async ({ explore }) => {
-    const crashInDuel = (votes: readonly Value[], id: string) =>
-      [votes, twoLeaders, { crashes: { [id]: 1 }, restarts: { [id]: 1 }, timeouts: { l1: 1 } }] as const;
-    for (const [votes, ballots, faults] of [
-      ...["rm1", "a1", "a2", "a3", "l0", "l1"].map((id) => crashInDuel(["prepared"], id)),
-      // A second instance multiplies the states, above all if a leader sends a message for each instance. It matters most for an
-      // acceptor, which can crash with one vote of two in its memory. Fuzzing crashes the other nodes of such clusters.
-      crashInDuel(both, "a1"),
-      [both, ["l0"], { crashes: 1, restarts: 1, timeouts: { rm1: 1, rm2: 1 } }],
-      [["prepared"], twoLeaders, { crashes: { l1: 1 }, restarts: { l1: 1 }, timeouts: { l1: 2 } }],
-      // With its second timer l1 retransmits its proposal, also to an acceptor that has not promised the ballot.
-      [["prepared"], twoLeaders, { crashes: { a1: 1 }, restarts: { a1: 1 }, timeouts: { l1: 2 } }],
-      // As a string, ballot 10 starts with ballot 1.
-      [["prepared"], ["l0", "l0", ...Array<string>(8).fill(gone), "l0"], { timeouts: { l0: 2 } }],
-    ] as const) {
+    for (const { votes = onePrepared, ballots, faults } of Object.values(duels)) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
         network: "forgetless",
         faults: { ...none, ...faults },
@@ -93,16 +145,18 @@ requirement(
   },
   async (tools) => {
     const { explore } = tools;
-    for (const { votes = ["prepared"] as const, f = 1, active = f + 1, ballots, faults } of losses) {
+    for (const search of Object.values(losses)) {
+      const { votes = onePrepared, f = 1, active = f + 1, ballots, faults, deciders = namesOf(votes) } = search;
       const result = await explore(paxosCommit({ votes, f, ballots, active }), {
         network: "multiset",
         faults: { ...none, ...faults },
         always: consistent(votes, 2 * f + 1),
         sometimes: [everybody(sometimes, "commit", namesOf(votes))],
-        eventually: [everybodyDecides(eventually, namesOf(votes))],
+        eventually: [everybodyDecides(eventually, deciders)],
       });
       expect(result).toHold();
     }
+
     await checkLongFaults(tools);
   },
 );
@@ -118,6 +172,7 @@ requirement(
   },
   async ({ fuzz, explore }) => {
     expect(await fuzz({ clusters: 45, latency: logNormal(40, 4000), faults, healingMs: 1_000, scenarios })).toHold();
+
     // Ballot 10 has chosen `prepared`. As text, it comes before ballot 9.
     const cluster = takeover({ values: ["aborted", "prepared", "prepared"], ballots: [9, 10, 10] });
     const stands = always("a chosen value stands", ({ nodes }) => {

@@ -66,7 +66,7 @@ export async function measure(
     writesToDecide: most("writesToDecide"),
   };
   const result = await simulate(paxosCommit({ votes, f, ballots: ["l0"], active: f + 1 }), {
-    seeds: [1],
+    seeds: 1,
     latency: constant(1),
     faults: calm,
     ...beforeAnyTimer,

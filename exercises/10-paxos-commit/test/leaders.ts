@@ -1,5 +1,14 @@
 /** Rules for leaders, checked on their messages. A violation rarely leads to two outcomes, so fuzzing has to check the rules directly. */
-import { type Always, always, type Diagnosis, type Monitor, type NodeId } from "@workbook/harness";
+import {
+  type Always,
+  always,
+  type Diagnosis,
+  eventually,
+  type Goal,
+  type Monitor,
+  type NodeId,
+} from "@workbook/harness";
+import { is } from "@workbook/properties";
 import type { Ballot, Decided, Phase1a, Phase1b, Phase2a, Phase2b } from "#given/messages.ts";
 
 /** The highest ballot that each leader has begun: so far, and before its last restart. */
@@ -113,4 +122,26 @@ export function waitsForPromises(acceptors: number): Always {
     },
   };
   return always("a majority of promises", monitor, ({ broken }) => broken);
+}
+
+/** A leader that announces the outcome also decides. In Faster Paxos Commit, it may do neither. */
+export function decidesWhatItAnnounces(leader: NodeId): Goal {
+  const monitor: Monitor<"silent" | "announced" | "decided"> = {
+    name: `announcement of ${leader}`,
+    watches: ["send", "decide"],
+    initial: () => "silent",
+    observe: (state, event) => {
+      if (event.node !== leader || state === "decided") return state;
+      if (event.kind !== "send") return "decided";
+      return is(event.message, { type: "decision" }) ? "announced" : state;
+    },
+  };
+
+  const sentence = `${leader} announces the outcome, but never calls ctx.decide`;
+  return eventually(
+    "a decision by the leader",
+    monitor,
+    (state) => state !== "announced",
+    () => ({ code: "undecided", sentence, nodes: [leader] }),
+  );
 }

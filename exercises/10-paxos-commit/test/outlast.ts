@@ -4,12 +4,14 @@ import { eventually } from "@workbook/harness";
 import { everybodyDecides } from "@workbook/properties";
 import { expect } from "vitest";
 import { paxosCommit } from "#given/cluster.ts";
+import { abortIsChosen } from "./leaders.ts";
 import { consistent, namesOf } from "./properties.ts";
 
 /** Each run ends with one leader that nobody interrupts, so every resource manager must decide. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const votes = ["prepared"] as const;
-  const properties = { always: consistent(votes, 1), eventually: [everybodyDecides(eventually, namesOf(votes))] };
+  const always = [...consistent(votes, 1), abortIsChosen(1)];
+  const properties = { always, eventually: [everybodyDecides(eventually, namesOf(votes))] };
   expect(await outlast(paxosCommit({ votes, f: 0, ballots: ["l0"] }), properties)).toHold();
 
   const exempt = { crashes: "A leader that restarts needs another ballot, and l1 has only one." };

@@ -3,6 +3,7 @@ import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
+  commitIsChosen,
   everybody,
   everybodyDecides,
   finality,
@@ -18,6 +19,7 @@ import { expect } from "vitest";
 import { paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { fasterPaxosCommitCost, measure, paxosCommitCost, twoPhaseCommitCost } from "./costs.ts";
+import { decidesWhatItAnnounces } from "./leaders.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "./properties.ts";
 
 const assignments: readonly (readonly Value[])[] = [
@@ -44,12 +46,13 @@ requirement(
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0"], active: 2 }), {
         network: "multiset",
         faults: none,
-        always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits],
+        always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits, commitIsChosen(namesOf(votes), 3)],
         sometimes: [everybody(sometimes, unanimous ? "commit" : "abort", namesOf(votes))],
-        eventually: [everybodyDecides(eventually, namesOf(votes))],
+        eventually: [everybodyDecides(eventually, namesOf(votes)), decidesWhatItAnnounces("l0")],
       });
       expect(result).toHold();
     }
+
     for (const votes of severalAborted) {
       const result = await simulate(paxosCommit({ votes, f: 1, ballots: ["l0"], active: votes.length - 1 }), {
         seeds: 50,
@@ -98,9 +101,9 @@ requirement(
     hint: "what-is-free",
   },
   async ({ explore }) => {
-    for (const [gone, left] of [
-      ["rm1", "rm2"],
-      ["rm2", "rm1"],
+    for (const { gone, left } of [
+      { gone: "rm1", left: "rm2" },
+      { gone: "rm2", left: "rm1" },
     ] as const) {
       const result = await explore(paxosCommit({ votes: both, f: 1, ballots: twoLeaders, active: 2 }), {
         network: "multiset",
@@ -124,11 +127,11 @@ requirement(
     hint: "what-is-free",
   },
   async ({ explore }) => {
-    for (const [votes, active] of [
-      [both, 3],
-      [["prepared", "aborted"], 2],
-      [["aborted", "prepared"], 2],
-      [["aborted", "aborted"], 2],
+    for (const { votes, active } of [
+      { votes: both, active: 3 },
+      { votes: ["prepared", "aborted"], active: 2 },
+      { votes: ["aborted", "prepared"], active: 2 },
+      { votes: ["aborted", "aborted"], active: 2 },
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots: twoLeaders, active }), {
         network: "forgetless",
@@ -152,10 +155,10 @@ requirement(
   },
   async (tools) => {
     const { explore } = tools;
-    for (const [votes, ballots, active, timeouts] of [
-      [["prepared"], ["l0", "l0", "l0"], 2, { l0: 2 }],
-      [["prepared"], ["l0", "l1", "l0"], 2, { l0: 1, l1: 2 }],
-      [both, ["l0", "l0"], 3, { l0: 1 }],
+    for (const { votes, ballots, active, timeouts } of [
+      { votes: ["prepared"], ballots: ["l0", "l0", "l0"], active: 2, timeouts: { l0: 2 } },
+      { votes: ["prepared"], ballots: ["l0", "l1", "l0"], active: 2, timeouts: { l0: 1, l1: 2 } },
+      { votes: both, ballots: ["l0", "l0"], active: 3, timeouts: { l0: 1 } },
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active }), {
         network: "forgetless",
@@ -165,15 +168,16 @@ requirement(
       });
       expect(result).toHold();
     }
+
     await addsUpNoBallots(tools);
   },
 );
 
 /** Three ballots have left a value at one acceptor each. None is chosen, although two acceptors name the same one. */
 async function addsUpNoBallots({ explore }: RequirementTools): Promise<void> {
-  for (const [twice, once] of [
-    ["aborted", "prepared"],
-    ["prepared", "aborted"],
+  for (const { twice, once } of [
+    { twice: "aborted", once: "prepared" },
+    { twice: "prepared", once: "aborted" },
   ] as const) {
     const result = await explore(takeover({ values: [twice, twice, once], ballots: [1, 3, 2] }), {
       network: "multiset",
@@ -190,10 +194,10 @@ requirement(
   "resource managers and acceptors force their logs before they send",
   { id: "forces-first", points: 10, concept: "acceptors", mutant: "answers-before-it-forces", hint: "what-to-force" },
   async ({ explore }) => {
-    for (const [votes, early] of [
-      [["prepared"], 1],
-      [["prepared", "prepared"], 0],
-      [["aborted"], 0],
+    for (const { votes, early } of [
+      { votes: ["prepared"], early: 1 },
+      { votes: ["prepared", "prepared"], early: 0 },
+      { votes: ["aborted"], early: 0 },
     ] as const) {
       const names = namesOf(votes);
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0", "l1"], active: 2 }), {
@@ -214,10 +218,10 @@ requirement(
   "once crashed nodes are back and no more messages are lost, every resource manager decides",
   { id: "AC5", points: 5, concept: "safety vs liveness", mutant: "asks-once", hint: "who-repeats" },
   async ({ explore }) => {
-    for (const [votes, ballots, faults] of [
-      [["prepared"], ["l0", "l1", "l1"], { crashes: 1, restarts: 1 }],
-      [["prepared"], ["l0", "l1", "l1"], { drops: 1 }],
-      [both, ["l0", "l0", "l0"], { drops: 1 }],
+    for (const { votes, ballots, faults } of [
+      { votes: ["prepared"], ballots: ["l0", "l1", "l1"], faults: { crashes: 1, restarts: 1 } },
+      { votes: ["prepared"], ballots: ["l0", "l1", "l1"], faults: { drops: 1 } },
+      { votes: both, ballots: ["l0", "l0", "l0"], faults: { drops: 1 } },
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
         network: "multiset",

@@ -1,13 +1,34 @@
 /** The hidden requirements: the saga guarantee with the most faults, and the rules that recovery depends on. */
-import { requirement } from "@workbook/grading";
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { logHoldsAtMost } from "@workbook/properties";
 import { expect } from "vitest";
 import type { Environment } from "#given/cluster.ts";
+import type { PlanName } from "#given/plan.ts";
 import { environments } from "../test/order-properties.ts";
-import { askOf, askTheBusy, askThroughLosses, checkLongFaults, coordinatorFaults } from "../test/properties.ts";
+import {
+  checkEndlessBusy,
+  checkEndlessLosses,
+  checkLongFaults,
+  checkOrders,
+  coordinatorFaults,
+} from "../test/properties.ts";
 import { recordsOf, scenarios } from "./scenarios.ts";
 
-const isShort = (environment: Environment) => [logHoldsAtMost("coordinator", recordsOf(environment))];
+const logLimit = (environment: Environment) => [logHoldsAtMost("coordinator", recordsOf(environment))];
+
+interface Search {
+  readonly plans: readonly PlanName[];
+  /** How often each service replies `busy`. */
+  readonly busyReplies: number;
+  /** The coordinator's crashes and early timeouts. */
+  readonly crashes: number;
+  readonly timeouts: number;
+}
+
+/** Checks the saga guarantee for each plan, whichever of its steps is rejected, if any. */
+function checkBusyOrders(tools: RequirementTools, { plans, busyReplies, crashes, timeouts }: Search): Promise<void> {
+  return checkOrders(tools, environments(plans, busyReplies), coordinatorFaults(crashes, timeouts));
+}
 
 requirement(
   "every saga ends as T1 … Tn or T1 … Tj Cj … C1, despite a rejection, two crashes and two timeouts",
@@ -19,7 +40,8 @@ requirement(
     hint: "before-or-after",
   },
   async (tools) => {
-    await askOf(tools, environments(["ship-decides"], 1), coordinatorFaults(2, 2));
+    await checkBusyOrders(tools, { plans: ["ship-decides"], busyReplies: 1, crashes: 2, timeouts: 2 });
+
     // The pause between two attempts may double each time.
     expect(await tools.fuzz({ clusters: 24, healingMs: 31_536_000_000, scenarios })).toHold();
   },
@@ -29,8 +51,8 @@ requirement(
   "the coordinator retries a compensation until it succeeds, even after a crash",
   { id: "persists", points: 5, concept: "compensation", mutant: "gives-up-going-back", hint: "the-way-back" },
   async (tools) => {
-    await askOf(tools, environments(["ship-decides", "two-items"], 2), coordinatorFaults(1, 1));
-    await askTheBusy(tools);
+    await checkBusyOrders(tools, { plans: ["ship-decides", "two-items"], busyReplies: 2, crashes: 1, timeouts: 1 });
+    await checkEndlessBusy(tools);
     await checkLongFaults(tools);
   },
 );
@@ -39,7 +61,7 @@ requirement(
   "the log holds only what recovery needs: a retry adds no record",
   { id: "log", points: 5, concept: "write-ahead log", mutant: "logs-every-attempt", hint: "the-saga-log" },
   async (tools) => {
-    await askTheBusy(tools, isShort);
-    await askThroughLosses(tools, isShort);
+    await checkEndlessBusy(tools, logLimit);
+    await checkEndlessLosses(tools, logLimit);
   },
 );

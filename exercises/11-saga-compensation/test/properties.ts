@@ -8,24 +8,26 @@ import { type Environment, forEver, longOrder, order } from "#given/cluster.ts";
 import { guaranteeOf } from "./order-properties.ts";
 
 /** Options of a requirement that go beyond the guarantee. */
-export interface Asked {
+export interface OrderProperties {
   readonly always?: readonly Always[];
   readonly eventually: readonly Goal[];
 }
 
 /**
- * Checks the properties of `ask`, plus those that hold under any fault: the saga guarantee, and that the client is told the truth. The
+ * Checks the properties of `propertiesOf`, plus those that hold under any fault: the saga guarantee, and that the client is told the truth. The
  * outcome expected in this environment must also be reachable.
  */
-export async function askOf(
+export async function checkOrders(
   { explore }: RequirementTools,
-  all: readonly Environment[],
+  environments: readonly Environment[],
   faults: Faults,
-  ask: (environment: Environment) => Asked = (environment) => ({ eventually: [guaranteeOf(environment).ends] }),
+  propertiesOf: (environment: Environment) => OrderProperties = (environment) => ({
+    eventually: [guaranteeOf(environment).ends],
+  }),
 ): Promise<void> {
-  for (const environment of all) {
+  for (const environment of environments) {
     const { guarantee, truthful, named, end } = guaranteeOf(environment);
-    const { always = [], eventually } = ask(environment);
+    const { always = [], eventually } = propertiesOf(environment);
     const result = await explore(order(environment), {
       network: "multiset",
       faults,
@@ -37,24 +39,33 @@ export async function askOf(
   }
 }
 
-/** One order in which a compensation has to be retried, and one in which the last step has to be. */
-const insisting = [
-  { plan: "ship-decides", refuses: "ship" },
-  { plan: "charge-decides", refuses: "none" },
-] as const;
+/** Between them, these orders send every kind of request. */
+const retriedOrders = {
+  "a refund has to be retried": { plan: "ship-decides", refuses: "ship" },
+  "a step after the pivot has to be retried": { plan: "charge-decides", refuses: "none" },
+} as const;
+
+/** A service that stays busy hides all later requests, so each one that can get `busy` comes first in one order. */
+const busyOrders = {
+  ...retriedOrders,
+  "a release has to be retried": { plan: "ship-decides", refuses: "charge" },
+} as const;
 
 /** Adds properties to the guarantee. */
-type Ask = (environment: Environment) => readonly Always[];
+type ExtraInvariants = (environment: Environment) => readonly Always[];
 
 /** Checks the guarantee while any number of requests and replies are lost, before and after a restart. */
-export async function askThroughLosses({ explore }: RequirementTools, ask: Ask = () => []): Promise<void> {
-  for (const some of insisting) {
-    const environment = { ...some, busy: 0 };
+export async function checkEndlessLosses(
+  { explore }: RequirementTools,
+  propertiesOf: ExtraInvariants = () => [],
+): Promise<void> {
+  for (const story of Object.values(retriedOrders)) {
+    const environment = { ...story, busy: 0 };
     const { guarantee, truthful, named, ends } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",
       faults: { ...coordinatorFaults(1, 0), drops: Infinity },
-      always: [guarantee, truthful, named, ...ask(environment)],
+      always: [guarantee, truthful, named, ...propertiesOf(environment)],
       eventually: [ends],
     });
     expect(result).toHold();
@@ -67,25 +78,29 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   const exempt = {
     crashes: { client: given, inventory: given, payment: given, shipping: given },
     duplicates: "The network of this exercise duplicates nothing.",
+    drops: { "coordinator->client": "The coordinator doesn't have to retransmit `ended`." },
   };
 
-  for (const some of insisting) {
-    const environment = { ...some, busy: 0 };
-    const { guarantee, truthful, named, ends } = guaranteeOf(environment);
-    const properties = { always: [guarantee, truthful, named], eventually: [ends] };
+  for (const story of Object.values(retriedOrders)) {
+    const environment = { ...story, busy: 0 };
+    const { guarantee, truthful, named, ends, wordOfEnd } = guaranteeOf(environment);
+    const properties = { always: [guarantee, truthful, named], eventually: [ends, wordOfEnd] };
     expect(await outlast(order(environment), { ...properties, exempt })).toHold();
   }
 }
 
 /** Checks that the coordinator never gives up on a busy service, before or after a restart. */
-export async function askTheBusy({ explore }: RequirementTools, ask: Ask = () => []): Promise<void> {
-  for (const some of insisting) {
-    const environment = { ...some, busy: forEver };
+export async function checkEndlessBusy(
+  { explore }: RequirementTools,
+  propertiesOf: ExtraInvariants = () => [],
+): Promise<void> {
+  for (const story of Object.values(busyOrders)) {
+    const environment = { ...story, busy: forEver };
     const { guarantee, truthful, named } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",
       faults: coordinatorFaults(1, 0),
-      always: [guarantee, truthful, named, ...ask(environment)],
+      always: [guarantee, truthful, named, ...propertiesOf(environment)],
       ...asksAgain("coordinator", "busy"),
     });
     expect(result).toHold();
@@ -97,3 +112,15 @@ export function coordinatorFaults(crashes: number, timeouts: number): Faults {
   const budget = (count: number) => (count === 0 ? 0 : { coordinator: count });
   return { ...none, crashes: budget(crashes), restarts: budget(crashes), timeouts: budget(timeouts) };
 }
+
+/** @deprecated Use {@link OrderProperties}. */
+export type Asked = OrderProperties;
+
+/** @deprecated Use {@link checkOrders}. */
+export const askOf = checkOrders;
+
+/** @deprecated Use {@link checkEndlessLosses}. */
+export const askThroughLosses = checkEndlessLosses;
+
+/** @deprecated Use {@link checkEndlessBusy}. */
+export const askTheBusy = checkEndlessBusy;

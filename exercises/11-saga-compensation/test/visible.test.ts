@@ -4,7 +4,7 @@ import { none } from "@workbook/harness";
 import { expect } from "vitest";
 import { order, twoOrders } from "#given/cluster.ts";
 import { bothComplete, environments, guaranteeOf } from "./order-properties.ts";
-import { askOf, askThroughLosses, coordinatorFaults } from "./properties.ts";
+import { checkEndlessLosses, checkOrders, coordinatorFaults } from "./properties.ts";
 
 const everyPlan = ["ship-decides", "charge-decides", "two-items"] as const;
 
@@ -73,10 +73,10 @@ requirement(
   { id: "indefinite", points: 15, concept: "timeout handling", mutant: "takes-silence-for-a-no", hint: "no-answer" },
   async (tools) => {
     const all = environments(["ship-decides", "charge-decides"]);
-    await askOf(tools, all, coordinatorFaults(0, 4));
-    await askOf(tools, all, { ...none, drops: 1 });
-    await askOf(tools, all, { ...coordinatorFaults(1, 0), drops: 1 });
-    await askThroughLosses(tools);
+    await checkOrders(tools, all, coordinatorFaults(0, 4));
+    await checkOrders(tools, all, { ...none, drops: 1 });
+    await checkOrders(tools, all, { ...coordinatorFaults(1, 0), drops: 1 });
+    await checkEndlessLosses(tools);
   },
 );
 
@@ -84,7 +84,7 @@ requirement(
   "each step has its own idempotency key, which stays the same after a restart",
   { id: "keys", points: 10, concept: "saga_id + step_id", mutant: "new-keys-after-a-restart", hint: "whose-key" },
   async (tools) => {
-    await askOf(tools, environments(["two-items"]), coordinatorFaults(1, 1));
+    await checkOrders(tools, environments(["two-items"]), coordinatorFaults(1, 1));
     const plan = "ship-decides";
     const environment = { plan, refuses: "none", busy: 0 } as const;
     const both = { network: "multiset", faults: none, eventually: [bothComplete(plan)] } as const;
@@ -96,7 +96,8 @@ requirement(
   "once the pivot succeeds, the saga completes all its steps",
   { id: "pivot", points: 10, concept: "saga orchestrator", mutant: "goes-back-after-the-pivot", hint: "the-pivot" },
   async (tools) => {
-    for (const busy of [1, 2]) await askOf(tools, environments(["charge-decides"], busy), coordinatorFaults(2, 1));
+    for (const busy of [1, 2])
+      await checkOrders(tools, environments(["charge-decides"], busy), coordinatorFaults(2, 1));
   },
 );
 
@@ -104,7 +105,7 @@ requirement(
   "the client learns the saga's outcome, which is true and stays true",
   { id: "told", points: 5, concept: "eventual consistency", mutant: "tells-too-early", hint: "the-end" },
   (tools) =>
-    askOf(tools, environments(["ship-decides", "charge-decides"]), coordinatorFaults(2, 1), (environment) => {
+    checkOrders(tools, environments(["ship-decides", "charge-decides"]), coordinatorFaults(2, 1), (environment) => {
       return { eventually: [guaranteeOf(environment).wordOfEnd] };
     }),
 );

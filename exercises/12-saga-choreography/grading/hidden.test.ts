@@ -8,7 +8,7 @@ import { fates } from "#given/shop.ts";
 import { comesToRest } from "../test/conversations.ts";
 import { truthfulNews } from "../test/news.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { askOf, oneCrash, weather } from "../test/properties.ts";
+import { checkShop, oneCrash, withRestarts } from "../test/properties.ts";
 import { endOf } from "../test/saga-effects.ts";
 import { scenarios } from "./scenarios.ts";
 
@@ -18,7 +18,7 @@ requirement(
   async (tools) => {
     for (const fate of ["out of stock", "no money", "undeliverable"] as const)
       for (const crashes of oneCrash)
-        await askOf(tools, { fates: [fate], cancels: false }, weather(crashes, 0), [endOf(fate)], truthfulNews);
+        await checkShop(tools, { fates: [fate], cancels: false }, withRestarts(crashes), [endOf(fate)], truthfulNews);
   },
 );
 
@@ -32,7 +32,7 @@ requirement(
     hint: "the-chain",
   },
   async (tools) => {
-    for (const fate of fates) await askOf(tools, { fates: [fate], cancels: false }, none, [endOf(fate)]);
+    for (const fate of fates) await checkShop(tools, { fates: [fate], cancels: false }, none, [endOf(fate)]);
   },
 );
 
@@ -42,7 +42,13 @@ requirement(
   async (tools) => {
     const pair = ["well", "no money"] as const;
     for (const crashes of oneCrash)
-      await askOf(tools, { fates: pair, cancels: false }, weather(crashes, 1), pair.map(endOf), truthfulNews);
+      await checkShop(
+        tools,
+        { fates: pair, cancels: false },
+        withRestarts(crashes, { duplicates: 1 }),
+        pair.map(endOf),
+        truthfulNews,
+      );
     await checkLongFaults(tools);
     expect(await tools.fuzz({ clusters: 30, latency: uniform(1, 400), scenarios })).toHold();
   },
@@ -55,9 +61,10 @@ requirement(
     for (const fate of fates) {
       const order = { fates: [fate], cancels: false };
       const ends = [endOf(fate)];
-      await askOf(tools, order, none, ends, comesToRest("calm"));
-      await askOf(tools, { ...order, cancels: true }, none, [], comesToRest("calm"));
-      for (const crashes of oneCrash) await askOf(tools, order, weather(crashes, 0), ends, comesToRest("restarted"));
+      await checkShop(tools, order, none, ends, comesToRest("calm"));
+      await checkShop(tools, { ...order, cancels: true }, none, [], comesToRest("calm"));
+      for (const crashes of oneCrash)
+        await checkShop(tools, order, withRestarts(crashes), ends, comesToRest("restarted"));
     }
   },
 );

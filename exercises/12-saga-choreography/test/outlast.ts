@@ -2,6 +2,7 @@
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { shop } from "#given/cluster.ts";
+import { fates } from "#given/shop.ts";
 import { truthfulNews } from "./news.ts";
 import { safety } from "./properties.ts";
 import { allEnd } from "./saga-effects.ts";
@@ -12,12 +13,10 @@ const exempt = {
 };
 
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  for (const [fate, cancels] of [
-    ["well", false],
-    ["undeliverable", false],
-    ["well", true],
-  ] as const) {
-    const properties = { always: [...safety([fate], cancels), truthfulNews], eventually: [allEnd([fate], cancels)] };
-    expect(await outlast(shop({ fates: [fate], cancels }), { ...properties, exempt })).toHold();
+  for (const fate of fates) {
+    for (const cancels of [false, true]) {
+      const properties = { always: [...safety([fate], cancels), truthfulNews], eventually: [allEnd([fate], cancels)] };
+      expect(await outlast(shop({ fates: [fate], cancels }), { ...properties, exempt })).toHold();
+    }
   }
 }

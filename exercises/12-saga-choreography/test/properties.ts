@@ -16,9 +16,9 @@ export function safety(fates: readonly Fate[], cancels: Cancels, names?: string[
   return [guarantee, truthful, heedsCancellation, onlyThroughTheBus, noneWithoutNeed(fates, cancels, names)];
 }
 
-/** A fault profile with these crashes, each followed by a restart, and this number of duplicates. */
-export function weather(crashes: Readonly<Record<string, number>>, duplicates: number): Faults {
-  return { ...none, crashes, restarts: crashes, duplicates };
+/** A fault budget with these crashes, each followed by a restart, and any other faults. */
+export function withRestarts(crashes: Readonly<Record<string, number>>, others: Partial<Faults> = {}): Faults {
+  return { ...none, crashes, restarts: crashes, ...others };
 }
 
 export const oneCrash = [{ inventory: 1 }, { payment: 1 }, { shipping: 1 }];
@@ -32,19 +32,28 @@ export const twoCrashes = [
   { payment: 1, shipping: 1 },
 ];
 
-export async function askOf(
+/** Checks safety and these `invariants`, that every order ends, and that some run gets to each `reachable` goal. */
+export async function checkShop(
   { explore }: RequirementTools,
-  asked: { readonly fates: readonly Fate[]; readonly cancels: Cancels },
+  orders: { readonly fates: readonly Fate[]; readonly cancels: Cancels },
   faults: Faults,
   reachable: readonly Goal[],
-  ...also: readonly Always[]
+  ...invariants: readonly Always[]
 ): Promise<void> {
-  const result = await explore(shop(asked), {
+  const result = await explore(shop(orders), {
     network: "multiset",
     faults,
-    always: [...safety(asked.fates, asked.cancels), ...also],
+    always: [...safety(orders.fates, orders.cancels), ...invariants],
     sometimes: reachable,
-    eventually: [allEnd(asked.fates, asked.cancels)],
+    eventually: [allEnd(orders.fates, orders.cancels)],
   });
   expect(result).toHold();
+}
+
+/** @deprecated Use {@link checkShop}. */
+export const askOf = checkShop;
+
+/** @deprecated Use {@link withRestarts}. */
+export function weather(crashes: Readonly<Record<string, number>>, duplicates: number): Faults {
+  return withRestarts(crashes, { duplicates });
 }

@@ -7,7 +7,7 @@ import { shop } from "#given/cluster.ts";
 import { fates } from "#given/shop.ts";
 import { orderIsUnchanged, shippingHearsCancellation } from "./forwarding.ts";
 import { truthfulNews } from "./news.ts";
-import { askOf, isToldCancelled, oneCrash, twoCrashes, weather } from "./properties.ts";
+import { checkShop, isToldCancelled, oneCrash, twoCrashes, withRestarts } from "./properties.ts";
 import { allEnd, endOf, guarantee, isTold, truthful } from "./saga-effects.ts";
 
 requirement(
@@ -26,17 +26,19 @@ requirement(
 );
 
 requirement(
-  "when the customer can't pay, the item goes back into stock",
+  "when the customer can't pay, or another service rejects the order, the earlier steps are compensated",
   { id: "no-money", points: 10, concept: "compensation", mutant: "keeps-the-reservation", hint: "the-way-back" },
   async ({ explore }) => {
-    const result = await explore(shop({ fates: ["no money"], cancels: false }), {
-      network: "multiset",
-      faults: none,
-      always: [guarantee, truthful],
-      sometimes: [endOf("no money")],
-      eventually: [allEnd(["no money"], false)],
-    });
-    expect(result).toHold();
+    for (const fate of ["no money", "undeliverable", "out of stock"] as const) {
+      const result = await explore(shop({ fates: [fate], cancels: false }), {
+        network: "multiset",
+        faults: none,
+        always: [guarantee, truthful],
+        sometimes: [endOf(fate)],
+        eventually: [allEnd([fate], false)],
+      });
+      expect(result).toHold();
+    }
   },
 );
 
@@ -53,7 +55,9 @@ requirement(
   async (tools) => {
     for (const fate of ["well", "undeliverable"] as const)
       for (const crashes of twoCrashes)
-        await askOf(tools, { fates: [fate], cancels: false }, weather(crashes, 1), [endOf(fate)]);
+        await checkShop(tools, { fates: [fate], cancels: false }, withRestarts(crashes, { duplicates: 1 }), [
+          endOf(fate),
+        ]);
   },
 );
 
@@ -61,7 +65,8 @@ requirement(
   "a duplicate or late event changes nothing",
   { id: "once", points: 10, concept: "idempotency", mutant: "reserves-twice", hint: "again-and-late" },
   async (tools) => {
-    for (const fate of fates) await askOf(tools, { fates: [fate], cancels: false }, weather({}, 2), [endOf(fate)]);
+    for (const fate of fates)
+      await checkShop(tools, { fates: [fate], cancels: false }, { ...none, duplicates: 2 }, [endOf(fate)]);
   },
 );
 
@@ -72,16 +77,22 @@ requirement(
     // A service that publishes on a timer needs an early timeout to overtake the cancellation.
     const timeouts = { inventory: 1, payment: 1 };
     for (const crashes of oneCrash)
-      await askOf(
+      await checkShop(
         tools,
         { fates: ["well"], cancels: true },
-        { ...weather(crashes, 1), timeouts },
+        withRestarts(crashes, { duplicates: 1, timeouts }),
         [endOf("well"), isToldCancelled],
         truthfulNews,
       );
     for (const fate of ["out of stock", "no money", "undeliverable"] as const)
       for (const crashes of oneCrash)
-        await askOf(tools, { fates: [fate], cancels: true }, weather(crashes, 1), [isToldCancelled], truthfulNews);
+        await checkShop(
+          tools,
+          { fates: [fate], cancels: true },
+          withRestarts(crashes, { duplicates: 1 }),
+          [isToldCancelled],
+          truthfulNews,
+        );
 
     const result = await tools.explore(shop({ fates: ["well"], cancels: true }), {
       network: "multiset",

@@ -6,7 +6,7 @@ import { restlessRush } from "#given/cluster.ts";
 import { type Fate, fates } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { capped, everyChance } from "../test/chances.ts";
-import { everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
+import { everyDeadSagaHasALetter, everyPoisonedSagaIsLeft } from "../test/dead-letters.ts";
 import { crashes, early, poisoned } from "../test/faults.ts";
 import { backsOff } from "../test/pauses.ts";
 import { noneIsStopped } from "../test/resumption.ts";
@@ -61,7 +61,7 @@ function onLossyNetwork({ sagas, dealt, cluster }: Workload) {
     latency: uniform(1, 400),
     faults: { ...commonFaults(sagas, 0.01), atMost: { crashes: 3 + 150 / sagas }, slow: 1, drop },
     ...properties(dealt, maxAttempts),
-    eventually: [allAreTold(eventually, sagas)],
+    eventually: [allAreTold(eventually, sagas), everyDeadSagaHasALetter],
   };
 }
 

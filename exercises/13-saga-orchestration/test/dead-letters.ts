@@ -1,7 +1,7 @@
 /** The operator receives only poisoned sagas, and for each of them the full history. */
 import { type Always, always, type Diagnosis, eventually, type Goal, type Monitor } from "@workbook/harness";
 import { type Deal, type Fate, fateOf } from "#given/fate.ts";
-import type { Command, CommandName, DeadLetter, HistoryEntry } from "#given/messages.ts";
+import type { Command, CommandName, DeadLetter, HistoryEntry, StatusReport } from "#given/messages.ts";
 import { messageOf } from "./chances.ts";
 import { factOf } from "./saga-effects.ts";
 
@@ -195,3 +195,31 @@ function dies(fate: Fate): boolean {
 function mayDie(fate: Fate): boolean {
   return dies(fate) || fate === "well once";
 }
+
+/** The sagas that the orchestrator has reported as dead, or sent a dead letter for. */
+const deaths: Monitor<Readonly<Record<string, "reported" | "handed over">>> = {
+  name: "dead sagas",
+  watches: ["send"],
+  initial: () => ({}),
+  observe: (all, event) => {
+    if (event.kind !== "send" || event.node !== "orchestrator") return all;
+
+    const message = event.message as unknown as DeadLetter | StatusReport | null;
+    if (message?.type === "deadLetter") return { ...all, [message.saga]: "handed over" };
+    return message?.type === "status" && message.status === "dead" ? { [message.saga]: "reported", ...all } : all;
+  },
+};
+
+const findUnsent = (all: Readonly<Record<string, string>>) => Object.keys(all).find((saga) => all[saga] === "reported");
+
+/** Every saga that is reported as dead has a dead letter, whether its service stumbled or stayed silent. */
+export const everyDeadSagaHasALetter: Goal = eventually(
+  "a dead letter of every dead saga",
+  deaths,
+  (all) => findUnsent(all) === undefined,
+  (all) => ({
+    code: "dead-letter-missing",
+    sentence: `the orchestrator reports ${findUnsent(all)} as dead, but never sends its dead letter`,
+    nodes: ["orchestrator"],
+  }),
+);

@@ -22,14 +22,24 @@ export const healingMs = 24 * 60 * 60 * 1_000;
 export const stuck = ["release poisoned"] as const;
 
 /** One run without faults. */
-export const calmDay = { seeds: 1, latency: uniform(1, 9), faults: calm, healingMs };
+export const faultFreeRun = { seeds: 1, latency: uniform(1, 9), faults: calm, healingMs };
 
 /** Runs in which the orchestrator crashes again and again as it starts, and runs in which it stays down for more than a day. */
-export const hardTimes = [
-  { ...calmDay, seeds: 100, faults: { ...calm, crash: { orchestrator: 0.3 }, crashLoop: 0.9, outage: constant(50) } },
+export const crashProfiles = [
   {
-    ...calmDay,
+    ...faultFreeRun,
+    seeds: 100,
+    faults: { ...calm, crash: { orchestrator: 0.3 }, crashLoop: 0.9, outage: constant(50) },
+  },
+  {
+    ...faultFreeRun,
     seeds: 600,
     faults: { ...calm, crash: { orchestrator: 0.2 }, sleepMs: healingMs, outage: constant(healingMs) },
   },
 ];
+
+/** @deprecated Use {@link crashProfiles}. */
+export const hardTimes = crashProfiles;
+
+/** @deprecated Use {@link faultFreeRun}. */
+export const calmDay = faultFreeRun;

@@ -4,6 +4,7 @@ import { eventually } from "@workbook/harness";
 import { expect } from "vitest";
 import { rush } from "#given/cluster.ts";
 import { maxAttempts } from "#given/retry.ts";
+import { everyDeadSagaHasALetter } from "./dead-letters.ts";
 import { crashes, early } from "./faults.ts";
 import { safety } from "./safety.ts";
 import { allAreTold } from "./statuses.ts";
@@ -14,10 +15,14 @@ const exempt = {
   crashes: { crowd: "The client never crashes.", operator: "The operator never crashes." },
 };
 
+const fatesByOutcome = { compensated: "ship refused", completed: "well", dead: "ship poisoned" } as const;
+
 /** The orchestrator has to give up on a command here, so a saga may end as a dead letter. But it must end. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  const fates = ["ship refused"] as const;
-  const always = safety(fates, { ...crashes(1), ...early(maxAttempts) });
-  const cluster = rush({ sagas: 1, fates, tireless: true });
-  expect(await outlast(cluster, { always, eventually: [allAreTold(eventually, 1)], exempt })).toHold();
+  for (const fate of Object.values(fatesByOutcome)) {
+    const cluster = rush({ sagas: 1, fates: [fate], tireless: true });
+    const always = safety([fate], { ...crashes(1), ...early(maxAttempts) });
+    const ends = [allAreTold(eventually, 1), everyDeadSagaHasALetter];
+    expect(await outlast(cluster, { always, eventually: ends, exempt })).toHold();
+  }
 }

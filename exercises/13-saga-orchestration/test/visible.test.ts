@@ -89,35 +89,56 @@ requirement(
   },
 );
 
+/** A second `begin` can meet a saga with any outcome, and gets these statuses. */
+const repeatedBegins = [
+  { fate: "charge refused", statuses: ["compensating", "compensated"] },
+  { fate: "well", statuses: ["completed"] },
+  { fate: "release poisoned", statuses: ["compensating"] },
+] as const;
+
 requirement(
   "the status that a client receives is always true",
   { id: "status", points: 10, concept: "state machine", mutant: "stores-after-commanding", hint: "the-status" },
   async ({ explore }) => {
     // A crash loses the messages that are in flight to the orchestrator, so only a second inquiry can arrive right after a restart.
-    for (const [fate, inquiries, faults, said] of [
-      ["well", 1, { ...crashes(1), ...early(2), duplicates: 2 }, ["unknown", "running", "completed"]],
-      ["well", 2, crashes(1), ["running", "completed"]],
-      ["charge refused", 2, { ...crashes(1), ...early(1), duplicates: 1 }, ["running", "compensating", "compensated"]],
-      ["reserve poisoned", 2, crashes(1), ["running", "dead"]],
+    for (const { fate, inquiries, faults, statuses } of [
+      {
+        fate: "well",
+        inquiries: 1,
+        faults: { ...crashes(1), ...early(2), duplicates: 2 },
+        statuses: ["unknown", "running", "completed"],
+      },
+      { fate: "well", inquiries: 2, faults: crashes(1), statuses: ["running", "completed"] },
+      {
+        fate: "charge refused",
+        inquiries: 2,
+        faults: { ...crashes(1), ...early(1), duplicates: 1 },
+        statuses: ["running", "compensating", "compensated"],
+      },
+      { fate: "ship refused", inquiries: 1, faults: crashes(1), statuses: ["running", "compensating", "compensated"] },
+      { fate: "reserve poisoned", inquiries: 2, faults: crashes(1), statuses: ["running", "dead"] },
       // The orchestrator may compensate a step that took effect but was never answered.
-      ["well", 1, { ...none, ...early(maxAttempts) }, ["running", "completed"]],
+      { fate: "well", inquiries: 1, faults: { ...none, ...early(maxAttempts) }, statuses: ["running", "completed"] },
     ] as const) {
       const result = await explore(orders({ fates: [fate], inquiries }), {
         network: "multiset",
         faults,
         always: safety([fate], faults),
-        sometimes: said.map(isSaid),
+        sometimes: statuses.map(isSaid),
       });
       expect(result).toHold();
     }
-    const asksAgain = orders({ fates: ["charge refused"], inquiries: 1, by: "begin" });
-    const begunTwice = await explore(asksAgain, {
-      network: "multiset",
-      faults: none,
-      always: safety(["charge refused"]),
-      sometimes: (["compensating", "compensated"] as const).map(isSaid),
-    });
-    expect(begunTwice).toHold();
+
+    for (const { fate, statuses } of repeatedBegins) {
+      const result = await explore(orders({ fates: [fate], inquiries: 1, by: "begin" }), {
+        network: "multiset",
+        faults: none,
+        always: safety([fate]),
+        sometimes: statuses.map(isSaid),
+      });
+      expect(result).toHold();
+    }
+
     // The inquiry may arrive before the first `begin`.
     const asksEarly = await explore(orders({ fates: ["well"], inquiries: 1 }), {
       network: "multiset",

@@ -7,10 +7,10 @@ import { expect } from "vitest";
 import { busyDay, checkout, market } from "#given/cluster.ts";
 import { type Market, shopOf } from "#given/market.ts";
 import { largeShop, smallShop } from "#given/shop.ts";
-import { weatherOfTheDay, weatherOfTheMarket } from "../test/faults.ts";
+import { busyDayProfile, marketProfile } from "../test/faults.ts";
 import { allAreSatisfied, allAreTold, allOrNothing, anOrderEnds, begunOrdersEnd } from "../test/orders.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { allPromises, keeps, kinds } from "../test/properties.ts";
+import { allInvariants, checkCheckout, kinds } from "../test/properties.ts";
 
 /** A market with this many orders. By default, one node places them all, and asks until it has heard how each ended. */
 function marketDay(
@@ -26,8 +26,8 @@ function marketDay(
   const eventually = [...heard, begunOrdersEnd, allOrNothing];
   return {
     cluster: market(sizes),
-    ...weatherOfTheMarket(sizes.orders),
-    always: allPromises(shopOf(sizes)),
+    ...marketProfile(sizes.orders),
+    always: allInvariants(shopOf(sizes)),
     eventually,
   };
 }
@@ -37,7 +37,7 @@ function dayInLargeShop(rng: Rng) {
   const undeliverable = rng.oneOf([0.05, 0.5]);
   return {
     cluster: busyDay({ orders, perSecond: 25 + rng.stressSize, undeliverable }),
-    always: allPromises(largeShop()),
+    always: allInvariants(largeShop()),
     sometimes: kinds.map(({ ends }) => anOrderEnds(ends[0])),
     eventually: [allAreTold(orders, (index) => `web-${index + 1}`), allOrNothing],
   };
@@ -73,8 +73,8 @@ requirement(
   "each order is all or nothing, even with two crashes of any nodes",
   { id: "crashes", points: 15, concept: "failure recovery", mutant: "leaks-a-reservation", hint: "the-saga-log" },
   async (tools) => {
-    for (const { orders, ...asked } of kinds)
-      await keeps(tools, orders, { ...asked, faults: { crashes: 2, restarts: 2, timeouts: 1 } });
+    for (const { orders, ...options } of kinds)
+      await checkCheckout(tools, orders, { ...options, faults: { crashes: 2, restarts: 2, timeouts: 1 } });
   },
 );
 
@@ -84,10 +84,11 @@ requirement(
   async (tools) => {
     const { fuzz, simulate } = tools;
     await checkLongFaults(tools);
-    expect(await fuzz({ clusters: 24, ...weatherOfTheDay, scenarios })).toHold();
+    expect(await fuzz({ clusters: 24, ...busyDayProfile, scenarios })).toHold();
+
     // Binary fractions cannot hold a tenth, so an account in euros comes up one cent short.
     const lastCent = checkout({ orders: "kim pen home, kim pen home, kim pen home", books: 0, pens: 3 });
-    const always = allPromises(smallShop(0, 3));
+    const always = allInvariants(smallShop(0, 3));
     expect(await simulate(lastCent, { seeds: 1, latency: constant(1), faults: calm, always })).toHold();
   },
 );

@@ -4,7 +4,7 @@ import { exponential, logNormal, type SimulationConfig } from "@workbook/simulat
 const crash = 0.002;
 
 /** Most messages take a few milliseconds and some take much longer; services crash, and part of the network fails. */
-export const weatherOfTheDay: SimulationConfig = {
+export const busyDayProfile: SimulationConfig = {
   latency: logNormal(8, 120),
   faults: {
     crash: { orchestrator: crash, inventory: crash, payment: crash, shipping: crash },
@@ -18,11 +18,17 @@ export const weatherOfTheDay: SimulationConfig = {
 };
 
 /** A market has few orders, so it can tolerate far more faults. */
-export function weatherOfTheMarket(orders: number): SimulationConfig {
+export function marketProfile(orders: number): SimulationConfig {
   const crash = Math.min(0.05, 0.5 / orders);
   const crashes = { orchestrator: crash, inventory: crash, payment: crash, shipping: crash };
   return {
-    ...weatherOfTheDay,
-    faults: { ...weatherOfTheDay.faults, crash: crashes, drop: 0.15, duplicate: 0.1, partition: crash / 10 },
+    ...busyDayProfile,
+    faults: { ...busyDayProfile.faults, crash: crashes, drop: 0.15, duplicate: 0.1, partition: crash / 10 },
   };
 }
+
+/** @deprecated Use {@link busyDayProfile}. */
+export const weatherOfTheDay = busyDayProfile;
+
+/** @deprecated Use {@link marketProfile}. */
+export const weatherOfTheMarket = marketProfile;

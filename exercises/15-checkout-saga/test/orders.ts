@@ -201,9 +201,10 @@ export function endsAreAmong(possible: readonly ("completed" | Reason)[]): Alway
     const [order, how] = fieldsOf(all, (how) => !possible.includes(how))[0] ?? [];
     if (!order) return undefined;
 
+    const allowed = possible.map((end) => `"${end}"`).join(" or ");
     return {
       code: "false-reason",
-      sentence: `the customer of order ${order} was told "${how}", but that isn't how it ended`,
+      sentence: `the customer of order ${order} was told "${how}", but it should be ${allowed}`,
       subjects: [],
     };
   });

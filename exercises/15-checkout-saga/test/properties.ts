@@ -21,17 +21,17 @@ import {
 import { answersStand, refusalsAreEarned } from "./refusals.ts";
 
 /** The properties that hold in every run. */
-export function promises(shop: Shop) {
+export function invariants(shop: Shop) {
   const counted = [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), exactlyOnce(effects)];
   return [...counted, nothingShipsUnpaid, oneTruth, trueWords];
 }
 
 /** Adds the properties that need customers and all services. Only for simulations, because they'd add states to a search. */
-export function allPromises(shop: Shop) {
-  return [...promises(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven, answersStand, effectsAreKept];
+export function allInvariants(shop: Shop) {
+  return [...invariants(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven, answersStand, effectsAreKept];
 }
 
-export interface Asked {
+export interface CheckoutSearch {
   readonly faults: Partial<Faults>;
   readonly books?: number;
   /** The search's state limit, if a correct checkout can need more than usual. */
@@ -40,10 +40,11 @@ export interface Asked {
   readonly ends: readonly ("completed" | Reason)[];
 }
 
-export async function keeps(
+/** Searches concurrent orders, each given as an account, an item and an address: `ann book home, ben book nowhere`. */
+export async function checkCheckout(
   { explore }: RequirementTools,
   orders: string,
-  { faults, books = 1, states, ends }: Asked,
+  { faults, books = 1, states, ends }: CheckoutSearch,
 ): Promise<void> {
   const shop = smallShop(books);
   const judged = [refusalsAreEarned(shop), endsAreAmong(ends), asOrdered(shop), reasonsAreGiven];
@@ -51,7 +52,7 @@ export async function keeps(
     network: "multiset",
     faults: { ...none, ...faults },
     ...(states && { bound: { states } }),
-    always: [...promises(shop), ...judged],
+    always: [...invariants(shop), ...judged],
     sometimes: ends.map(anOrderEnds),
     eventually: [allAreTold(orders.split(", ").length), allOrNothing],
   });
@@ -65,3 +66,15 @@ export const kinds = [
   { orders: "poor book home", books: 1, ends: ["insufficient funds"] },
   { orders: "ann book nowhere", books: 1, ends: ["undeliverable"] },
 ] as const;
+
+/** @deprecated Use {@link invariants}. */
+export const promises = invariants;
+
+/** @deprecated Use {@link allInvariants}. */
+export const allPromises = allInvariants;
+
+/** @deprecated Use {@link CheckoutSearch}. */
+export type Asked = CheckoutSearch;
+
+/** @deprecated Use {@link checkCheckout}. */
+export const keeps = checkCheckout;

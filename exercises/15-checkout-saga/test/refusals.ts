@@ -1,6 +1,22 @@
 /** A service rejects a request only if there wasn't enough, and never changes its reply. */
-import { type Always, always, eventually, type Goal, type Monitor } from "@workbook/harness";
-import { type Amounts, fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
+import {
+  type Always,
+  always,
+  type Diagnosis,
+  eventually,
+  type Goal,
+  type Monitor,
+  type NodeId,
+} from "@workbook/harness";
+import {
+  type Amounts,
+  fieldOf,
+  fieldsOf,
+  type HadEffects,
+  noFields,
+  type PersistentRecord,
+  withField,
+} from "@workbook/properties";
 import type { Charge, Command, Reply, Reserve } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
 import { moneyOf, stockOf } from "./ledgers.ts";
@@ -8,50 +24,54 @@ import { moneyOf, stockOf } from "./ledgers.ts";
 /** What a request needs. */
 type Need = { readonly place: string; readonly amount: number };
 
+/** The amounts, and the commands that have taken effect. */
+type Ledger = Amounts & Pick<HadEffects, "had">;
+
 interface Needs {
-  readonly stock: Amounts;
-  readonly money: Amounts;
+  readonly stock: Ledger;
+  readonly money: Ledger;
   /** The requests that have arrived, by command and order. */
-  readonly come: PersistentRecord<true>;
+  readonly arrived: PersistentRecord<true>;
   /** The unanswered requests for which there has always been enough. */
   readonly open: PersistentRecord<Need>;
-  readonly unearned?: string;
+  readonly unearned?: Diagnosis;
 }
 
-/** A service doesn't reject a request if there has been enough for it ever since it arrived. */
+/** A service doesn't reject a request that it has executed, or for which there has been enough since it arrived. */
 export function refusalsAreEarned(shop: Shop): Always {
-  const stock: Monitor<Amounts> = stockOf(shop);
-  const money: Monitor<Amounts> = moneyOf(shop);
+  const stock: Monitor<Ledger> = stockOf(shop);
+  const money: Monitor<Ledger> = moneyOf(shop);
   const needs: Monitor<Needs> = {
     name: "unmet needs",
     watches: ["deliver", "stable", "compact", "send"],
-    initial: (nodes) => ({ stock: stock.initial(nodes), money: money.initial(nodes), come: noFields, open: noFields }),
+    initial: (nodes) => ({
+      stock: stock.initial(nodes),
+      money: money.initial(nodes),
+      arrived: noFields,
+      open: noFields,
+    }),
     observe: (before, event) => {
-      if (event.kind === "send") return answered(before, event.message as unknown as Reply);
+      if (event.kind === "send") return withReply(before, event.node, event.message as unknown as Reply);
       // Only a new request or a changed ledger can justify a rejection.
       const now =
         event.kind === "deliver"
-          ? asked(before, event.message as unknown as Reserve | Charge)
+          ? withRequest(before, event.message as unknown as Reserve | Charge)
           : { ...before, stock: stock.observe(before.stock, event), money: money.observe(before.money, event) };
       return fieldsOf(now.open).reduce(withNeed, now);
     },
   };
-  return always(
-    "earned refusals",
-    needs,
-    ({ unearned }) => unearned && { code: "needless-rejection", sentence: unearned, subjects: [] },
-  );
+  return always("earned refusals", needs, ({ unearned }) => unearned);
 }
 
-function asked(before: Needs, request: Reserve | Charge): Needs {
+function withRequest(before: Needs, request: Reserve | Charge): Needs {
   if (request.type !== "reserve" && request.type !== "charge") return before;
   const name = `${request.type} ${request.order}`;
-  if (fieldOf(before.come, name)) return before;
+  if (fieldOf(before.arrived, name)) return before;
   const need =
     request.type === "reserve"
       ? { place: `the stock of ${request.item}`, amount: 1 }
       : { place: `the account of ${request.account}`, amount: request.cents };
-  return { ...before, come: withField(before.come, name, true), open: withField(before.open, name, need) };
+  return { ...before, arrived: withField(before.arrived, name, true), open: withField(before.open, name, need) };
 }
 
 function withNeed(now: Needs, [name, need]: [string, Need]): Needs {
@@ -59,16 +79,20 @@ function withNeed(now: Needs, [name, need]: [string, Need]): Needs {
   return held < need.amount ? { ...now, open: withField(now.open, name, undefined) } : now;
 }
 
-function answered(before: Needs, { type, command, order }: Reply): Needs {
+function withReply(before: Needs, service: NodeId, { type, command, order }: Reply): Needs {
   if (type !== "done" && type !== "refused") return before;
   const name = `${command} ${order}`;
+  if (type === "refused" && fieldOf(before.stock.had, name)) {
+    const sentence = `${service} rejected the ${command} of order ${order}, although it had already executed it`;
+    return { ...before, unearned: { code: "rejected-after-effect", sentence, subjects: [service] } };
+  }
+
   const need = fieldOf(before.open, name);
   if (need === undefined) return before;
   if (type === "done") return { ...before, open: withField(before.open, name, undefined) };
-  return {
-    ...before,
-    unearned: `the ${command} of order ${order} was rejected, although ${need.place} had enough for it`,
-  };
+
+  const sentence = `the ${command} of order ${order} was rejected, although ${need.place} had enough for it`;
+  return { ...before, unearned: { code: "needless-rejection", sentence, subjects: [service] } };
 }
 
 interface Answers {

@@ -6,13 +6,18 @@ import { expect } from "vitest";
 import { checkout, refusedBefore } from "#given/cluster.ts";
 import type { Reason } from "#given/messages.ts";
 import { smallShop } from "#given/shop.ts";
-import { weatherOfTheDay } from "./faults.ts";
+import { busyDayProfile } from "./faults.ts";
 import { effects, moneyOf, stockOf } from "./ledgers.ts";
-import { allOrNothing, nothingShipsUnpaid, oneTruth, ordersEnd, trueWords } from "./orders.ts";
-import { keeps, kinds, promises } from "./properties.ts";
-import { answersStand, everyRequestIsAnswered } from "./refusals.ts";
+import { allOrNothing, anOrderEnds, nothingShipsUnpaid, oneTruth, ordersEnd, trueWords } from "./orders.ts";
+import { checkCheckout, invariants, kinds } from "./properties.ts";
+import { answersStand, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
 
-async function ends({ explore }: RequirementTools, orders: string, books: number, ...end: ("completed" | Reason)[]) {
+async function checkOutcomes(
+  { explore }: RequirementTools,
+  orders: string,
+  books: number,
+  ...end: ("completed" | Reason)[]
+) {
   const shop = smallShop(books);
   const result = await explore(checkout({ orders, books }), {
     network: "multiset",
@@ -34,15 +39,28 @@ requirement(
   "an order is reserved, paid for and shipped, and its customer is notified",
   { id: "completes", points: 10, concept: "e-commerce saga", mutant: "ships-first", hint: "the-steps" },
   async (tools) => {
-    await ends(tools, "ann book home", 1, "completed");
-    await ends(tools, "ann book home, ben book home", 2, "completed", "completed");
+    await checkOutcomes(tools, "ann book home", 1, "completed");
+    await checkOutcomes(tools, "ann book home, ben book home", 2, "completed", "completed");
   },
 );
 
+const laterRejections = [
+  { orders: "poor book home", reason: "insufficient funds" },
+  { orders: "ann book nowhere", reason: "undeliverable" },
+] as const;
+
 requirement(
-  "an item that is out of stock is not sold",
+  "an item that is out of stock is not sold, and any rejected order is canceled with the true reason",
   { id: "out-of-stock", points: 5, concept: "inventory reservation", mutant: "oversells", hint: "who-counts" },
-  (tools) => ends(tools, "ann book home", 0, "out of stock"),
+  async (tools) => {
+    await checkOutcomes(tools, "ann book home", 0, "out of stock");
+
+    // These orders leave something to compensate, which the next step checks.
+    for (const { orders, reason } of laterRejections) {
+      const options = { network: "multiset", faults: none, eventually: [ordersEnd(reason)] } as const;
+      expect(await tools.explore(checkout({ orders, books: 1 }), options)).toHold();
+    }
+  },
 );
 
 requirement(
@@ -55,8 +73,8 @@ requirement(
     hint: "the-way-back",
   },
   async (tools) => {
-    await ends(tools, "poor book home", 1, "insufficient funds");
-    await ends(tools, "poor book home, poor card home", 1, "insufficient funds", "completed");
+    await checkOutcomes(tools, "poor book home", 1, "insufficient funds");
+    await checkOutcomes(tools, "poor book home, poor card home", 1, "insufficient funds", "completed");
   },
 );
 
@@ -64,35 +82,57 @@ requirement(
   "if an order cannot be delivered, the money is refunded and the item is put back",
   { id: "undeliverable", points: 10, concept: "shipment creation", mutant: "forgets-to-refund", hint: "the-way-back" },
   async (tools) => {
-    await ends(tools, "ann book nowhere", 1, "undeliverable");
-    await ends(tools, "ann book nowhere, poor book home", 2, "undeliverable", "insufficient funds");
+    await checkOutcomes(tools, "ann book nowhere", 1, "undeliverable");
+    await checkOutcomes(tools, "ann book nowhere, poor book home", 2, "undeliverable", "insufficient funds");
   },
 );
+
+/** There's enough for only one of two orders. The first is undeliverable, so it gives back what it took. */
+const returns = {
+  "the last book": { service: "inventory", orders: "ann book nowhere, ben book home", books: 1 },
+  "the last of the money": { service: "payment", orders: "ben book nowhere, ben book home", books: 2 },
+};
+
+/** A service hands out neither more nor less than it has, even after a crash. */
+async function checkBookkeeping({ explore }: RequirementTools): Promise<void> {
+  for (const { service, orders, books } of Object.values(returns)) {
+    const shop = smallShop(books);
+    const result = await explore(checkout({ orders, books }), {
+      network: "multiset",
+      faults: { ...none, crashes: { [service]: 1 }, restarts: { [service]: 1 } },
+      always: [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), refusalsAreEarned(shop)],
+      sometimes: [anOrderEnds("completed")],
+    });
+    expect(result).toHold();
+  }
+}
 
 requirement(
   "if two customers want the last item, one gets it, and the other pays nothing",
   { id: "race", points: 15, concept: "inventory reservation", mutant: "oversells", hint: "who-counts" },
   async (tools) => {
     const orchestrator = { orchestrator: 1 };
-    const weathers: Partial<Faults>[] = [
+    const budgets: Partial<Faults>[] = [
       { crashes: 1, restarts: 1, duplicates: { "orchestrator->inventory": 1 } },
       { crashes: orchestrator, restarts: orchestrator, drops: { "inventory->orchestrator": 1 } },
       { duplicates: { "inventory->orchestrator": 1 }, drops: 1 },
       { timeouts: 2 },
     ];
     // A checkout that charges first, and answers each question, has twenty times the states of the reference.
-    const asked = { states: 4_000_000, ends: ["completed", "out of stock"] } as const;
-    for (const faults of weathers) await keeps(tools, "ann book home, ben book home", { ...asked, faults });
+    const options = { states: 4_000_000, ends: ["completed", "out of stock"] } as const;
+    for (const faults of budgets) await checkCheckout(tools, "ann book home, ben book home", { ...options, faults });
+
+    await checkBookkeeping(tools);
   },
 );
 
 /** A service doesn't forget its rejections, not even after a crash or after a thousand others. */
 async function refusalsLast({ explore, simulate }: RequirementTools, service: "inventory" | "payment"): Promise<void> {
-  const asked = { always: [...promises(smallShop(1)), answersStand], eventually: [everyRequestIsAnswered] };
+  const options = { always: [...invariants(smallShop(1)), answersStand], eventually: [everyRequestIsAnswered] };
   const one = { [service]: 1 };
   const faults = { ...none, crashes: one, restarts: one };
-  expect(await explore(refusedBefore({ service, refusals: 2 }), { network: "multiset", faults, ...asked })).toHold();
-  const many = await simulate(refusedBefore({ service, refusals: 1_000 }), { seeds: 3, ...weatherOfTheDay, ...asked });
+  expect(await explore(refusedBefore({ service, refusals: 2 }), { network: "multiset", faults, ...options })).toHold();
+  const many = await simulate(refusedBefore({ service, refusals: 1_000 }), { seeds: 3, ...busyDayProfile, ...options });
   expect(many).toHold();
 }
 
@@ -104,11 +144,12 @@ requirement(
     const inventory = { inventory: 1 };
     const late = { duplicates: { "orchestrator->inventory": 1 } };
     const askedAgain = { crashes: inventory, restarts: inventory, timeouts: { orchestrator: 1 } };
-    for (const faults of [late, askedAgain]) await keeps(tools, "ann book nowhere, ben book home", { faults, ends });
-    await keeps(tools, "ann book nowhere", { faults: { duplicates: 2 }, ends: ["undeliverable"] });
+    for (const faults of [late, askedAgain])
+      await checkCheckout(tools, "ann book nowhere, ben book home", { faults, ends });
+    await checkCheckout(tools, "ann book nowhere", { faults: { duplicates: 2 }, ends: ["undeliverable"] });
     const paidBack = ["undeliverable", "completed", "insufficient funds"] as const;
     const restart = { crashes: { payment: 1 }, restarts: { payment: 1 } };
-    await keeps(tools, "ben book nowhere, ben book home", { faults: restart, books: 2, ends: paidBack });
+    await checkCheckout(tools, "ben book nowhere, ben book home", { faults: restart, books: 2, ends: paidBack });
     for (const service of ["inventory", "payment"] as const) await refusalsLast(tools, service);
   },
 );
@@ -117,13 +158,14 @@ requirement(
   "a timeout never makes the orchestrator ship or cancel an order",
   { id: "silence", points: 10, concept: "timeout handling", mutant: "ships-on-a-timeout", hint: "asking-again" },
   async (tools) => {
-    for (const { orders, ...asked } of kinds)
-      await keeps(tools, orders, { ...asked, faults: { timeouts: 2, drops: 1, duplicates: 1 } });
+    for (const { orders, ...options } of kinds)
+      await checkCheckout(tools, orders, { ...options, faults: { timeouts: 2, drops: 1, duplicates: 1 } });
+
     // The customer leaves and never asks again.
     const result = await tools.explore(checkout({ orders: "ann book nowhere", books: 1 }), {
       network: "multiset",
       faults: { ...none, crashes: { customers: 1, orchestrator: 1 }, restarts: { orchestrator: 1 }, drops: Infinity },
-      always: promises(smallShop(1)),
+      always: invariants(smallShop(1)),
       eventually: [allOrNothing],
     });
     expect(result).toHold();
@@ -134,11 +176,14 @@ requirement(
   "a status of completed or cancelled is true, and never changes",
   { id: "one-truth", points: 5, concept: "eventual consistency", mutant: "flips-after-cancelling", hint: "one-word" },
   async (tools) => {
-    for (const { orders, ...asked } of kinds)
-      await keeps(tools, orders, { ...asked, faults: { crashes: 1, restarts: 1, duplicates: 1, timeouts: 1 } });
+    for (const { orders, ...options } of kinds)
+      await checkCheckout(tools, orders, {
+        ...options,
+        faults: { crashes: 1, restarts: 1, duplicates: 1, timeouts: 1 },
+      });
     const orchestrator = { orchestrator: 2 };
     const unheard = { drops: { "orchestrator->customers": 1 }, timeouts: { customers: 1 } };
     const faults = { crashes: orchestrator, restarts: orchestrator, ...unheard };
-    await keeps(tools, "ann book home", { faults, ends: ["completed"] });
+    await checkCheckout(tools, "ann book home", { faults, ends: ["completed"] });
   },
 );

@@ -1,35 +1,45 @@
-/** Three concurrent transactions, short and long transactions, and many clients. */
+/**
+ * Three concurrent transactions, short and long transactions, and many clients. In a workload, `r` reads a key, `s`
+ * scans a prefix, and `w` writes a key. `|` separates concurrent clients, and `;` one client's transactions. `Workload`
+ * in `given/cluster.ts` explains `times` and `or`.
+ */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { calm, constant, type Rng } from "@workbook/simulator";
 import { expect } from "vitest";
 import type { Workload } from "#given/cluster.ts";
-import { type Kind, keepsItsPromises, promisesOf } from "../test/properties.ts";
+import { checkStore, type Kind, storeWithProperties } from "../test/properties.ts";
+
+const threeTransactions = {
+  "each reads what another one writes, in a ring": "r ann, w bob 1 | r bob, w zoe 2 | r zoe, w ann 3",
+  "a read-only scan closes the cycle": "r bob, w ann 1 | w bob 2 | s",
+  "an unrelated commit follows a write skew": "r ann, w bob 1 | r bob, w ann 2; w zoe 3",
+  "a later writer reads what the pivot writes": "r ann, w bob 1 | w ann 2; w zoe 3, r bob",
+  "a read closes the cycle after the pivot has committed": "r bob, w ann 1 | w bob 2; r bob, r ann",
+  "a scan closes the cycle after the pivot has committed": "r bob, w room/ann 1 | w bob 2; r bob, s room/, w zoe 3",
+};
 
 requirement(
   "both stores are correct with three concurrent transactions",
   { id: "three", points: 3, concept: "serializability", mutant: "looks-at-the-last-commit-only", hint: "still-true" },
   async (tools) => {
-    await keepsItsPromises(tools, "snapshot", ["w ann 1 | w ann 2 | w bob 3, r ann"]);
-    await keepsItsPromises(tools, "serializable", [
-      "r ann, w bob 1 | r bob, w zoe 2 | r zoe, w ann 3",
-      "r bob, w ann 1 | w bob 2 | s",
-      "r ann, w bob 1 | r bob, w ann 2; w zoe 3",
-      "r ann, w bob 1 | w ann 2; w zoe 3, r bob",
-      // T1 is a pivot, but T2.2 may close the cycle with a read or a scan only after T1 has committed.
-      "r bob, w ann 1 | w bob 2; r bob, r ann",
-      "r bob, w room/ann 1 | w bob 2; r bob, s room/, w zoe 3",
-    ]);
+    await checkStore(tools, "snapshot", ["w ann 1 | w ann 2 | w bob 3, r ann"]);
+    await checkStore(tools, "serializable", Object.values(threeTransactions));
   },
 );
 
 /** Runs a workload on a network on which each message takes the same time, so that the shorter transaction commits first. */
-async function inStep({ simulate }: RequirementTools, kind: Kind, workload: Workload, seeds = 1): Promise<void> {
-  const { cluster, ...promises } = promisesOf(kind, workload);
-  expect(await simulate(cluster, { seeds, latency: constant(1), faults: calm, ...promises })).toHold();
+async function checkInLockstep(
+  { simulate }: RequirementTools,
+  kind: Kind,
+  workload: Workload,
+  seeds = 1,
+): Promise<void> {
+  const { cluster, ...properties } = storeWithProperties(kind, workload);
+  expect(await simulate(cluster, { seeds, latency: constant(1), faults: calm, ...properties })).toHold();
 }
 
 /** Each key is a prefix of the next. Only the first exists, with the value 0. */
-const any = "r k or r kk or r kkk or s k or s kk or s kkk or w k 0 or w k 1 or w kk 1 or w kkk 1";
+const anyOperation = "r k or r kk or r kkk or s k or s kk or s kkk or w k 0 or w k 1 or w kk 1 or w kkk 1";
 const anyWrite = "w k 2 or w kk 2 or w kkk 2";
 
 requirement(
@@ -38,11 +48,16 @@ requirement(
   async (tools) => {
     // T2 probes one key. If it also reads what T1 writes, a missed conflict closes a cycle. If not, a rejection may be needless.
     const rows = { k: 0 };
-    await inStep(tools, "snapshot", { rows, transactions: `${any}, ${any}, s k | ${anyWrite}` }, 300);
-    await inStep(
+    await checkInLockstep(
+      tools,
+      "snapshot",
+      { rows, transactions: `${anyOperation}, ${anyOperation}, s k | ${anyWrite}` },
+      300,
+    );
+    await checkInLockstep(
       tools,
       "serializable",
-      { rows, transactions: `${any}, ${any}, w x 1 | r x or r y, ${anyWrite}` },
+      { rows, transactions: `${anyOperation}, ${anyOperation}, w x 1 | r x or r y, ${anyWrite}` },
       1000,
     );
   },
@@ -62,11 +77,18 @@ requirement(
   async (tools) => {
     const pauseMs = 2_000;
     for (const commits of manyCommits) {
-      await inStep(tools, "snapshot", { pauseMs, transactions: `r zoe, r ann, w bob 1 | w bob 2; ${commits}` });
-      await inStep(tools, "serializable", { pauseMs, transactions: `r bob, w kim 1 | r kim, w bob 2; ${commits}` });
+      await checkInLockstep(tools, "snapshot", {
+        pauseMs,
+        transactions: `r zoe, r ann, w bob 1 | w bob 2; ${commits}`,
+      });
+      await checkInLockstep(tools, "serializable", {
+        pauseMs,
+        transactions: `r bob, w kim 1 | r kim, w bob 2; ${commits}`,
+      });
     }
-    await inStep(tools, "snapshot", { transactions: "100 times w k# 1, s k | w bob 2" });
-    for (const transactions of manyQueries) await inStep(tools, "serializable", { transactions });
+
+    await checkInLockstep(tools, "snapshot", { transactions: "100 times w k# 1, s k | w bob 2" });
+    for (const transactions of manyQueries) await checkInLockstep(tools, "serializable", { transactions });
   },
 );
 
@@ -91,7 +113,7 @@ function busyStore(rng: Rng, kind: Kind, pauseMs: number) {
   const each = rng.size(Math.ceil(30 / others));
   const clients = [transaction(12), ...rng.list(others, () => rng.list(each, () => transaction(4)).join("; "))];
   const rows = Object.fromEntries(used.filter(() => rng.below(2) === 0).map((key) => [key, value()]));
-  return promisesOf(kind, { transactions: clients.join(" | "), rows, pauseMs });
+  return storeWithProperties(kind, { transactions: clients.join(" | "), rows, pauseMs });
 }
 
 requirement(

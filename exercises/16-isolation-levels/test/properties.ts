@@ -183,28 +183,35 @@ const rulesOf: Readonly<Record<Kind, Record<string, AnswerRule>>> = {
 };
 
 /** The cluster of one of your stores, with all that this store promises. */
-export function promisesOf(kind: Kind, workload: Workload) {
+export function storeWithProperties(kind: Kind, workload: Workload) {
   const monitor = historyMonitor("repeatable read", workload.rows ?? firstRows, rulesOf[kind]);
-  const claims: Always[] = Object.keys(rulesOf[kind]).map((rule) =>
+  const invariants: Always[] = Object.keys(rulesOf[kind]).map((rule) =>
     always(rule, monitor, ({ breach }) => breach?.rule === rule && breach.failure),
   );
-  if (kind === "serializable") claims.push(always("serializability", monitor, ({ history }) => diagnoseCycle(history)));
+  if (kind === "serializable")
+    invariants.push(always("serializability", monitor, ({ history }) => diagnoseCycle(history)));
   const count = transactionsIn(workload.transactions).flat().length;
   return {
     cluster: (kind === "snapshot" ? snapshotStore : serializableStore)(workload),
-    always: claims.map(lasting),
+    always: invariants.map(lasting),
     sometimes: [sometimes("the end of all transactions", monitor, ({ history }) => history.ended.length === count)],
   };
 }
 
 /** Searches every schedule of each workload. `given/cluster.ts` explains the words of a workload. */
-export async function keepsItsPromises(
+export async function checkStore(
   { explore }: RequirementTools,
   kind: Kind,
   workloads: readonly string[],
 ): Promise<void> {
   for (const transactions of workloads) {
-    const { cluster, ...promises } = promisesOf(kind, { transactions });
-    expect(await explore(cluster, { network: "multiset", faults: none, ...promises })).toHold();
+    const { cluster, ...properties } = storeWithProperties(kind, { transactions });
+    expect(await explore(cluster, { network: "multiset", faults: none, ...properties })).toHold();
   }
 }
+
+/** @deprecated Use {@link storeWithProperties}. */
+export const promisesOf = storeWithProperties;
+
+/** @deprecated Use {@link checkStore}. */
+export const keepsItsPromises = checkStore;

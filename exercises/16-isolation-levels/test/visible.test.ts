@@ -6,7 +6,7 @@ import { requirement } from "@workbook/grading";
 import { expect } from "vitest";
 import { analysis } from "#given/cluster.ts";
 import { yourAudit, yourSchedule, yourTable } from "./judge-schedules.ts";
-import { keepsItsPromises } from "./properties.ts";
+import { checkStore } from "./properties.ts";
 
 requirement(
   "the auditor finds a wrong total even though the transfer is atomic",
@@ -60,7 +60,7 @@ requirement(
   "a transaction sees the commits from before it began, and no others",
   { id: "snapshot", points: 10, concept: "snapshot isolation", mutant: "reads-the-latest-version", hint: "versions" },
   async (tools) => {
-    await keepsItsPromises(tools, "snapshot", [
+    await checkStore(tools, "snapshot", [
       "r ann, r bob | w ann 70, w bob 130",
       "s doctor/, s doctor/ | w doctor/zoe 1, w doctor/eve 0; s doctor/",
       "w bob 0, r ann, r zoe | w ann 0, w zoe 5; r ann",
@@ -80,7 +80,7 @@ requirement(
     hint: "own-writes",
   },
   async (tools) => {
-    await keepsItsPromises(tools, "snapshot", [
+    await checkStore(tools, "snapshot", [
       "w ann 1, r ann, w ann 0, r ann; r ann",
       "w doctor/zoe 1, w doctor/eve 0, w bob 5, s doctor/",
       "w ann 1, w zoe 1, abort; s | r ann, r zoe",
@@ -98,7 +98,7 @@ requirement(
     hint: "first-committer",
   },
   async (tools) => {
-    await keepsItsPromises(tools, "snapshot", [
+    await checkStore(tools, "snapshot", [
       "r ann, w ann 110 | r ann, w ann 120",
       "w zoe 1 | w zoe 2; r zoe",
       "w bob 1, w ann 1; s | w ann 2",
@@ -113,7 +113,7 @@ requirement(
   "transactions that read and write single keys are serializable",
   { id: "serializable", points: 8, concept: "serializability", mutant: "validates-only-writes", hint: "still-true" },
   async (tools) => {
-    await keepsItsPromises(tools, "serializable", [
+    await checkStore(tools, "serializable", [
       "r doctor/max, w doctor/eve 0 | r doctor/eve, w doctor/max 0",
       "r ann, w ann 110 | r ann, w ann 120",
       "r ann, r bob | w ann 70, w bob 130",
@@ -136,7 +136,7 @@ requirement(
     hint: "a-reason",
   },
   async (tools) => {
-    await keepsItsPromises(tools, "serializable", [
+    await checkStore(tools, "serializable", [
       "r ann, w ann 1 | r bob, w bob 2",
       "r ann, w kim 1 | r ann, w zoe 2",
       "r ann, w ann 1; r ann, w ann 2",
@@ -151,7 +151,7 @@ requirement(
   "transactions that scan are serializable, even if a scan finds nothing",
   { id: "scans", points: 8, concept: "phantom", mutant: "validates-only-found-keys", hint: "absent-keys" },
   async (tools) => {
-    await keepsItsPromises(tools, "serializable", [
+    await checkStore(tools, "serializable", [
       "s room/, w room/ann 1 | s room/, w room/bob 1",
       "s doctor/, w doctor/eve 0 | s doctor/, w doctor/max 0; s doctor/",
       "s room/, w room/ann 1 | s doctor/, w doctor/zoe 1",

@@ -8,10 +8,18 @@ import { dayMs, outbox, replay } from "#given/cluster.ts";
 import type { Publish } from "#given/messages.ts";
 import { historyOf } from "#given/scripts.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { allTakeEffect, promisesOf } from "../test/properties.ts";
+import { allTakeEffect, outboxProperties } from "../test/properties.ts";
 import { check, links } from "../test/search.ts";
 
 const onBothLinks = (amount: number) => Object.fromEntries(links.map((link) => [link, amount]));
+
+/** How many rows the consumer gets before their duplicates, and how likely a step is to crash. */
+const histories = {
+  "a short history": { rows: 12, crashProbability: 0 },
+  "a crash every few rows": { rows: 20, crashProbability: 0.3 },
+  "many keys": { rows: 300, crashProbability: 0 },
+  "crashes with a long log": { rows: 2_500, crashProbability: 0.005 },
+};
 
 const aCrash = sometimes("a crash", ({ nodes }) => nodes.some(({ crashes }) => crashes > 0));
 
@@ -41,7 +49,7 @@ function randomShop(rng: Rng, { firstIds, orders }: Record<"firstIds" | "orders"
     orders: rng.isLargeCluster ? 40 : rng.oneOf(orders),
     seed: rng.below(10_000),
   };
-  return { cluster: outbox(shop), ...promisesOf(shop) };
+  return { cluster: outbox(shop), ...outboxProperties(shop) };
 }
 
 requirement(
@@ -56,28 +64,30 @@ requirement(
   async (tools) => {
     for (const link of links)
       await check(tools, { scenario: "pair", firstId: 9 }, { duplicates: { [link]: 1 }, timeouts: { relay: 1 } });
+
     // Row 2 of order-11 and row 12 of order-1.
     await check(tools, { scenario: "similar-keys", firstId: 2, idStep: 10 }, {});
-    // Each run samples its own crash rate, and this seed gives a high one.
-    for (const [rows, chance] of [
-      [12, 0],
-      [20, 0.3],
-      [300, 0],
-      [2_500, 0.005],
-    ] as const) {
-      const promises = allTakeEffect(historyOf(rows));
+
+    for (const { rows, crashProbability } of Object.values(histories)) {
+      const properties = allTakeEffect(historyOf(rows));
       const result = await tools.simulate(replay({ rows }), {
-        seeds: [15],
+        seeds: 1,
         latency: constant(1),
         faultsMs: 1_000 * rows,
         healingMs: 1_000 * rows,
         // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of ticks.
-        faults: { ...calm, crash: { consumer: chance }, outage: constant(10), sleepMs: 400 * dayMs },
+        faults: {
+          ...calm,
+          crash: { consumer: crashProbability },
+          exact: true,
+          outage: constant(10),
+          sleepMs: 400 * dayMs,
+        },
         shrinkingEvents: 20_000,
         waitsForGoals: true,
-        ...promises,
-        sometimes: chance > 0 ? [aCrash] : promises.sometimes,
-        eventually: [...promises.eventually, allAreAcknowledged],
+        ...properties,
+        sometimes: crashProbability > 0 ? [aCrash] : properties.sometimes,
+        eventually: [...properties.eventually, allAreAcknowledged],
       });
       expect(result).toHold();
     }
@@ -94,6 +104,7 @@ requirement(
       await check(tools, { scenario: "twins", firstId: 9 }, { crashes, timeouts: { relay: 1 } });
       await check(tools, { scenario: "one" }, { crashes: { [node]: 2 }, drops: { "consumer->relay": 1 } });
     }
+
     await checkLongFaults(tools);
 
     const result = await tools.fuzz({

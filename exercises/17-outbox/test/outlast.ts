@@ -2,7 +2,7 @@
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { outbox } from "#given/cluster.ts";
-import { promisesOf } from "./properties.ts";
+import { outboxProperties } from "./properties.ts";
 
 const reliable = "The database never fails, and neither does the connection to it.";
 const toAndFromDatabase = { "*->database": reliable, "database->*": reliable };
@@ -10,5 +10,5 @@ const exempt = { drops: toAndFromDatabase, duplicates: toAndFromDatabase, crashe
 
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const shop = { scenario: "late-pair" } as const;
-  expect(await outlast(outbox(shop), { ...promisesOf(shop), exempt })).toHold();
+  expect(await outlast(outbox(shop), { ...outboxProperties(shop), exempt })).toHold();
 }

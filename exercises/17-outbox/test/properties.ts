@@ -15,21 +15,21 @@ import type { Applied, Row } from "#given/messages.ts";
 import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
 
 /** The properties of a search. */
-export interface Promises {
+export interface OutboxProperties {
   readonly always: readonly Always[];
   readonly sometimes: readonly Goal[];
   readonly eventually: readonly Goal[];
 }
 
 /** The guarantees for a shop: each committed row takes effect once and in order, and the database is cleaned up. */
-export function promisesOf(shop: Shop): Promises {
+export function outboxProperties(shop: Shop): OutboxProperties {
   const rows = committedIn(scriptOf(shop));
-  const promises = allTakeEffect(rows);
-  return { ...promises, eventually: [...promises.eventually, isCleanedUp(rows)] };
+  const properties = allTakeEffect(rows);
+  return { ...properties, eventually: [...properties.eventually, isCleanedUp(rows)] };
 }
 
 /** Each of these rows takes effect once, after the earlier rows of its key. No other row takes effect. */
-export function allTakeEffect(rows: readonly Row[]): Promises {
+export function allTakeEffect(rows: readonly Row[]): OutboxProperties {
   const monitor = effectsOf(rows);
   const kept = (name: RuleViolation["of"]) => always(name, monitor, ({ breach }) => breach?.of === name && breach);
   const missing = ({ due: [row] }: Effects) =>
@@ -231,3 +231,9 @@ export function calmsDownAfter(rows: number): Always {
 function isRead(event: Observed): boolean {
   return event.kind === "send" && ["select", "peek"].includes(String(typeOf(event.message)));
 }
+
+/** @deprecated Use {@link outboxProperties}. */
+export const promisesOf = outboxProperties;
+
+/** @deprecated Use {@link OutboxProperties}. */
+export type Promises = OutboxProperties;

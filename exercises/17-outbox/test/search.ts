@@ -4,18 +4,18 @@ import { type Faults, none } from "@workbook/harness";
 import { expect } from "vitest";
 import { outbox, stuck } from "#given/cluster.ts";
 import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
-import { allTakeEffect, type Promises, promisesOf } from "./properties.ts";
+import { allTakeEffect, type OutboxProperties, outboxProperties } from "./properties.ts";
 
 /** Checks all guarantees in every schedule of a shop, with these faults. An early timer of the database is a commit at any moment. */
 export async function check({ explore }: RequirementTools, shop: Shop, faults: Partial<Faults>): Promise<void> {
-  expect(await explore(outbox(shop), { ...conditionsOf(faults), ...promisesOf(shop) })).toHold();
+  expect(await explore(outbox(shop), { ...conditionsOf(faults), ...outboxProperties(shop) })).toHold();
 }
 
 /** A shop whose consumer never acknowledges the rows of one order. */
 type StuckShop = Shop & { readonly order: number };
 
 /** The guarantees for the rows of all other orders. */
-export function othersGoOn(shop: StuckShop): Promises {
+export function othersGoOn(shop: StuckShop): OutboxProperties {
   return allTakeEffect(committedIn(scriptOf(shop)).filter(({ key }) => key !== `order-${shop.order}`));
 }
 

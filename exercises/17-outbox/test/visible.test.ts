@@ -4,7 +4,7 @@ import { none } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
 import { outbox, stuck } from "#given/cluster.ts";
-import { calmsDownAfter, pausesBetweenPolls, pollsCalmly, promisesOf } from "./properties.ts";
+import { calmsDownAfter, outboxProperties, pausesBetweenPolls, pollsCalmly } from "./properties.ts";
 import { check, checkStuck, links, othersGoOn } from "./search.ts";
 
 /** A single fault-free run that lasts the given number of seconds. */
@@ -21,9 +21,9 @@ requirement(
   { id: "pause", points: 4, concept: "polling publisher", mutant: "polls-without-a-pause", hint: "polling" },
   async ({ explore, simulate }) => {
     const shop = { scenario: "one" } as const;
-    const { always, sometimes } = promisesOf(shop);
-    const promises = { always: [...always, pausesBetweenPolls], sometimes };
-    expect(await explore(outbox(shop), { network: "multiset", faults: none, ...promises })).toHold();
+    const { always, sometimes } = outboxProperties(shop);
+    const properties = { always: [...always, pausesBetweenPolls], sometimes };
+    expect(await explore(outbox(shop), { network: "multiset", faults: none, ...properties })).toHold();
     expect(await simulate(outbox(shop), { ...oneRun(1), always: [pollsCalmly(1)] })).toHold();
 
     const busy = outbox({ scenario: "twenty-orders" });
@@ -60,6 +60,7 @@ requirement(
       await check(tools, { scenario: "late" }, { duplicates: { [link]: 1 } });
       await check(tools, { scenario: "late" }, { drops: { [link]: 1 }, timeouts: { database: 1 } });
     }
+
     await check(tools, { scenario: "one" }, { timeouts: { relay: 2 } });
   },
 );
@@ -79,11 +80,11 @@ requirement(
   "an unacknowledged key doesn't hold up other keys",
   { id: "stuck-key", points: 10, concept: "message ordering", mutant: "one-row-at-a-time", hint: "other-keys" },
   async (tools) => {
-    for (const [scenario, order] of [
-      ["two-orders", 1],
-      ["late-pair", 2],
-      ["similar-keys", 1],
-      ["similar-keys", 11],
+    for (const { scenario, order } of [
+      { scenario: "two-orders", order: 1 },
+      { scenario: "late-pair", order: 2 },
+      { scenario: "similar-keys", order: 1 },
+      { scenario: "similar-keys", order: 11 },
     ] as const)
       await checkStuck(tools, { scenario, order }, {});
     for (const link of links) await checkStuck(tools, { scenario: "two-orders", order: 1 }, { drops: { [link]: 1 } });
@@ -104,6 +105,7 @@ requirement(
     for (const scenario of ["one", "pair", "late"] as const) {
       for (const node of ["relay", "consumer"]) await check(tools, { scenario }, { crashes: { [node]: 1 } });
     }
+
     await checkStuck(tools, { scenario: "late-pair", order: 2 }, { crashes: { relay: 1 } });
   },
 );

@@ -41,7 +41,9 @@ export function listEvents(run: Trace): RunEvent[] {
     return listHappenings(run, step, history).map((happening) => toEvent(index, node, happening));
   });
 
-  return [...events, toEvent(run.steps.length - 1, "", { verb: "the run ends" })];
+  const lastStep = run.steps.length - 1;
+  const verdicts = (run.violation?.nodes ?? []).map((node) => toEvent(lastStep, node, { verb: "is blamed" }));
+  return [...events, ...verdicts, toEvent(lastStep, "", { verb: "the run ends" })];
 }
 
 const causes: Partial<Record<Step["choice"]["kind"], string>> = {

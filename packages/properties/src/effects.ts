@@ -49,6 +49,7 @@ export const noEffectTwice: Always = always("no effect twice", effects, (history
     code: "effect-repeated",
     sentence: `${duplicate.node} did the same thing twice: ${duplicate.what}`,
     subjects: [duplicate.node],
+    data: { observation: duplicate.what },
   };
 });
 
@@ -59,15 +60,22 @@ export const noEffectTwice: Always = always("no effect twice", effects, (history
  * @param name how reports refer to the missing effect
  * @param node the one that must call `ctx.emit`
  * @param observation what it must emit, compared by value
+ * @param verdict what a report says if it never does; by default, it quotes the observation
  */
-export function effect(kind: MakeGoal<readonly EmittedEffect[]>, name: string, node: NodeId, observation: Plain): Goal {
+export function effect(
+  kind: MakeGoal<readonly EmittedEffect[]>,
+  name: string,
+  node: NodeId,
+  observation: Plain,
+  verdict?: string,
+): Goal {
   const what = canonical(observation);
   return makeDiagnosedGoal(
     kind,
     name,
     effects,
     (history) => history.some((one) => one.node === node && one.what === what),
-    () => ({ code: "effect-missing", sentence: `${node} never emits ${what}`, nodes: [node] }),
+    () => ({ code: "effect-missing", sentence: verdict ?? `${node} never emits ${what}`, nodes: [node] }),
   );
 }
 
@@ -114,6 +122,7 @@ export function effectWithEach(
       code: "effect-missing",
       sentence: `${kind.node} never emits {"${kind.field}":${findMissing(history)}}`,
       nodes: [kind.node],
+      data: { value: findMissing(history) ?? "" },
     }),
   );
 }
@@ -134,6 +143,7 @@ export function effectOnlyWith(kind: EffectKind, values: readonly Plain[]): Alwa
       code: "effect-unwanted",
       sentence: `${kind.node} did something that nobody asked for: {"${kind.field}":${unexpectedValue}}`,
       subjects: [kind.node],
+      data: { value: unexpectedValue },
     };
   });
 }
@@ -154,6 +164,7 @@ export function effectOnlyAfter(later: EffectKind, earlier: EffectKind): Always 
       code: "effect-too-early",
       sentence: `${later.node} did {"${later.field}":${prematureValue}} before ${earlier.node} did {"${earlier.field}":${prematureValue}}`,
       subjects: [later.node],
+      data: { value: prematureValue },
     };
   });
 }

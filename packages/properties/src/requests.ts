@@ -139,6 +139,7 @@ export function repeatsOnlyAfterWaiting({ node: server, request, answer, key }: 
       code: "needless-retry",
       sentence: `${repeated.client} sends the ${request} ${key}=${repeated.key} again, ${reason}`,
       subjects: [repeated.client],
+      data: { key: repeated.key, isAnswered: repeated.isAnswered },
     };
   });
 }

@@ -54,17 +54,17 @@ describe("grade", async () => {
   it("a failure is one line, a diagram, the hint's name and a command that replays it", async () => {
     const { out, code } = wrong;
     expect(code).toBe(0);
-    expect(out).toContain("shop did the same thing twice");
+    expect(out).toContain("the shop shipped order 1 twice");
     expect(out).toMatch(/├─+ order 1 \(again\) ─+►│/);
     expect(out).toContain("npm run hint -- 00 the-missing-line");
     const token = /npm run replay -- (\S+)/.exec(out)?.[1] ?? "";
     expect(readFileSync(token, "utf8")).toMatch(/^wb1\.\S+\n$/);
     const replayed = await inThisProcess("replay", token);
     expect(replayed.code).toBe(0);
-    expect(replayed.out).toContain("shop did the same thing twice");
+    expect(replayed.out).toContain("the shop shipped order 1 twice");
     expect(replayed.err).toBe("");
     const data = JSON.parse((await inThisProcess("replay", token, "--json")).out) as { trace: { violation: object } };
-    expect(data.trace.violation).toHaveProperty("sentence", expect.stringContaining("shop did the same thing twice"));
+    expect(data.trace.violation).toHaveProperty("sentence", expect.stringContaining("the shop shipped order 1 twice"));
   });
 
   it("one bug gives one report that ends with its verdict, advice and score, and --all shows every run", {
@@ -115,7 +115,7 @@ describe("grade", async () => {
     const [, token = "", folder = ""] = /npm run replay -- (\S+) --submission "(.+)"/.exec(out) ?? [];
     const { out: replayed, err } = await inThisProcess("replay", token, "--submission", folder);
     expect(err).toBe("");
-    expect(replayed).toContain("shop did the same thing twice");
+    expect(replayed).toContain("the shop shipped order 1 twice");
   });
 
   it("a requirement that only exercise.json names is hidden in this edition, and not misspelt", () => {

@@ -75,7 +75,7 @@ describe("a token", async () => {
   const token = /npm run replay -- (\S+)/.exec(grade)?.[1] ?? "";
   const replay = (shop: string, other = customer) =>
     inThisProcess("replay", token, "--submission", folderOf({ "shop.ts": shop, "customer.ts": other }));
-  const twice = "✗ shop did the same thing twice";
+  const twice = "✗ the shop shipped order 1 twice";
 
   it("keeps its verdict when comments and output are added", async () => {
     const talking = wrong.replace("{ id }: Order): void {", "$&\n    // Every order.\n    console.log('order', id);");
@@ -101,7 +101,7 @@ describe("a token", async () => {
   it("has no verdict on code that is right, and says what the run once showed", async () => {
     const { out, err } = await replay(right);
     expect(out).not.toContain("✗");
-    expect(err).toContain('the run broke "no effect twice": shop did the same thing twice: {"shipped":1}');
+    expect(err).toContain('the run broke "no effect twice": the shop shipped order 1 twice');
     expect(err).toContain("in another run: npm run grade -- 00 --submission ");
   });
 });

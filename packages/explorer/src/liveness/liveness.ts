@@ -229,7 +229,8 @@ function findNearestQuiescent(
 function describeBlocking(search: Search, view: ClusterView, state: number, nodes: readonly NodeView[]): BlockedState {
   const names = nodes.map(({ id }) => id);
   const waits = names.map((node) => ({ node, for: describeWait(search, view, state) }));
-  const sentence = `${formatList(names)} ${names.length === 1 ? "is" : "are"} blocked: up and undecided, with no way to reach a decision until a failure is repaired`;
+  const reason = "up and undecided, with no way to reach a decision (ctx.decide) until a failure is repaired";
+  const sentence = `${formatList(names)} ${names.length === 1 ? "is" : "are"} blocked: ${reason}`;
   return { state, waits, failure: { property: "non-blocking", sentence, code: "blocked", nodes: names } };
 }
 

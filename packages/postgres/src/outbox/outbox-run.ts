@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import type { Statement } from "@workbook/17-outbox/given/messages.ts";
 import { type Action, type Scenario, scriptOf } from "@workbook/17-outbox/given/scripts.ts";
-import { type Promises, promisesOf } from "@workbook/17-outbox/test/properties.ts";
+import { type OutboxProperties, outboxProperties } from "@workbook/17-outbox/test/properties.ts";
 import type { CrashPoint, Envelope, LiveRun, Monitor, Observed, Plain } from "@workbook/harness";
 import { LogFile } from "@workbook/runtime/internal";
 import { CoordinatorFault, CoordinatorHost } from "../coordinator-host.ts";
@@ -59,7 +59,7 @@ export async function runOutbox(environment: OutboxEnvironment, crash?: Crash): 
 
 class OutboxRun {
   private readonly outbox: SqlOutbox;
-  private readonly properties: Promises;
+  private readonly properties: OutboxProperties;
   private readonly hosts: Readonly<Record<NodeName, CoordinatorHost>>;
   private readonly bursts: (readonly Action[])[];
   private readonly inFlight: Envelope[] = [];
@@ -81,7 +81,7 @@ class OutboxRun {
       });
     };
     this.outbox = outbox;
-    this.properties = promisesOf({ scenario });
+    this.properties = outboxProperties({ scenario });
     this.hosts = { relay: createHost("relay"), consumer: createHost("consumer") };
     this.bursts = [...scriptOf({ scenario })];
   }

@@ -44,7 +44,7 @@ describe("the workbench on a lesson's page", () => {
     await replaceLine(bench, "todo(", "");
     await bench.getByRole("button", { name: "Grade" }).click();
     await summary.getByText(/^Your score: \d\d of 100 points/).waitFor();
-    expect(await bench.locator(".failure").textContent()).toContain('shop did the same thing twice: {"shipped":1}');
+    expect(await bench.locator(".failure").textContent()).toContain("the shop shipped order 1 twice");
     const time = bench.getByRole("slider", { name: "Time" });
     await time.press("End");
     await bench.getByRole("button", { name: "shop.ts:15" }).waitFor();

@@ -8,7 +8,7 @@ import { budgetNames, faultKinds } from "@workbook/harness/internal";
 import { type SimulationProgress, simulate } from "@workbook/simulator";
 import { readyCourse, root } from "@workbook/workbook";
 import { Command } from "commander";
-import { weatherOfTheDay } from "../../../../exercises/15-checkout-saga/test/faults.ts";
+import { busyDayProfile } from "../../../../exercises/15-checkout-saga/test/faults.ts";
 import { runCommand } from "../cli/run-command.ts";
 import { print, showProgress } from "../cli/terminal.ts";
 import { type CdfPlot, formatDuration, percentile, renderCdfPlot } from "./cdf-plot.ts";
@@ -68,7 +68,7 @@ async function measure(
   const stopwatch = new Stopwatch();
   try {
     const observe = (event: Observed, atMs: number, seed: number) => stopwatch.observe(event, atMs, seed);
-    const result = await simulate(cluster, { ...weatherOfTheDay, seeds: days, executor, observe, onProgress });
+    const result = await simulate(cluster, { ...busyDayProfile, seeds: days, executor, observe, onProgress });
     if (result.violation) throw new Error(result.violation.sentence);
     if (stopwatch.finishedOrders.length !== days * ordersADay)
       throw new Error(`only ${stopwatch.finishedOrders.length} of ${days * ordersADay} orders finished`);
