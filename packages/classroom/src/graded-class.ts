@@ -62,6 +62,10 @@ export function readClass(dir: string, unpublished?: Gradebook) {
     gradeOf: createLookup(grades),
     /** The result behind a grade, if there is one. */
     resultOf: ({ key }: Grade) => resultOf(key),
+    /** The result of any attempt, if the task's grader has graded it. @internal */
+    resultOfAttempt({ task, hash }: CollectedSubmission) {
+      return gradebook.grader.split(" ").flatMap((grader) => resultOf(resultKey(task, hash, grader)) ?? [])[0];
+    },
     /** Whether the collected work is newer than the graded work. */
     isOld,
   };

@@ -85,7 +85,7 @@ export { lockClass } from "./lock-class.ts";
 export { type Look, lookAt } from "./needs-attention.ts";
 export { commentOn } from "./report/clusters.ts";
 export { instructorSite } from "./report/page.ts";
-export { handInText } from "./report/student-page.ts";
+export { handInText } from "./report/submission/score.ts";
 export { writeReport } from "./report/write-report.ts";
 export { type Download, downloadsOf } from "./store-download.ts";
 

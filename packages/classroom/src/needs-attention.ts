@@ -36,8 +36,8 @@ import { type Fall, findFall, isKept } from "./grader-changes.ts";
 import { changeOf, findManualTime, isAccepted, readAcceptedUnmatched } from "./notes.ts";
 import { type PublishedGrade, readPublished } from "./published.ts";
 import { describeReason, type Reason } from "./reasons.ts";
+import { countedAttempt, readCountedFiles } from "./report/attempts.ts";
 import { createCopyDetector } from "./report/copies.ts";
-import { countedAttempt, readCountedFiles } from "./report/student-page.ts";
 
 /** Something that the instructor has to check, with the reason and the next step. Unmatched work has no student. */
 export interface Look {

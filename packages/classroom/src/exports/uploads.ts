@@ -18,7 +18,7 @@ import { isNewerThanLastRun } from "../compat/unrecorded-grades.ts";
 import { type ClassData, getStanding, readClass, type Standing } from "../graded-class.ts";
 import { readPublished, updatePublished } from "../published.ts";
 import { findClusters } from "../report/clusters.ts";
-import { studentPage } from "../report/student-page.ts";
+import { studentPage } from "../report/submission/student-page.ts";
 import { downloadsOf } from "../store-download.ts";
 import { type GradebookKind, gradebookKinds, readDownloaded } from "./downloaded-table.ts";
 import {
@@ -223,7 +223,7 @@ async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], 
       const standing = getStanding(data, one.id, task);
       if (!who || !(hasNews(standing) || data.noteFor(one.id, task)?.comment)) continue;
 
-      const page = studentPage(one, report, "student");
+      const page = studentPage(one, { report, reader: "student" });
       const name = platform === "moodle" ? feedbackName(who, task) : nameForCanvas(standing, who.number);
       if (name) pages.push([name, /\.zip$/i.test(name) ? await createZip([["feedback.html", page]]) : page]);
     }

@@ -76,16 +76,22 @@ function listFailures(records: readonly RequirementRecord[] = []) {
 /**
  * Stores a comment for a cluster. An empty text removes the comment.
  *
- * @param clusterName the cluster's name in the report
+ * @param clusterName the cluster's name in the report, or several names with commas between them
  * @returns the number of students in the cluster
  * @throws Error when there is no such cluster
  */
 export function commentOn(dir: string, clusterName: string, text: string): number {
   // The report says "cluster 2edede54", so an instructor may copy both words.
-  const cluster = clusterName.trim().replace(/^cluster\s+/i, "");
+  const names = clusterName
+    .trim()
+    .replace(/^cluster\s+/i, "")
+    .split(/\s*,\s*/);
   const clusters = findClusters(readClass(dir));
-  const matches = clusters.filter(({ commentKeys }) => commentKeys.includes(cluster));
-  if (!matches[0]) throw new Error(`there is no cluster ${cluster}; the report's first page lists all clusters`);
+  const matches = names.flatMap((name) => {
+    const named = clusters.filter(({ commentKeys }) => commentKeys.includes(name));
+    if (named.length === 0) throw new Error(`there is no cluster ${name}; the report's first page lists all clusters`);
+    return named;
+  });
 
   const comments = readComments(dir);
   // Move inherited comments to today's keys first, so that replacing one doesn't affect other clusters that share it.

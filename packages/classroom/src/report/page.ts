@@ -1,12 +1,10 @@
-/** HTML templates for the report. Each page is one self-contained file whose only script animates the runs. All outside text is escaped. */
+/** HTML templates for the report. Each page is one self-contained file, in which all outside text is escaped. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { runData, runScript, toSvg } from "@workbook/diagram";
 import { stateFolder } from "@workbook/grading/course";
-import type { Trace } from "@workbook/harness";
-import { memoize } from "@workbook/intake/internal";
 import type { ClassData } from "../graded-class.ts";
+import { bundleScript, bundleStyle } from "./assets.ts";
 import type { Cluster } from "./clusters.ts";
 
 export interface Report {
@@ -25,7 +23,7 @@ export class Html {
   }
 }
 
-type HtmlValue = string | number | Html | undefined | false | readonly HtmlValue[];
+export type HtmlValue = string | number | Html | undefined | false | readonly HtmlValue[];
 
 /** Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing. */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
@@ -39,52 +37,33 @@ function renderValue(value: HtmlValue): string {
   return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-const style = `
-:root{color-scheme:light dark;--ground:#fff;--ink:#1f2328;--muted:#57606a;--line:#d0d7de;--link:#0b57a4;--good:#dafbe1;--some:#fff4d6;--bad:#ffe9e7;--none:#eef1f4;--keyword:#a4161a;--string:#0a3069;--constant:#0550ae;--type:#6639ba}
-@media(prefers-color-scheme:dark){:root{--ground:#14181d;--ink:#e6e9ec;--muted:#a3adb8;--line:#343c45;--link:#82b8ff;--good:#12351f;--some:#352c12;--bad:#43191c;--none:#20262d;--keyword:#ff9c94;--string:#a5d6ff;--constant:#79c0ff;--type:#d2a8ff}}
-*{box-sizing:border-box}
-body{margin:0 auto;max-width:70rem;padding:1rem;background:var(--ground);color:var(--ink);font:16px/1.5 system-ui,sans-serif}
-a{color:var(--link)}h1{font-size:1.6rem}h2{font-size:1.25rem;margin-top:2rem}h3{font-size:1.05rem}
-summary{cursor:pointer}summary h3{display:inline}
-table{border-collapse:collapse}caption{text-align:left;color:var(--muted);padding:.3rem 0}
-th,td{border:1px solid var(--line);padding:.25rem .5rem;text-align:left;vertical-align:top}td.number{text-align:right;font-variant-numeric:tabular-nums}
-.wide{overflow-x:auto}.muted{color:var(--muted)}
-.full{background:var(--good)}.part{background:var(--some)}.low{background:var(--bad)}.none{background:var(--none)}
-pre{overflow-x:auto;border:1px solid var(--line);padding:.6rem;font:13px/1.45 ui-monospace,monospace;tab-size:2}
-.beside{width:100%;border-bottom:1px solid var(--line);table-layout:fixed;margin:1rem 0}.beside td{border-block:0;padding:0 .5rem}
-.beside pre{border:0;margin:0;padding:0;white-space:pre-wrap;overflow-wrap:anywhere}
-.line{width:3rem;color:var(--muted);font:13px/1.45 ui-monospace,monospace;user-select:none}td.line{text-align:right}.comment{white-space:pre-wrap}
-.keyword{color:var(--keyword)}.string{color:var(--string)}.constant{color:var(--constant)}.type{color:var(--type)}.remark{color:var(--muted)}
-.prose{max-width:48rem}:not(pre)>code{background:var(--none);padding:.1em .25em;font-size:.875em}
-.status,.status+td{white-space:nowrap}tr:has(>.status.low){background:var(--bad)}
-.added{background:var(--good);display:block}.removed{background:var(--bad);display:block}
-img{max-width:100%;min-width:40rem;height:auto}
-.comment{border-left:4px solid var(--link);padding:.2rem 0 .2rem .8rem}
-`;
-
-/** Forbids frames, external resources, and every script but the run viewer. */
-const contentSecurityPolicy = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src '${runScript.hash}'; base-uri 'none'; form-action 'none'`;
-
+/** Renders a page around its body. Its policy forbids frames, external resources, and every script but its own. */
 export function renderPage(title: string, body: Html): string {
-  const hasRuns = body.text.includes("<template>");
+  const script = bundleScript(body.text.includes("<template>") ? "page-with-runs.ts" : "page.ts");
+  const policy = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'; base-uri 'none'; form-action 'none'`;
   return html`<!doctype html>
-<html lang="en">
+<html lang="en" theme="outer">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy}">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title>
-<style>${new Html(style + (hasRuns ? runScript.style : ""))}</style>
+<style>${new Html(bundleStyle())}</style>
 </head>
 <body>
-<main>
-<h1>${title}</h1>
 ${body}
-</main>
-${hasRuns ? new Html(`<script type="module">${runScript.text}</script>`) : undefined}
+<script>${new Html(script.text)}</script>
 </body>
 </html>
 `.text;
+}
+
+/** Renders a page that is read from top to bottom. */
+export function renderDocument(title: string, body: Html, links?: Html): string {
+  return renderPage(
+    title,
+    html`<header class="bar"><h1>${title}</h1>${links}</header><main class="document">${body}</main>`,
+  );
 }
 
 /** The first cell of each row is a header. */
@@ -107,24 +86,10 @@ export function htmlTable(
 /** Enough for the runs and files of a student's two pages, and for those that many students share. */
 export const maxCachedParts = 200;
 
-/** Draws a copy of the run, because the diagram's own caches live as long as the run, and a class's runs all stay in memory. */
-const drawRun = memoize((json: string) => {
-  const run: Trace = JSON.parse(json);
-  const source = `data:image/svg+xml;base64,${Buffer.from(toSvg(run)).toString("base64")}`;
-  return { source, data: new Html(runData(run)) };
-}, maxCachedParts);
-
-/** Renders a counterexample on an interactive board, with an SVG fallback where scripts don't run. */
-export function renderRun(run: Trace | undefined, message: string): Html | undefined {
-  if (!run) return undefined;
-  const { source, data } = drawRun(JSON.stringify(run));
-  return html`<div class="wide" theme="outer" tabindex="0" role="region" aria-label="A space-time diagram"><img src="${source}" alt="A failing run: ${message}"></div>${data}`;
-}
-
 /** Links to students' pages by name, because instructors rarely know the ids. */
-export function studentLinks({ students }: ClassData, ids: readonly string[]): Html {
+export function studentLinks({ students }: ClassData, ids: readonly string[], anchor?: string): Html {
   const displayName = (id: string) => students.find((student) => student.id === id)?.name ?? id;
-  return html`${ids.map((id, index) => html`${index > 0 && "; "}<a href="instructor/${id}.html">${displayName(id)}</a>`)}`;
+  return html`${ids.map((id, index) => html`${index > 0 && "; "}<a href="instructor/${id}.html${anchor && `#${anchor}`}">${displayName(id)}</a>`)}`;
 }
 
 /** The folder into which `npm run docs -- --instructor` builds the site. */

@@ -2,14 +2,14 @@
 import { classFolder, grouped, starterFolder } from "@workbook/intake";
 import { type ClassData, getStanding } from "../graded-class.ts";
 import { describeOriginal } from "../reasons.ts";
+import { readCountedFiles } from "./attempts.ts";
 import { createCopyDetector } from "./copies.ts";
 import { winnow } from "./fingerprints.ts";
-import { type Html, html, htmlTable, renderPage, studentLinks } from "./page.ts";
+import { type Html, html, htmlTable, renderDocument, studentLinks } from "./page.ts";
 import { type Files, readTexts } from "./sources.ts";
-import { readCountedFiles } from "./student-page.ts";
 
 export function similarityPage(root: string, data: ClassData): string {
-  return renderPage(
+  return renderDocument(
     "Similar submissions",
     html`<p>The comparison looks at the structure of the code and ignores names, values and starter code [SWA03]. The list shows
 where to look but proves nothing, because a small exercise has few correct solutions.</p>${data.tasks.map((task) => html`<h2>${task}</h2>${renderCopies(root, data, task)}${renderTask(root, data, task)}`)}`,

@@ -9,7 +9,7 @@ import { contentsOf } from "@workbook/intake";
 import { shortNameOf } from "@workbook/intake/internal";
 import { diffLines } from "diff";
 import { highlight, highlightLines, renderInlineMarkdown, renderMarkdown } from "./markup.ts";
-import { type Html, html, renderPage } from "./page.ts";
+import { type Html, html, renderDocument } from "./page.ts";
 
 /** Texts by path. */
 export type Files = Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ export function readTexts(folder: string): Files {
 
 export function renderChanges(work: Files, starter: Files): Html {
   if (isDeepStrictEqual(work, starter)) return html`<p>The starter, unchanged.</p>`;
-  return html`<details><summary>Changes to the starter</summary>${renderDiff(work, starter, "starter")}</details>`;
+  return renderDiff(work, starter, "starter");
 }
 
 function renderDiff(work: Files, original: Files, name: string): Html {
@@ -46,23 +46,25 @@ function renderHunks(before: string, after: string): Html[] {
   });
 }
 
-/** Shows the reference and its notes: beside a student's files, or alone without any. */
-export function renderReference(root: string, task: string, work: Files | undefined, isOpen = false): Html {
-  const solution = join(root, "solutions", task);
-  const files = readTexts(join(solution, "src"));
-  const notes = join(solution, "NOTES.md");
-  const notesHtml = existsSync(notes) && html`<div class="prose">${renderMarkdown(readFileSync(notes, "utf8"))}</div>`;
-  if (Object.keys(files).length === 0) return html`<p>This copy of the course has no reference for ${task}.</p>`;
-  if (work)
-    return html`<details open><summary>The submission next to the reference</summary>${allPaths(files, work).map((path) => renderSideBySide(path, work[path], files[path]))}</details>
-${notesHtml && html`<details><summary>Notes on the reference</summary>${notesHtml}</details>`}`;
-  return html`<details${isOpen && " open"}><summary>The reference and its notes</summary>${notesHtml}${renderListing(files)}</details>`;
+export function readReference(root: string, task: string): Files {
+  return readTexts(join(root, "solutions", task, "src"));
+}
+
+/** Shows the reference: beside a student's files, or alone without any. */
+export function renderReference(task: string, reference: Files, work: Files = {}): Html {
+  if (Object.keys(reference).length === 0) return html`<p>This copy of the course has no reference for ${task}.</p>`;
+  if (Object.keys(work).length === 0) return html`${renderListing(reference)}`;
+  return html`${allPaths(reference, work).map((path) => renderSideBySide(path, work[path], reference[path]))}`;
+}
+
+export function renderNotes(root: string, task: string): Html | false {
+  const file = join(root, "solutions", task, "NOTES.md");
+  return existsSync(file) && html`<div class="prose">${renderMarkdown(readFileSync(file, "utf8"))}</div>`;
 }
 
 /** Renders the page with a task's reference, its alternative solutions and its known bugs. It grades nothing, so it takes no time. */
 export function solutionsPage(root: string, task: string): string {
-  const folder = join(root, "solutions", task);
-  const solution = readTexts(join(folder, "src"));
+  const solution = readReference(root, task);
   const questions = readQuestions(root, task);
   const renderDetails = (summary: string, body: Html | Html[]) =>
     html`<details><summary>${renderInlineMarkdown(summary)}</summary>${body}</details>`;
@@ -75,13 +77,14 @@ export function solutionsPage(root: string, task: string): string {
     return renderDetails(`${mistake} (fails ${fails})`, body);
   });
 
-  const body = html`<nav><a href="#alternatives">Alternative solutions</a> · <a href="#bugs">Known bugs</a></nav>
-${renderReference(root, task, undefined, true)}<h2 id="alternatives">Alternative solutions</h2>${variants}<h2 id="bugs">Known bugs</h2>${bugs}`;
-  return renderPage(`${task}: solutions`, body);
+  const links = html`<nav><a href="#alternatives">Alternative solutions</a> <a href="#bugs">Known bugs</a></nav>`;
+  const body = html`<h2>The reference and its notes</h2>${renderNotes(root, task)}${renderReference(task, solution)}
+<h2 id="alternatives">Alternative solutions</h2>${variants}<h2 id="bugs">Known bugs</h2>${bugs}`;
+  return renderDocument(`${task}: solutions`, body, links);
 }
 
 export function renderListing(files: Files): Html[] {
-  return Object.entries(files).map(([path, text]) => html`<h4>${path}</h4><pre tabindex="0">${highlight(text)}</pre>`);
+  return Object.entries(files).map(([path, text]) => html`<h3>${path}</h3><pre tabindex="0">${highlight(text)}</pre>`);
 }
 
 function allPaths(...sides: readonly Files[]): string[] {

@@ -53,7 +53,7 @@ export function classCommand(): Command {
     .option("--points <N>", 'a manual grade for this student, such as 16/20 or 80%; "" removes it')
     .option("--reason <TEXT>", "the reason for these points, which the student can read")
     .option("--comment <TEXT>", 'a comment for the page of this student, or of all in --cluster; "" removes it')
-    .option("--cluster <NAME>", "the report's cluster of failures that --comment is for")
+    .option("--cluster <NAME>", "the report's cluster of failures that --comment is for, or several, as in A,B")
     .option("--handed-in <DATE>", 'when this student submitted; "" removes it')
     .option("--accept", "take this student off the list of those to look at; without --student, everything on it")
     .option("--keep-grades", "keep the earlier grades that a changed grader lowers; --student and --task choose some")

@@ -1,4 +1,5 @@
 /** `review`: opens an exercise's solutions, or one student's submission next to the reference. */
+import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -28,10 +29,15 @@ async function review(number: string, dir: string | undefined, options: ClassOpt
   const page = work ? await gradeWork(task, work, options) : solutionsPage(root, task);
   if (page === undefined) return;
 
-  const file = join(stateFolder(root), "review", `${task}${work ? `-${basename(work)}` : ""}.html`);
+  const file = join(stateFolder(root), "review", `${task}${work ? `-${namePage(work)}` : ""}.html`);
   saveFile(file, page);
   if (process.stdout.isTTY) await openUrl(pathToFileURL(file).href);
   else print(`${pathToFileURL(file)}\n`);
+}
+
+/** `pack` gives every student's archive the same name, so only the whole path tells two submissions apart. */
+function namePage(path: string): string {
+  return `${basename(path)}-${createHash("sha256").update(path).digest("hex").slice(0, 8)}`;
 }
 
 /** Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was stopped. */
@@ -40,7 +46,7 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
     "@workbook/classroom/internal"
   );
   const folder = classFolder(mkdtempSync(join(tmpdir(), "workbook-review-")));
-  const settings = { schema: "workbook.class/1", name: basename(path), tasks: { [task]: {} } };
+  const settings = { schema: "workbook.class/1", name: "Review", tasks: { [task]: {} } };
 
   try {
     saveFile(folder.settings, JSON.stringify(settings));
@@ -59,7 +65,7 @@ async function gradeWork(task: string, path: string, options: ClassOptions): Pro
     const outcome = classToGrade.results.get(key)?.sentence || `${Number(points.toFixed(2))} of 100 points`;
     print(formatLines(`${task}: ${outcome}`));
 
-    return reviewPage(root, folder.dir, gradebook);
+    return reviewPage(root, folder.dir, gradebook, path);
   } finally {
     rmSync(folder.dir, { recursive: true, force: true });
   }

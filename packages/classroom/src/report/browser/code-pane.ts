@@ -1,0 +1,57 @@
+/** Marks lines in the student's code. Every text that comes from a run is set as text, never as HTML. */
+import { findTab, reveal } from "./tabs.ts";
+
+export interface LineMark {
+  /** Such as `shop.ts:18`. */
+  readonly place: string;
+  /** For the right margin. */
+  readonly note?: string | undefined;
+  /** `entry` is where an event entered the code, and `cut` is what a crash kept from running. */
+  readonly kind: "entry" | "ran" | "cut";
+}
+
+/** Replaces the marks in a pair of panes, and scrolls to the first. Returns how many are in the student's files. */
+export function markLines(panes: Element, marks: readonly LineMark[]): number {
+  for (const marked of panes.querySelectorAll("[data-mark]")) marked.removeAttribute("data-mark");
+  for (const note of panes.querySelectorAll(".code small")) note.remove();
+
+  const lines = marks.flatMap(({ place, note, kind }) => {
+    const line = findLine(panes, place);
+    const panel = line?.closest(".panel");
+    if (!line || !panel) return [];
+
+    line.dataset["mark"] = kind;
+    if (note) line.append(createElement("small", note));
+    findTab(panel)?.setAttribute("data-mark", "");
+    return line;
+  });
+
+  scrollToLines(lines);
+  return lines.length;
+}
+
+export function findLine(panes: Element, place: string): HTMLElement | undefined {
+  const [, path, line] = /^(.*?):(\d+)/.exec(place) ?? [];
+  const listing = [...panes.querySelectorAll<HTMLElement>(".code")].find(({ dataset }) => dataset["path"] === path);
+  return listing?.querySelectorAll("li")[Number(line) - 1];
+}
+
+export function createElement(tag: string, ...children: readonly (Node | string)[]): HTMLElement {
+  const element = document.createElement(tag);
+  element.append(...children);
+  return element;
+}
+
+/** Centers the marked lines of the first one's file. If they don't fit, the first one goes near the top. */
+function scrollToLines(lines: readonly HTMLElement[]): void {
+  const [first] = lines;
+  const panel = first?.closest(".panel");
+  if (!first || !panel) return;
+  reveal(panel);
+
+  const inFile = lines.filter((line) => panel.contains(line));
+  const top = Math.min(...inFile.map(({ offsetTop }) => offsetTop));
+  const bottom = Math.max(...inFile.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight));
+  const spare = panel.clientHeight - (bottom - top);
+  panel.scrollTop = spare >= 0 ? top - spare / 2 : first.offsetTop - first.offsetHeight;
+}

@@ -1,0 +1,99 @@
+/** The script of a page with runs. It draws a run when its tab first opens, and shows the selected event's lines. */
+import "./page.ts";
+import { type NarratedRun, RunPlayer } from "@workbook/diagram/board";
+import { createElement, type LineMark, markLines } from "./code-pane.ts";
+import { isShown } from "./tabs.ts";
+
+for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
+  let showSelection: (() => void) | undefined;
+  let wasShown = false;
+
+  const update = () => {
+    const hasOpened = isShown(frame) && !wasShown;
+    wasShown = isShown(frame);
+    if (wasShown) frame.style.setProperty("--room", `${frame.clientHeight}px`);
+    if (!hasOpened) return;
+
+    showSelection ??= drawBoard(frame);
+    showSelection();
+  };
+
+  // The board has observers of its own, which would loop if it were drawn from within this one.
+  new ResizeObserver(() => requestAnimationFrame(update)).observe(frame);
+  frame.closest("details")?.addEventListener("toggle", update);
+  update();
+}
+
+/** Returns a function that shows the selected event in the code, which all runs of a submission share. */
+function drawBoard(frame: HTMLElement): () => void {
+  const run: NarratedRun = JSON.parse(frame.querySelector("template")?.content.textContent ?? "");
+  const panes = frame.closest(".panes");
+  const host = frame.appendChild(createElement("div"));
+  host.setAttribute("theme", "outer");
+
+  let selected = 0;
+  const showSelection = () => panes && showEvent(panes, run, selected);
+  const player = new RunPlayer(host, run, {
+    isBrief: true,
+    pane: { share: 1, isPlayingOn: () => false, onPlayback: () => {} },
+    onRow: (_, rows) => {
+      selected = rows - 1;
+      showSelection();
+    },
+  });
+  player.select(findOpeningRow(run) + 1);
+  host.append(createTablesButton(player, panes !== null));
+
+  addEventListener("keydown", (event) => {
+    const step = findStep(event);
+    if (step === 0 || !panes || !isShown(frame)) return;
+    event.preventDefault();
+    player.select(selected + 1 + step);
+  });
+  return showSelection;
+}
+
+/** How far a key moves the selection. Up and down are left to a text that has the focus, so that it can scroll. */
+function findStep({ key, target, defaultPrevented, altKey, ctrlKey, metaKey, shiftKey }: KeyboardEvent): number {
+  if (defaultPrevented || altKey || ctrlKey || metaKey || shiftKey) return 0;
+
+  const scrolls = target instanceof Element && target.matches(".scrolls, .finding, .notices, .run > div, pre");
+  const steps: Record<string, number> = {
+    ArrowLeft: -1,
+    ArrowRight: 1,
+    ...(!scrolls && { ArrowUp: -1, ArrowDown: 1 }),
+  };
+  return steps[key] ?? 0;
+}
+
+function createTablesButton(player: RunPlayer, hasKey: boolean): HTMLElement {
+  const button = createElement("button", "Tables ", hasKey ? createElement("kbd", "T") : "");
+  button.slot = "corner";
+  button.ariaPressed = "false";
+  button.addEventListener("click", () => {
+    const showsTables = button.ariaPressed !== "true";
+    button.ariaPressed = String(showsTables);
+    player.showDetails(showsTables);
+  });
+  return button;
+}
+
+function showEvent(panes: Element, run: NarratedRun, row: number): void {
+  const event = run.told[row];
+  if (!event) return;
+
+  const status = createElement("span", event.name);
+  const keys = createElement("span", createElement("kbd", "←"), " ", createElement("kbd", "→"), " other events");
+  panes.querySelector(".event")?.replaceChildren(createElement("p", event.text), status, keys);
+
+  if (markLines(panes, listMarks(run, row)) > 0) return;
+  const hasLines = run.told.some(({ code }) => code.length > 0);
+  status.append(hasLines ? " runs none of this code." : ". No lines were recorded for this run.");
+}
+
+function findOpeningRow(run: NarratedRun) {
+  return run.rows.length - 1;
+}
+function listMarks(run: NarratedRun, row: number): LineMark[] {
+  return [];
+}

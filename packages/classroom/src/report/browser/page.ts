@@ -1,0 +1,65 @@
+/** The script of every page. It turns a plain document into tabs and panes, with keys and buttons that copy. */
+import { findLine, markLines } from "./code-pane.ts";
+import { startRoster } from "./roster.ts";
+import { isShown, startTabs } from "./tabs.ts";
+
+document.documentElement.classList.add("live");
+startTabs();
+startRoster();
+addEventListener("keydown", pressShortcut);
+addEventListener("beforeprint", unfoldForPrint);
+for (const button of document.querySelectorAll(".command button")) button.addEventListener("click", () => copy(button));
+for (const link of document.querySelectorAll<HTMLAnchorElement>("a[rel]"))
+  link.addEventListener("click", () => keepTask(link));
+for (const failure of document.querySelectorAll(".failure")) linkLocations(failure);
+
+/** A key presses the visible link or button that shows it. */
+function pressShortcut({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): void {
+  if (altKey || ctrlKey || metaKey) return;
+  const labels = [...document.querySelectorAll(":is(a, button) > kbd")].filter(isShown);
+  labels.find(({ textContent }) => textContent === key.toUpperCase())?.parentElement?.click();
+}
+
+/** The next student's page opens at the task that is open here. */
+function keepTask(link: HTMLAnchorElement): void {
+  link.hash = document.querySelector(".task:not(.closed)")?.id ?? "";
+}
+
+async function copy(button: Element): Promise<void> {
+  const code = button.previousElementSibling;
+  if (!code) return;
+
+  try {
+    await navigator.clipboard.writeText(code.textContent ?? "");
+    button.textContent = "Copied";
+  } catch {
+    getSelection()?.selectAllChildren(code);
+    button.textContent = "Selected";
+  }
+  setTimeout(() => button.replaceChildren("Copy"), 2000);
+}
+
+/** Links the locations that a failure names. A failure without a run shows the first one whenever its tab opens. */
+function linkLocations(failure: Element): void {
+  const panes = failure.closest(".panes");
+  if (!panes) return;
+
+  const links = [...failure.querySelectorAll<HTMLAnchorElement>(".location")].filter(({ text }) =>
+    findLine(panes, text),
+  );
+  for (const link of links) {
+    link.href = `#${failure.id}`;
+    link.addEventListener("click", () => markLines(panes, [{ place: link.text, kind: "entry" }]));
+  }
+  if (failure.querySelector(".run")) return;
+
+  const marks = links.slice(0, 1).map(({ text }) => ({ place: text, kind: "entry" as const }));
+  new ResizeObserver(() => isShown(failure) && markLines(panes, marks)).observe(failure);
+}
+
+function unfoldForPrint(): void {
+  for (const details of document.querySelectorAll<HTMLDetailsElement>(".decisions details:not([open])")) {
+    details.open = true;
+    addEventListener("afterprint", () => details.removeAttribute("open"), { once: true });
+  }
+}

@@ -1,0 +1,50 @@
+/** Tabs. Each is a link to its panel, so the URL's fragment can name any of them, and a reload keeps it open. */
+
+export function startTabs(): void {
+  for (const tab of document.querySelectorAll<HTMLAnchorElement>(".tabs > a")) {
+    findTarget(tab.hash)?.classList.toggle("closed", tab.getAttribute("aria-current") !== "true");
+    tab.addEventListener("click", (event) => {
+      event.preventDefault();
+      select(tab);
+      // Files and commands stand beside the findings, whose tab is the one to return to.
+      if (!tab.closest(".files")) history.replaceState(null, "", tab.hash);
+    });
+  }
+
+  addEventListener("hashchange", revealFragment);
+  revealFragment();
+}
+
+/** Opens every tab and every folded section around an element. */
+export function reveal(element: Element | null): void {
+  for (let current = element; current; current = current.parentElement) {
+    if (current instanceof HTMLDetailsElement) current.open = true;
+    const tab = findTab(current);
+    if (tab) select(tab);
+  }
+}
+
+export function findTab({ id }: Element): HTMLAnchorElement | null {
+  return document.querySelector(`.tabs > a[href="#${CSS.escape(id)}"]`);
+}
+
+export function isShown(element: Element): boolean {
+  return !element.closest(".closed, details:not([open])");
+}
+
+function revealFragment(): void {
+  const target = findTarget(location.hash);
+  reveal(target);
+  target?.scrollIntoView({ block: "nearest" });
+}
+
+function select(selected: HTMLAnchorElement): void {
+  for (const tab of selected.parentElement?.querySelectorAll("a") ?? []) {
+    tab.setAttribute("aria-current", String(tab === selected));
+    findTarget(tab.hash)?.classList.toggle("closed", tab !== selected);
+  }
+}
+
+function findTarget(hash: string): HTMLElement | null {
+  return document.getElementById(decodeURIComponent(hash.slice(1)));
+}

@@ -1,0 +1,77 @@
+/** Groups a submission's failures by cause: the rule that their runs cite, or else the property that they violate. */
+import type { RequirementRecord } from "@workbook/grading";
+import { createFeedback, explain, type Lesson } from "@workbook/grading/feedback";
+import { grouped } from "@workbook/intake";
+import { describeLoadFailure } from "../exports/results-files.ts";
+import { sha256 } from "../grade/results.ts";
+import { getMaterials } from "./materials.ts";
+import type { Report } from "./page.ts";
+
+export interface Cause {
+  /** The same for all students who have this cause in this task. */
+  readonly id: string;
+  /** A word or two, for a tab: `Rule 1`. */
+  readonly label: string;
+  /** The rule in full. */
+  readonly title: string;
+  readonly rules: readonly number[];
+  /** The first one has the run to show. */
+  readonly records: readonly [RequirementRecord, ...RequirementRecord[]];
+}
+
+/** Lists the causes, starting with the one that the student's own grade shows. */
+export function listCauses(report: Report, records: readonly RequirementRecord[]): Cause[] {
+  const unmet = records.filter(({ status }) => ["failed", "error", "not-started"].includes(status));
+  const task = unmet[0]?.exercise;
+  if (task === undefined) return [];
+
+  const { lesson } = getMaterials(report, task);
+  const feedback = createFeedback(lesson, records);
+  const opening = feedback.next === "write" ? feedback.todo : feedback.failure?.record;
+  unmet.sort((left, right) => Number(right === opening) - Number(left === opening) || left.steps - right.steps);
+
+  const loads = describeLoadFailure(records) === "";
+  const named = unmet.map((record) => ({ record, ...(loads ? nameCause(lesson, record) : loadFailure) }));
+  const groups = grouped(named, ({ record, key }) => key ?? `says ${record.message}`);
+
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (!first) return [];
+    const { record, key = `requirement ${record.id}`, label, title, rules = [] } = first;
+    return {
+      id: `${task}-${sha256(key, 6)}`,
+      label,
+      title,
+      rules,
+      records: [record, ...others.map(({ record }) => record)],
+    };
+  });
+}
+
+interface CauseName extends Pick<Cause, "label" | "title"> {
+  /** Absent if only the message tells which failures belong together. */
+  readonly key?: string;
+  readonly rules?: readonly number[];
+}
+
+const loadFailure: CauseName = { key: "load", label: "Doesn't load", title: "The code doesn't load." };
+
+function nameCause(lesson: Lesson, record: RequirementRecord): CauseName {
+  if (record.status === "not-started") return { key: "todo", label: "Unfinished", title: "The code stops at a todo." };
+
+  const { rules, guarantee } = explain(lesson, record);
+  if (rules.length > 0) {
+    const sorted = rules.toSorted((left, right) => left.number - right.number);
+    const numbers = sorted.map(({ number }) => number);
+    const label = `Rule ${numbers.join(" or ")}`;
+    return {
+      key: `rules ${numbers}`,
+      label,
+      title: `${label}. ${sorted.map(({ text }) => text).join(" ")}`,
+      rules: numbers,
+    };
+  }
+
+  const property = record.run?.violation?.property;
+  if (property === undefined) return { label: record.id, title: `Fails ${record.id}: ${record.title}` };
+  return { key: `property ${property}`, label: record.id, title: guarantee ?? `Violates “${property}”` };
+}

@@ -1,0 +1,88 @@
+/** Renders the class's page: open decisions, then each task's charts and misconceptions, then the roster. */
+import { plural } from "@workbook/harness/internal";
+import { grouped } from "@workbook/intake";
+import { groupByGrade, type Look } from "../../needs-attention.ts";
+import { type Html, html, htmlTable, type Report, renderDocument, reviewLink, studentLinks } from "../page.ts";
+import { formatClassCommand, renderPanels, renderTabBar } from "../widgets.ts";
+import { renderCharts } from "./charts.ts";
+import { renderMisconceptions } from "./misconceptions.ts";
+import { renderRoster } from "./roster.ts";
+import type { TaskSummary } from "./summary.ts";
+
+export function classPage(report: Report, summaries: readonly TaskSummary[], issues: readonly Look[]): string {
+  const { students, settings, gradebook } = report.data;
+  const latest = summaries.findLast(({ grades }) => grades.some(({ status }) => status === "graded"));
+  const tabs = summaries.map((summary) => ({
+    id: summary.task,
+    label: summary.task,
+    isOpen: summary === latest,
+    body: html`<h2 class="tab-title">${summary.task}</h2>${renderCharts(summary)}
+${renderMisconceptions(summary.misconceptions, report)}${renderHardest(summary, report)}`,
+  }));
+
+  const links = html`<span class="muted">${plural(students.length, "student")}, graded at isolation level ${gradebook.level}</span>
+<nav><a href="#roster">Roster</a> <a href="similarity.html">Similar submissions</a></nav>`;
+  const body = html`${renderDecisions(report, issues)}
+${renderTabBar("Tasks", tabs)}${renderPanels(tabs)}${renderRoster(report, summaries, issues)}`;
+  return renderDocument(settings.name, body, links);
+}
+
+/** Lists what an instructor has to decide, as the command `class` does. Students with the same reasons share a row. */
+function renderDecisions(report: Report, issues: readonly Look[]): Html {
+  if (issues.length === 0) return html`<p class="settled">No submissions need your attention.</p>`;
+  const renderLines = (lines: string[]) =>
+    html`${[...new Set(lines)].map((line, index) => html`${index > 0 && html`<br>`}${line}`)}`;
+
+  const decisions = groupByGrade(summarizeCopies(issues));
+  const groups = grouped(decisions, (reasons) =>
+    JSON.stringify(reasons.map(({ task, why, next }) => [task, why, next])),
+  );
+  // A long row would push the single cases out of sight.
+  const smallestFirst = [...groups.values()].sort((left, right) => left.length - right.length);
+  const rows = smallestFirst.map((group) => {
+    const reasons = group.flat();
+    const task = reasons[0]?.task;
+    const who = renderStudents(report, [...new Set(reasons.flatMap(({ student }) => student ?? []))], task);
+    return [who, task ?? "", renderLines(reasons.map(({ why }) => why)), renderLines(reasons.map(({ next }) => next))];
+  });
+
+  return html`<div class="decisions"><h2>Look at these students <span class="count">${decisions.length}</span></h2>
+${htmlTable("Submissions that need a decision", ["student", "task", "why", "next step"], rows)}
+<p class="muted">Add the options to <code>${formatClassCommand(report, "--student ID")}</code>. If a grade is correct as it is, <code>--accept</code> takes it off this list.</p></div>`;
+}
+
+const maxUnfoldedStudents = 3;
+
+/** Many copies would each get a row for their percentage, which the page of similar submissions has anyway. */
+function summarizeCopies(issues: readonly Look[]): readonly Look[] {
+  const isCopy = ({ reason }: Look) => reason?.code === "copy";
+  if (issues.filter(isCopy).length <= maxUnfoldedStudents) return issues;
+
+  const summary = { why: "matches a public solution", next: "see Similar submissions, and ask the student about it" };
+  return issues.map((issue) => (isCopy(issue) ? { ...issue, ...summary } : issue));
+}
+
+function renderStudents({ data }: Report, ids: readonly string[], task: string | undefined): Html {
+  if (ids.length === 0) return html`not collected`;
+
+  const lines = ids.map((id) => html`<div>${studentLinks(data, [id], task)} <span class="muted">${id}</span></div>`);
+  if (ids.length <= maxUnfoldedStudents) return html`${lines}`;
+  return html`<details><summary>${ids.length} students</summary>${lines}</details>`;
+}
+
+function renderHardest({ task, standings }: TaskSummary, report: Report): Html | false {
+  const records = standings.flatMap(({ grade, records }) => (grade?.status === "graded" ? records : []));
+  const counts = [...grouped(records, ({ id }) => id)].map(([id, group]) => {
+    const passedCount = group.filter(({ status }) => status === "passed").length;
+    const row = [reviewLink(report, task, id) ?? id, group[0]?.title ?? "", `${passedCount} of ${group.length}`];
+    return { share: passedCount / group.length, row };
+  });
+
+  const rows = counts.sort((left, right) => left.share - right.share).map(({ row }) => row);
+  const table = htmlTable(
+    `Requirements of ${task}, lowest pass rate first`,
+    ["requirement", "says", "passed by"],
+    rows,
+  );
+  return rows.length > 0 && html`<details class="hardest"><summary>Hardest requirements</summary>${table}</details>`;
+}

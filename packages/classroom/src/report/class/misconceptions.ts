@@ -1,0 +1,47 @@
+/** Renders a task's misconceptions. Each has its students, and a tab for each cluster of runs that shows it. */
+import { plural } from "@workbook/harness/internal";
+import type { Cluster } from "../clusters.ts";
+import { renderInlineMarkdown } from "../markup.ts";
+import { type Html, html, type Report, reviewLink, studentLinks } from "../page.ts";
+import { formatClassCommand, renderCommand, renderPanels, renderRun, renderTabBar } from "../widgets.ts";
+import type { Misconception } from "./summary.ts";
+
+export function renderMisconceptions(misconceptions: readonly Misconception[], report: Report): Html | false {
+  return (
+    misconceptions.length > 0 &&
+    html`<h3>Misconceptions</h3><p class="muted">One bug can break several rules, so a student can be in several of these.</p>
+${misconceptions.map((misconception) => renderMisconception(misconception, report))}`
+  );
+}
+
+function renderMisconception({ id, label, students, records }: Misconception, report: Report): Html {
+  const clusters = report.clusters.filter(({ example }) => records.has(example));
+  const tabs = clusters.map((cluster, index) => ({
+    id: `cluster-${cluster.name}`,
+    label: `Run ${index + 1}`,
+    body: renderCluster(cluster, report),
+    classes: "optional",
+  }));
+  const hasComment = clusters.some(({ comment }) => comment);
+
+  return html`<details class="misconception" id="${id}"><summary><b>${plural(students.length, "student")}</b>
+<h4>${renderInlineMarkdown(label)}</h4>${hasComment && html` <span class="muted">commented</span>`}</summary>
+<p class="names">${studentLinks(report.data, students, id)}</p>
+${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("Runs", tabs)]}${renderPanels(tabs)}</details>`;
+}
+
+function renderCluster(cluster: Cluster, report: Report): Html {
+  const { name, students, requirements, comment } = cluster;
+  const { exercise, message, run } = cluster.example;
+  return html`<section id="${name}"><div><p class="verdict">${message}</p>
+<ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>
+<p class="names muted">cluster <code>${name}</code>: ${studentLinks(report.data, students, exercise)}</p>
+${comment && html`<p class="comment">${comment}</p>`}${renderCommentCommand([cluster], report)}</div>
+${renderRun(run, message)}</section>`;
+}
+
+function renderCommentCommand(clusters: readonly Cluster[], report: Report): Html {
+  const students = plural(new Set(clusters.flatMap(({ students }) => students)).size, "student");
+  const command = formatClassCommand(report, `--cluster ${clusters.map(({ name }) => name).join(",")} --comment "…"`);
+  return html`<p class="muted">To comment on ${clusters.length === 1 ? "this failure" : "all of these runs"}, for ${students}:</p>${renderCommand(command)}`;
+}

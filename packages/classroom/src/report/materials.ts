@@ -1,0 +1,47 @@
+/** What the course has on a task. A report reads it once, since thousands of pages share it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { readMutants } from "@workbook/grading";
+import { readLesson, readQuestions } from "@workbook/grading/course";
+import type { Lesson } from "@workbook/grading/feedback";
+import { memoize, starterFolder } from "@workbook/intake/internal";
+import type { Report } from "./page.ts";
+import { readReference, readTexts, renderNotes } from "./sources.ts";
+
+type Materials = ReturnType<typeof readMaterials>;
+
+const readers = new WeakMap<Report, (task: string) => Materials>();
+
+export function getMaterials(report: Report, task: string): Materials {
+  const read = readers.get(report) ?? memoize((id: string) => readMaterials(report.root, id));
+  readers.set(report, read);
+  return read(task);
+}
+
+function readMaterials(root: string, task: string) {
+  // A class can outlive an exercise, which then has no rules and no hints.
+  const exists = existsSync(join(root, "exercises", task, "exercise.json"));
+  const lesson: Lesson = exists ? readLesson(root, task) : { steps: [], rules: {}, hints: [] };
+
+  return {
+    lesson,
+    starter: readTexts(starterFolder(root, task)),
+    reference: readReference(root, task),
+    notes: renderNotes(root, task),
+    knownBugs: readKnownBugs(root, task),
+  };
+}
+
+/** The mutants that have a question for the student. */
+function readKnownBugs(root: string, task: string) {
+  const questions = readQuestions(root, task);
+  try {
+    return readMutants(root, task).flatMap(({ name, mistake, fails, breaks }) => {
+      const question = questions.get(name);
+      return question === undefined ? [] : { mistake, fails, breaks, question };
+    });
+  } catch {
+    // Mutants are patches, which may not fit a reference that an instructor has edited. That mustn't hold up grades.
+    return [];
+  }
+}

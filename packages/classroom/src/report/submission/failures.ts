@@ -1,0 +1,84 @@
+/** Renders the tab of one cause: the verdict, the rule, the run, and the way to other students who have that cause. */
+import type { RequirementRecord } from "@workbook/grading";
+import { explain } from "@workbook/grading/feedback";
+import { grouped, shortNameOf } from "@workbook/intake/internal";
+import type { Cause } from "../causes.ts";
+import { renderInlineMarkdown } from "../markup.ts";
+import { getMaterials } from "../materials.ts";
+import { type Html, html } from "../page.ts";
+import { renderCommand, renderPanels, renderRun, renderTabBar, type Tab } from "../widgets.ts";
+import type { PlaceInClass, View } from "./view.ts";
+
+/** @param total the number of the task's requirements */
+export function createCauseTab(cause: Cause, total: number, view: View): Tab {
+  // Two runs that violate one property can still show different bugs, so students get each of them.
+  const groups = grouped(cause.records, ({ run, trace, id, message }) => {
+    const property = view.reader === "instructor" && run?.violation?.property;
+    return property || (run || trace !== "" ? `run of ${id}` : `says ${message}`);
+  });
+
+  const comments = listComments(cause.records, view).map((text) => html`<p class="comment">${text}</p>`);
+  const runs = [...groups.values()].flatMap(([shown, ...others], index) => {
+    if (!shown) return [];
+    const body = html`<div class="finding" tabindex="0"><h3 class="verdict ${shown.status}">${linkLocations(shown.message)}</h3>
+${renderAdvice(shown, view)}${comments}<p class="muted">${describeRequirements(shown, others, total)}</p>${shown.trace && renderReplay(shown)}</div>
+${renderRun(shown.run, shown.message)}`;
+    return { id: `${cause.id}-${index + 1}`, label: shown.id, body, classes: "failure" };
+  });
+
+  const runTabs = runs.length > 1 && renderTabBar("Failed requirements", runs, "pills");
+  const peers = view.inClass && renderPeers(cause, view.inClass);
+  return {
+    id: cause.id,
+    label: html`${cause.label}${cause.records[0].status !== "not-started" && html` <span class="low">✗</span>`}`,
+    body: html`${renderPanels(runs)}${(runTabs || peers) && html`<div class="foot scripted">${runTabs}${peers}</div>`}`,
+    classes: "cause",
+  };
+}
+
+/** The instructor's comments on the clusters that these failures are in. */
+export function listComments(records: readonly RequirementRecord[], { report }: View): string[] {
+  const comments = report.clusters.flatMap((cluster) =>
+    cluster.comment && records.some((record) => cluster.records.has(record)) ? cluster.comment : [],
+  );
+  return [...new Set(comments)];
+}
+
+function describeRequirements({ id, title }: RequirementRecord, others: readonly RequirementRecord[], total: number) {
+  if (others.length === 0) return `Fails ${id}: ${title}.`;
+  if (others.length + 1 === total) return "Fails all requirements.";
+  return `Fails ${id}: ${title}. Also ${others.map((other) => other.id).join(", ")}.`;
+}
+
+/** Marks each `shop.ts:18` in a text. The script links those that are in the student's files. */
+function linkLocations(text: string): Html[] {
+  const parts = text.split(/(?<![\w./-])([\w./-]+\.ts:\d+)/);
+  return parts.map((part, index) => (index % 2 === 0 ? html`${part}` : html`<a class="location">${part}</a>`));
+}
+
+function renderAdvice(record: RequirementRecord, { report }: View): Html[] {
+  if (record.status === "not-started") return [];
+  const { rules } = explain(getMaterials(report, record.exercise).lesson, record);
+  return rules.map(
+    ({ number, text }) => html`<p class="advice"><b>Rule ${number}.</b> ${renderInlineMarkdown(text)}</p>`,
+  );
+}
+
+/** A token can have thousands of characters, so the page offers it as a file. */
+function renderReplay({ exercise, id, trace }: RequirementRecord): Html {
+  const file = `run-${shortNameOf(exercise)}-${id}.txt`.replace(/[^\w.-]/g, "-");
+  return html`<details class="replay"><summary>Replay this run on your computer</summary>
+<p>Save <a download="${file}" href="data:text/plain,${encodeURIComponent(trace)}">${file}</a> in your course folder, and run:</p>
+${renderCommand(`npm run replay -- ${file}`)}</details>`;
+}
+
+function renderPeers({ id }: Cause, { student, misconceptions }: PlaceInClass): Html | undefined {
+  const students = misconceptions.get(id);
+  if (!students) return undefined;
+
+  const index = students.indexOf(student);
+  const renderLink = (peer: string | undefined, key: string, text: string) =>
+    peer !== undefined && html`<a href="${peer}.html#${id}"><kbd>${key}</kbd> ${text}</a>`;
+  return html`<p class="peers"><a href="../index.html#${id}">${index + 1} of ${students.length} with this misconception</a>
+${renderLink(students[index - 1], "K", "previous")} ${renderLink(students[index + 1], "J", "next")}</p>`;
+}

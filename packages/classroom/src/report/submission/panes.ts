@@ -1,0 +1,139 @@
+/** Renders an attempt in two panes: what the grader found on the left, and the student's code on the right. */
+import { isTests, shortNameOf } from "@workbook/intake/internal";
+import type { Grade } from "../../grade/gradebook.ts";
+import type { Standing } from "../../graded-class.ts";
+import { readCountedFiles, type ScoredAttempt } from "../attempts.ts";
+import { type Cause, listCauses } from "../causes.ts";
+import { highlightLines, renderInlineMarkdown } from "../markup.ts";
+import { getMaterials } from "../materials.ts";
+import { type Html, type HtmlValue, html, type Report, reviewLink } from "../page.ts";
+import { type Files, readTexts, renderChanges, renderReference } from "../sources.ts";
+import { formatClassCommand, formatPath, renderCommand, renderPanels, renderTabBar, type Tab } from "../widgets.ts";
+import { createCauseTab } from "./failures.ts";
+import { renderRequirements } from "./requirements.ts";
+import { renderRefusal } from "./score.ts";
+import { listReadable, type View } from "./view.ts";
+
+export function renderCountedWork(standing: Standing, view: View): Html {
+  const { task, records } = standing;
+  const { report } = view;
+  const files = readCountedFiles(standing, report.data);
+  const causes = listCauses(report, listReadable(records, view));
+
+  const findings = causes.map((cause) => createCauseTab(cause, records.length, view));
+  const summary = records.length > 0 ? renderRequirements(records, causes, view) : renderNoResult(standing);
+  findings.push({ id: `${task}-requirements`, label: "Requirements", body: summary, classes: "text scrolls" });
+  if (view.reader === "instructor" && !isTests(task)) findings.push(...createSolutionTabs(task, files, causes, report));
+
+  const { starter } = getMaterials(report, task);
+  const code = createFileTabs(task, files, starter);
+  if (code.length > 0 && !isTests(task))
+    code.push({
+      id: `${task}-changes`,
+      label: "Changes to the starter",
+      body: renderChanges(files, starter),
+      classes: "text scrolls optional",
+    });
+
+  return renderPanes(findings, code, view.inClass && renderCommands(task, listCommands(standing, view)));
+}
+
+/** An attempt that doesn't count has its verdicts and its code, but no runs, which are most of a page's size. */
+export function renderOtherAttempt(id: string, attempt: ScoredAttempt, grade: Grade, view: View): Html {
+  const { folder, result, points } = attempt;
+  const { task, worth } = grade;
+  const { report } = view;
+  const body = result?.records.length
+    ? renderRequirements(result.records, [], view)
+    : html`<p>This attempt has no result. Only the attempts that can count are graded.</p>`;
+
+  const commands: Record<string, string> = {};
+  if (points !== undefined)
+    commands["Give this score"] = formatStudentCommand(report, grade, `--points ${points}/${worth} --reason "…"`);
+  if (!isTests(task))
+    commands["Review this attempt"] = `npm run review -- ${shortNameOf(task)} ${formatPath(report, folder)}`;
+
+  const findings = [{ id: `${id}-requirements`, label: "Requirements", body, classes: "text scrolls" }];
+  const code = createFileTabs(id, readTexts(folder), getMaterials(report, task).starter);
+  return renderPanes(findings, code, view.inClass && renderCommands(id, commands));
+}
+
+function renderPanes(findings: readonly Tab[], code: readonly Tab[], commands: HtmlValue): Html {
+  const files = code.length > 0 ? renderPanels(code) : html`<p class="panel text muted">There is no code to show.</p>`;
+  return html`<div class="panes"><div class="pane">${renderTabBar("Findings", findings)}${renderPanels(findings)}</div>
+<div class="pane files">${renderTabBar("Files", code)}${files}<div class="event scripted"></div>${commands}</div></div>`;
+}
+
+function renderNoResult(standing: Standing): Html {
+  // If newer work is waiting to be graded, don't advise the student to resubmit.
+  const isRefused = standing.grade?.status === "refused" && !standing.isOld;
+  return isRefused ? renderRefusal(standing) : html`<p class="muted">There are no results to show.</p>`;
+}
+
+/** Opens the first file that the student has changed. */
+function createFileTabs(prefix: string, files: Files, starter: Files): Tab[] {
+  return Object.entries(files).map(([path, text], index) => {
+    const lines = highlightLines(text).map((line) => html`<li>${line}</li>`);
+    const body = html`<h3 class="tab-title">${path}</h3><ol class="code" data-path="${path}">${lines}</ol>`;
+    return { id: `${prefix}-file-${index + 1}`, label: path, body, classes: "scrolls", isOpen: text !== starter[path] };
+  });
+}
+
+function createSolutionTabs(task: string, files: Files, causes: readonly Cause[], report: Report): Tab[] {
+  const { reference, notes } = getMaterials(report, task);
+  const questions = causes.map((cause) => renderQuestions(task, cause, report));
+  const notesBody = html`${questions}<h3>Notes on the reference</h3>${notes || html`<p>This exercise has no notes.</p>`}`;
+
+  return [
+    {
+      id: `${task}-reference`,
+      label: "Reference",
+      body: renderReference(task, reference, files),
+      classes: "text scrolls optional both-panes",
+    },
+    { id: `${task}-notes`, label: "Notes", body: notesBody, classes: "text scrolls optional" },
+  ];
+}
+
+/** The questions for the known bugs that fail as this code does. Which one it has, if any, is for the reader to see. */
+function renderQuestions(task: string, { label, rules, records }: Cause, report: Report): Html | false {
+  const failedInRuns = records.filter(({ run }) => run).map(({ id }) => id);
+  const bugs = getMaterials(report, task).knownBugs.filter(({ fails, breaks = 0 }) =>
+    rules.length > 0 ? rules.includes(breaks) : failedInRuns.includes(fails),
+  );
+  const links = records.flatMap(({ id }) => reviewLink(report, task, id) ?? []);
+  if (bugs.length === 0 && links.length === 0) return false;
+
+  const likeliestFirst = bugs.toSorted(
+    (left, right) => Number(failedInRuns.includes(right.fails)) - Number(failedInRuns.includes(left.fails)),
+  );
+  const items = likeliestFirst.map(
+    ({ mistake, question }) =>
+      html`<dt>Known bug: ${renderInlineMarkdown(mistake)}</dt><dd>${renderInlineMarkdown(question)}</dd>`,
+  );
+  return html`<h3>${label}: what to ask</h3><dl>${items}</dl>
+${links.length > 0 && html`<p>Known bugs with their runs:${links.map((link) => html` ${link}`)}</p>`}`;
+}
+
+function listCommands(standing: Standing, { report, inClass }: View): Record<string, string> {
+  const { task, grade } = standing;
+  const format = (options: string) => formatStudentCommand(report, standing, options);
+
+  const commands: Record<string, string> = { Comment: format('--comment "…"') };
+  if (grade) commands["Set the grade"] = format(`--points ${grade.final}/${grade.worth} --reason "…"`);
+  if (inClass?.issues.some((issue) => issue.task === task)) commands["Accept the grade"] = format("--accept");
+  return commands;
+}
+
+function formatStudentCommand(report: Report, { student, task }: Pick<Grade, "student" | "task">, options: string) {
+  return formatClassCommand(report, `--student ${student} --task ${task} ${options}`);
+}
+
+function renderCommands(prefix: string, commands: Readonly<Record<string, string>>): Html {
+  const tabs = Object.entries(commands).map(([label, command], index) => ({
+    id: `${prefix}-command-${index + 1}`,
+    label,
+    body: renderCommand(command),
+  }));
+  return html`<div class="commands">${renderTabBar("Commands", tabs)}${renderPanels(tabs)}</div>`;
+}

@@ -1,0 +1,70 @@
+/** Renders a result's requirements by what the grader established: not passed, proved, only tested, or not checked. */
+import type { RequirementRecord } from "@workbook/grading";
+import { describeProof, summarizeProof } from "@workbook/grading/feedback";
+import { grouped } from "@workbook/intake";
+import { type VisibleRecord, visibleRecords } from "../../exports/results-files.ts";
+import type { Cause } from "../causes.ts";
+import { type Html, type HtmlValue, html } from "../page.ts";
+import { listReadable, type View } from "./view.ts";
+
+/** The weakest claims come first, because they tell a reviewer what to look for in the code. */
+const sections = [
+  { kind: "unmet", title: "Not passed", meaning: "" },
+  {
+    kind: "tested",
+    title: "Only tested",
+    meaning: "Some or all of the runs were random or fixed, so a rare bug can remain.",
+  },
+  { kind: "proved", title: "Proved", meaning: "No schedule within the stated bounds breaks these." },
+] as const;
+
+/** @param causes the tabs that failures link to. A failure without one shows its verdict here. */
+export function renderRequirements(records: readonly RequirementRecord[], causes: readonly Cause[], view: View): Html {
+  const readable = listReadable(records, view);
+  const groups = grouped(readable, classify);
+  const lists = sections.map(({ kind, title, meaning }) => {
+    const items = groups.get(kind)?.map((record) => renderItem(record, describeOutcome(record, causes)));
+    return items && html`<h4>${title} <span class="muted">${meaning}</span></h4><ul class="checks">${items}</ul>`;
+  });
+
+  const concealedSum = readable.length < records.length && visibleRecords(view.report.data.settings, records).at(-1);
+  const passedCount = records.filter(({ status }) => status === "passed").length;
+  const passesAll = passedCount === records.length;
+  const counts = sections.flatMap(({ kind, title }) =>
+    groups.has(kind) ? `${groups.get(kind)?.length} ${title.toLowerCase()}` : [],
+  );
+
+  return html`<h3${passesAll && html` class="verdict passed"`}>${passedCount} of ${records.length} requirements pass</h3>
+${passesAll && html`<p class="advice">${counts.toReversed().join(", ")}.</p>${renderUnchecked()}`}${lists}
+${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}`;
+}
+
+function classify(record: RequirementRecord): (typeof sections)[number]["kind"] {
+  if (record.status !== "passed") return "unmet";
+  if (!record.scopes) return record.complete && record.states > 0 ? "proved" : "tested";
+
+  const { searches } = summarizeProof([record]);
+  return searches > 0 ? "proved" : "tested";
+}
+
+function renderUnchecked(): Html {
+  return html`<h4>Not checked <span class="muted">More nodes or faults than these checks allow, and the code's style.</span></h4>`;
+}
+
+function describeOutcome(record: RequirementRecord, causes: readonly Cause[]): HtmlValue {
+  if (record.status === "passed") return record.scopes ? describeProof(record) : describeWithoutScopes(record);
+
+  const cause = causes.find(({ records }) => records.includes(record));
+  if (!cause) return record.message;
+  return html`<a href="#${cause.id}">${cause.label}</a>${record.run && `: ${record.message}`}`;
+}
+
+/** Results of version 0.1.0 don't record their searches' bounds as data, and graded tests have no searches. */
+function describeWithoutScopes(record: RequirementRecord): string {
+  if (classify(record) === "tested") return record.message || record.coverage;
+  return `Checked every schedule within its bounds (${record.states.toLocaleString("en-US")} states).`;
+}
+
+function renderItem({ id, title, status, points, outOf }: VisibleRecord, outcome: HtmlValue): Html {
+  return html`<li class="${status}"><span class="points">${points} of ${outOf}</span><b>${id}</b> ${title}<p>${outcome}</p></li>`;
+}

@@ -1,0 +1,95 @@
+/** Renders a student's page, which has a tab for each task: its score, its attempts, and two panes for each attempt. */
+import type { Student } from "@workbook/intake";
+import { isTests, shortNameOf } from "@workbook/intake/internal";
+import type { Grade } from "../../grade/gradebook.ts";
+import { getStanding, type Standing } from "../../graded-class.ts";
+import { listScoredAttempts } from "../attempts.ts";
+import { type Html, html, renderPage } from "../page.ts";
+import { renderPanels, renderTabBar } from "../widgets.ts";
+import { listComments } from "./failures.ts";
+import { renderCountedWork, renderOtherAttempt } from "./panes.ts";
+import { attemptText, describeScore, handInText, renderScore } from "./score.ts";
+import { listReadable, type PlaceInClass, type View } from "./view.ts";
+
+export function studentPage({ id, name }: Student, view: View): string {
+  const { data } = view.report;
+  const standings = data.tasks.map((task) => getStanding(data, id, task));
+  const opening = findOpeningTask(standings, view);
+  const tabs = standings.map((standing) => ({
+    id: standing.task,
+    label: html`<b>${shortNameOf(standing.task)}${isTests(standing.task) && " tests"}</b> ${describeScore(standing)}`,
+    body: renderTask(standing, view),
+    classes: "task",
+    isOpen: standing === opening,
+  }));
+
+  const className = view.inClass ? html`<a href="../index.html">${data.settings.name}</a>` : data.settings.name;
+  const body = html`<header class="bar"><span class="muted">${className} /</span><h1>${name}</h1>
+${tabs.length > 1 && renderTabBar("Tasks", tabs, "pills")}${view.inClass && renderNeighbors(view.inClass)}</header>
+<main class="submission">${renderPanels(tabs)}</main>`;
+  return renderPage(`${name}: ${data.settings.name}`, body);
+}
+
+/** The last task that needs a decision, or else the last one with a failure, or else the last one with a grade. */
+function findOpeningTask(standings: readonly Standing[], { inClass }: View): Standing | undefined {
+  return (
+    standings.findLast(({ task }) => inClass?.issues.some((issue) => issue.task === task)) ??
+    standings.findLast(({ records }) => records.some(({ status }) => status === "failed")) ??
+    standings.findLast(({ gap }) => !gap)
+  );
+}
+
+function renderNeighbors({ previous, next }: PlaceInClass): Html {
+  return html`<nav>${previous && html`<a rel="prev" href="${previous.id}.html"><kbd>P</kbd> ← ${previous.name}</a>`}
+${next && html`<a rel="next" href="${next.id}.html">${next.name} → <kbd>N</kbd></a>`}</nav>`;
+}
+
+function renderTask(standing: Standing, view: View): Html {
+  const { grade } = standing;
+  const attempts = grade?.attempt && renderAttempts(grade, standing, view);
+  return html`${renderScore(standing, view.report.data.settings)}${renderNotices(standing, view)}
+${attempts || renderCountedWork(standing, view)}`;
+}
+
+/** Why the student is listed, and the instructor's comments. Of a concealed failure, students see just the comment. */
+function renderNotices({ student, task, records }: Standing, view: View): Html | false {
+  const issues = view.inClass?.issues.filter((issue) => issue.task === task) ?? [];
+  const readable = listReadable(records, view);
+  const besideFailures = listComments(readable, view);
+  const onConcealed = listComments(records, view).filter((text) => !besideFailures.includes(text));
+  const comment = view.report.data.noteFor(student, task)?.comment;
+
+  const notices = [
+    ...issues.map(({ why, next }) => html`<p class="decision"><b>${why}</b>${next && ` → ${next}`}</p>`),
+    ...(comment ? [html`<p class="comment">${comment}</p>`] : []),
+    ...onConcealed.map((text) => html`<p class="comment"><b>A hidden requirement:</b> ${text}</p>`),
+  ];
+  return notices.length > 0 && html`<div class="notices" tabindex="0">${notices}</div>`;
+}
+
+function renderAttempts(grade: Grade, standing: Standing, view: View): Html | false {
+  const { data } = view.report;
+  const tabs = listScoredAttempts(standing, data).map((attempt, index) => {
+    const { submission, result, points, isCounted } = attempt;
+    const id = `${grade.task}-attempt-${index + 1}`;
+    const gap = result ? "no verdict" : "not graded";
+    const score = points === undefined ? gap : `${points} of ${grade.worth}`;
+    const label = html`${handInText(submission, data.settings)}: <b>${score}${isCounted && !grade.override && ", counts"}</b>`;
+
+    const panes = isCounted ? renderCountedWork(standing, view) : renderOtherAttempt(id, attempt, grade, view);
+    return {
+      id,
+      label,
+      body: html`<h3 class="tab-title">${label}</h3>${panes}`,
+      classes: "attempt",
+      isOpen: isCounted,
+    };
+  });
+
+  const choice = grade.override ? "The manual grade replaces these scores." : attemptText(grade, data.settings);
+  const countedFirst = tabs.toSorted((left, right) => Number(right.isOpen) - Number(left.isOpen));
+  return (
+    tabs.length > 0 &&
+    html`<div class="attempts">${renderTabBar("Attempts", tabs, "pills")}<p class="muted">${choice}</p></div>${renderPanels(countedFirst)}`
+  );
+}

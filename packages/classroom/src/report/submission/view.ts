@@ -1,0 +1,25 @@
+/** Who reads a submission's page, and so what it may show. */
+import type { RequirementRecord } from "@workbook/grading";
+import type { Student } from "@workbook/intake";
+import { isConcealed } from "../../exports/results-files.ts";
+import type { Report } from "../page.ts";
+
+/** Only instructors see concealed requirements, the reference, known bugs, and the rest of the class. */
+export type View =
+  | { readonly report: Report; readonly reader: "student"; readonly inClass?: undefined }
+  | { readonly report: Report; readonly reader: "instructor"; readonly inClass?: PlaceInClass };
+
+/** A submission that `npm run review` opens has none. */
+export interface PlaceInClass {
+  readonly student: string;
+  readonly previous: Student | undefined;
+  readonly next: Student | undefined;
+  /** Why the student's grades need a decision. */
+  readonly issues: readonly { readonly task?: string; readonly why: string; readonly next: string }[];
+  /** The ids of the students who have each cause, by the cause's id. */
+  readonly misconceptions: ReadonlyMap<string, readonly string[]>;
+}
+
+export function listReadable(records: readonly RequirementRecord[], { report, reader }: View): RequirementRecord[] {
+  return records.filter((record) => reader === "instructor" || !isConcealed(report.data.settings, record));
+}

@@ -1,0 +1,61 @@
+/** Parts of pages that the script in `browser/` makes interactive. Without it, and in print, they're plain content. */
+import { relative, resolve } from "node:path";
+import { runData, toSvg } from "@workbook/diagram";
+import type { Trace } from "@workbook/harness";
+import { memoize } from "@workbook/intake/internal";
+import { Html, type HtmlValue, html, maxCachedParts, type Report } from "./page.ts";
+
+export interface Tab {
+  /** Unique in its page. A link to it opens the tab, and every tab around it. */
+  readonly id: string;
+  readonly label: HtmlValue;
+  readonly body: HtmlValue;
+  /** The panel's CSS classes. */
+  readonly classes?: string;
+  /** If no tab of a bar is open, its first one is. */
+  readonly isOpen?: boolean;
+}
+
+export function renderTabBar(name: string, tabs: readonly Tab[], look: "underlined" | "pills" = "underlined"): Html {
+  const open = tabs.find(({ isOpen }) => isOpen) ?? tabs[0];
+  const links = tabs.map((tab) => html`<a href="#${tab.id}" aria-current="${`${tab === open}`}">${tab.label}</a>`);
+  return html`<div class="tabs ${look} scripted" role="group" aria-label="${name}">${links}</div>`;
+}
+
+export function renderPanels(tabs: readonly Tab[]): Html[] {
+  return tabs.map(({ id, body, classes = "" }) => {
+    // The keyboard can scroll only what it can focus.
+    const scrolls = classes.split(" ").includes("scrolls");
+    return html`<div id="${id}" class="panel ${classes}"${scrolls && html` tabindex="0"`}>${body}</div>\n`;
+  });
+}
+
+/** Draws a copy of the run, because the diagram's caches live as long as the run, and a class's runs stay in memory. */
+const drawRun = memoize((json: string) => {
+  const run: Trace = JSON.parse(json);
+  const svg = Buffer.from(toSvg(run, { heading: false })).toString("base64");
+  return { source: new Html(`data:image/svg+xml;base64,${svg}`), data: new Html(runData(run)) };
+}, maxCachedParts);
+
+/** Renders a counterexample: a picture, and the data from which the script draws a board in its place. */
+export function renderRun(run: Trace | undefined, message: string): Html | undefined {
+  if (!run) return undefined;
+  const { source, data } = drawRun(JSON.stringify(run));
+  return html`<div class="run"><img src="${source}" alt="A failing run: ${message}">${data}</div>`;
+}
+
+export function renderCommand(command: string): Html {
+  return html`<div class="command"><code>${command}</code><button type="button" class="scripted" aria-live="polite">Copy</button></div>`;
+}
+
+/** The `class` command with these options, as it's typed in the course's folder. */
+export function formatClassCommand(report: Report, options: string): string {
+  return `npm run class -- ${formatPath(report, report.data.dir)} ${options}`;
+}
+
+/** The shorter of a path's two forms, quoted for a POSIX shell if necessary. */
+export function formatPath({ root }: Report, path: string): string {
+  const relativePath = relative(root, path) || ".";
+  const shorter = relativePath.length < resolve(path).length ? relativePath : resolve(path);
+  return /^[\w./-]+$/.test(shorter) ? shorter : `'${shorter.replaceAll("'", "'\\''")}'`;
+}
