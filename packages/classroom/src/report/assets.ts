@@ -1,12 +1,15 @@
 /** Bundles the pages' script and style sheet from `browser/`, once for each process. */
 import { createHash } from "node:crypto";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { runScript } from "@workbook/diagram";
 import { memoize } from "@workbook/intake/internal";
 import { buildSync } from "esbuild";
 
+const sources = fileURLToPath(new URL("./browser", import.meta.url));
+
 const bundle = memoize((entry: string) => {
-  const entryPoints = [join(import.meta.dirname, "browser", entry)];
+  const entryPoints = [join(sources, entry)];
   const { outputFiles } = buildSync({ entryPoints, bundle: true, minify: true, write: false, target: "es2022" });
   return outputFiles.map(({ text }) => text).join("");
 });

@@ -11,7 +11,7 @@ for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
   const update = () => {
     const hasOpened = isShown(frame) && !wasShown;
     wasShown = isShown(frame);
-    if (wasShown) frame.style.setProperty("--room", `${frame.clientHeight}px`);
+    if (wasShown && frame.closest(".pane")) frame.style.setProperty("--room", `${frame.clientHeight}px`);
     if (!hasOpened) return;
 
     showSelection ??= drawBoard(frame);

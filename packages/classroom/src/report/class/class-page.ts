@@ -46,7 +46,7 @@ function renderDecisions(report: Report, issues: readonly Look[]): Html {
     return [who, task ?? "", renderLines(reasons.map(({ why }) => why)), renderLines(reasons.map(({ next }) => next))];
   });
 
-  return html`<div class="decisions"><h2>Look at these students <span class="count">${decisions.length}</span></h2>
+  return html`<div class="decisions"><h2>Look at these students <span class="count">${plural(decisions.length, "decision")}</span></h2>
 ${htmlTable("Submissions that need a decision", ["student", "task", "why", "next step"], rows)}
 <p class="muted">Add the options to <code>${formatClassCommand(report, "--student ID")}</code>. If a grade is correct as it is, <code>--accept</code> takes it off this list.</p></div>`;
 }

@@ -1,4 +1,5 @@
 /** Renders a task's misconceptions. Each has its students, and a tab for each cluster of runs that shows it. */
+import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
 import type { Cluster } from "../clusters.ts";
 import { renderInlineMarkdown } from "../markup.ts";
@@ -19,7 +20,7 @@ function renderMisconception({ id, label, students, records }: Misconception, re
   const tabs = clusters.map((cluster, index) => ({
     id: `cluster-${cluster.name}`,
     label: `Run ${index + 1}`,
-    body: renderCluster(cluster, report),
+    body: renderCluster(cluster, students, report),
     classes: "optional",
   }));
   const hasComment = clusters.some(({ comment }) => comment);
@@ -30,12 +31,14 @@ function renderMisconception({ id, label, students, records }: Misconception, re
 ${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("Runs", tabs)]}${renderPanels(tabs)}</details>`;
 }
 
-function renderCluster(cluster: Cluster, report: Report): Html {
+function renderCluster(cluster: Cluster, listed: readonly string[], report: Report): Html {
   const { name, students, requirements, comment } = cluster;
   const { exercise, message, run } = cluster.example;
+  const names = isDeepStrictEqual(students, listed) ? "all of these students" : studentLinks(report.data, students, exercise);
+
   return html`<section id="${name}"><div><p class="verdict">${message}</p>
 <ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>
-<p class="names muted">cluster <code>${name}</code>: ${studentLinks(report.data, students, exercise)}</p>
+<p class="names muted">cluster <code>${name}</code>: ${names}</p>
 ${comment && html`<p class="comment">${comment}</p>`}${renderCommentCommand([cluster], report)}</div>
 ${renderRun(run, message)}</section>`;
 }

@@ -20,13 +20,15 @@ export function createCauseTab(cause: Cause, total: number, view: View): Tab {
   const comments = listComments(cause.records, view).map((text) => html`<p class="comment">${text}</p>`);
   const runs = [...groups.values()].flatMap(([shown, ...others], index) => {
     if (!shown) return [];
+    // A replay runs the code in the reader's own course folder.
+    const replay = view.reader === "student" && shown.trace && renderReplay(shown);
     const body = html`<div class="finding" tabindex="0"><h3 class="verdict ${shown.status}">${linkLocations(shown.message)}</h3>
-${renderAdvice(shown, view)}${comments}<p class="muted">${describeRequirements(shown, others, total)}</p>${shown.trace && renderReplay(shown)}</div>
+${renderAdvice(shown, view)}${comments}<p class="muted">${describeRequirements(shown, others, total)}</p>${replay}</div>
 ${renderRun(shown.run, shown.message)}`;
     return { id: `${cause.id}-${index + 1}`, label: shown.id, body, classes: "failure" };
   });
 
-  const runTabs = runs.length > 1 && renderTabBar("Failed requirements", runs, "pills");
+  const runTabs = runs.length > 1 && html`<span class="muted">Runs</span>${renderTabBar("Runs", runs, "pills")}`;
   const peers = view.inClass && renderPeers(cause, view.inClass);
   return {
     id: cause.id,
@@ -52,7 +54,7 @@ function describeRequirements({ id, title }: RequirementRecord, others: readonly
 
 /** Marks each `shop.ts:18` in a text. The script links those that are in the student's files. */
 function linkLocations(text: string): Html[] {
-  const parts = text.split(/(?<![\w./-])([\w./-]+\.ts:\d+)/);
+  const parts = text.split(/(?<![\w./-])([\w./-]+\.ts(?::\d+){1,2})/);
   return parts.map((part, index) => (index % 2 === 0 ? html`${part}` : html`<a class="location">${part}</a>`));
 }
 
@@ -74,11 +76,11 @@ ${renderCommand(`npm run replay -- ${file}`)}</details>`;
 
 function renderPeers({ id }: Cause, { student, misconceptions }: PlaceInClass): Html | undefined {
   const students = misconceptions.get(id);
-  if (!students) return undefined;
+  if (!students || students.length === 1) return undefined;
 
   const index = students.indexOf(student);
   const renderLink = (peer: string | undefined, key: string, text: string) =>
     peer !== undefined && html`<a href="${peer}.html#${id}"><kbd>${key}</kbd> ${text}</a>`;
-  return html`<p class="peers"><a href="../index.html#${id}">${index + 1} of ${students.length} with this misconception</a>
+  return html`<p class="peers"><a href="../index.html#${id}">${index + 1} of ${students.length} with this failure</a>
 ${renderLink(students[index - 1], "K", "previous")} ${renderLink(students[index + 1], "J", "next")}</p>`;
 }

@@ -2,6 +2,7 @@
 import { isTests, shortNameOf } from "@workbook/intake/internal";
 import type { Grade } from "../../grade/gradebook.ts";
 import type { Standing } from "../../graded-class.ts";
+import { abbreviateTask } from "../../store-download.ts";
 import { readCountedFiles, type ScoredAttempt } from "../attempts.ts";
 import { type Cause, listCauses } from "../causes.ts";
 import { highlightLines, renderInlineMarkdown } from "../markup.ts";
@@ -126,7 +127,7 @@ function listCommands(standing: Standing, { report, inClass }: View): Record<str
 }
 
 function formatStudentCommand(report: Report, { student, task }: Pick<Grade, "student" | "task">, options: string) {
-  return formatClassCommand(report, `--student ${student} --task ${task} ${options}`);
+  return formatClassCommand(report, `--student ${student} --task ${abbreviateTask(task)} ${options}`);
 }
 
 function renderCommands(prefix: string, commands: Readonly<Record<string, string>>): Html {

@@ -1,8 +1,9 @@
 /** Renders a result's requirements by what the grader established: not passed, proved, only tested, or not checked. */
 import type { RequirementRecord } from "@workbook/grading";
 import { describeProof, summarizeProof } from "@workbook/grading/feedback";
+import { plural } from "@workbook/harness/internal";
 import { grouped } from "@workbook/intake";
-import { type VisibleRecord, visibleRecords } from "../../exports/results-files.ts";
+import { joinParts, type VisibleRecord, visibleRecords } from "../../exports/results-files.ts";
 import type { Cause } from "../causes.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 import { listReadable, type View } from "./view.ts";
@@ -13,7 +14,7 @@ const sections = [
   {
     kind: "tested",
     title: "Only tested",
-    meaning: "Some or all of the runs were random or fixed, so a rare bug can remain.",
+    meaning: "Not every schedule was tried, so a rare bug can remain.",
   },
   { kind: "proved", title: "Proved", meaning: "No schedule within the stated bounds breaks these." },
 ] as const;
@@ -30,12 +31,9 @@ export function renderRequirements(records: readonly RequirementRecord[], causes
   const concealedSum = readable.length < records.length && visibleRecords(view.report.data.settings, records).at(-1);
   const passedCount = records.filter(({ status }) => status === "passed").length;
   const passesAll = passedCount === records.length;
-  const counts = sections.flatMap(({ kind, title }) =>
-    groups.has(kind) ? `${groups.get(kind)?.length} ${title.toLowerCase()}` : [],
-  );
 
   return html`<h3${passesAll && html` class="verdict passed"`}>${passedCount} of ${records.length} requirements pass</h3>
-${passesAll && html`<p class="advice">${counts.toReversed().join(", ")}.</p>${renderUnchecked()}`}${lists}
+${passesAll && renderSummary(readable)}${lists}
 ${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}`;
 }
 
@@ -47,8 +45,24 @@ function classify(record: RequirementRecord): (typeof sections)[number]["kind"] 
   return searches > 0 ? "proved" : "tested";
 }
 
-function renderUnchecked(): Html {
-  return html`<h4>Not checked <span class="muted">More nodes or faults than these checks allow, and the code's style.</span></h4>`;
+/** What full marks do and don't establish. */
+function renderSummary(records: readonly RequirementRecord[]): Html {
+  const { sampledEvents, unchecked } = summarizeProof(records);
+  const provedCount = records.filter((record) => classify(record) === "proved").length;
+  const testedCount = records.length - provedCount;
+
+  const proved = provedCount > 0 && `${plural(provedCount, "requirement")}, for every schedule within the bounds below.`;
+  const tested = joinParts(
+    " ",
+    testedCount > 0 && `${plural(testedCount, "requirement")}.`,
+    testedCount === 0 && sampledEvents > 0 && "some further scenarios.",
+    sampledEvents > 0 && `Random simulations ran ${sampledEvents.toLocaleString("en-US")} events.`,
+  );
+  const gaps = unchecked.map(({ title, reason }) => `${reason} (For “${title}”.)`);
+
+  const renderLine = (label: string, text: string | false) => text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
+  return html`${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
+${[...gaps, "more nodes or faults than these checks have, and the code's style."].map((gap) => renderLine("Not checked", gap))}`;
 }
 
 function describeOutcome(record: RequirementRecord, causes: readonly Cause[]): HtmlValue {

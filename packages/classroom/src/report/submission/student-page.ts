@@ -1,8 +1,8 @@
 /** Renders a student's page, which has a tab for each task: its score, its attempts, and two panes for each attempt. */
 import type { Student } from "@workbook/intake";
-import { isTests, shortNameOf } from "@workbook/intake/internal";
 import type { Grade } from "../../grade/gradebook.ts";
 import { getStanding, type Standing } from "../../graded-class.ts";
+import { abbreviateTask } from "../../store-download.ts";
 import { listScoredAttempts } from "../attempts.ts";
 import { type Html, html, renderPage } from "../page.ts";
 import { renderPanels, renderTabBar } from "../widgets.ts";
@@ -17,7 +17,7 @@ export function studentPage({ id, name }: Student, view: View): string {
   const opening = findOpeningTask(standings, view);
   const tabs = standings.map((standing) => ({
     id: standing.task,
-    label: html`<b>${shortNameOf(standing.task)}${isTests(standing.task) && " tests"}</b> ${describeScore(standing)}`,
+    label: html`<b>${abbreviateTask(standing.task)}</b> · ${describeScore(standing)}`,
     body: renderTask(standing, view),
     classes: "task",
     isOpen: standing === opening,
@@ -60,11 +60,17 @@ function renderNotices({ student, task, records }: Standing, view: View): Html |
   const comment = view.report.data.noteFor(student, task)?.comment;
 
   const notices = [
-    ...issues.map(({ why, next }) => html`<p class="decision"><b>${why}</b>${next && ` → ${next}`}</p>`),
+    ...(issues.length > 0 ? [renderDecision(issues)] : []),
     ...(comment ? [html`<p class="comment">${comment}</p>`] : []),
     ...onConcealed.map((text) => html`<p class="comment"><b>A hidden requirement:</b> ${text}</p>`),
   ];
   return notices.length > 0 && html`<div class="notices" tabindex="0">${notices}</div>`;
+}
+
+function renderDecision(issues: PlaceInClass["issues"]): Html {
+  const steps = new Set(issues.flatMap(({ next }) => next || []));
+  return html`<details class="decision"><summary><b>Needs a decision:</b> ${issues.map(({ why }) => why).join(" · ")}</summary>
+${[...steps].map((step) => html`<p>→ ${step}</p>`)}</details>`;
 }
 
 function renderAttempts(grade: Grade, standing: Standing, view: View): Html | false {
@@ -74,7 +80,7 @@ function renderAttempts(grade: Grade, standing: Standing, view: View): Html | fa
     const id = `${grade.task}-attempt-${index + 1}`;
     const gap = result ? "no verdict" : "not graded";
     const score = points === undefined ? gap : `${points} of ${grade.worth}`;
-    const label = html`${handInText(submission, data.settings)}: <b>${score}${isCounted && !grade.override && ", counts"}</b>`;
+    const label = html`${handInText(submission, data.settings)} · <b>${score}${isCounted && !grade.override && ", counts"}</b>`;
 
     const panes = isCounted ? renderCountedWork(standing, view) : renderOtherAttempt(id, attempt, grade, view);
     return {
