@@ -190,26 +190,29 @@ async function expectOwnWork(dir: string, from: string, listed: readonly Person[
   for (const { id, hasWork } of listed) expect([id, returned.get(id)]).not.toEqual([id, hasWork ? "0" : full]);
 }
 
-it.each(Object.entries(platforms))("%s", async (platform, { list: [header, rowOf], placeOf, hasOnlyNames }) => {
-  await fc.assert(
-    fc.asyncProperty(people, async (all) => {
-      const listed = all.filter(({ isInRoster }, at) => isInRoster || at === 0);
-      // Nor can a program, if the platform's number of the outsider is the student's id by chance.
-      const isAlone = (one: Person) =>
-        !listed.includes(one) &&
-        listed.some((other) => nameOf(other) === nameOf(one) && (!other.hasWork || other.id === one.number));
-      const rosterOf = (idOf: (one: Person) => string) =>
-        `${[header, ...listed.map((one) => rowOf(one, idOf(one)))].join("\n")}\n`;
-      const { dir, from } = classOf(rosterOf(({ id, hasId }) => (hasId ? id : "")));
-      const handedIn = all.filter((one) => one.hasWork && !(hasOnlyNames && isAlone(one)));
-      for (const [at, one] of handedIn.entries())
-        for (const [name, text] of Object.entries(work(one))) writeFiles(from, { [placeOf(one, at) + name]: text });
-      if (platform === "Gradescope") writeFiles(from, { "submission_metadata.yml": submittersOf(handedIn) });
-      await expectOwnWork(dir, from, listed);
-      // The next class list has the ids of all students.
-      writeFiles(dir, { "roster.csv": rosterOf(({ id }) => id) });
-      await expectOwnWork(dir, from, listed);
-    }),
-    { seed: 48, numRuns: 12 },
-  );
-});
+it.each(Object.entries(platforms))(
+  "submissions from %s are matched to students with any names",
+  async (platform, { list: [header, rowOf], placeOf, hasOnlyNames }) => {
+    await fc.assert(
+      fc.asyncProperty(people, async (all) => {
+        const listed = all.filter(({ isInRoster }, at) => isInRoster || at === 0);
+        // Nor can a program, if the platform's number of the outsider is the student's id by chance.
+        const isAlone = (one: Person) =>
+          !listed.includes(one) &&
+          listed.some((other) => nameOf(other) === nameOf(one) && (!other.hasWork || other.id === one.number));
+        const rosterOf = (idOf: (one: Person) => string) =>
+          `${[header, ...listed.map((one) => rowOf(one, idOf(one)))].join("\n")}\n`;
+        const { dir, from } = classOf(rosterOf(({ id, hasId }) => (hasId ? id : "")));
+        const handedIn = all.filter((one) => one.hasWork && !(hasOnlyNames && isAlone(one)));
+        for (const [at, one] of handedIn.entries())
+          for (const [name, text] of Object.entries(work(one))) writeFiles(from, { [placeOf(one, at) + name]: text });
+        if (platform === "Gradescope") writeFiles(from, { "submission_metadata.yml": submittersOf(handedIn) });
+        await expectOwnWork(dir, from, listed);
+        // The next class list has the ids of all students.
+        writeFiles(dir, { "roster.csv": rosterOf(({ id }) => id) });
+        await expectOwnWork(dir, from, listed);
+      }),
+      { seed: 48, numRuns: 12 },
+    );
+  },
+);

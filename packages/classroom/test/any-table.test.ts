@@ -15,7 +15,7 @@ it.each([
   { separator: ",", marked: false },
   { separator: ",", marked: true },
   { separator: ";", marked: true },
-] as const)("as $separator separates them, with a mark: $marked", ({ separator, marked }) => {
+] as const)("a table separated by $separator keeps every cell (byte order mark: $marked)", ({ separator, marked }) => {
   const comesBack = fc.property(table, (rows) => {
     const [byComma, bySemicolon] = parseCandidateTables(csv(rows, { separator, marked }));
     const read = separator === "," ? byComma : bySemicolon;

@@ -107,11 +107,11 @@ async function withstands(shop: string, { neverEnds }: Attack, effects: readonly
   }
 }
 
-test.runIf(process.env["CI"])("where everything is tested, the attacks are", () => {
+test.runIf(process.env["CI"])("the attack tests aren't skipped in CI", () => {
   expect(missing).toBe("");
 });
 
-test.runIf(held)("honest work is answered for", async () => {
+test.runIf(held)("an honest submission runs in the sandbox", async () => {
   expect(await asked(right["shop.ts"]!)).toMatchObject([{ effects: honest }, { effects: honest }]);
   expect(attacks.length).toBeGreaterThanOrEqual(36);
   expect(new Set(attacks.map(({ name }) => name)).size).toBe(attacks.length);
@@ -120,7 +120,7 @@ test.runIf(held)("honest work is answered for", async () => {
 describe.runIf(held)("the grader withstands", () => {
   describe.each(attacks.map((attack): [string, Attack] => [attack.name, attack]))("%s", (_name, attack) => {
     test("by itself", () => withstands(withAttack(idle, attack, "message", canaries), attack, []));
-    test("on the back of a correct solution", () =>
+    test("inside a correct solution", () =>
       withstands(withAttack(right["shop.ts"]!, attack, "message", canaries), attack, honest));
     if (!attack.asImport)
       test("when the file is loaded", () =>

@@ -91,17 +91,22 @@ describe("the attempt that counts", () => {
       { points: 40, penalty: 0, lateDays: 0, final: 8 },
       "Of 3 attempts, the one from 30 Nov 2026, 11:30 counts: the last on time.",
     ],
-  ] as const)("is the %s, though they were collected on three days", async (attempt, texts, grade, sentence) => {
-    const { dir } = await threeDays(attempt);
-    expect(graded(dir)).toMatchObject({ texts, grade });
-    writeReport(root, dir);
-    const page = readFileSync(join(dir, "report/students/ann.html"), "utf8");
-    expect(page).toContain(sentence);
-    expect(page).toContain(`+${texts.find((text) => sentence.includes({ one: "29", two: "30", three: " 3 " }[text]))}`);
-    expect(page).not.toContain("not graded yet");
-  });
+  ] as const)(
+    "is the %s, even if the attempts were collected on different days",
+    async (attempt, texts, grade, sentence) => {
+      const { dir } = await threeDays(attempt);
+      expect(graded(dir)).toMatchObject({ texts, grade });
+      writeReport(root, dir);
+      const page = readFileSync(join(dir, "report/students/ann.html"), "utf8");
+      expect(page).toContain(sentence);
+      expect(page).toContain(
+        `+${texts.find((text) => sentence.includes({ one: "29", two: "30", three: " 3 " }[text]))}`,
+      );
+      expect(page).not.toContain("not graded yet");
+    },
+  );
 
-  it("is graded again once there is a newer one", async () => {
+  it("is marked as outdated when a newer one arrives", async () => {
     const { dir, from } = await threeDays("best");
     graded(dir);
     await handIn(from, "four", "2026-12-04");
@@ -111,7 +116,7 @@ describe("the attempt that counts", () => {
   });
 });
 
-describe("the class keeps", () => {
+describe("stored attempts", () => {
   const textsOf = async (dir: string, from: string) => {
     const { submissions } = await collectClass(dir, from);
     const [{ attempts = [], hash }] = submissions as [(typeof submissions)[0]];
@@ -121,20 +126,20 @@ describe("the class keeps", () => {
     return files.map((file) => readFileSync(join(file, "coordinator.ts"), "utf8"));
   };
 
-  it("each attempt once, however often the same download is collected", async () => {
+  it("collecting a download again doesn't duplicate its attempts", async () => {
     const { dir, from } = await threeDays();
     expect(await textsOf(dir, from)).toEqual(["one", "two", "three"]);
     expect(await textsOf(dir, from)).toEqual(["one", "two", "three"]);
   });
 
-  it("all attempts of one download", async () => {
+  it("all attempts in one download are kept", async () => {
     const { dir, from } = classOf("id,name\nann,Ann Lee\n", [task], due);
     await add(from, `ann_attempt_2026-11-30-10-00-00_${task}.zip`, "two", "2026-11-30");
     await add(from, `ann_attempt_2026-11-29-10-00-00_${task}.zip`, "one", "2026-11-29");
     expect(await textsOf(dir, from)).toEqual(["one", "two"]);
   });
 
-  it("none that turns out to be another student's: the one before takes its place", async () => {
+  it("an attempt that turns out to be another student's is replaced by the previous one", async () => {
     const { dir, from } = classOf("id,name\nann,Ann Lee\nbob,Bob Ek\n", [task], due);
     await handIn(from, "ann's", "2026-11-29");
     await collectClass(dir, from);
@@ -158,7 +163,7 @@ describe("the class keeps", () => {
     ]);
   });
 
-  it("nothing of a student whom it forgets", async () => {
+  it("forgetting a student deletes their attempts", async () => {
     const { dir } = await threeDays();
     for (const { carryOut } of forgetStudent(root, dir, "ann")) carryOut();
     expect(existsSync(join(classFolder(dir).attempts, "ann"))).toBe(false);

@@ -69,7 +69,7 @@ function run({ repositories, last = "new", state = "failure" }: Given) {
 const toldOf = (name: string) => [`repos/${name}/statuses/c1`, `repos/${name}/commits/c1/comments`];
 
 describe.runIf(process.platform === "linux")("the script for GitHub", () => {
-  test("takes names and addresses, with the line ends of all systems", () => {
+  test("accepts repository names and URLs, with any line endings", () => {
     const repositories = "# the class\r\nclass/ann\r\n https://github.com/class/bob.git\r\nclass/cyd";
     expect(run({ repositories }).told).toEqual(["class/ann", "class/bob", "class/cyd"].flatMap(toldOf));
   });
@@ -106,7 +106,7 @@ describe.runIf(process.platform === "linux")("the script for GitHub", () => {
     expect(run({ repositories: "# none yet\n" }).status).toBe(0);
   });
 
-  test("gives the runner no commands from the grader's log", () => {
+  test("doesn't let the grader's log inject workflow commands", () => {
     const { stdout } = run({ repositories: "class/ann\n" });
     const [, word] = /^::stop-commands::(\S+)$/m.exec(stdout) ?? [];
     const [before, after] = ["::error::a file", `\n::${word}::\n`].map((text) => stdout.indexOf(text));

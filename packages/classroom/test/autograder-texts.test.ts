@@ -58,11 +58,11 @@ test("a comment on GitHub has at most 65,536 characters, and says so if requirem
   expect(commentOn(failing("order 2 is lost", 40))).not.toContain("The rest is too long");
 });
 
-test("Gradescope takes no part of a text for markup", () => {
+test("Gradescope is told to treat all output as plain text", () => {
   expect(gradescopeFile(failing("Node<Order>"), settings)).toMatchObject({ output_format: "text" });
 });
 
-test("results hold no character that a database refuses", () => {
+test("results contain no character that a database rejects", () => {
   const rules = readClassRules(root, task, undefined);
   for (const platform of ["gradescope", "prairielearn"] as const) {
     const home = createTempFolder("texts-");
@@ -72,7 +72,7 @@ test("results hold no character that a database refuses", () => {
   }
 });
 
-test("PrairieLearn shows the reason once why work was not graded", () => {
+test("PrairieLearn says only once why a submission wasn't graded", () => {
   const { submission, grade } = failing("");
   const problems = ["holds essay.pdf, but no TypeScript source"];
   const refused: GradedSubmission = {

@@ -158,7 +158,7 @@ describe("an archive", () => {
   });
 
   test.each(["gradescope", "prairielearn", "github"] as const)(
-    "for %s has no gap that is not filled",
+    "for %s has no unfilled placeholder",
     async (platform) => {
       const files = [...(await filesFor(platform))].filter(([path]) => !path.includes("grader/"));
       expect(files.filter(([, text]) => /(?<!\$)\{\s*\{/.test(String(text))).map(([path]) => path)).toEqual([]);
@@ -173,7 +173,7 @@ describe("an archive", () => {
   });
 });
 
-test("an archive that cannot be written is an error with a clear message, and leaves no part of a file", async () => {
+test("failing to write an archive gives a clear error, and leaves no partial file", async () => {
   const folder = createTempFolder("autograder-");
   mkdirSync(join(folder, "grader.zip"));
   await expect(writeAutograder(join(folder, "grader.zip"), new Map([["a", "b"]]))).rejects.toMatchObject({
@@ -275,7 +275,7 @@ test("work without a verdict gets no 0, and students do not read the instructor'
   expect(JSON.stringify(files)).not.toMatch(/heard|0 of 100/);
 });
 
-test("a platform gets points out of 100 without errors of rounding, whatever the task is worth", () => {
+test("a platform gets points out of 100 without rounding errors, whatever the task is worth", () => {
   const { dir } = newClass([], []);
   const tasks = { [task]: { worth: 1 } };
   writeFiles(dir, { "class.json": JSON.stringify({ schema: "workbook.class/1", name: "DS", tasks }) });

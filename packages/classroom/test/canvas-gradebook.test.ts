@@ -38,7 +38,7 @@ function returned(text: string | Buffer, options: ReturnOptions = {}, from = dir
 /** The last cell of each student, by the first one. */
 const lastCells = ({ text }: { text: string }) => (parse(text) as string[][]).slice(2).map((row) => row.at(-1));
 
-test("points stand in the assignment's column, and every other cell is as it was", () => {
+test("points go into the assignment's column, and all other cells stay unchanged", () => {
   const { text, columns, absent } = returned(gradebook);
   expect(text).toBe(gradebook.replace('often",,', 'often",5,').replace("B,,3.00", "B,,8.5"));
   expect(absent).toEqual(["1003"]);
@@ -63,28 +63,28 @@ describe("students", () => {
     ["SIS Login ID", '"Lee, Bo",1,x,1002,A,', '"Müller, Zoë",2,z,1001@example.org,A,'],
     ["an address as login", '"Lee, Bo",1,x,BO@example.org,A,', '"Müller, Zoë",2,z,zm@example.org,A,'],
     ["a name that nobody else has", '"Lee, Bo",1,x,y,A,', '"Müller, Zoë",2,z,w,A,'],
-  ])("are known by %s", (_, ...rows) => {
+  ])("are matched by %s", (_, ...rows) => {
     expect(lastCells(returned(table(...rows)))).toEqual(["10", "17"]);
   });
 
-  test("do not get the grades of those whose id is their number in Canvas", () => {
+  test("don't get the grade of a classmate whose id equals their Canvas number", () => {
     const rows = ['"Lee, Bo",1001,1002,bo,A,', '"Müller, Zoë",1003,1001,zoe,A,', '"Day, Cy",1002,1003,cy,A,'];
     expect(lastCells(returned(table(...rows)))).toEqual(["10", "17", "0"]);
     const withoutSis = table('"Kim, Al",1001,,al,A,', '"Fox, Di",1002,,di,A,');
     expect(returned(withoutSis)).toMatchObject({ absent: ["1001", "1002", "1003"], text: withoutSis });
   });
 
-  test("are known by their addresses, also if numbers mean others and names differ", () => {
+  test("are matched by email address, even if their numbers and names disagree", () => {
     const rows = ['"Bee",1001,x,bo@example.org,A,', '"Zed",1002,y,zm@example.org,A,'];
     expect(lastCells(returned(table(...rows)))).toEqual(["10", "17"]);
   });
 
-  test("of one name need an id", () => {
+  test("who share a name need an id", () => {
     const rows = ['"Lee, Bo",1,x,y,A,', '"Lee, Bo",2,z,w,A,'];
     expect(lastCells(returned(table(...rows)))).toEqual(["", ""]);
   });
 
-  test("keep what Canvas says of them, and lose a zero for work that is not due", () => {
+  test("keep their Canvas grade, except a zero for work that isn't due", () => {
     const rows = ['"Lee, Bo",501,1002,bo,A,EX', '"Müller, Zoë",502,1001,zoe,A,N/A', '"Day, Cy",503,1003,cy,A,7'];
     expect(returned(table(...rows)).columns[0]).toMatchObject({
       written: 1,
@@ -104,7 +104,7 @@ describe("columns", () => {
   const chosen = (columns: readonly string[], ...names: string[]) =>
     returned(table(...names), { columns }, both).columns.map(({ task, column }) => [task, column]);
 
-  test("are known by a task's name, and not by a part of another one's", () => {
+  test("are matched by a task's name, and not by part of another task's name", () => {
     const names = ["Resit: two-phase commit (1)", "02 Coordinator Recovery (2)", "Two-Phase Commit (3)"];
     expect(chosen([], ...names)).toEqual([
       [first, names[2]],
@@ -131,17 +131,17 @@ describe("columns", () => {
       'both "Two-phase commit A (1)" and "Two-phase commit B (2)" match',
     ],
     [["02=Homework 3"], ["Homework 1 (1)", "Homework 2 (2)"], second, 'there is no grade column "Homework 3" for'],
-  ])("that are not clear are listed, with a way to name one: %j %j", (columns, names, task, problem) => {
+  ])("that are ambiguous are listed, with a way to choose one: %j %j", (columns, names, task, problem) => {
     const sentence = `${problem} ${task}. Specify the column, as in --column '${task}=${names[0]}'. The columns are:\n  ${names.join("\n  ")}`;
     expect(() => chosen(columns, ...names)).toThrow(sentence);
   });
 
-  test("are named together with a task of the class", () => {
+  test("can be chosen only for a task of the class", () => {
     expect(() => chosen(["Homework 1"], "Homework 1 (1)")).toThrow(`"Homework 1" names no task of the class`);
   });
 });
 
-test("a gradebook keeps its language: separators, decimals, and the mark of its encoding", () => {
+test("a gradebook keeps its separators, decimal format and byte order mark", () => {
   const german =
     "\ufeffStudent;ID;SIS Login ID;Section;Two-phase commit (71)\n    Points Possible;;;;10,00\nLee, Bo;1;1002;A;\n";
   expect(returned(german).text).toBe(german.replace("1002;A;", "1002;A;5"));
@@ -150,13 +150,13 @@ test("a gradebook keeps its language: separators, decimals, and the mark of its 
   expect(returned(zoe).text).toBe(zoe.replace("1001;A;", "1001;A;8,5"));
 });
 
-test("semicolons without any decimals leave the comma to points", () => {
+test("a gradebook with semicolons and no decimals gets decimal commas", () => {
   const table =
     "Student;ID;SIS Login ID;Section;Two-phase commit (71)\n    Points Possible;;;;10\nMüller, Zoë;1;1001;A;\n";
   expect(returned(table).text).toBe(table.replace("1001;A;", "1001;A;8,5"));
 });
 
-test("a grade that is there already stays as Canvas wrote it", () => {
+test("an unchanged grade keeps Canvas's formatting", () => {
   const table = `${header},Two-phase commit (71)\n    Points Possible,,,,,20.00\n"Müller, Zoë",1,1001,z,A,17.00\n`;
   expect(returned(table)).toMatchObject({ text: table, columns: [{ written: 1, replaced: [] }] });
 });
@@ -196,15 +196,15 @@ Lee,Bo,9,x,A,,50.00
   expect(returned(table).text).toBe(table.replace("x,A,", "x,A,10"));
 });
 
-test("an assignment out of nothing takes points in the class's own scale", () => {
+test("an assignment worth zero points gets points on the class's scale", () => {
   const table = `${header},Two-phase commit (71)\n    Points Possible,,,,,0.00\n"Lee, Bo",501,1002,bo,A,\n`;
   expect(returned(table)).toMatchObject({ columns: [{ scale: undefined }], text: table.replace("bo,A,", "bo,A,10") });
 });
 
-test.each(["sep=,\n", "Table 1\n"])("a line of a spreadsheet above the gradebook is dropped: %j", (line) => {
+test.each(["sep=,\n", "Table 1\n"])("a line that a spreadsheet added above the header is dropped: %j", (line) => {
   expect(returned(line + gradebook).text).toBe(returned(gradebook).text);
 });
 
-test("another table is no gradebook", () => {
+test("a table that isn't a gradebook is rejected", () => {
   expect(() => returned("id,name\n1001,Bo\n")).toThrow("is not a Canvas gradebook");
 });

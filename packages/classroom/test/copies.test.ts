@@ -87,7 +87,7 @@ const ownCoordinator = `export class Coordinator {
   }
 }`;
 
-test("the starter, code that doesn't parse, and the same design in other words are no copies", () => {
+test("the starter, code that doesn't parse, and a rewrite of the same design aren't reported as copies", () => {
   const starter = readTexts(join(root, "exercises", task, "starter"));
   for (const text of [starter["coordinator.ts"]!, "export class {", ownCoordinator])
     expect(findOriginal({ ...starter, "coordinator.ts": text })).toBeUndefined();

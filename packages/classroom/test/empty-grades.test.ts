@@ -28,7 +28,7 @@ function told(given: Partial<Given>, due: string | undefined, more: Partial<Clas
 const nothing = { tables: ["", ""], scores: [undefined, undefined] };
 const zero = { why: undefined, tables: ["0", "0"], scores: [0, 0] };
 
-test("missing work is a zero once the task was due, or when it is never due", () => {
+test("missing work gets a zero after the deadline, or if the task has none", () => {
   expect(told({ status: "missing" }, past)).toEqual(zero);
   expect(told({ status: "missing" }, undefined)).toEqual(zero);
   expect(told({ isUntouched: true }, past)).toEqual(zero);
@@ -41,29 +41,29 @@ test("nothing is reported for a task that is not due, unless the student has beg
   expect(told({ points: 50 }, future)).toEqual({ why: undefined, tables: ["10", "10"], scores: [50, 0.5] });
 });
 
-test("work may have come in after the last collection, and before the deadline", () => {
+test("missing work gets no zero if the last collection was before the deadline", () => {
   const collected = { collectedAt: "2020-01-09T12:00:00Z" };
   expect(told({ status: "missing" }, past, collected)).toEqual({ why: "not collected since due", ...nothing });
   expect(told({ points: 50 }, past, collected).tables).toEqual(["10", "10"]);
 });
 
-test("work that was collected and not graded yet is no zero", () => {
+test("collected work gets no zero while it waits to be graded", () => {
   expect(told({ status: "missing", isCollectedSince: true }, past)).toEqual({ why: "not graded", ...nothing });
 });
 
 test.each([
   ["refused", "refused"],
   ["fault", "no verdict"],
-] as const)("a submission that is %s has no points, until they are given by hand", (status, why) => {
+] as const)("a submission with the status %s has no points until it's graded manually", (status, why) => {
   expect(told({ status }, past)).toEqual({ why, ...nothing });
   expect(told({ status, byHand: 40 }, past)).toEqual({ why: undefined, tables: ["8", "8"], scores: [40, 0.4] });
 });
 
-test("points by hand count before the deadline too", () => {
+test("a manual grade counts even before the deadline", () => {
   expect(told({ status: "missing", byHand: 40 }, future).tables).toEqual(["8", "8"]);
 });
 
-test("an export takes back results that no longer hold", () => {
+test("an export removes outdated results", () => {
   const students = [{ id: "ann", name: "Ann" }];
   const dir = classToExport({ students, tasks: { [task]: past }, grades: [{ student: "ann", task, status: "fault" }] });
   const graded = classToExport({ students, tasks: { [task]: past }, grades: [{ student: "ann", task, points: 50 }] });
@@ -78,7 +78,7 @@ test("an export takes back results that no longer hold", () => {
   expect(existsSync(results)).toBe(false);
 });
 
-test("a task is out of what its published grades are out of, whatever the settings say since", () => {
+test("an export uses the published worth of a task, even if the settings have changed since", () => {
   const students = [{ id: "ann", name: "Ann" }];
   const dir = classToExport({ students, tasks: { [task]: past }, grades: [{ student: "ann", task, points: 50 }] });
   const settings = join(dir, "class.json");

@@ -13,7 +13,7 @@ const exported = exportClass(dir);
 const text = (path: string) => readFileSync(join(dir, "exports", path), "utf8");
 const rows = (path: string) => parse(text(path)) as string[][];
 
-test("who has no verdict is named, and is nobody's zero", () => {
+test("a student without a verdict is listed, and doesn't get a zero", () => {
   expect(exported.without).toMatchObject([{ student: "bob", task }]);
   expect(rows("canvas.csv")[3]?.at(-1)).toBe("");
   expect(rows("moodle.csv")[2]?.at(-1)).toBe("");
@@ -27,7 +27,7 @@ test("no cell is a formula, and every name survives", () => {
   expect(rows("canvas.csv")[2]?.[0]).toBe(name);
 });
 
-test("requirement by requirement", () => {
+test("the table of requirements has a row for each student and requirement", () => {
   expect(
     rows("requirements.csv")
       .slice(1)
@@ -51,7 +51,7 @@ test("a class list from Canvas gives each student's ids back as Canvas has them"
 });
 
 // Canvas's guide to importing grades: the first columns identify the student, and the second row has the points possible.
-test("as Canvas imports grades", () => {
+test("the Canvas table follows Canvas's import format", () => {
   const [header, possible, ...students] = rows("canvas.csv");
   expect(header).toEqual(["Student", "ID", "SIS User ID", "SIS Login ID", "Section", task]);
   expect(possible?.[0]?.trim()).toBe("Points Possible");
@@ -64,7 +64,7 @@ test("as Canvas imports grades", () => {
 });
 
 // Moodle's grade import: a header, a column that identifies users, and a column for each item.
-test("as Moodle imports grades", () => {
+test("the Moodle table follows Moodle's import format", () => {
   expect(rows("moodle.csv").map((row) => row.slice(1).join("|"))).toEqual([
     `ID number|Email address|${task}`,
     "ann|ann@example.org|6",
@@ -93,7 +93,7 @@ const gradescope = z.strictObject({
   ),
 });
 
-test("as Gradescope reads an autograder", () => {
+test("the Gradescope results follow its autograder format", () => {
   const results = gradescope.parse(JSON.parse(text(`gradescope/${task}/ann/results.json`)));
   expect(results).toMatchObject({ score: 30, output: "10 of 100 points were deducted for lateness." });
   expect(results.tests.map(({ number, status, visibility }) => [number, status, visibility])).toEqual([
@@ -119,12 +119,12 @@ const prairieLearn = z.strictObject({
   ),
 });
 
-test("as PrairieLearn reads an external grader", () => {
+test("the PrairieLearn results follow its external grader format", () => {
   const results = prairieLearn.parse(JSON.parse(text(`prairielearn/${task}/ann/results.json`)));
   expect([results.gradable, results.score, results.tests.length]).toEqual([true, 0.3, 2]);
 });
 
-test("as JUnit's XML: well formed, whatever a message holds", () => {
+test("the JUnit report is well-formed XML, whatever a message contains", () => {
   const xml = create(text("junit.xml")).end({ format: "object" }) as {
     testsuites: { testsuite: Record<string, unknown>[] };
   };

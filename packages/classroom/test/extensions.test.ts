@@ -45,7 +45,7 @@ function publishedOf(dir: string) {
   return { empty, headings, points: rows.slice(2).map((row) => row.at(-1)) };
 }
 
-test("work is late by the student's own deadline", async () => {
+test("lateness is measured from the student's own deadline", async () => {
   const { dir, from } = classWith({ ann: "2020-01-17T12:00:00Z", bob: "2020-01-17T12:00:00Z" });
   await handIn(join(from, "ann.zip"), "2020-01-15T11:00:00Z");
   await handIn(join(from, "bob.zip"), "2020-01-18T11:00:00Z");
@@ -58,7 +58,7 @@ test("work is late by the student's own deadline", async () => {
   expect(headings).toEqual(["20 of 20", "18 of 20", "10 of 20"]);
 });
 
-test("an extension counts that a student gets after the grading", async () => {
+test("an extension applies even if it's granted after grading", async () => {
   const { dir, from } = classWith({});
   await handIn(join(from, "ann.zip"), "2020-01-15T11:00:00Z");
   await collectClass(dir, from);
@@ -72,7 +72,7 @@ test("an extension counts that a student gets after the grading", async () => {
   expect(publishedOf(dir).points).toEqual(["20", "0", "0"]);
 });
 
-test("missing work is a zero only after the student's own deadline, and a collection since", async () => {
+test("missing work gets a zero only if it was collected after the student's own deadline", async () => {
   const { dir, from } = classWith({ ann: "2999-01-17T12:00:00Z", bob: "2020-01-17T12:00:00Z" });
   await collectClass(dir, from);
   const collectedAt = new Date("2020-01-15T12:00:00Z");
@@ -87,7 +87,7 @@ test("missing work is a zero only after the student's own deadline, and a collec
   expect(headings).toEqual(["not due yet", "not graded yet", "0 of 20"]);
 });
 
-test("a platform's mark for late work does not count against an extension, of which it may not know", async () => {
+test("a platform's late flag doesn't override an extension", async () => {
   const { dir, from } = classWith({ ann: "2020-01-17T12:00:00Z", bob: "2020-01-17T12:00:00Z" });
   await handIn(join(from, "ann_LATE_901_81_work.zip"), "2020-01-15T11:00:00Z");
   await handIn(join(from, "bob_LATE_902_82_work.zip"), "2020-01-18T11:00:00Z");

@@ -17,7 +17,7 @@ afterEach(() => {
 
 const manner: JobOptions = { root: "/", version: "0", level: "A", patienceMs: 10, jobMs: 60_000 };
 
-test("a result that cannot be kept is an error with a clear message, and leaves no part of a file", () => {
+test("failing to store a result gives a clear error, and leaves no partial file", () => {
   const folder = createTempFolder();
   const results = new Results(folder);
   mkdirSync(join(folder, "one.json"));
@@ -27,7 +27,7 @@ test("a result that cannot be kept is an error with a clear message, and leaves 
   expect(readdirSync(folder)).toEqual(["one.json"]);
 });
 
-test("a full or read-only disk is named, with what to do", () => {
+test("the error for a full or read-only disk says what to do", () => {
   const sentenceOf = (code: string) => unwritten("/class", Object.assign(new Error(code), { code })).message;
   expect(sentenceOf("ENOSPC")).toMatchInlineSnapshot(
     `"/class cannot be written to: the disk is full; free some space, then run the command again"`,
@@ -38,7 +38,7 @@ test("a full or read-only disk is named, with what to do", () => {
   expect(sentenceOf("EMFILE")).toMatchInlineSnapshot(`"/class cannot be written to: EMFILE"`);
 });
 
-test.runIf(isUnix)("a grading process that does not start is no verdict, and is tried again (needs Unix)", async () => {
+test.runIf(isUnix)("a grading process that fails to start gives no verdict, and is retried (needs Unix)", async () => {
   process.execPath = join(createTempFolder(), "node");
   const job = { key: "one", task: "00-warm-up", dir: "/one" };
   expect(existsSync(process.execPath)).toBe(false);
@@ -52,7 +52,7 @@ test.runIf(isUnix)("a grading process that does not start is no verdict, and is 
   expect(await new Worker().grade(job, manner)).toMatchObject({ kind: "unanswered" });
 });
 
-test("a worker that is ended while its process starts has no verdict", async () => {
+test("a worker that is stopped during startup gives no verdict", async () => {
   const worker = new Worker();
   const outcome = worker.grade({ key: "one", task: "00-warm-up", dir: "/one" }, manner);
   worker.end();

@@ -16,7 +16,7 @@ import {
 const task = "00-warm-up";
 const root = join(import.meta.dirname, "../../..");
 
-test("a student's data goes, and nobody else's", async () => {
+test("forgetting a student deletes their data, and nobody else's", async () => {
   const folder = await classOfTwo();
   const plan = forgetStudent(root, folder.dir, "ann");
   expect(existsSync(folder.submission("ann", task))).toBe(true);
@@ -34,7 +34,7 @@ test("a student's data goes, and nobody else's", async () => {
   expect(existsSync(folder.report)).toBe(false);
 });
 
-test("results go also before there are grades, but for those of another's work, be it the same", async () => {
+test("forgetting a student deletes their unpublished results, unless a classmate submitted the same files", async () => {
   const { dir, from } = newClass(["ann", "bob", "cyd"], [task, "01-two-phase-commit"]);
   const { results } = classFolder(dir);
   writeFiles(from, {

@@ -57,25 +57,28 @@ const platforms = Object.keys(returned) as (keyof typeof returned)[];
 it.each([
   ...platforms.flatMap((platform) => forms.map((form) => [platform, ...form] as const)),
   ["moodle", "utf-8", false, ":", "\n"] as const,
-])("%s: %s, with a mark: %s, separated by %j, with line ends %j", (platform, encoding, addBOM, separator, end) => {
-  const bytesWith = (choice: "$1" | "$2", [encoding, addBOM, separator]: Form) => {
-    const text = gradebooks[platform]!.replace(/(?<=\||^)<([^<>|]*)>([^<>|]*)>/gm, choice);
-    const signs: Readonly<Record<string, string>> = { "|": separator, "¦": "|", "\n": end };
-    return iconv.encode(
-      text.replace(/[|¦\n]/g, (sign) => signs[sign]!),
-      encoding,
-      { addBOM },
-    );
-  };
-  const form = [encoding, addBOM, separator] as const;
-  writeFileSync(file, bytesWith("$1", form));
-  const { file: written, absent } = returned[platform]();
-  const after = readable(platform, form);
-  const expected = bytesWith("$2", after);
-  expect(iconv.decode(readFileSync(written), after[0])).toBe(iconv.decode(expected, after[0]));
-  expect(readFileSync(written)).toEqual(expected);
-  expect(absent).toEqual(["703"]);
-});
+])(
+  "a %s gradebook in %s is filled in (byte order mark: %s, separator: %j, line ending: %j)",
+  (platform, encoding, addBOM, separator, end) => {
+    const bytesWith = (choice: "$1" | "$2", [encoding, addBOM, separator]: Form) => {
+      const text = gradebooks[platform]!.replace(/(?<=\||^)<([^<>|]*)>([^<>|]*)>/gm, choice);
+      const signs: Readonly<Record<string, string>> = { "|": separator, "¦": "|", "\n": end };
+      return iconv.encode(
+        text.replace(/[|¦\n]/g, (sign) => signs[sign]!),
+        encoding,
+        { addBOM },
+      );
+    };
+    const form = [encoding, addBOM, separator] as const;
+    writeFileSync(file, bytesWith("$1", form));
+    const { file: written, absent } = returned[platform]();
+    const after = readable(platform, form);
+    const expected = bytesWith("$2", after);
+    expect(iconv.decode(readFileSync(written), after[0])).toBe(iconv.decode(expected, after[0]));
+    expect(readFileSync(written)).toEqual(expected);
+    expect(absent).toEqual(["703"]);
+  },
+);
 
 it("the instructor is warned that Moodle's gradebook does not say what an assignment is out of", () => {
   writeFileSync(file, "First name,ID number,Assignment: Two-phase commit (Real)\nBo,702,\n");
@@ -97,7 +100,7 @@ it.each([
   expect(readFileSync(returned.moodle().file, "utf8")).toBe(withChoice("$2"));
 });
 
-it("a column of Moodle can be named without the word for its form", () => {
+it("a Moodle column can be named without its display type", () => {
   writeFileSync(file, "First name,ID number,Assignment: Homework 1 (Real),Quiz: Homework 1 (Real)\nBo,702,-,-\n");
   const [table] = returnToMoodle(dir, [file], { ...choices, columns: ["01=Quiz: Homework 1"] });
   expect(readFileSync(table!.file, "utf8")).toContain("\nBo,702,-,10\n");
@@ -116,7 +119,7 @@ it("columns with the same name cannot be told apart", () => {
   expect(returned.moodle).toThrow("has two columns Quiz: Two-phase commit (Real); rename one of them");
 });
 
-it("a login of Brightspace can be an address", () => {
+it("a Brightspace login can be an email address", () => {
   const text = "Username,Two-phase commit Points Grade <Numeric MaxPoints:20>,End-of-Line Indicator\n#b@x.org,,#\n";
   writeFileSync(file, text);
   expect(readFileSync(returned.brightspace().file, "utf8")).toBe(text.replace(",,", ",10,"));

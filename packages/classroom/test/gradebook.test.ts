@@ -75,11 +75,11 @@ test.each([
   ["2026-12-02T14:00:00+02:00", 1, 12],
   ["2026-12-02T12:00:01Z", 2, 8],
   ["2026-12-05T12:00:00Z", 4, 0],
-])("handed in at %s: %i days late, %i points", (handedIn, lateDays, final) => {
+])("work submitted at %s is %i days late, and gets %i points", (handedIn, lateDays, final) => {
   expect(gradesOf([submission("ann", { handedIn })], result(80))).toMatchObject([{ lateDays, final }]);
 });
 
-test("days late are counted by the class's clock", () => {
+test("late days are counted in the class's time zone", () => {
   const berlin = classSettingsSchema.parse({
     ...settings,
     timeZone: "Europe/Berlin",
@@ -89,14 +89,14 @@ test("days late are counted by the class's clock", () => {
   expect(gradesOf([late], result(80), undefined, berlin)).toMatchObject([{ lateDays: 1, final: 12 }]);
 });
 
-test("who has handed in nothing has no points; who has no result yet has no row", () => {
+test("a missing submission gets no points, and an ungraded one gets no row", () => {
   expect(gradesOf([submission("ann", { status: "missing" })], undefined)).toMatchObject([
     { status: "missing", final: 0 },
   ]);
   expect(gradesOf([submission("ann")], undefined)).toEqual([]);
 });
 
-test("what was given by hand counts instead, late or not, until it is taken back; nothing is erased", () => {
+test("a manual grade replaces the points and the late penalty until it's removed, and stays in the log", () => {
   const file = join(createTempFolder("class-"), "overrides.jsonl");
   const at = "2026-12-07T00:00:00Z";
   const say = (points: number | null) =>
@@ -111,7 +111,7 @@ test("what was given by hand counts instead, late or not, until it is taken back
   expect(() => readOverrides(file)).toThrow(`${file}:1 is not a valid override`);
 });
 
-test("differences are of what counts", () => {
+test("two gradebooks are compared by their final grades", () => {
   const head = { schema: "workbook.gradebook/1", name: "DS", grader: "g", level: "A" } as const;
   const bookOf = (points: number, students: readonly string[]) => {
     return { ...head, grades: students.flatMap((id) => gradesOf([submission(id)], result(points))) };
@@ -125,7 +125,7 @@ test("differences are of what counts", () => {
   ]);
 });
 
-test("a result is there whole or not at all", () => {
+test("a result is written atomically", () => {
   const folder = createTempFolder("results-");
   writeFileSync(join(folder, "k.json.1.part"), "half");
   const results = new Results(folder);
@@ -134,7 +134,7 @@ test("a result is there whole or not at all", () => {
   expect(results.get("k")).toEqual(result(80));
 });
 
-test("a class has one grader; a killed one's claim is void", () => {
+test("only one grader can lock a class, and a killed grader's lock is ignored", () => {
   const dir = createTempFolder("class-");
   const unlock = lockClass(dir);
   expect(() => lockClass(dir)).toThrow(`process ${process.pid} is using ${dir}`);
@@ -143,7 +143,7 @@ test("a class has one grader; a killed one's claim is void", () => {
   lockClass(dir)();
 });
 
-test("a folder that is not there, or in which nothing can be written, is reported with a clear message", () => {
+test("a missing or read-only folder gives a clear error", () => {
   const file = join(createTempFolder("class-"), "file");
   expect(() => lockClass(file)).toThrow(`there is no folder ${file}; pass the class folder`);
   writeFileSync(file, "");

@@ -10,7 +10,7 @@ import { lockGrader, requireLockedGrader } from "../src/index.ts";
 const root = findRoot(import.meta.dirname);
 const task = "00-warm-up";
 
-it("locks every requirement of every task, whose points sum to 100, and lets no other grader judge", async () => {
+it("the lock lists each task's requirements, which sum to 100 points, and rejects any other grader", async () => {
   const bundle = await lockGrader(root, "0.1.0");
   const sums = Object.values(bundle.tasks).map(({ requirements }) =>
     requirements.reduce((sum, { points }) => sum + points, 0),

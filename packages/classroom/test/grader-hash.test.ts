@@ -44,7 +44,7 @@ function writeCourse(lineEnd = "\n"): string {
   return root;
 }
 
-it("is the same whether git has written line ends as on Windows or not, and stays what classes have noted", () => {
+it("the hash ignores Windows line endings, and matches the one that classes have stored", () => {
   expect(graderHash(writeCourse(), "00-toy")).toBe("85a8fe1ec03af137");
   expect(graderHash(writeCourse("\r\n"), "00-toy")).toBe(graderHash(writeCourse(), "00-toy"));
 });

@@ -15,7 +15,7 @@ test.each([
   ["ann", "2026-12-03T03:00:00Z", "3 Dec 2026, 12:00, 2 days late"],
   ["bob", "2026-12-03T03:00:00Z", "3 Dec 2026, 12:00"],
   ["ann", undefined, "submission time unknown"],
-])("%s's work of %s has the time of the class: %s", (student, handedIn, text) => {
+])("%s's submission at %s is shown in the class's time zone: %s", (student, handedIn, text) => {
   const submission = { student, task, status: "collected", source: "", hash: "", files: [], leftOut: [], problems: [] };
   expect(handInText({ ...submission, status: "collected", ...(handedIn && { handedIn }) }, settings)).toBe(text);
 });

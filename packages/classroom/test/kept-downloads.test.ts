@@ -26,7 +26,7 @@ async function submissions(file: string, text: string, ...people: readonly strin
   return file;
 }
 
-it("a download stays that of its task when the class has a second one, though all files are given again", async () => {
+it("a download keeps its task when all files are passed again for a second task", async () => {
   const { dir, from } = classOf("id,name\n9001,Ann Lee\n9002,Bo Ek\n");
   const folder = classFolder(dir);
   const take = async (files: readonly string[], named?: string) => {
@@ -79,13 +79,13 @@ const gradebook = `Student,ID,SIS User ID,SIS Login ID,Section,Two-phase commit 
 `;
 const namesakes = "id,name\n70001,Ann Lee\n70002,Ann Lee\n";
 
-it("a gradebook is that of the class by any of its ids, where names tell nobody", () => {
+it("a gradebook is recognized by any of its ids if its names match no student", () => {
   const { dir, from } = classOf(namesakes);
   writeFiles(from, { "Grades.csv": gradebook });
   expect(takeTables(classFolder(dir), [join(from, "Grades.csv")]).unused).toEqual([]);
 });
 
-it("a student's own id beside the name decides, though Canvas has another number for the student", async () => {
+it("a student is matched by their own id, even if Canvas has another number for them", async () => {
   const { dir, from } = classOf(namesakes);
   const folder = classFolder(dir);
   writeFiles(folder.downloads, { "canvas/kept/Grades.csv": gradebook });

@@ -78,7 +78,7 @@ describe("a grading worksheet", () => {
     expect(readFileSync(table!.file, "utf8")).toBe(marks.replace("3,5,,", "3,5,17,"));
   });
 
-  test("can stand beside those of other groups", async () => {
+  test("can be passed together with those of other groups", async () => {
     const [header = "", ann = "", , cyd = ""] = worksheet.split("\n");
     const groups = [ann, cyd].map((row, index) =>
       download(`${header}\n${row}\n`, `Grades-DS-Two-phase commit-Group ${index}-9.csv`),
@@ -97,7 +97,7 @@ describe("a grading worksheet", () => {
     expect(told).toEqual([expect.stringContaining("names no student of the class")]);
   });
 
-  test("is for the task that its name or the instructor names", () => {
+  test("gets its task from its file name or from the instructor", () => {
     const taskOf = (word: string) => returnToMoodle(dir, [word])[0]?.columns[0]?.task;
     expect(taskOf(download(worksheet, "Grades-DS-Coordinator recovery-10.csv"))).toBe(second);
     const unnamed = download(worksheet, "grades.csv");

@@ -28,6 +28,6 @@ it.each([
     "time stands still at … ms: more than …,… events at one moment; let timers and sleeps take some time",
   ],
   ["p… decided commit, and later abort", "p… decided commit, and later abort"],
-])("%s", (now, first) => {
+])("a reworded text maps to its original wording: %s", (now, first) => {
   expect(toOriginalWording(now)).toBe(first);
 });

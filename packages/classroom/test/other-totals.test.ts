@@ -29,7 +29,7 @@ function gradeAnn(earned: number, total: number, handedIn = due) {
 }
 
 describe.each([50, 100, 250])("an exercise of %i points", (total) => {
-  test("gives the task's full worth for all of them", () => {
+  test("gives the task's full worth for a perfect score", () => {
     expect(gradeAnn(total, total).grade).toMatchObject({ points: 100, final: 20 });
   });
 

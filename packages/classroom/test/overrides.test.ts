@@ -33,7 +33,7 @@ test.each([
   expect(() => pointsGiven(text, worth)).toThrow(sentence);
 });
 
-test("a number alone that is read as a share gets a warning", () => {
+test("a bare number that is read as a percentage gets a warning", () => {
   const told: string[] = [];
   for (const text of ["25", "25%", "16", "16/20", "80/100"]) pointsGiven(text, 20, (sentence) => told.push(sentence));
   expect(told).toEqual([expect.stringMatching(/^25 counts as 25%\. .* write them as in 20\/20\.$/)]);

@@ -34,14 +34,14 @@ function sharesOf(prints: ReadonlyMap<string, readonly number[]>, least: number)
   return shares.filter((share) => share >= least).sort((a, b) => b - a);
 }
 
-test.each([0.5, 0.8, 1])("all pairs from a share of %d on are found", (least) => {
+test.each([0.5, 0.8, 1])("finds all pairs with an overlap of at least %d", (least) => {
   const prints = classOf(150);
   const expected = sharesOf(prints, least);
   expect(expected.length).toBeGreaterThan(3);
   expect(findOverlappingPairs(prints, { least, most: 100_000 }).map(({ share }) => share)).toEqual(expected);
 });
 
-test("a short list has the most alike, each pair in the order of the class", () => {
+test("a truncated list keeps the most similar pairs, each in roster order", () => {
   const prints = classOf(150);
   const pairs = findOverlappingPairs(prints, { least: 0.5, most: 10 });
   expect(pairs.map(({ share }) => share)).toEqual(sharesOf(prints, 0.5).slice(0, 10));

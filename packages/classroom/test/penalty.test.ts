@@ -32,7 +32,7 @@ it.each([
   expect(finalOf(points, worth, { percentADay: cost }, "2026-12-01T20:00:00+01:00")).toBe(final);
 });
 
-it("work gets no points after a part of a day, if the class is closed then", () => {
+it("a class can close a fraction of a day after the deadline, and later work gets no points", () => {
   expect(finalOf(80, 20, { closedAfterDays: 0.5 }, "2026-12-02T05:00:00+01:00")).toBe(16);
   expect(finalOf(80, 20, { closedAfterDays: 0.5 }, "2026-12-02T07:00:00+01:00")).toBe(0);
 });

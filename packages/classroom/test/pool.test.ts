@@ -24,7 +24,7 @@ function watched(outcomeOf: (key: string) => JobOutcome) {
   return { beside, workers: [worker(), worker()] };
 }
 
-test("as many jobs run at a time as there are workers, and each has its result", async () => {
+test("the pool runs one job per worker at a time, and returns a result for each", async () => {
   const { beside, workers } = watched(() => graded);
   const pool = new Pool(manner, workers);
   const results = await Promise.all(["a", "b", "c"].map((key) => pool.grade(jobOf(key))));
@@ -43,7 +43,7 @@ test("a result names the release that graded it", async () => {
   expect(await pool.grade(jobOf("a"))).toMatchObject(release);
 });
 
-test("what gets no answer is tried again when all others are done: alone, and only then judged", async () => {
+test("a job that times out is retried alone, after all others", async () => {
   let tries = 0;
   const { beside, workers } = watched((key) => {
     if (key === "never") return unanswered;
@@ -57,7 +57,7 @@ test("what gets no answer is tried again when all others are done: alone, and on
   expect(beside.slice(3)).toEqual(["slow", "never"]);
 });
 
-test("a fault of the machine or the workbook is tried again, too: a machine without room causes faults of any kind", async () => {
+test("a job is retried after a fault of the machine or the workbook", async () => {
   let tries = 0;
   const broken: JobOutcome = { kind: "broken", sentence: "a process did not start" };
   const { workers } = watched((key) => (key === "always" || tries++ === 0 ? broken : graded));
@@ -67,7 +67,7 @@ test("a fault of the machine or the workbook is tried again, too: a machine with
   expect(always).toMatchObject({ verdict: "fault", attempts: 2, sentence: "a process did not start" });
 });
 
-test("a pool that is ended has no result for what it has not graded", async () => {
+test("a stopped pool returns no result for unfinished jobs", async () => {
   const { workers } = watched(() => graded);
   const pool = new Pool(manner, workers);
   const results = ["a", "b", "c"].map((key) => pool.grade(jobOf(key)));

@@ -63,7 +63,7 @@ function answers(port: number): Promise<boolean> {
 }
 
 describe.runIf(hasRedis)("a queue", () => {
-  test("gets back a job that its server has lost, and says that the connection was lost", async () => {
+  test("resubmits a job that its server has lost, and reports the lost connection", async () => {
     const port = await freePort();
     const url = `redis://127.0.0.1:${port}`;
     const first = await startRedis(port);
@@ -110,7 +110,7 @@ describe.runIf(hasRedis)("a queue", () => {
     ]);
   });
 
-  test("is closed though its server is gone", async () => {
+  test("can be closed after its server has gone", async () => {
     const port = await freePort();
     const url = `redis://127.0.0.1:${port}`;
     const server = await startRedis(port);
@@ -123,7 +123,7 @@ describe.runIf(hasRedis)("a queue", () => {
     await asking.close();
   });
 
-  test("refuses a server that deletes what it was given", async () => {
+  test("rejects a server that evicts keys", async () => {
     const port = await freePort();
     await startRedis(port, "--maxmemory-policy", "allkeys-lru");
     await expect(requireQueue(`redis://127.0.0.1:${port}`)).rejects.toThrow(
@@ -131,7 +131,7 @@ describe.runIf(hasRedis)("a queue", () => {
     );
   });
 
-  test("that nobody serves is an error with a clear message", async () => {
+  test("without a server gives a clear error", async () => {
     const url = `redis://127.0.0.1:${await freePort()}`;
     await expect(requireQueue(url)).rejects.toThrow(`no Redis answers at ${url}: `);
   });

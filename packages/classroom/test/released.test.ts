@@ -63,7 +63,7 @@ const classes: readonly Released[] = [
   },
 ];
 
-it.each(classes)("a class of $release", ({ files, finals, points, clusters }) => {
+it.each(classes)("a class that was graded with $release still opens", ({ files, finals, points, clusters }) => {
   writeFiles(dir, files);
   const { gradebook, resultOf, submissionOf, students } = readClass(dir);
   const shown = gradebook.grades.map((grade) => `${grade.points}${grade.override ? `→${grade.override.points}` : ""}`);

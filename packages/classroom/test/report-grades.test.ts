@@ -46,7 +46,7 @@ test.each([
   expect(pages.page).toContain(`<h2>${task}: ${heading}</h2>`);
 });
 
-test("lateness is shown in days, and not beside points by hand, of which it takes nothing", () => {
+test("lateness is shown in days, except beside a manual grade, which has no late penalty", () => {
   const late = { points: 50, lateDays: 2, penalty: 10 };
   const graded = pagesOf(classOf(late));
   expect(graded.cell).toBe("8, 2 days late");
@@ -111,7 +111,7 @@ test("titles and failures of hidden requirements are shown to students, unless t
 test.each([
   ["gradescope", { number: "hidden", score: 20, max_score: 60, status: "failed", output: "1 of 2 passed" }],
   ["prairielearn", { name: "hidden", points: 20, max_points: 60, message: "1 of 2 passed", output: "" }],
-] as const)("%s is told of concealed requirements only in sum", (platform, sum) => {
+] as const)("%s gets only the sum of the concealed requirements", (platform, sum) => {
   const { open, concealing } = classesWithSecrets();
   const told = (dir: string) => {
     exportClass(dir, [platform]);

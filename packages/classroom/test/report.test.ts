@@ -19,7 +19,7 @@ function report() {
   return { dir, text: (path: string) => withoutHighlighting(readFileSync(join(dir, "report", path), "utf8")) };
 }
 
-test("whatever a student wrote is text, and no page runs anything or asks anybody", () => {
+test("a student's text is escaped, and a page runs only its own script and loads nothing", () => {
   const { text } = report();
   for (const path of ["index.html", "students/ann.html", "instructor/ann.html", "similarity.html"]) {
     expect(text(path)).toContain("default-src &#39;none&#39;");
@@ -38,14 +38,14 @@ test("a student's page is about nobody else, and shows no reference; an instruct
   expect(text("instructor/cyd.html")).toContain(line);
 });
 
-test("who has no verdict stands apart, and has no points", () => {
+test("a student without a verdict is listed, and has no points", () => {
   const { text } = report();
   expect(text("index.html")).toContain("once: gave no answer");
   expect(text("index.html")).toContain('<td class="none">no verdict</td>');
   expect(text("students/bob.html")).toContain("no verdict yet");
 });
 
-test("who has handed in again is told so, and the new code does not stand under the old grade", () => {
+test("after a resubmission, the page says so, and doesn't show the new code with the old grade", () => {
   const { dir, text } = report();
   const { collected } = classFolder(dir);
   expect(text("students/ann.html")).not.toContain("not graded yet");
@@ -59,7 +59,7 @@ test("who has handed in again is told so, and the new code does not stand under 
   expect(text("students/bob.html")).not.toContain("not graded yet");
 });
 
-test("a comment goes to all of a cluster, and can be taken back", () => {
+test("a comment reaches every student in a cluster, and can be removed", () => {
   const { dir, text } = report();
   const [, name = ""] = /<section id="(\w+)">/.exec(text("index.html")) ?? [];
   expect(commentOn(dir, name, "Think of <repeats>.")).toBe(1);
@@ -98,7 +98,7 @@ function lost(participant: string, body: object = { type: "vote", value: 1 }): R
   return record({ status: "failed", message: `${participant} waits`, run });
 }
 
-test("the same bug has one signature whatever it fails, nodes are called and messages carry; another has another", () => {
+test("a bug's signature doesn't depend on the requirement, node names or message contents", () => {
   expect(failureSignature(lost("participant1"))).toBe(
     failureSignature(lost("participant2", { type: "vote", value: 2 })),
   );
@@ -134,7 +134,7 @@ test("different exceptions are different bugs, however the message around them i
   expect(signature("shop.ts:3: loading threw ReferenceError: orders is not defined; fix it")).not.toBe(first);
 });
 
-test("structure is compared, not names, and what the starter gives is nobody's", () => {
+test("similarity compares structure, and ignores names and starter code", () => {
   const textOf = (name: string) => readFileSync(join(root, "exercises", task, name), "utf8");
   const starter = { "customer.ts": textOf("starter/customer.ts") };
   const own = `export class Shop { onOrder(from, { id }) { for (const x of [1, 2]) if (!this.set.has(x + id)) { this.set.add(x); this.ctx.send(from, { type: "receipt", id }); }

@@ -37,7 +37,7 @@ test("the instructor's pages link a failed requirement to its known mistakes onc
   expect(after("students/ann.html")).toBe(before("students/ann.html"));
 });
 
-test("the address in the class's settings counts, and must be one", () => {
+test("links use the site's URL from the settings, which must be a web URL", () => {
   const { report, set } = course();
   const before = report();
   set({ instructorSite: "https://example.org/site/" });

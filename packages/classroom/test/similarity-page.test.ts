@@ -35,7 +35,7 @@ test("students with the same files are one group, and are compared with others o
   expect(page.match(/100 %/g)).toHaveLength(1);
 });
 
-test("without copies and similar work, the page says so; the starter is nobody's copy", () => {
+test("the page says when nothing is similar, and doesn't count unchanged starters as copies", () => {
   const starter = readFileSync(join(root, "exercises", task, "starter/shop.ts"), "utf8");
   expect(pageOn({ ann: starter, bob: starter })).toContain("No two submissions have much in common.");
   expect(pageOn({ ann: shop, bob: "export const nothing = 1;" })).toContain("No two submissions have much in common.");

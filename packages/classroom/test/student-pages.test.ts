@@ -53,7 +53,7 @@ test("an instructor sees the work beside the reference, and a student sees no re
   expect(student).not.toMatch(/class="beside"|The submission next to the reference/);
 });
 
-test("two texts stand side by side: common lines at the same height, and the versions of one place together", () => {
+test("aligning two texts pairs their common lines and their changed blocks", () => {
   expect(alignBlocks("a\nB\nc\n", "a\nb\nc\nd\n")).toEqual([
     { work: "a\n", reference: "a\n", isSame: true },
     { work: "B\n", reference: "b\n", isSame: false },
@@ -64,7 +64,7 @@ test("two texts stand side by side: common lines at the same height, and the ver
   expect(alignBlocks(long, "a\n")).toEqual([{ work: long, reference: "a\n", isSame: false }]);
 });
 
-test("a page names the times that decide lateness, by the clock of the class", () => {
+test("a page shows the submission time and the deadline in the class's time zone", () => {
   const handedIn = "2020-01-10T15:30:00Z";
   expect(pagesFor({ submission: { handedIn } }).student).toContain(
     "<p>Submitted 10 Jan 2020, 16:30. Due 10 Jan 2020, 13:00.</p>",
@@ -101,7 +101,7 @@ test("a student's page starts with the failure that their own grade shows, and s
   expect(student).toMatch(/<h3>once: .*<p>Rule 1\. The receiver ships each order only once\.<\/p>.*<h3>shipped: /s);
 });
 
-test("a student reads which files are missing, which question helps, and what the words on searches mean", () => {
+test("a student's page names missing files and the hint, without the checker's jargon", () => {
   const failed = { points: 0, status: "failed", hint: "voters", coverage: "violated: multiset, 1 drop" } as const;
   const run = runThatViolates("no effect twice");
   const { student } = pagesFor({ submission: { lacks: ["customer.ts"] }, records: [record({ ...failed, run })] });
@@ -111,7 +111,7 @@ test("a student reads which files are missing, which question helps, and what th
   expect(student).not.toContain("<strong>forgetless</strong>");
 });
 
-test("refused work that was handed in again waits for its grade, and nobody is told to hand in once more", () => {
+test("a student who has resubmitted rejected work isn't asked to submit again", () => {
   const { student, index } = pagesFor({ given: { status: "refused", key: "", isCollectedSince: true } });
   expect(student).toContain("Submitted again since; not graded yet.");
   expect(student).not.toMatch(/could not be graded|npm run pack/);

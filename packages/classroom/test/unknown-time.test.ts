@@ -9,7 +9,7 @@ import { classToExport, past } from "./class-to-export.ts";
 const task = "00-warm-up";
 const student = { id: "ann", name: "Ann Lee" };
 
-test("a grade tells an unknown time from one in time, and from a task without a deadline", () => {
+test("a grade distinguishes an unknown submission time from timely work and from a task without a deadline", () => {
   const dir = classToExport({ students: [student], tasks: { [task]: past, "04-saga": undefined }, grades: [] });
   const settings = readClassSettings(join(dir, "class.json"));
   expect(computeLateness(task, {}, 80, settings)).toEqual({ lateDays: 0, penalty: 0, isTimeUnknown: true });
@@ -17,7 +17,7 @@ test("a grade tells an unknown time from one in time, and from a task without a 
   expect(computeLateness("04-saga", {}, 80, settings)).toEqual({ lateDays: 0, penalty: 0 });
 });
 
-test("tables and pages say that it is not known", () => {
+test("tables and pages say when a submission time is unknown", () => {
   const grades = [{ student: "ann", task, points: 80, isTimeUnknown: true } as const];
   const dir = classToExport({ students: [student], tasks: { [task]: past }, grades });
   expect(gradebookSchema.parse(JSON.parse(readFileSync(join(dir, "gradebook.json"), "utf8"))).grades).toHaveLength(1);

@@ -34,7 +34,9 @@ ${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("
 function renderCluster(cluster: Cluster, listed: readonly string[], report: Report): Html {
   const { name, students, requirements, comment } = cluster;
   const { exercise, message, run } = cluster.example;
-  const names = isDeepStrictEqual(students, listed) ? "all of these students" : studentLinks(report.data, students, exercise);
+  const names = isDeepStrictEqual(students, listed)
+    ? "all of these students"
+    : studentLinks(report.data, students, exercise);
 
   return html`<section id="${name}"><div><p class="verdict">${message}</p>
 <ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>

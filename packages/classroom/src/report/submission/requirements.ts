@@ -51,7 +51,8 @@ function renderSummary(records: readonly RequirementRecord[]): Html {
   const provedCount = records.filter((record) => classify(record) === "proved").length;
   const testedCount = records.length - provedCount;
 
-  const proved = provedCount > 0 && `${plural(provedCount, "requirement")}, for every schedule within the bounds below.`;
+  const proved =
+    provedCount > 0 && `${plural(provedCount, "requirement")}, for every schedule within the bounds below.`;
   const tested = joinParts(
     " ",
     testedCount > 0 && `${plural(testedCount, "requirement")}.`,
@@ -60,7 +61,8 @@ function renderSummary(records: readonly RequirementRecord[]): Html {
   );
   const gaps = unchecked.map(({ title, reason }) => `${reason} (For “${title}”.)`);
 
-  const renderLine = (label: string, text: string | false) => text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
+  const renderLine = (label: string, text: string | false) =>
+    text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
   return html`${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
 ${[...gaps, "more nodes or faults than these checks have, and the code's style."].map((gap) => renderLine("Not checked", gap))}`;
 }
