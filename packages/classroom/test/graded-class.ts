@@ -98,3 +98,8 @@ export function gradedClass(): string {
 export function withoutHighlighting(page: string): string {
   return page.replace(/<span class="(?:keyword|remark|string|constant|type)">([^<]*)<\/span>/g, "$1");
 }
+
+/** A page's body, without the script that ends it. */
+export function bodyOf(page: string): string {
+  return page.slice(page.indexOf("<body>"), page.lastIndexOf("<script>"));
+}

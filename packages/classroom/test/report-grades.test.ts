@@ -5,7 +5,7 @@ import { describeForStudent, describeProblem } from "@workbook/intake/internal";
 import { expect, test } from "vitest";
 import { classFolder, exportClass, Results, writeReport } from "../src/index.ts";
 import { classToExport, future, type Given, past } from "./class-to-export.ts";
-import { keyFor, record, task } from "./graded-class.ts";
+import { bodyOf, keyFor, record, task } from "./graded-class.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -27,8 +27,8 @@ function classWith(records: ReturnType<typeof record>[]): string {
 function pagesOf(dir: string) {
   writeReport(root, dir);
   const text = (path: string) => readFileSync(join(dir, "report", path), "utf8");
-  const [, cell] = /<td class="(?:number )?\w+">([^<]*)<\/td><\/tr>/.exec(text("index.html")) ?? [];
-  const [, page = ""] = text("students/ann.html").split("<h1>");
+  const [, cell] = /<td class="(?:number )?\w+">([^<]*)<\/td>/.exec(text("index.html")) ?? [];
+  const page = bodyOf(text("students/ann.html"));
   return { cell, page, index: text("index.html") };
 }
 
@@ -79,8 +79,8 @@ test("a bug without a run is shown once, whatever it fails", () => {
   const records = ["shipped", "once", "heard"].map((id) => record({ id, ...broken }));
   const { page } = pagesOf(classWith(records));
   expect(page.split("a brace is missing")).toHaveLength(2);
-  expect(page).toContain("<h3>All requirements</h3>");
-  expect(pagesOf(classWith([...records, record({ id: "hasty" })])).page).toContain("<h3>shipped, once, heard</h3>");
+  expect(page).toContain("Fails all requirements.");
+  expect(pagesOf(classWith([...records, record({ id: "hasty" })])).page).toContain("Fails shipped: each order is shipped once. Also once, heard.");
 });
 
 /** Makes a class with a public requirement and two hidden ones, and another that conceals these. */
@@ -104,7 +104,7 @@ test("titles and failures of hidden requirements are shown to students, unless t
   const { page } = pagesOf(concealing);
   expect(page).not.toMatch(/secret|late|lost/);
   expect(page).toContain("a public title");
-  expect(page).toContain("<td>1 of 2 passed</td><td>20 of 60</td>");
+  expect(page).toContain("20 of 60</span><b>hidden</b> hidden requirements<p>1 of 2 passed</p>");
   expect(readFileSync(join(concealing, "report", "instructor", "ann.html"), "utf8")).toContain("a secret run");
 });
 

@@ -8,7 +8,7 @@ import { legacySignature } from "../src/compat/names-and-keys.ts";
 import { classFolder, commentOn, writeReport } from "../src/index.ts";
 import { failureSignature } from "../src/report/clusters.ts";
 import { similarPairs } from "../src/report/similarity.ts";
-import { gradedClass, record, task, withoutHighlighting } from "./graded-class.ts";
+import { bodyOf, gradedClass, record, task, withoutHighlighting } from "./graded-class.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -23,7 +23,9 @@ test("a student's text is escaped, and a page runs only its own script and loads
   const { text } = report();
   for (const path of ["index.html", "students/ann.html", "instructor/ann.html", "similarity.html"]) {
     expect(text(path)).toContain("default-src &#39;none&#39;");
-    expect(text(path)).not.toMatch(/<script|<img src=x|<b>|https?:/);
+    expect(text(path)).toMatch(/script-src &#39;sha256-[\w+/=]+&#39;;/);
+    expect(text(path).match(/<script/g)).toHaveLength(1);
+    expect(text(path)).not.toMatch(/<img src=x|Bob <b>|https?:/);
   }
   expect(text("students/ann.html")).toContain("&#60;script&#62;alert(1)");
   expect(text("students/ann.html")).toContain("&#60;img src=x onerror=alert(1)&#62;");
@@ -32,8 +34,8 @@ test("a student's text is escaped, and a page runs only its own script and loads
 test("a student's page is about nobody else, and shows no reference; an instructor's shows it", () => {
   const { text } = report();
   const line = "this.shipped.add(id);";
-  expect(text("students/ann.html")).not.toMatch(/bob|cyd/i);
-  expect(text("students/ann.html").replaceAll("&#39;", "'").split("+")[0]).not.toContain(line);
+  expect(bodyOf(text("students/ann.html"))).not.toMatch(/bob|cyd/i);
+  expect(text("students/ann.html")).not.toContain(line);
   expect(text("students/cyd.html")).not.toContain(line);
   expect(text("instructor/cyd.html")).toContain(line);
 });

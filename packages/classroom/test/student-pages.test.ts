@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { type CollectedSubmission, classFolder, Results, writeReport } from "../src/index.ts";
 import { alignBlocks } from "../src/report/sources.ts";
 import { classToExport, type Given, past } from "./class-to-export.ts";
-import { keyFor, record, task, withoutHighlighting } from "./graded-class.ts";
+import { bodyOf, keyFor, record, task, withoutHighlighting } from "./graded-class.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const reference = (file: string) => readFileSync(join(root, "solutions", task, "src", file), "utf8");
@@ -35,7 +35,7 @@ function pagesFor({ given, submission, records = [record({})], files = {} }: Wor
   new Results(results).put({ ...head, key: keyFor("ann"), verdict: "graded", records: [...records] });
   writeFiles(folderOf("ann", task), files);
   writeReport(root, dir);
-  const read = (path: string) => withoutHighlighting(readFileSync(join(dir, "report", path), "utf8")).split("<h1>")[1]!;
+  const read = (path: string) => bodyOf(withoutHighlighting(readFileSync(join(dir, "report", path), "utf8")));
   return { student: read("students/ann.html"), instructor: read("instructor/ann.html"), index: read("index.html") };
 }
 
@@ -50,7 +50,7 @@ test("an instructor sees the work beside the reference, and a student sees no re
   );
   expect(instructor).toContain("customer.ts: the same as the reference.");
   expect(pagesFor({ files: { "shop.ts": own } }).instructor).toContain("submitted: no such file");
-  expect(student).not.toMatch(/class="beside"|The submission next to the reference/);
+  expect(student).not.toMatch(/class="beside"|Reference|Notes|npm run class|this\.shipped\.add\(id\);/);
 });
 
 test("aligning two texts pairs their common lines and their changed blocks", () => {
@@ -89,7 +89,7 @@ function runThatViolates(property: string): NonNullable<RequirementRecord["run"]
 test("a student reads the broken guarantee, and no hint, if the run doesn't show the cause", () => {
   const run = runThatViolates("shipped only what is wanted");
   const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
-  expect(student).toContain("The broken guarantee: The shop ships only the orders");
+  expect(student).toContain("<b>The broken guarantee:</b> The shop ships only the orders");
   expect(student).not.toContain("npm run hint");
 });
 
@@ -98,7 +98,7 @@ test("a student's page starts with the failure that their own grade shows, and s
   const vague = record({ ...failed, id: "shipped", run: runThatViolates("shipped only what is wanted") });
   const cited = record({ ...failed, id: "once", run: runThatViolates("no effect twice") });
   const { student } = pagesFor({ records: [vague, cited] });
-  expect(student).toMatch(/<h3>once: .*<p>Rule 1\. The receiver ships each order only once\.<\/p>.*<h3>shipped: /s);
+  expect(student).toMatch(/<b>Rule 1\.<\/b> The receiver ships each order only once\..*Fails once: .*Fails shipped: /s);
 });
 
 test("a student's page names missing files and the hint, without the checker's jargon", () => {
@@ -107,8 +107,7 @@ test("a student's page names missing files and the hint, without the checker's j
   const { student } = pagesFor({ submission: { lacks: ["customer.ts"] }, records: [record({ ...failed, run })] });
   expect(student).toContain("Missing starter files: customer.ts");
   expect(student).toContain("<code>npm run hint -- 00 the-missing-line</code>");
-  expect(student).toContain("<strong>drop</strong>: a lost message");
-  expect(student).not.toContain("<strong>forgetless</strong>");
+  expect(student).not.toContain("multiset");
 });
 
 test("a student who has resubmitted rejected work isn't asked to submit again", () => {
@@ -121,4 +120,23 @@ test("a student who has resubmitted rejected work isn't asked to submit again", 
 
 test("the overview says what each task is worth", () => {
   expect(pagesFor({}).index).toContain(`<th scope="col">${task}, of 20</th>`);
+});
+
+test("failures that break one rule share a tab, and only instructors get the questions for its known bugs", () => {
+  const failed = { points: 0, status: "failed", run: runThatViolates("no effect twice") } as const;
+  const { student, instructor } = pagesFor({ records: [record(failed), record({ ...failed, id: "hasty" })] });
+  for (const page of [student, instructor]) expect(page.match(/class="panel cause"/g)).toHaveLength(1);
+  expect(instructor).toMatch(/Rule 1: what to ask.*How many orders can your number hold/s);
+  expect(student).not.toMatch(/what to ask|How many orders/);
+});
+
+test("a page with full marks tells proved requirements from those that were only tested", () => {
+  const search = {
+    searches: [{ setting: "", seen: 12, elapsedMs: 1 }],
+    scopes: [{ kind: "exploration", description: "", network: "multiset", limits: [] }],
+  } as const;
+  const records = [record(search), record({ ...search, id: "heard", complete: false, unproved: "a counter grows." })];
+  const { instructor } = pagesFor({ records });
+  expect(instructor).toMatch(/Proved:<\/b> 1 requirement,.*Only tested:<\/b> 1 requirement\..*Not checked:/s);
+  expect(instructor).toMatch(/<h4>Only tested.*<b>heard<.*a counter grows.*<h4>Proved.*<b>once<.*12 states/s);
 });

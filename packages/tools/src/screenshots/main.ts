@@ -65,8 +65,8 @@ async function captureReport(file: string): Promise<void> {
     const page = await browser.newPage({ viewport: { width: 1100, height: 470 } });
     await page.goto(pathToFileURL(file).href);
 
-    const lastTable = page.locator("h2:has-text('hardest')").locator("xpath=following::table[1]");
-    const bottom = await lastTable.evaluate((table) => table.getBoundingClientRect().bottom);
+    const lastSection = page.locator(".hardest:visible");
+    const bottom = await lastSection.evaluate((section) => section.getBoundingClientRect().bottom);
     await page.setViewportSize({ width: 1100, height: Math.ceil(bottom) + margin });
     await page.screenshot({ path: join(manual, "class-report.png") });
   } finally {
