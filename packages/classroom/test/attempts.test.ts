@@ -109,20 +109,25 @@ describe("the attempt that counts", () => {
   it.each([
     ["best", ["12 of 20, counts", "8 of 20", "11.2 of 20"]],
     ["latest", ["not graded", "not graded", "11.2 of 20, counts"]],
-  ] as const)("is shown among the others, each with its date, score and code, if it's the %s", async (attempt, scores) => {
-    const { dir } = await threeDays(attempt);
-    graded(dir);
-    writeReport(root, dir);
+  ] as const)(
+    "is shown among the others, each with its date, score and code, if it's the %s",
+    async (attempt, scores) => {
+      const { dir } = await threeDays(attempt);
+      graded(dir);
+      writeReport(root, dir);
 
-    const page = readFileSync(join(dir, "report/instructor/ann.html"), "utf8");
-    const panels = page.split('class="panel attempt"').slice(1);
-    const shown = panels.map((panel) => /title">(.*?) · <b>(.*?)<.*?"coordinator.ts"><li>(\w+)/s.exec(panel)?.slice(1));
-    expect(shown.sort()).toEqual([
-      ["29 Nov 2026, 11:30", scores[0], "one"],
-      ["3 Dec 2026, 11:30, 2 days late", scores[2], "three"],
-      ["30 Nov 2026, 11:30", scores[1], "two"],
-    ]);
-  });
+      const page = readFileSync(join(dir, "report/instructor/ann.html"), "utf8");
+      const panels = page.split('class="panel attempt"').slice(1);
+      const shown = panels.map((panel) =>
+        /title">(.*?) · <b>(.*?)<.*?"coordinator.ts"><li>(\w+)/s.exec(panel)?.slice(1),
+      );
+      expect(shown.sort()).toEqual([
+        ["29 Nov 2026, 11:30", scores[0], "one"],
+        ["3 Dec 2026, 11:30, 2 days late", scores[2], "three"],
+        ["30 Nov 2026, 11:30", scores[1], "two"],
+      ]);
+    },
+  );
 
   it("is marked as outdated when a newer one arrives", async () => {
     const { dir, from } = await threeDays("best");

@@ -89,3 +89,13 @@ test("an exception's signature doesn't depend on the words around it", () => {
   const reworded = { ...record, message: "TypeError: x is null, while loading", detail: "TypeError: x is null" };
   expect(failureSignature(reworded)).toBe(failureSignature(stored));
 });
+
+test("one comment can go to several clusters, but to none if one of their names is unknown", () => {
+  const [first, second] = clusters().map(({ name }) => name);
+  const listCommented = () => clusters().flatMap(({ name, comment }) => (comment ? name : []));
+
+  expect(() => commentOn(dir, `${first},nonsense`, "Think.")).toThrow("there is no cluster nonsense");
+  expect(listCommented()).toEqual([]);
+  commentOn(dir, `${first},${second}`, "Think.");
+  expect(listCommented()).toEqual([first, second]);
+});

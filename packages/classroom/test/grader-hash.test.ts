@@ -94,6 +94,7 @@ it("a real task's hash covers no diagram, front end, class tool or library for o
   );
   expect(paths.filter((path) => /^packages\/classroom\/|\/(standalone|setup)\//.test(path))).toEqual([
     "packages/classroom/src/grade/job-process.ts",
+    "packages/classroom/src/grade/record-paths.ts",
   ]);
 });
 

@@ -80,7 +80,9 @@ test("a bug without a run is shown once, whatever it fails", () => {
   const { page } = pagesOf(classWith(records));
   expect(page.split("a brace is missing")).toHaveLength(2);
   expect(page).toContain("Fails all requirements.");
-  expect(pagesOf(classWith([...records, record({ id: "hasty" })])).page).toContain("Fails shipped: each order is shipped once. Also once, heard.");
+  expect(pagesOf(classWith([...records, record({ id: "hasty" })])).page).toContain(
+    "Fails shipped: each order is shipped once. Also once, heard.",
+  );
 });
 
 /** Makes a class with a public requirement and two hidden ones, and another that conceals these. */

@@ -89,7 +89,7 @@ function runThatViolates(property: string): NonNullable<RequirementRecord["run"]
 test("a student reads the broken guarantee, and no hint, if the run doesn't show the cause", () => {
   const run = runThatViolates("shipped only what is wanted");
   const { student } = pagesFor({ records: [record({ points: 0, status: "failed", hint: "the-missing-line", run })] });
-  expect(student).toContain("<b>The broken guarantee:</b> The shop ships only the orders");
+  expect(student).toContain("<b>Broken:</b> The shop ships only the orders");
   expect(student).not.toContain("npm run hint");
 });
 

@@ -4,7 +4,7 @@
  * @module-tag thorough
  */
 
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { withoutHighlighting } from "@workbook/classroom/internal/test/graded-class";
@@ -22,7 +22,7 @@ async function review(...words: string[]) {
   const file = fileURLToPath(/^file:.*/m.exec(out)![0]);
   const page = readFileSync(file, "utf8");
   rmSync(file);
-  return { out, page };
+  return { out, page, file };
 }
 
 test("without a folder, the page has the reference, its notes, each alternative solution and each known bug", async () => {
@@ -40,7 +40,7 @@ test("without a folder, the page has the reference, its notes, each alternative 
   expect(count("<details><summary>")).toBe(readMutants(root, task).length + readVariants(root, task).length);
 });
 
-test("a student's folder gets its score, then its numbered lines beside the reference, then one run for its one bug", async () => {
+test("a student's folder gets its score, then one run for its one bug with the lines that ran, then the reference", async () => {
   const dir = createTempFolder("student-");
   onTestFinished(() => rmSync(dir, { recursive: true }));
   expect((await inThisProcess("review", "00", dir)).err).toContain(`has no work for ${task}`);
@@ -48,10 +48,25 @@ test("a student's folder gets its score, then its numbered lines beside the refe
   writeFileSync(join(dir, "shop.ts"), readFileSync(join(dir, "shop.ts"), "utf8").replace("this.shipped.add(id);", ""));
   const { out, page } = await review(dir, "--level", "D", "--i-trust-this-code");
   expect(out).toContain(`${task}: 30 of 100 points`);
-  expect(page).toMatch(/30 of 100<\/h2>.*<td class="line">18<\/td>.*<h3>once, heard, hasty<\/h3>/s);
   expect(page).toMatch(
-    /shipped<\/th><td>[^<]*<\/td><td class="status full">✓ passed<.*once<\/th><td>[^<]*<\/td><td class="status low">✗ failed</s,
+    /30 of 100<\/h2>.*Fails once: [^<]*Also (heard, hasty|hasty, heard)\..*<td class="line">18<\/td>/s,
   );
+  expect(page).toMatch(/class="failed">[^/]*\/span><b>once<.*class="passed">[^/]*\/span><b>shipped</s);
+  expect(page).toContain('"path":[{"file":"shop.ts"');
   expect(page.match(/<img /g)).toHaveLength(1);
   expect((await inThisProcess("review", "00", dir, "--level", "D")).err).toContain("--i-trust-this-code");
+});
+
+test("two submissions with the same name get two pages, each titled by its path", async () => {
+  const files = new Set<string>();
+  for (const student of ["ann-", "bo-"]) {
+    const dir = join(realpathSync(createTempFolder(student)), task);
+    cpSync(join(root, "solutions", task, "src"), dir, { recursive: true });
+    writeFileSync(join(dir, "shop.ts"), "class {");
+
+    const { page, file } = await review(dir, "--level", "D", "--i-trust-this-code");
+    expect(page).toContain(`<h1>${dir}</h1>`);
+    files.add(file);
+  }
+  expect(files.size).toBe(2);
 });

@@ -6,6 +6,7 @@ import type { RequirementRecord } from "@workbook/grading";
 import { judgeHandedInTests, runRequirements, summarizeTests } from "@workbook/grading/run";
 import { contentsOf, exerciseOf, isTests } from "@workbook/intake";
 import type { Job, JobOptions, JobOutcome } from "./pool.ts";
+import { recordPaths } from "./record-paths.ts";
 
 // Normally the parent kills this process. If the parent dies first, take the whole process group down.
 process.on("SIGINT", () => {});
@@ -21,7 +22,9 @@ process.on("message", async ({ job, options }: { job: Job; options: JobOptions }
 });
 process.send?.("ready");
 
-async function gradeCode({ task, dir }: Job, { root, version, level, patienceMs }: JobOptions): Promise<JobOutcome> {
+async function gradeCode(job: Job, options: JobOptions): Promise<JobOutcome> {
+  const { task, dir } = job;
+  const { root, version, level, patienceMs, skipsPaths } = options;
   const controller = new AbortController();
   const abortOnTimeout = ({ fault }: RequirementRecord) => {
     // The job will be retried anyway, so stop early.
@@ -45,7 +48,8 @@ async function gradeCode({ task, dir }: Job, { root, version, level, patienceMs 
   const graderFault = records.find(({ fault }) => fault === "workbook");
   if (graderFault) return { kind: "broken", sentence: `${graderFault.id}: ${graderFault.message}` };
   if (error !== undefined) return { kind: "broken", sentence: error };
-  return records.length > 0 ? { kind: "graded", records } : { kind: "broken", sentence: `${task} has no requirement` };
+  if (records.length === 0) return { kind: "broken", sentence: `${task} has no requirement` };
+  return { kind: "graded", records: skipsPaths ? records : await recordPaths(records, job, options) };
 }
 
 /** Tests score the share of mutants that they catch. They run in bubblewrap at every isolation level, or not at all. */

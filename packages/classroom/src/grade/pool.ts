@@ -37,6 +37,8 @@ export interface JobOptions {
   readonly patienceMs: number;
   /** The timeout for a whole job, excluding time spent waiting for a CPU. */
   readonly jobMs: number;
+  /** True if no page will show the runs, so that they need no replay to find their lines. @internal */
+  readonly skipsPaths?: boolean;
 }
 
 export interface JobOutcome {

@@ -49,3 +49,8 @@ export function renderMarkdown(text: string): Html {
 export function renderInlineMarkdown(text: string): Html {
   return new Html(markdown.renderInline(text));
 }
+
+/** Sets what is between backticks as code. It makes no links or images, so it's safe for text that quotes a student. */
+export function renderCodeSpans(text: string): Html {
+  return html`${text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : html`<code>${part}</code>`))}`;
+}

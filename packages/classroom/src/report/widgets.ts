@@ -30,11 +30,17 @@ export function renderPanels(tabs: readonly Tab[]): Html[] {
   });
 }
 
+const drawPicture = memoize((json: string) => {
+  const svg = toSvg(JSON.parse(json), { heading: false });
+  return new Html(`data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`);
+}, maxCachedParts);
+
 /** Draws a copy of the run, because the diagram's caches live as long as the run, and a class's runs stay in memory. */
 const drawRun = memoize((json: string) => {
   const run: Trace = JSON.parse(json);
-  const svg = Buffer.from(toSvg(run, { heading: false })).toString("base64");
-  return { source: new Html(`data:image/svg+xml;base64,${svg}`), data: new Html(runData(run)) };
+  // Students with the same bug have it on different lines, but can share the picture.
+  const steps = run.steps.map(({ code: _code, path: _path, ...step }) => step);
+  return { source: drawPicture(JSON.stringify({ ...run, steps })), data: new Html(runData(run)) };
 }, maxCachedParts);
 
 /** Renders a counterexample: a picture, and the data from which the script draws a board in its place. */
@@ -54,7 +60,7 @@ export function formatClassCommand(report: Report, options: string): string {
 }
 
 /** The shorter of a path's two forms, quoted for a POSIX shell if necessary. */
-export function formatPath({ root }: Report, path: string): string {
+export function formatPath({ root }: Pick<Report, "root">, path: string): string {
   const relativePath = relative(root, path) || ".";
   const shorter = relativePath.length < resolve(path).length ? relativePath : resolve(path);
   return /^[\w./-]+$/.test(shorter) ? shorter : `'${shorter.replaceAll("'", "'\\''")}'`;

@@ -62,7 +62,7 @@ describe("a class's report", () => {
   it("shows the run in which a student's work breaks, and leads from the overview to the student", async () => {
     const page = await browser.newPage(); // One on which the report's own rules hold.
     await page.goto(pathToFileURL(join(report, "index.html")).href);
-    await page.getByRole("link", { name: /Ann/ }).first().click();
+    await page.locator("#roster").getByRole("link", { name: /Ann/ }).first().click();
     await page.getByRole("slider", { name: "Time" }).first().press("Home");
     expect(await page.locator(".where").first().textContent()).toContain("Start");
     await page.close();

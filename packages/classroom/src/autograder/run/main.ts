@@ -79,7 +79,7 @@ async function collectSubmission(): Promise<CollectedSubmission> {
 /** Gives up before the platform's own timeout, which would show the student a 0. */
 async function gradeBeforeTimeout(job: Job, level: SandboxLevel): Promise<Result> {
   const jobMs = (adapter.seconds - reserveSeconds) * 1000 - performance.now();
-  const pool = new Pool({ root, version: versionOf(root), level, patienceMs, jobMs }, 1);
+  const pool = new Pool({ root, version: versionOf(root), level, patienceMs, jobMs, skipsPaths: true }, 1);
 
   const timer = setTimeout(() => pool.end(), jobMs);
   const result = await pool.grade(job);

@@ -1,6 +1,6 @@
 /** The script of a page with runs. It draws a run when its tab first opens, and shows the selected event's lines. */
 import "./page.ts";
-import { type NarratedRun, RunPlayer } from "@workbook/diagram/board";
+import { type NarratedRun, type RowDetails, RunPlayer } from "@workbook/diagram/board";
 import { createElement, type LineMark, markLines } from "./code-pane.ts";
 import { isShown } from "./tabs.ts";
 
@@ -30,6 +30,8 @@ function drawBoard(frame: HTMLElement): () => void {
   const panes = frame.closest(".panes");
   const host = frame.appendChild(createElement("div"));
   host.setAttribute("theme", "outer");
+  // A player in a pane leaves it to the page to say which nodes misbehave on purpose.
+  frame.parentElement?.querySelector(".remarks")?.append(run.remarks?.join(" ") ?? "");
 
   let selected = 0;
   const showSelection = () => panes && showEvent(panes, run, selected);
@@ -41,7 +43,7 @@ function drawBoard(frame: HTMLElement): () => void {
       showSelection();
     },
   });
-  player.select(findOpeningRow(run) + 1);
+  if (run.openingRow !== undefined) player.select(run.openingRow + 1);
   host.append(createTablesButton(player, panes !== null));
 
   addEventListener("keydown", (event) => {
@@ -86,14 +88,17 @@ function showEvent(panes: Element, run: NarratedRun, row: number): void {
   const keys = createElement("span", createElement("kbd", "←"), " ", createElement("kbd", "→"), " other events");
   panes.querySelector(".event")?.replaceChildren(createElement("p", event.text), status, keys);
 
-  if (markLines(panes, listMarks(run, row)) > 0) return;
+  if (markLines(panes, listMarks(event)) > 0) return;
   const hasLines = run.told.some(({ code }) => code.length > 0);
   status.append(hasLines ? " runs none of this code." : ". No lines were recorded for this run.");
 }
 
-function findOpeningRow(run: NarratedRun) {
-  return run.rows.length - 1;
-}
-function listMarks(run: NarratedRun, row: number): LineMark[] {
-  return [];
+/** Starts with the line at which the event entered the code. */
+function listMarks({ code, path = [] }: RowDetails): LineMark[] {
+  const marks = new Map<string, LineMark>(code.map(({ place }) => [place, { place, kind: "entry" }]));
+  for (const { file, line, ran, isCut, note } of path) {
+    const place = `${file}:${line}`;
+    if (ran || isCut) marks.set(place, { place, note, kind: marks.get(place)?.kind ?? (ran ? "ran" : "cut") });
+  }
+  return [...marks.values()];
 }

@@ -2,7 +2,7 @@
 import { plural } from "@workbook/harness/internal";
 import { joinParts } from "../../exports/results-files.ts";
 import { roundPoints } from "../../grade/make-gradebook.ts";
-import { renderInlineMarkdown } from "../markup.ts";
+import { renderCodeSpans } from "../markup.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 import type { StudentGroup, TaskSummary } from "./summary.ts";
 
@@ -12,7 +12,7 @@ export function renderCharts(summary: TaskSummary): Html {
 <div><h3>Scores</h3><p class="muted">${describeScores(summary)}</p>
 <div class="columns">${renderBars(scores, ({ from }) => from)}</div></div>
 <div><h3>Where students stopped</h3><p class="muted">The first step of the lesson that doesn't pass.</p>
-<div class="rows">${renderBars(steps, ({ label }) => renderInlineMarkdown(label))}</div></div></div>`;
+<div class="rows">${renderBars(steps, ({ label }) => renderCodeSpans(label))}</div></div></div>`;
 }
 
 function describeScores({ grades, standings, late, worth }: TaskSummary): string {

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
 import type { Cluster } from "../clusters.ts";
-import { renderInlineMarkdown } from "../markup.ts";
+import { renderCodeSpans } from "../markup.ts";
 import { type Html, html, type Report, reviewLink, studentLinks } from "../page.ts";
 import { formatClassCommand, renderCommand, renderPanels, renderRun, renderTabBar } from "../widgets.ts";
 import type { Misconception } from "./summary.ts";
@@ -26,7 +26,7 @@ function renderMisconception({ id, label, students, records }: Misconception, re
   const hasComment = clusters.some(({ comment }) => comment);
 
   return html`<details class="misconception" id="${id}"><summary><b>${plural(students.length, "student")}</b>
-<h4>${renderInlineMarkdown(label)}</h4>${hasComment && html` <span class="muted">commented</span>`}</summary>
+<h4>${renderCodeSpans(label)}</h4>${hasComment && html` <span class="muted">commented</span>`}</summary>
 <p class="names">${studentLinks(report.data, students, id)}</p>
 ${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("Runs", tabs)]}${renderPanels(tabs)}</details>`;
 }
@@ -38,7 +38,7 @@ function renderCluster(cluster: Cluster, listed: readonly string[], report: Repo
     ? "all of these students"
     : studentLinks(report.data, students, exercise);
 
-  return html`<section id="${name}"><div><p class="verdict">${message}</p>
+  return html`<section id="${name}"><div><p class="verdict">${message}</p><p class="remarks muted"></p>
 <ul>${[...requirements].map(([id, title]) => html`<li>${reviewLink(report, exercise, id) ?? id}: ${title}</li>`)}</ul>
 <p class="names muted">cluster <code>${name}</code>: ${names}</p>
 ${comment && html`<p class="comment">${comment}</p>`}${renderCommentCommand([cluster], report)}</div>

@@ -1,9 +1,9 @@
 /** Renders the tab of one cause: the verdict, the rule, the run, and the way to other students who have that cause. */
 import type { RequirementRecord } from "@workbook/grading";
-import { explain } from "@workbook/grading/feedback";
+import { explain, listCauseLines } from "@workbook/grading/feedback";
 import { grouped, shortNameOf } from "@workbook/intake/internal";
 import type { Cause } from "../causes.ts";
-import { renderInlineMarkdown } from "../markup.ts";
+import { renderCodeSpans } from "../markup.ts";
 import { getMaterials } from "../materials.ts";
 import { type Html, html } from "../page.ts";
 import { renderCommand, renderPanels, renderRun, renderTabBar, type Tab } from "../widgets.ts";
@@ -23,7 +23,7 @@ export function createCauseTab(cause: Cause, total: number, view: View): Tab {
     // A replay runs the code in the reader's own course folder.
     const replay = view.reader === "student" && shown.trace && renderReplay(shown);
     const body = html`<div class="finding" tabindex="0"><h3 class="verdict ${shown.status}">${linkLocations(shown.message)}</h3>
-${renderAdvice(shown, view)}${comments}<p class="muted">${describeRequirements(shown, others, total)}</p>${replay}</div>
+${renderAdvice(shown, view)}${comments}<p class="muted">${renderCodeSpans(describeRequirements(shown, others, total))} <span class="remarks"></span></p>${replay}</div>
 ${renderRun(shown.run, shown.message)}`;
     return { id: `${cause.id}-${index + 1}`, label: shown.id, body, classes: "failure" };
   });
@@ -55,15 +55,23 @@ function describeRequirements({ id, title }: RequirementRecord, others: readonly
 /** Marks each `shop.ts:18` in a text. The script links those that are in the student's files. */
 function linkLocations(text: string): Html[] {
   const parts = text.split(/(?<![\w./-])([\w./-]+\.ts(?::\d+){1,2})/);
-  return parts.map((part, index) => (index % 2 === 0 ? html`${part}` : html`<a class="location">${part}</a>`));
+  return parts.map((part, index) => (index % 2 === 0 ? renderCodeSpans(part) : html`<a class="location">${part}</a>`));
 }
 
-function renderAdvice(record: RequirementRecord, { report }: View): Html[] {
+/** Hints are for students. Instructors have the questions in the notes. */
+function renderAdvice(record: RequirementRecord, { report, reader }: View): Html[] {
   if (record.status === "not-started") return [];
-  const { rules } = explain(getMaterials(report, record.exercise).lesson, record);
-  return rules.map(
-    ({ number, text }) => html`<p class="advice"><b>Rule ${number}.</b> ${renderInlineMarkdown(text)}</p>`,
-  );
+
+  const lines = listCauseLines(explain(getMaterials(report, record.exercise).lesson, record));
+  return lines.flatMap((line) => {
+    if (line.kind === "hint" && reader === "instructor") return [];
+
+    const text = line.kind === "slip" ? linkLocations(line.text) : renderCodeSpans(line.text);
+    const more =
+      line.kind === "hint" &&
+      html` For more: <code>npm run hint -- ${shortNameOf(record.exercise)} ${line.name}</code>`;
+    return html`<p class="advice"><b>${line.label}</b> ${text}${more}</p>`;
+  });
 }
 
 /** A token can have thousands of characters, so the page offers it as a file. */

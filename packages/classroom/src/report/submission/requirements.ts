@@ -5,6 +5,7 @@ import { plural } from "@workbook/harness/internal";
 import { grouped } from "@workbook/intake";
 import { joinParts, type VisibleRecord, visibleRecords } from "../../exports/results-files.ts";
 import type { Cause } from "../causes.ts";
+import { renderCodeSpans } from "../markup.ts";
 import { type Html, type HtmlValue, html } from "../page.ts";
 import { listReadable, type View } from "./view.ts";
 
@@ -82,5 +83,5 @@ function describeWithoutScopes(record: RequirementRecord): string {
 }
 
 function renderItem({ id, title, status, points, outOf }: VisibleRecord, outcome: HtmlValue): Html {
-  return html`<li class="${status}"><span class="points">${points} of ${outOf}</span><b>${id}</b> ${title}<p>${outcome}</p></li>`;
+  return html`<li class="${status}"><span class="points">${points} of ${outOf}</span><b>${id}</b> ${renderCodeSpans(title)}<p>${outcome}</p></li>`;
 }
