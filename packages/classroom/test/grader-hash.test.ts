@@ -44,7 +44,7 @@ function writeCourse(lineEnd = "\n"): string {
   return root;
 }
 
-it("is the same whether git has written line ends as on Windows or not, and stays what classes have noted", () => {
+it("the hash ignores Windows line endings, and matches the one that classes have stored", () => {
   expect(graderHash(writeCourse(), "00-toy")).toBe("85a8fe1ec03af137");
   expect(graderHash(writeCourse("\r\n"), "00-toy")).toBe(graderHash(writeCourse(), "00-toy"));
 });
@@ -94,6 +94,7 @@ it("a real task's hash covers no diagram, front end, class tool or library for o
   );
   expect(paths.filter((path) => /^packages\/classroom\/|\/(standalone|setup)\//.test(path))).toEqual([
     "packages/classroom/src/grade/job-process.ts",
+    "packages/classroom/src/grade/record-paths.ts",
   ]);
 });
 

@@ -8,7 +8,7 @@ import { legacySignature } from "../src/compat/names-and-keys.ts";
 import { classFolder, commentOn, writeReport } from "../src/index.ts";
 import { failureSignature } from "../src/report/clusters.ts";
 import { similarPairs } from "../src/report/similarity.ts";
-import { gradedClass, record, task, withoutHighlighting } from "./graded-class.ts";
+import { bodyOf, gradedClass, record, task, withoutHighlighting } from "./graded-class.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -19,11 +19,13 @@ function report() {
   return { dir, text: (path: string) => withoutHighlighting(readFileSync(join(dir, "report", path), "utf8")) };
 }
 
-test("whatever a student wrote is text, and no page runs anything or asks anybody", () => {
+test("a student's text is escaped, and a page runs only its own script and loads nothing", () => {
   const { text } = report();
   for (const path of ["index.html", "students/ann.html", "instructor/ann.html", "similarity.html"]) {
     expect(text(path)).toContain("default-src &#39;none&#39;");
-    expect(text(path)).not.toMatch(/<script|<img src=x|<b>|https?:/);
+    expect(text(path)).toMatch(/script-src &#39;sha256-[\w+/=]+&#39;;/);
+    expect(text(path).match(/<script/g)).toHaveLength(1);
+    expect(text(path)).not.toMatch(/<img src=x|Bob <b>|https?:/);
   }
   expect(text("students/ann.html")).toContain("&#60;script&#62;alert(1)");
   expect(text("students/ann.html")).toContain("&#60;img src=x onerror=alert(1)&#62;");
@@ -32,20 +34,20 @@ test("whatever a student wrote is text, and no page runs anything or asks anybod
 test("a student's page is about nobody else, and shows no reference; an instructor's shows it", () => {
   const { text } = report();
   const line = "this.shipped.add(id);";
-  expect(text("students/ann.html")).not.toMatch(/bob|cyd/i);
-  expect(text("students/ann.html").replaceAll("&#39;", "'").split("+")[0]).not.toContain(line);
+  expect(bodyOf(text("students/ann.html"))).not.toMatch(/bob|cyd/i);
+  expect(text("students/ann.html")).not.toContain(line);
   expect(text("students/cyd.html")).not.toContain(line);
   expect(text("instructor/cyd.html")).toContain(line);
 });
 
-test("who has no verdict stands apart, and has no points", () => {
+test("a student without a verdict is listed, and has no points", () => {
   const { text } = report();
   expect(text("index.html")).toContain("once: gave no answer");
   expect(text("index.html")).toContain('<td class="none">no verdict</td>');
   expect(text("students/bob.html")).toContain("no verdict yet");
 });
 
-test("who has handed in again is told so, and the new code does not stand under the old grade", () => {
+test("after a resubmission, the page says so, and doesn't show the new code with the old grade", () => {
   const { dir, text } = report();
   const { collected } = classFolder(dir);
   expect(text("students/ann.html")).not.toContain("not graded yet");
@@ -59,7 +61,7 @@ test("who has handed in again is told so, and the new code does not stand under 
   expect(text("students/bob.html")).not.toContain("not graded yet");
 });
 
-test("a comment goes to all of a cluster, and can be taken back", () => {
+test("a comment reaches every student in a cluster, and can be removed", () => {
   const { dir, text } = report();
   const [, name = ""] = /<section id="(\w+)">/.exec(text("index.html")) ?? [];
   expect(commentOn(dir, name, "Think of <repeats>.")).toBe(1);
@@ -98,7 +100,7 @@ function lost(participant: string, body: object = { type: "vote", value: 1 }): R
   return record({ status: "failed", message: `${participant} waits`, run });
 }
 
-test("the same bug has one signature whatever it fails, nodes are called and messages carry; another has another", () => {
+test("a bug's signature doesn't depend on the requirement, node names or message contents", () => {
   expect(failureSignature(lost("participant1"))).toBe(
     failureSignature(lost("participant2", { type: "vote", value: 2 })),
   );
@@ -134,7 +136,7 @@ test("different exceptions are different bugs, however the message around them i
   expect(signature("shop.ts:3: loading threw ReferenceError: orders is not defined; fix it")).not.toBe(first);
 });
 
-test("structure is compared, not names, and what the starter gives is nobody's", () => {
+test("similarity compares structure, and ignores names and starter code", () => {
   const textOf = (name: string) => readFileSync(join(root, "exercises", task, name), "utf8");
   const starter = { "customer.ts": textOf("starter/customer.ts") };
   const own = `export class Shop { onOrder(from, { id }) { for (const x of [1, 2]) if (!this.set.has(x + id)) { this.set.add(x); this.ctx.send(from, { type: "receipt", id }); }
