@@ -1,0 +1,87 @@
+/** Renders a result's requirements by what the grader established: not passed, proved, only tested, or not checked. */
+import type { RequirementRecord } from "@workbook/grading";
+import { describeProof, summarizeProof } from "@workbook/grading/feedback";
+import { plural } from "@workbook/harness/internal";
+import { grouped } from "@workbook/intake";
+import { joinParts, type VisibleRecord, visibleRecords } from "../../exports/results-files.ts";
+import type { Cause } from "../causes.ts";
+import { renderCodeSpans } from "../markup.ts";
+import { type Html, type HtmlValue, html } from "../page.ts";
+import { listReadable, type View } from "./view.ts";
+
+/** The weakest claims come first, because they tell a reviewer what to look for in the code. */
+const sections = [
+  { kind: "unmet", title: "Not passed", meaning: "" },
+  {
+    kind: "tested",
+    title: "Only tested",
+    meaning: "Not every schedule was tried, so a rare bug can remain.",
+  },
+  { kind: "proved", title: "Proved", meaning: "No schedule within the stated bounds breaks these." },
+] as const;
+
+/** @param causes the tabs that failures link to. A failure without one shows its verdict here. */
+export function renderRequirements(records: readonly RequirementRecord[], causes: readonly Cause[], view: View): Html {
+  const readable = listReadable(records, view);
+  const groups = grouped(readable, classify);
+  const lists = sections.map(({ kind, title, meaning }) => {
+    const items = groups.get(kind)?.map((record) => renderItem(record, describeOutcome(record, causes)));
+    return items && html`<h4>${title} <span class="muted">${meaning}</span></h4><ul class="checks">${items}</ul>`;
+  });
+
+  const concealedSum = readable.length < records.length && visibleRecords(view.report.data.settings, records).at(-1);
+  const passedCount = records.filter(({ status }) => status === "passed").length;
+  const passesAll = passedCount === records.length;
+
+  return html`<h3${passesAll && html` class="verdict passed"`}>${passedCount} of ${records.length} requirements pass</h3>
+${passesAll && renderSummary(readable)}${lists}
+${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}`;
+}
+
+function classify(record: RequirementRecord): (typeof sections)[number]["kind"] {
+  if (record.status !== "passed") return "unmet";
+  if (!record.scopes) return record.complete && record.states > 0 ? "proved" : "tested";
+
+  const { searches } = summarizeProof([record]);
+  return searches > 0 ? "proved" : "tested";
+}
+
+/** What full marks do and don't establish. */
+function renderSummary(records: readonly RequirementRecord[]): Html {
+  const { sampledEvents, unchecked } = summarizeProof(records);
+  const provedCount = records.filter((record) => classify(record) === "proved").length;
+  const testedCount = records.length - provedCount;
+
+  const proved =
+    provedCount > 0 && `${plural(provedCount, "requirement")}, for every schedule within the bounds below.`;
+  const tested = joinParts(
+    " ",
+    testedCount > 0 && `${plural(testedCount, "requirement")}.`,
+    testedCount === 0 && sampledEvents > 0 && "some further scenarios.",
+    sampledEvents > 0 && `Random simulations ran ${sampledEvents.toLocaleString("en-US")} events.`,
+  );
+  const gaps = unchecked.map(({ title, reason }) => `${reason} (For “${title}”.)`);
+
+  const renderLine = (label: string, text: string | false) =>
+    text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
+  return html`${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
+${[...gaps, "more nodes or faults than these checks have, and the code's style."].map((gap) => renderLine("Not checked", gap))}`;
+}
+
+function describeOutcome(record: RequirementRecord, causes: readonly Cause[]): HtmlValue {
+  if (record.status === "passed") return record.scopes ? describeProof(record) : describeWithoutScopes(record);
+
+  const cause = causes.find(({ records }) => records.includes(record));
+  if (!cause) return record.message;
+  return html`<a href="#${cause.id}">${cause.label}</a>${record.run && `: ${record.message}`}`;
+}
+
+/** Results of version 0.1.0 don't record their searches' bounds as data, and graded tests have no searches. */
+function describeWithoutScopes(record: RequirementRecord): string {
+  if (classify(record) === "tested") return record.message || record.coverage;
+  return `Checked every schedule within its bounds (${record.states.toLocaleString("en-US")} states).`;
+}
+
+function renderItem({ id, title, status, points, outOf }: VisibleRecord, outcome: HtmlValue): Html {
+  return html`<li class="${status}"><span class="points">${points} of ${outOf}</span><b>${id}</b> ${renderCodeSpans(title)}<p>${outcome}</p></li>`;
+}
