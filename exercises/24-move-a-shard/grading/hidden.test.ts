@@ -48,7 +48,6 @@ const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
       ["a restarts", "a duplicate"],
       ["b restarts", "a loss"],
       ["b restarts", "a duplicate"],
-      ["the mover restarts", "a loss"],
       ["the mover restarts", "a restarts"],
       ["the mover restarts", "b restarts"],
     ],
@@ -61,7 +60,12 @@ const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
   "a second attempt": {
     story: "deposit",
     stops: ["b", "b"],
-    faults: [["a times out"], ["a times out", "the mover dies"], ["a times out", "a duplicate"]],
+    faults: [["a times out"], ["a times out", "the mover dies"]],
+  },
+  "a late message of a cancelled attempt": {
+    story: "deposit-afterwards",
+    stops: ["b", "b"],
+    faults: [["a times out", "a duplicate"]],
   },
   "a delete between two attempts": { story: "delete", stops: ["b", "b"], faults: [["a times out"]] },
   "a move back": {

@@ -7,7 +7,7 @@ import { expect, it } from "vitest";
 import { inThisProcess } from "./command.ts";
 
 const booking = { exercise: "22-design-a-protocol", requirement: "dead-agency", columns: 3 };
-const clocks = { exercise: "23-clocks", requirement: "phone-call", columns: 2 };
+const clocks = { exercise: "23-clocks", requirement: "phone-call", columns: 3 };
 
 it.each([
   { ...booking, design: "one provider decides", target: ["--solution"] },
@@ -24,7 +24,7 @@ it.each([
       out
         .split("\n")
         .find((line) => line.trim().startsWith(name))
-        ?.match(/[\d.]+/g);
+        ?.match(/[\d.]+|\b(yes|no)$/g);
 
     expect(readRow("yours")).toHaveLength(columns);
     expect(readRow("yours")).toEqual(readRow(design));
