@@ -15,9 +15,9 @@ export function describeGuarantee(hunt: KeptHunt): string {
 }
 
 /** Whether two choices are the same move. A move's time, and whether it is early, depend on the moves before it. */
-export function isSameMove(one: Choice, other: Choice): boolean {
+export function isSameMove(left: Choice, right: Choice): boolean {
   const identify = (choice: Choice) => canonical({ ...choice, at: 0, early: false, seed: 0 } as Plain);
-  return identify(one) === identify(other);
+  return identify(left) === identify(right);
 }
 
 /** Keeps a player's run as far as it follows a shortest solution, and adds that solution's next move. */

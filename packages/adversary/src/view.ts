@@ -95,7 +95,7 @@ async function describePosition(position: Position, code: PlayedCode): Promise<V
 }
 
 function findEarliest(violations: ReadonlyMap<string, TraceViolation>): TraceViolation | undefined {
-  return [...violations.values()].sort((one, other) => one.step - other.step)[0];
+  return [...violations.values()].sort((left, right) => left.step - right.step)[0];
 }
 
 /** The enabled moves, with their labels. */

@@ -7,6 +7,7 @@ import {
   compileService,
   hasSecondParameter,
   type ServiceBundle,
+  type ServiceOptions,
 } from "@workbook/compiler/standalone";
 import { type Context, copyPlain, type Cluster as EngineCluster } from "@workbook/harness";
 import { mutableCopy } from "@workbook/harness/internal";
@@ -32,7 +33,7 @@ export interface ClusterSource {
   /** The environment variables at the time when the test loaded the cluster. */
   readonly env: Readonly<Record<string, string | undefined>>;
   compile(isSearch: boolean): Promise<ClusterBundle>;
-  compileService(isSearch: boolean, skipsBareImports: boolean, usesMocks: boolean): Promise<ServiceBundle>;
+  compileService(options: ServiceOptions): Promise<ServiceBundle>;
 }
 
 const sources = new WeakMap<Cluster, ClusterSource>();
@@ -87,7 +88,11 @@ export function defineCluster<Params = void>(
     build,
     env: { ...process.env },
     compile: (isSearch) => (bundles[`${isSearch}`] ??= compileCluster(origin, isSearch)),
-    compileService: (...options) => (serviceBundles[options.join()] ??= compileService(origin, ...options)),
+    compileService(options) {
+      const key = JSON.stringify(options, Object.keys(options).sort());
+      serviceBundles[key] ??= compileService(origin, options);
+      return serviceBundles[key];
+    },
   };
 
   return function create(givenParams, ...others: unknown[]) {

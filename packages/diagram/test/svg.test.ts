@@ -187,8 +187,8 @@ function boxOf(element: XmlElement) {
 }
 
 /** Lines of text stand 15 pixels apart, and 12 of them are inked. */
-function overlap(one: ReturnType<typeof boxOf>, other: ReturnType<typeof boxOf>): boolean {
-  return one.x < other.x + other.width && other.x < one.x + one.width && Math.abs(one.y - other.y) < 12;
+function overlap(first: ReturnType<typeof boxOf>, second: ReturnType<typeof boxOf>): boolean {
+  return first.x < second.x + second.width && second.x < first.x + first.width && Math.abs(first.y - second.y) < 12;
 }
 
 describe("a run of a lesson", () => {

@@ -2,14 +2,17 @@
  * Internal: finds a sequence of patterns among the events of a run. It simulates a nondeterministic automaton whose states carry the values
  * of variables, so it reads each event once. docs/instructors/exercise-reference.md documents the syntax.
  */
+import { itemAt } from "@workbook/harness/internal";
 import type { RunEvent } from "./run-events.ts";
 
 /** The values of variables, by their names with the `$`. */
 type Bindings = Readonly<Record<string, string>>;
 
+const prefixes = ["then", "no", "never"] as const;
+
 interface Pattern {
   /** `then`: in the same step as the previous event. `no`: not between the neighboring events. `never`: nowhere in the run. */
-  readonly prefix: string | undefined;
+  readonly prefix: (typeof prefixes)[number] | undefined;
   readonly action: RegExp;
   readonly conditions: readonly { readonly path: string; readonly value: string }[];
 }
@@ -44,25 +47,28 @@ export function findMatch(sources: readonly string[], events: readonly RunEvent[
   const patterns = sources.map(parsePattern);
 
   // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is shorter.
-  const stages = [createStage()];
+  let lastStage = createStage();
+  lastStage.matches.set("", { end: -1, steps: [], bindings: {} });
+  const transitions: Transition[] = [];
   for (const pattern of patterns) {
-    const stage = stages.at(-1)!;
-    if (pattern.prefix === "no") stage.forbidden.push(pattern);
+    if (pattern.prefix === "no") lastStage.forbidden.push(pattern);
     else if (pattern.prefix !== "never") {
-      stage.awaited = pattern;
-      stages.push(createStage());
+      const to = createStage();
+      transitions.push({ from: lastStage, awaited: pattern, to });
+      lastStage = to;
     }
   }
 
-  stages[0]!.matches.set("", { end: -1, steps: [], bindings: {} });
+  // The last transition goes first, so that an event extends a match only once.
+  transitions.reverse();
   for (const index of events.keys()) {
-    for (let number = stages.length - 2; number >= 0; number--) {
-      for (const match of advance(stages[number]!, events, index))
-        stages[number + 1]!.matches.set(JSON.stringify(match.bindings), match);
+    for (const transition of transitions) {
+      for (const match of advance(transition, events, index))
+        transition.to.matches.set(JSON.stringify(match.bindings), match);
     }
   }
 
-  const { matches, forbidden } = stages.at(-1)!;
+  const { matches, forbidden } = lastStage;
   const absent = patterns.filter(({ prefix }) => prefix === "never");
   const wholeMatches = [...matches.values()].filter(
     ({ end, bindings }) => !hasAny(forbidden, events.slice(end + 1), bindings) && !hasAny(absent, events, bindings),
@@ -71,9 +77,13 @@ export function findMatch(sources: readonly string[], events: readonly RunEvent[
   return latest && [...new Set(latest.steps)];
 }
 
+interface Transition {
+  readonly from: Stage;
+  readonly awaited: Pattern;
+  readonly to: Stage;
+}
+
 interface Stage {
-  /** Absent in the last stage. */
-  awaited?: Pattern;
   /** What must not happen while the stage waits. */
   readonly forbidden: Pattern[];
   readonly matches: Map<string, PartialMatch>;
@@ -84,9 +94,10 @@ function createStage(): Stage {
 }
 
 /** The partial matches that the event at `index` extends. */
-function advance({ awaited, forbidden, matches }: Stage, events: readonly RunEvent[], index: number): PartialMatch[] {
-  const event = events[index]!;
-  if (!awaited || matches.size === 0 || !awaited.action.test(event.action)) return [];
+function advance({ from, awaited }: Transition, events: readonly RunEvent[], index: number): PartialMatch[] {
+  const event = itemAt(events, index);
+  const { forbidden, matches } = from;
+  if (matches.size === 0 || !awaited.action.test(event.action)) return [];
 
   const mayFollow = ({ end }: PartialMatch) => awaited.prefix !== "then" || events[end]?.step === event.step;
   const isGapClean = (end: number, bindings: Bindings) =>
@@ -109,7 +120,9 @@ function hasAny(patterns: readonly Pattern[], events: readonly RunEvent[], bindi
 
 function parsePattern(source: string): Pattern {
   const words = source.split(" ");
-  const prefix = ["then", "no", "never"].includes(words[0]!) ? words.shift() : undefined;
+  const prefix = prefixes.find((candidate) => candidate === words[0]);
+  if (prefix) words.shift();
+
   const startsWithNode = !/^(a message is|the run ends)/.test(words.join(" "));
   if (startsWithNode) {
     const node = words.shift();
@@ -145,14 +158,17 @@ function bind({ conditions }: Pattern, { fields }: RunEvent, bindings: Bindings)
 }
 
 function bindValue(pattern: string, value: string, bindings: Bindings): Bindings | undefined {
-  const operator = /^[!<>]/.test(pattern) ? pattern[0] : undefined;
+  const operator = ["!", "<", ">"].find((sign) => pattern.startsWith(sign));
   const operand = operator ? pattern.slice(1) : pattern;
   const isVariable = operand.startsWith("$");
   const expected = isVariable ? bindings[operand] : operand;
   if (expected === undefined) return operator ? undefined : { ...bindings, [operand]: value };
 
-  if (operator === "<") return Number(value) < Number(expected) ? bindings : undefined;
-  if (operator === ">") return Number(value) > Number(expected) ? bindings : undefined;
-  const isEqual = isVariable ? value === expected : expected.split("|").some((glob) => matchesGlob(glob, value));
-  return isEqual === (operator !== "!") ? bindings : undefined;
+  const holds = () => {
+    if (operator === "<") return Number(value) < Number(expected);
+    if (operator === ">") return Number(value) > Number(expected);
+    const isEqual = isVariable ? value === expected : expected.split("|").some((glob) => matchesGlob(glob, value));
+    return operator === "!" ? !isEqual : isEqual;
+  };
+  return holds() ? bindings : undefined;
 }

@@ -7,6 +7,7 @@
 import type { RequirementRecord } from "@workbook/grading-core";
 import { describeSlip } from "@workbook/grading-core/internal";
 import { stepsAfterStarts } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import { cite, listSuspectedRules, type Outline } from "./citation.ts";
 import {
   failedToLoad,
@@ -191,8 +192,9 @@ export function extendHistory(lesson: Lesson, records: readonly Graded[], before
   const reached = findReachedStep(steps, records, before?.reached);
   const horizon = findHorizon(lesson, records, before);
   const shown = findFailureToShow(steps, listStandings(lesson, records), horizon);
+  if (!shown) return { reached, horizon: undefined };
 
-  const stage = shown ? findStage(steps, shown) : 0;
+  const stage = findStage(steps, shown);
   const needsHorizon = stage > reached && stage <= horizon;
   return { reached, horizon: needsHorizon ? stage : undefined };
 }
@@ -264,7 +266,7 @@ export function findPosition(
 }
 
 function describeStep(steps: Lesson["steps"], number: number): string {
-  return `Step ${number} of ${steps.length}: ${steps[number - 1]!.title}`;
+  return `Step ${number} of ${steps.length}: ${itemAt(steps, number - 1).title}`;
 }
 
 /** Matching a long run against the citation table takes a while, and a report asks often. */
@@ -341,8 +343,11 @@ function describeHeading(
 
   // A step's title states an insight, so it would read as a diagnosis.
   const untitledStep = `Step ${number} of ${steps.length}`;
-  const ownRule = steps[number - 1]!.requirements[record.id]!;
+  const ownRule = itemAt(steps, number - 1).requirements[record.id];
+  const breaksOwnRule = rules.some((rule) => rule === ownRule);
   if (guarantee) return untitledStep;
-  if (!brokenRules || rules.includes(ownRule)) return describeStep(steps, number);
-  return `${untitledStep}: rule ${brokenRules}${laterStep ? `, so read ahead to step ${laterStep}` : ""}`;
+  if (!brokenRules || breaksOwnRule) return describeStep(steps, number);
+
+  const heading = `${untitledStep}: rule ${brokenRules}`;
+  return laterStep ? `${heading}, so read ahead to step ${laterStep}` : heading;
 }

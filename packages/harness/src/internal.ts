@@ -73,6 +73,7 @@ export {
 } from "./spec/faults.ts";
 export { encodeCall, type FunctionCall, findFailedCall } from "./spec/function-call.ts";
 export { type LabelRule, parseLabelTable } from "./spec/label-table.ts";
+export { firstOf, isNonEmpty, itemAt, lastOf, type NonEmpty, valueAt } from "./spec/lookups.ts";
 export {
   classifyMiss,
   describeReason,

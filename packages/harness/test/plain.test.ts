@@ -158,9 +158,9 @@ describe("isSame", () => {
 
   it("is true exactly when the canonical texts are equal", () => {
     const pairs = values.flatMap((one) => values.map((other) => [one, structuredClone(other)] as const));
-    const wrong = pairs.filter(([one, other]) => isSame(one, other) !== (canonical(one) === canonical(other)));
+    const wrong = pairs.filter(([left, right]) => isSame(left, right) !== (canonical(left) === canonical(right)));
     expect(wrong).toEqual([]);
-    expect(pairs.filter(([one, other]) => isSame(one, other)).length).toBeGreaterThan(values.length);
+    expect(pairs.filter(([left, right]) => isSame(left, right)).length).toBeGreaterThan(values.length);
   });
 });
 

@@ -1,5 +1,15 @@
 /** Former names of exports, kept for programs that use them. */
 
+export type {
+  /** @deprecated Use `FinalState`. @hidden */
+  FinalState as Ending,
+  /** @deprecated Use `RunEnvironment`. @hidden */
+  RunEnvironment as Stage,
+} from "./crash-run.ts";
+export {
+  /** @deprecated Use `ImpossibleRequest`. @hidden */
+  ImpossibleRequest as Unfollowable,
+} from "./participant.ts";
 export {
   /** @deprecated Use `createCrashReport`. @hidden */
   createCrashReport as reportOf,

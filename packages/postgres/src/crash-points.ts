@@ -2,7 +2,7 @@
 import { labelOf } from "@workbook/diagram";
 import type { CrashPoint, LiveRun } from "@workbook/harness";
 import type { LogFile } from "@workbook/runtime/internal";
-import { type CrashPlan, type Ending, type Restart, runWithCrash, type Scenario } from "./crash-run.ts";
+import { type CrashPlan, type FinalState, type Restart, runWithCrash, type Scenario } from "./crash-run.ts";
 import type { Database } from "./database.ts";
 import { classifyTransfer, type TransferOutcome, violationsOf } from "./violations.ts";
 
@@ -23,7 +23,7 @@ const restarts: readonly Restart[] = ["at once", "later"];
 export interface RunResult {
   readonly restart: Restart;
   readonly outcome: TransferOutcome;
-  readonly decisions: Ending["decisions"];
+  readonly decisions: FinalState["decisions"];
   readonly balances: readonly number[];
   /** The violations, as messages. */
   readonly violations: readonly string[];
@@ -73,7 +73,7 @@ export async function crashEverywhere(test: CrashTest): Promise<ScenarioResult[]
 }
 
 /** Executes one run, with a fresh transaction id. */
-type Attempt = (scenario: Scenario, plan: CrashPlan) => Promise<{ ending: Ending; result: RunResult }>;
+type Attempt = (scenario: Scenario, plan: CrashPlan) => Promise<{ ending: FinalState; result: RunResult }>;
 
 async function tryCrashPoints(scenario: Scenario, attempt: Attempt): Promise<CrashPointResult[]> {
   const baseline = await attempt(scenario, { restart: "later" });

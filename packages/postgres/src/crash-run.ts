@@ -3,7 +3,7 @@ import type { CrashPoint, Decision, LiveRun, Message, NodeId } from "@workbook/h
 import type { LogFile } from "@workbook/runtime/internal";
 import { CoordinatorFault, CoordinatorHost } from "./coordinator-host.ts";
 import type { Database, TransactionId } from "./database.ts";
-import { DatabaseParticipant, Unfollowable } from "./participant.ts";
+import { DatabaseParticipant, ImpossibleRequest } from "./participant.ts";
 
 /** The coordinator's id in its exercise's cluster. */
 export const coordinatorId: NodeId = "coordinator";
@@ -28,7 +28,7 @@ export interface CrashPlan {
 }
 
 /** The environment of a run. */
-export interface Stage {
+export interface RunEnvironment {
   /** A run of the cluster's nodes, of which only the coordinator is started. */
   readonly run: LiveRun;
   readonly log: LogFile;
@@ -39,7 +39,7 @@ export interface Stage {
 }
 
 /** The final state, once the run is quiescent. */
-export interface Ending {
+export interface FinalState {
   readonly effects: readonly CrashPoint[];
   readonly decisions: readonly Decision[];
   readonly balances: readonly number[];
@@ -70,18 +70,22 @@ export function participantId(index: number): NodeId {
  * @throws NotStarted when the coordinator reaches a `todo`
  * @throws the signal's reason when the run is aborted
  */
-export async function runWithCrash(scenario: Scenario, plan: CrashPlan, stage: Stage): Promise<Ending> {
-  const { databases, log } = stage;
+export async function runWithCrash(
+  scenario: Scenario,
+  plan: CrashPlan,
+  environment: RunEnvironment,
+): Promise<FinalState> {
+  const { databases, log } = environment;
   log.reset();
   for (const [index, database] of databases.entries()) await database.reset(scenario.balances[index] ?? 0);
-  const crashRun = new CrashRun(scenario, plan, stage);
+  const crashRun = new CrashRun(scenario, plan, environment);
   await crashRun.runUntilQuiescent();
   return {
     effects: crashRun.host.effects,
     decisions: crashRun.host.decisions,
     balances: await Promise.all(databases.map((database) => database.balance())),
     inDoubt: await Promise.all(databases.map((database) => database.inDoubt())),
-    faults: [...crashRun.faults],
+    faults: [...crashRun.bugReports],
     isCutOff: crashRun.isCutOff,
   };
 }
@@ -95,7 +99,7 @@ interface InFlightMessage {
 /** The messages in flight, and the nodes that receive them. */
 class CrashRun {
   readonly host: CoordinatorHost;
-  readonly faults = new Set<string>();
+  readonly bugReports = new Set<string>();
   isCutOff = false;
   private readonly participants: readonly DatabaseParticipant[];
   private readonly inFlight: InFlightMessage[] = [];
@@ -104,7 +108,7 @@ class CrashRun {
   private readonly plan: CrashPlan;
   private readonly signal: AbortSignal | undefined;
 
-  constructor(scenario: Scenario, plan: CrashPlan, { run, log, databases, transaction, signal }: Stage) {
+  constructor(scenario: Scenario, plan: CrashPlan, { run, log, databases, transaction, signal }: RunEnvironment) {
     this.plan = plan;
     this.signal = signal;
     this.participants = databases.map(
@@ -126,7 +130,7 @@ class CrashRun {
       }
     } catch (error) {
       if (!(error instanceof CoordinatorFault)) throw error;
-      this.faults.add(error.message);
+      this.bugReports.add(error.message);
     }
   }
 
@@ -159,8 +163,8 @@ class CrashRun {
       if (reply) this.inFlight.push({ from: to, to: from, message: reply });
     } catch (error) {
       // The participant keeps its state, and the other participants must still get their messages.
-      if (!(error instanceof Unfollowable)) throw error;
-      this.faults.add(error.message);
+      if (!(error instanceof ImpossibleRequest)) throw error;
+      this.bugReports.add(error.message);
     }
   }
 

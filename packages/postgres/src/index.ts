@@ -18,17 +18,17 @@ export {
 export {
   type CrashPlan,
   coordinatorId,
-  type Ending,
+  type FinalState,
   participantId,
   type Restart,
+  type RunEnvironment,
   runWithCrash,
   type Scenario,
-  type Stage,
 } from "./crash-run.ts";
 export type { Database, TransactionId } from "./database.ts";
 export { findPostgres, howToInstall } from "./find-postgres.ts";
 export { MemoryDatabase } from "./memory-database.ts";
-export { DatabaseParticipant, Unfollowable } from "./participant.ts";
+export { DatabaseParticipant, ImpossibleRequest } from "./participant.ts";
 export { type Address, PostgresDatabase } from "./postgres-database.ts";
 export { type CrashReport, createCrashReport, reportText, tableText } from "./report.ts";
 export { type DatabaseTrial, type RunningServers, withServers } from "./servers.ts";
@@ -38,4 +38,4 @@ export { classifyTransfer, type TransferOutcome, violationsOf } from "./violatio
 
 // Earlier names, which keep working.
 
-export { type Outcome, outcomeOf, reportOf } from "./compat.ts";
+export { type Ending, type Outcome, outcomeOf, reportOf, type Stage, Unfollowable } from "./compat.ts";

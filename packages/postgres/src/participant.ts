@@ -8,7 +8,7 @@ import type { Decision, Message, NodeId } from "@workbook/harness";
 import type { Database, TransactionId } from "./database.ts";
 
 /** The coordinator sent a message that no participant can carry out. */
-export class Unfollowable extends Error {}
+export class ImpossibleRequest extends Error {}
 
 /** Translates the coordinator's messages into operations on one database, for one transaction. */
 export class DatabaseParticipant {
@@ -28,14 +28,14 @@ export class DatabaseParticipant {
   /**
    * Handles a message from the coordinator.
    * @returns the reply, if there is one
-   * @throws Unfollowable when the request can't be carried out
+   * @throws ImpossibleRequest when the request can't be carried out
    */
   async receive(message: Message): Promise<Vote | Ack | Decided | undefined> {
     const request = message as ToParticipant;
     if (request.type === "prepare") return { type: "vote", vote: await this.vote() };
     if (request.type === "decision") return this.applyDecision(request.decision);
     if (request.type === "inquiry") return this.answerInquiry();
-    throw new Unfollowable(
+    throw new ImpossibleRequest(
       `It sent "${labelOf({ ...message })}" to ${this.id}, which no participant understands: see given/messages.ts.`,
     );
   }
@@ -65,7 +65,7 @@ export class DatabaseParticipant {
     const outcome = await this.database.outcomeOf(this.transaction);
     if (outcome === decision) return { type: "ack" };
     const state = outcome ? `had already carried out a different decision: ${outcome}` : "has prepared nothing";
-    throw new Unfollowable(
+    throw new ImpossibleRequest(
       `It told ${this.id} to ${decision}, which ${state}. A commit needs a Yes from every participant, and after a restart, only the log says what was decided.`,
     );
   }

@@ -1,19 +1,19 @@
 /** Checks the final state of a crash run for atomicity, agreement and termination. [BHG87 ch. 7] */
 import type { Decision } from "@workbook/harness";
-import { type CrashPlan, type Ending, participantId, type Scenario } from "./crash-run.ts";
+import { type CrashPlan, type FinalState, participantId, type Scenario } from "./crash-run.ts";
 
 /** The outcome of a transfer, as the accounts show it. "torn" is a violation of atomicity. */
 export type TransferOutcome = Decision | "torn";
 
 /** The outcome that the databases show. A transaction in doubt has not changed anything that a reader sees. */
-export function classifyTransfer({ balances, changes }: Scenario, ending: Ending): TransferOutcome {
+export function classifyTransfer({ balances, changes }: Scenario, ending: FinalState): TransferOutcome {
   const deltas = ending.balances.map((balance, index) => balance - balances[index]!);
   if (deltas.every((change) => change === 0)) return "abort";
   return deltas.every((change, index) => change === changes[index]) ? "commit" : "torn";
 }
 
 /** The violations at the end of a run, as messages that say what is wrong, where, and what to do. */
-export function violationsOf(scenario: Scenario, plan: CrashPlan, ending: Ending): string[] {
+export function violationsOf(scenario: Scenario, plan: CrashPlan, ending: FinalState): string[] {
   if (ending.isCutOff) return [...ending.faults];
   return [
     ...ending.faults,
@@ -25,14 +25,14 @@ export function violationsOf(scenario: Scenario, plan: CrashPlan, ending: Ending
   ];
 }
 
-function checkCrashReached({ crashAfter = 0 }: CrashPlan, { effects }: Ending): string[] {
+function checkCrashReached({ crashAfter = 0 }: CrashPlan, { effects }: FinalState): string[] {
   if (effects.length >= crashAfter) return [];
   return [
     `It has only ${effects.length} effects in this run, so it did not crash: the steps of a coordinator may depend only on its messages, timers and log.`,
   ];
 }
 
-function checkNoneInDoubt(ending: Ending): string[] {
+function checkNoneInDoubt(ending: FinalState): string[] {
   const participants = ending.inDoubt.flatMap((transactions, index) =>
     transactions.length > 0 ? [participantId(index)] : [],
   );
@@ -42,7 +42,7 @@ function checkNoneInDoubt(ending: Ending): string[] {
   ];
 }
 
-function checkAtomicity(scenario: Scenario, ending: Ending): string[] {
+function checkAtomicity(scenario: Scenario, ending: FinalState): string[] {
   if (classifyTransfer(scenario, ending) !== "torn") return [];
   const sum = (balances: readonly number[]) => balances.reduce((total, balance) => total + balance, 0);
   const accounts = ending.balances.map((balance, index) => {
@@ -54,7 +54,7 @@ function checkAtomicity(scenario: Scenario, ending: Ending): string[] {
   ];
 }
 
-function checkAgreement(scenario: Scenario, ending: Ending): string[] {
+function checkAgreement(scenario: Scenario, ending: FinalState): string[] {
   const decisions = [...new Set(ending.decisions)];
   if (decisions.length > 1)
     return [
@@ -70,7 +70,7 @@ function checkAgreement(scenario: Scenario, ending: Ending): string[] {
 }
 
 /** Without a crash, the outcome must be the expected one. */
-function checkFailureFreeOutcome(scenario: Scenario, { crashAfter }: CrashPlan, ending: Ending): string[] {
+function checkFailureFreeOutcome(scenario: Scenario, { crashAfter }: CrashPlan, ending: FinalState): string[] {
   if (crashAfter !== undefined || classifyTransfer(scenario, ending) === scenario.outcome) return [];
   return [`Nothing failed, but the outcome is not ${scenario.outcome}: look at how your onVote counts the votes.`];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MemoryDatabase } from "../src/memory-database.ts";
-import { DatabaseParticipant, Unfollowable } from "../src/participant.ts";
+import { DatabaseParticipant, ImpossibleRequest } from "../src/participant.ts";
 
 const commit = { type: "decision", decision: "commit" };
 const abort = { type: "decision", decision: "abort" };
@@ -67,7 +67,7 @@ describe("a participant that keeps its state in a database", () => {
     await expect(participant.receive(commit)).rejects.toThrow("told p1 to commit, which has prepared nothing");
     await participant.receive({ type: "prepare" });
     await participant.receive(commit);
-    await expect(participant.receive(abort)).rejects.toThrow(Unfollowable);
+    await expect(participant.receive(abort)).rejects.toThrow(ImpossibleRequest);
     expect(await database.balance()).toBe(70);
   });
 

@@ -6,6 +6,7 @@
  * atomic.
  */
 import type { Decision, Flaw, GlobalState, NodeId, StateGraph } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import type { Votes } from "./votes.ts";
 
 /**
@@ -16,14 +17,18 @@ import type { Votes } from "./votes.ts";
  */
 export function blockedStates({ globals, locals, nodes }: StateGraph): boolean[] {
   const predecessors: number[][] = globals.map(() => []);
-  for (const [state, { next }] of globals.entries()) for (const successor of next) predecessors[successor]!.push(state);
+  for (const [state, { next }] of globals.entries())
+    for (const successor of next) itemAt(predecessors, successor).push(state);
+
   const blocked = globals.map(() => false);
   for (const node of nodes.keys()) {
-    const local = (state: number) => locals[globals[state]!.locals[node]!]!;
-    const canDecide = new Set([...globals.keys()].filter((state) => local(state).decision !== undefined));
+    const ownStates = globals.map((global) => itemAt(locals, itemAt(global.locals, node)));
+    const canDecide = new Set<number>();
+    for (const [state, { decision }] of ownStates.entries()) if (decision !== undefined) canDecide.add(state);
+
     // Breadth-first search: iterating over a Set also visits the elements added along the way.
-    for (const state of canDecide) for (const earlier of predecessors[state]!) canDecide.add(earlier);
-    for (const state of globals.keys()) if (local(state).up && !canDecide.has(state)) blocked[state] = true;
+    for (const state of canDecide) for (const earlier of itemAt(predecessors, state)) canDecide.add(earlier);
+    for (const [state, { up }] of ownStates.entries()) if (up && !canDecide.has(state)) blocked[state] = true;
   }
   return blocked;
 }
@@ -35,9 +40,9 @@ export function blockedStates({ globals, locals, nodes }: StateGraph): boolean[]
  * @param state an index into `graph.locals`
  */
 export function concurrencySet(graph: StateGraph, state: number): ReadonlySet<number> {
-  const { node } = graph.locals[state]!;
+  const { node } = itemAt(graph.locals, state);
   const concurrentStates = graph.globals.filter(({ locals }) => locals.includes(state)).flatMap(({ locals }) => locals);
-  return new Set(concurrentStates.filter((local) => graph.locals[local]!.node !== node));
+  return new Set(concurrentStates.filter((local) => itemAt(graph.locals, local).node !== node));
 }
 
 /**
@@ -110,12 +115,13 @@ export function isNonBlocking(graph: StateGraph<Votes>, voters: readonly NodeId[
  */
 export function noStateBesideBothOutcomes(graph: StateGraph): Flaw | undefined {
   const steps = ({ commit, abort = commit }: SkeenViolation) =>
-    graph.globals[commit]!.steps + graph.globals[abort]!.steps;
-  const [shortest] = besideBothOutcomes(graph).sort((one, other) => steps(one) - steps(other));
+    itemAt(graph.globals, commit).steps + itemAt(graph.globals, abort).steps;
+  const [shortest] = besideBothOutcomes(graph).sort((left, right) => steps(left) - steps(right));
   if (shortest?.abort === undefined) return undefined;
-  const { node } = graph.locals[shortest.state]!;
-  const committed = graph.globals[shortest.commit]!;
-  const aborted = graph.globals[shortest.abort]!;
+
+  const { node } = itemAt(graph.locals, shortest.state);
+  const committed = itemAt(graph.globals, shortest.commit);
+  const aborted = itemAt(graph.globals, shortest.abort);
   const describeOutcome = (global: GlobalState, decision: Decision) =>
     `${findDecider(graph, global, shortest.state, decision)} has ${decision === "commit" ? "committed" : "aborted"} (${graph.clusters[global.cluster]})`;
   const sentence = `${node} can be in the same local state in two runs: in one, ${describeOutcome(committed, "commit")}; in the other, ${describeOutcome(aborted, "abort")}. If ${node} has to decide alone in this state, it can only guess`;
@@ -133,15 +139,15 @@ function findNearestConcurrent(graph: StateGraph, outcome: Decision): Map<number
   const nearest = new Map<number, number>();
   for (const [number, { locals, steps }] of graph.globals.entries()) {
     for (const state of locals) {
-      if (!locals.some((other) => other !== state && graph.locals[other]!.decision === outcome)) continue;
+      if (!locals.some((other) => other !== state && itemAt(graph.locals, other).decision === outcome)) continue;
       const nearestSoFar = nearest.get(state);
-      if (nearestSoFar === undefined || steps < graph.globals[nearestSoFar]!.steps) nearest.set(state, number);
+      if (nearestSoFar === undefined || steps < itemAt(graph.globals, nearestSoFar).steps) nearest.set(state, number);
     }
   }
   return nearest;
 }
 
 function findDecider({ locals }: StateGraph, global: GlobalState, state: number, decision: Decision): NodeId {
-  const decider = global.locals.find((local) => local !== state && locals[local]!.decision === decision);
-  return decider === undefined ? "no node" : locals[decider]!.node;
+  const decider = global.locals.find((local) => local !== state && itemAt(locals, local).decision === decision);
+  return decider === undefined ? "no node" : itemAt(locals, decider).node;
 }

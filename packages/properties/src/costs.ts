@@ -40,8 +40,8 @@ export interface Moment {
 
 const startMoment: Moment = { delays: 0, writes: 0 };
 
-function maxMoment(one: Moment, other: Moment): Moment {
-  return { delays: Math.max(one.delays, other.delays), writes: Math.max(one.writes, other.writes) };
+function maxMoment(left: Moment, right: Moment): Moment {
+  return { delays: Math.max(left.delays, right.delays), writes: Math.max(left.writes, right.writes) };
 }
 
 /** The state of the meter during a run. */

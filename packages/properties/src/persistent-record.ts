@@ -47,7 +47,7 @@ export function fieldsOf<V>(record: PersistentRecord<V>, matches?: (value: V) =>
     add(node.after);
   };
   add(record);
-  return fields.sort((one, other) => (one[0] < other[0] ? -1 : 1));
+  return fields.sort((left, right) => (left[0] < right[0] ? -1 : 1));
 }
 
 /**
@@ -123,13 +123,13 @@ function merge<V>(first: PersistentRecord<V>, second: PersistentRecord<V>): Pers
   return createNode(second, second.value, merge(first, second.before), second.after);
 }
 
-function isBefore(one: Key, other: Key): boolean {
-  return one.hash === other.hash ? one.name < other.name : one.hash < other.hash;
+function isBefore(left: Key, right: Key): boolean {
+  return left.hash === right.hash ? left.name < right.name : left.hash < right.hash;
 }
 
 /** Compares priorities. They must not follow the sort order, or the tree would degenerate into a list. */
-function hasHigherPriority(one: Key, other: Key): boolean {
-  return one.hash === other.hash ? one.name < other.name : mixBits(one.hash) < mixBits(other.hash);
+function hasHigherPriority(left: Key, right: Key): boolean {
+  return left.hash === right.hash ? left.name < right.name : mixBits(left.hash) < mixBits(right.hash);
 }
 
 function hashName(name: string): number {

@@ -144,8 +144,8 @@ export function repeatsOnlyAfterWaiting({ node: server, request, answer, key }: 
   });
 }
 
-function isSame(one: SettledRequest, other: SettledRequest): boolean {
-  return one.client === other.client && one.key === other.key;
+function isSame(left: SettledRequest, right: SettledRequest): boolean {
+  return left.client === right.client && left.key === right.key;
 }
 
 /** Inserts or replaces a request. The list is sorted, so that the state doesn't depend on the order of events. */

@@ -79,7 +79,7 @@ async function blockingPositions(protocol: Protocol, participants: number): Prom
   const graph = await graphOf([protocol({ votes: allYes(participants) })], crashPosition("coordinator"), faults);
   const states = blockedStates(graph);
   const blocked = graph.globals.flatMap(({ seen }, state) => (seen.crashed && states[state] ? [seen.effects] : []));
-  return [...new Set(blocked)].sort((one, other) => one - other);
+  return [...new Set(blocked)].sort((left, right) => left - right);
 }
 
 describe("a crash of two-phase commit's coordinator", () => {

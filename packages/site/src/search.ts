@@ -24,7 +24,7 @@ export const searchOptions = {
   prefix: (term: string) => !/^[=~]/.test(term),
   // Among short words and acronyms, one letter's difference is another word.
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
-  boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[/^[=~]*/.exec(term)![0]] ?? 1,
+  boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[term.replace(/[^=~].*/s, "")] ?? 1,
   boostDocument(url: string, term: string): number {
     // Someone who searches from the API reference is looking for its entries.
     const isInReference = globalThis.location?.pathname.includes("/api/");
@@ -33,7 +33,9 @@ export const searchOptions = {
     if (url.includes("/api/")) return /\/api\/(explorer|simulator)/.test(url) ? apiBoost / 10 : apiBoost;
     // There, only the best lesson on a topic comes before them.
     if (isInReference && term.startsWith("~")) return 0;
-    return url.includes("/exercises/") ? 4 : /\/(mutants|architecture|engine|hacking)/.test(url) ? 0.3 : 1;
+    if (url.includes("/exercises/")) return 4;
+    const isForMaintainers = /\/(mutants|architecture|engine|hacking)/.test(url);
+    return isForMaintainers ? 0.3 : 1;
   },
 };
 
@@ -69,7 +71,7 @@ export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
 
 function readHeadings(root: string, page: string, level: "##" | "###"): string[] {
   const text = readFileSync(join(root, "docs", page), "utf8");
-  return Array.from(text.matchAll(new RegExp(`^${level} (.+)$`, "gm")), ([, title]) => title!);
+  return Array.from(text.matchAll(new RegExp(`(?<=^${level} ).+$`, "gm")), ([title]) => title);
 }
 
 /** @param page the path of the page's source in the project */
@@ -170,8 +172,9 @@ function findTermLessons(root: string, exercises: readonly Exercise[], terms: re
     const counts = lessons.map(({ words }) => words.split(`+${keyword}`).length - 1);
     const most = Math.max(...counts);
     const total = counts.reduce((sum, count) => sum + count, 0);
-    const hasMainLesson = most > 0 && 3 * most >= total;
-    return hasMainLesson ? [[keyword, [lessons[counts.indexOf(most)]!.id]]] : [];
+    const mainLesson = lessons[counts.indexOf(most)];
+    const hasMainLesson = mainLesson && most > 0 && 3 * most >= total;
+    return hasMainLesson ? [[keyword, [mainLesson.id]]] : [];
   });
 }
 
@@ -210,11 +213,12 @@ function addApiKeywords(html: string, terms: readonly string[]): string {
     }
 
     const prefix = prefixes[owner];
-    const qualifiedNames = [bestFor(`${owner}.${name}`), ...(prefix ? listNameKeywords(prefix + name, bestFor) : [])];
+    const keywords = [bestFor(`${owner}.${name}`)];
+    if (prefix) keywords.push(...listNameKeywords(prefix + name, bestFor));
     // A member such as `timeout` is an ordinary word, and `setTimer` isn't.
-    const bareNames = /[A-Z]/.test(name) ? listNameKeywords(name, prefix ? bestFor : nextFor) : [];
+    if (/[A-Z]/.test(name)) keywords.push(...listNameKeywords(name, prefix ? bestFor : nextFor));
     const purposes = (queriesByMember[`${owner}.${name}`] ?? []).map(nextFor);
-    return `${markup} ${[...qualifiedNames, ...bareNames, ...purposes].join(" ")} `;
+    return `${markup} ${[...keywords, ...purposes].join(" ")} `;
   });
 }
 

@@ -44,7 +44,10 @@ export async function runCommandLine(argv: readonly string[]): Promise<void> {
     return;
   }
 
-  if (isGradeCommand(argv)) await (await import("@workbook/grading/early-start")).startWorkerEarly(root);
+  if (isGradeCommand(argv)) {
+    const { startWorkerEarly } = await import("@workbook/grading/early-start");
+    await startWorkerEarly(root);
+  }
   const program = createProgram(await loadCommands(argv));
 
   try {

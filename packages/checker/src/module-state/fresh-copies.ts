@@ -31,10 +31,11 @@ export function loadFreshCopies(
 ): Promise<FreshCopies> {
   const load = (skipsBareImports: boolean) =>
     watchRefusals(async () => {
-      const bundle = await source.compileService(isSearch, skipsBareImports, false);
+      const bundle = await source.compileService({ isSearch, skipsBareImports, usesMocks: false });
       const first = await loadCopy(source, bundle, creators, true);
       const second = await loadCopy(source, bundle, creators, false);
-      const compileWithMocks = () => source.compileService(isSearch, skipsBareImports, bundle.mocks.size > 0);
+      const compileWithMocks = () =>
+        source.compileService({ isSearch, skipsBareImports, usesMocks: bundle.mocks.size > 0 });
       return { bundle, first, second, creators, compileWithMocks };
     });
 

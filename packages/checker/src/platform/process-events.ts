@@ -4,7 +4,7 @@ import { type HostEnvironment, Refusal } from "@workbook/harness";
 import { thrownInTicks } from "./ticks.ts";
 
 export class ProcessEvents {
-  /** The node's `process`, once it has got its other members. */
+  /** The object that the node sees as `process`. `process.ts` adds the members that aren't about events. */
   readonly emitter = new EventEmitter();
   private readonly onSurvive: (error: unknown) => void;
   private readonly survivedErrors: unknown[] = [];

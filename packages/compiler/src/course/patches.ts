@@ -3,6 +3,7 @@
  * format is a context diff without line numbers. A hunk is located by its lines and enclosing declarations, so it still applies
  * after the reference changes elsewhere.
  */
+import { firstOf, itemAt } from "@workbook/harness/internal";
 
 /** One entry of `mutants.diff` or `variants.diff`. A variant's `mistake` describes how it differs, and its `fails` is empty. */
 export interface Patch {
@@ -110,12 +111,12 @@ function parseExpectation([failsMatch = [], ruleMatch = []]: readonly string[][]
   const [, breaks, reportedAs, uncited] = ruleMatch;
   return {
     fails,
-    ...(setting ? { setting } : {}),
-    ...(steps ? { steps: Number(steps) } : {}),
-    ...(endless ? { endless: true as const } : {}),
-    ...(breaks ? { breaks: Number(breaks) } : {}),
-    ...(reportedAs ? { reportedAs: Number(reportedAs) } : {}),
-    ...(uncited ? { isUncited: true as const } : {}),
+    ...(setting && { setting }),
+    ...(steps && { steps: Number(steps) }),
+    ...(endless && { endless: true as const }),
+    ...(breaks && { breaks: Number(breaks) }),
+    ...(reportedAs && { reportedAs: Number(reportedAs) }),
+    ...(uncited && { isUncited: true as const }),
   };
 }
 
@@ -141,7 +142,7 @@ export function applyPatch(
       const text = readReference(path);
       if (text !== undefined) return [path, applyHunks(text.split(/\r?\n/), fileHunks, error)];
       throw error(
-        fileHunks[0]!,
+        firstOf(fileHunks),
         `changes ${path}, which the reference does not have; fix the name${formatChoices(listFiles())}`,
       );
     }),
@@ -154,25 +155,38 @@ function formatChoices(choices: readonly string[]): string {
 
 type MakeError = (hunk: Hunk, what: string) => Error;
 
+/** What a patch does to one line of the reference. */
+interface LineEdit {
+  readonly text: string;
+  readonly addedBefore: string[];
+  isRemoved: boolean;
+}
+
+/** A line of the reference that isn't a comment. */
+interface CodeLine {
+  readonly index: number;
+  readonly text: string;
+}
+
 function applyHunks(reference: readonly string[], hunks: readonly Hunk[], error: MakeError): string {
-  const removedIndices = new Set<number>();
-  const addedLines = reference.map((): string[] => []);
+  const edits = reference.map((text): LineEdit => ({ text, addedBefore: [], isRemoved: false }));
 
   for (const hunk of hunks) {
     const indices = locateHunk(hunk, reference, error);
-    let index = indices.shift()!;
+    const nextIndices = indices.slice(1);
+    let index = firstOf(indices);
     for (const line of hunk.lines) {
       if (line.startsWith("+")) {
-        addedLines[index]!.push(line.slice(1));
+        itemAt(edits, index).addedBefore.push(line.slice(1));
       } else {
-        if (line.startsWith("-")) removedIndices.add(index);
-        index = indices.shift() ?? index + 1;
+        if (line.startsWith("-")) itemAt(edits, index).isRemoved = true;
+        index = nextIndices.shift() ?? index + 1;
       }
     }
   }
 
-  return reference
-    .flatMap((line, index) => [...addedLines[index]!, ...(removedIndices.has(index) ? [] : [line])])
+  return edits
+    .flatMap(({ text, addedBefore, isRemoved }) => (isRemoved ? addedBefore : [...addedBefore, text]))
     .join("\n");
 }
 
@@ -197,17 +211,20 @@ function locateHunk(hunk: Hunk, reference: readonly string[], error: MakeError):
     throw error(hunk, `adds lines to ${where}, which has no braces; add a line of context`);
   }
 
-  const code = [...reference.keys()].slice(block.from, block.to).filter((index) => !isComment(reference[index]!));
+  const code = reference
+    .map((text, index) => ({ text, index }))
+    .slice(block.from, block.to)
+    .filter(({ text }) => !isComment(text));
   const starts = code.slice(0, Math.max(0, code.length - expectedLines.length + 1));
   const windows = starts.map((_, start) => code.slice(start, start + expectedLines.length));
   const matches = windows.filter((lines) =>
-    expectedLines.every((line, index) => line === stripTrailingComment(reference[lines[index]!]!)),
+    lines.every(({ text }, offset) => stripTrailingComment(text) === expectedLines[offset]),
   );
-  if (matches.length === 1) return matches[0]!;
+  if (matches.length === 1) return firstOf(matches).map(({ index }) => index);
 
-  const numbers = matches.map(([first]) => first! + 1).join(" and ");
+  const numbers = matches.map((lines) => firstOf(lines).index + 1).join(" and ");
   if (matches.length > 1) throw error(hunk, `matches ${where} at lines ${numbers}; add a line of context`);
-  throw error(hunk, `does not match ${where}: ${describeMismatch(expectedLines, reference, windows)}`);
+  throw error(hunk, `does not match ${where}: ${describeMismatch(expectedLines, windows)}`);
 }
 
 /** A hunk needn't repeat comment lines, and leaves them in place. */
@@ -263,23 +280,16 @@ function indentOf(line: string): number {
 }
 
 /** Describes the first difference between a hunk and its closest match in the reference. */
-function describeMismatch(
-  expectedLines: readonly string[],
-  reference: readonly string[],
-  windows: readonly number[][],
-): string {
-  const similarity = (lines: readonly number[]) =>
-    expectedLines.reduce((sum, line, index) => sum + countCommonWords(line, reference[lines[index]!]!), 0);
-  const [closestMatch = []] = windows.toSorted((a, b) => similarity(b) - similarity(a));
+function describeMismatch(expectedLines: readonly string[], windows: readonly CodeLine[][]): string {
+  const similarity = (lines: readonly CodeLine[]) =>
+    lines.reduce((sum, { text }, offset) => sum + countCommonWords(itemAt(expectedLines, offset), text), 0);
+  const [closestMatch = []] = windows.toSorted((left, right) => similarity(right) - similarity(left));
 
-  const index = expectedLines.findIndex(
-    (line, index) => line !== stripTrailingComment(reference[closestMatch[index] ?? -1] ?? ""),
-  );
-
-  const expectation = `it looks for \`${expectedLines[index]!.trim()}\``;
-  const at = closestMatch[index];
-  if (at === undefined) return expectation;
-  return `${expectation}, and line ${at + 1} has \`${stripTrailingComment(reference[at]!).trim()}\``;
+  const offset = expectedLines.findIndex((line, at) => line !== stripTrailingComment(closestMatch[at]?.text ?? ""));
+  const expectation = `it looks for \`${itemAt(expectedLines, offset).trim()}\``;
+  const actual = closestMatch[offset];
+  if (!actual) return expectation;
+  return `${expectation}, and line ${actual.index + 1} has \`${stripTrailingComment(actual.text).trim()}\``;
 }
 
 function countCommonWords(left: string, right: string): number {

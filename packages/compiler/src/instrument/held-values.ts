@@ -81,7 +81,8 @@ export class HeldValues {
     switch (outer.type) {
       case "ForOfStatement":
       case "ForInStatement":
-        if (inner !== outer.body) return inner === outer.right ? [] : undefined;
+        if (inner === outer.right) return [];
+        if (inner !== outer.body) return undefined;
         return outer.type === "ForOfStatement" ? [this.holdCursor(outer)] : this.holdKeys(outer);
       case "TryStatement":
         return inner === outer.finalizer ? [this.holdCompletion(outer)] : [];
@@ -212,7 +213,8 @@ export class HeldValues {
 
   /** The current key tells the position, unless the body can change it. */
   private holdKeys({ left, right }: ForInStatement): string[] | undefined {
-    const key = left.type === "VariableDeclaration" && left.kind === "const" ? left.declarations[0]?.id : undefined;
+    if (left.type !== "VariableDeclaration" || left.kind !== "const") return undefined;
+    const key = left.declarations[0]?.id;
     if (key?.type !== "Identifier") return undefined;
 
     const fill = (_: string, index: number) => wrap(right, `${this.frame}.enumerate(${index},(`, "))");

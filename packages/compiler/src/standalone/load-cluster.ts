@@ -23,7 +23,7 @@ export {
   listInitializedNames,
   listOuterNames,
 } from "./outer-writes.ts";
-export { compileService, type EvaluatedService, type ServiceBundle } from "./service-bundle.ts";
+export { compileService, type EvaluatedService, type ServiceBundle, type ServiceOptions } from "./service-bundle.ts";
 export { displayPath, isSameFile, setupAdvice, type TestRunner } from "./test-runner.ts";
 export type { IdHooks, ValueHooks } from "./value-hooks.ts";
 export type { WatchHooks } from "./watch-hooks.ts";

@@ -80,12 +80,16 @@ const tickName = "__checkerTick";
 const hooksName = "__checkerHooks";
 const fileName = "__checkerFile";
 
+export interface ServiceOptions {
+  readonly isSearch: boolean;
+  readonly skipsBareImports: boolean;
+  readonly usesMocks: boolean;
+}
+
 /** @throws CannotCheckError that says what can't be compiled, where, and what to do */
 export async function compileService(
   origin: ClusterOrigin,
-  isSearch: boolean,
-  skipsBareImports: boolean,
-  usesMocks: boolean,
+  { isSearch, skipsBareImports, usesMocks }: ServiceOptions,
 ): Promise<ServiceBundle> {
   const bundle = await bundleCluster(origin, { isService: true, skipsBareImports }, usesMocks);
   const { code, map, globalNames, builtIns } = instrumentService(bundle, origin.name, isSearch);

@@ -1,5 +1,6 @@
 /** What each step of a run changed in its node: a structural diff of the node's fields, by path. */
 import type { NodeId, Plain, Trace, TraceStep } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import { indexMessages } from "../layout/run-index.ts";
 import { clip, printable } from "../printable.ts";
 import { isObject } from "../words/labels.ts";
@@ -56,14 +57,15 @@ function writesLog({ effects }: TraceStep): boolean {
 function diff(before: Plain, after: Plain, path: string, visited: Set<Plain>): Change[] {
   if (before === after) return [];
   const areLists = Array.isArray(before) && Array.isArray(after);
-  if (!areLists && !(isObject(before) && isObject(after))) return [{ path, before, after }];
+  const areObjects = isObject(before) && isObject(after);
+  if (!areLists && !areObjects) return [{ path, before, after }];
 
   if (visited.has(after)) return [];
   visited.add(after);
   if (areLists) return diffLists(before, after, path, visited);
 
-  const old = new Map(Object.entries(before!));
-  const current = new Map(Object.entries(after!));
+  const old = new Map(Object.entries(before));
+  const current = new Map(Object.entries(after));
   return [...new Set([...old.keys(), ...current.keys()])].flatMap((key) =>
     diff(old.get(key) ?? null, current.get(key) ?? null, extendPath(path, key), visited),
   );
@@ -71,8 +73,9 @@ function diff(before: Plain, after: Plain, path: string, visited: Set<Plain>): C
 
 function diffLists(before: readonly Plain[], after: readonly Plain[], path: string, visited: Set<Plain>): Change[] {
   const hasSameEntities =
-    before.length === after.length && before.every((item, index) => isSameEntity(item, after[index]!));
-  if (hasSameEntities) return after.flatMap((item, index) => diff(before[index]!, item, `${path}[${index}]`, visited));
+    before.length === after.length && before.every((item, index) => isSameEntity(item, itemAt(after, index)));
+  if (hasSameEntities)
+    return after.flatMap((item, index) => diff(itemAt(before, index), item, `${path}[${index}]`, visited));
 
   const items = { added: subtract(after, before), removed: subtract(before, after) };
   const isReordered = items.added.length + items.removed.length === 0;
@@ -135,12 +138,12 @@ function formatValue(value: Plain | undefined, depth: number, columns = Number.P
   if (typeof value === "string") return clip(formatString(value), columns);
   if (typeof value !== "object") return String(value);
 
-  const isList = Array.isArray(value);
-  const entries = Object.entries(value);
-  const format = ([key, item]: (typeof entries)[number]) =>
-    (isList ? "" : `${printable(key)}: `) + formatValue(item, depth - 1, Math.max(columns / 2, 24));
-  const contents = depth === 0 && entries.length > 0 ? "…" : joinWithin(entries.map(format), columns - 2);
-  return isList ? `[${contents}]` : `{${contents}}`;
+  const format = (item: Plain | undefined) => formatValue(item, depth - 1, Math.max(columns / 2, 24));
+  const join = <Item>(items: readonly Item[], toText: (item: Item) => string) =>
+    depth === 0 && items.length > 0 ? "…" : joinWithin(items.map(toText), columns - 2);
+
+  if (Array.isArray(value)) return `[${join(Object.values(value), format)}]`;
+  return `{${join(Object.entries(value), ([key, item]) => `${printable(key)}: ${format(item)}`)}}`;
 }
 
 /** Quotes a string only where it could be misread: as a number, as several values, or as no value. */
@@ -184,11 +187,11 @@ export function describeSteps(trace: Trace): ChangeLine[][] {
   const ownNodes = new Set(trace.nodes.filter((node) => !isProvided(trace, node)));
 
   return listChanges(trace).map(({ changes, storesNothing }, index) => {
-    if (!ownNodes.has(trace.steps[index]!.node ?? "")) return [];
-    const lines: ChangeLine[] = storesNothing
-      ? [{ text: "stores nothing", topic: "nothing stored" }]
-      : changes.map(toLine);
-    return [...lines, ...timers[index]!.map((text) => ({ text, topic: "timer" }) as const)];
+    if (!ownNodes.has(itemAt(trace.steps, index).node ?? "")) return [];
+
+    const timerLines = itemAt(timers, index).map((text): ChangeLine => ({ text, topic: "timer" }));
+    if (storesNothing) return [{ text: "stores nothing", topic: "nothing stored" }, ...timerLines];
+    return [...changes.map(toLine), ...timerLines];
   });
 }
 

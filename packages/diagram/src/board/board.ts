@@ -1,5 +1,6 @@
 /** The board, an interactive space-time diagram. The past lies above the "now" line, and the possible next moves below it. */
 import type { Choice } from "@workbook/harness";
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { drawCompactTexts } from "./compact-drawing.ts";
 import {
   colourOf,
@@ -21,7 +22,7 @@ import type { Room } from "./folding.ts";
 import type { MessageChip, MoveAnchor } from "./future.ts";
 import { describeState, shortenState } from "./lanes.ts";
 import type { NodeAt } from "./moment.ts";
-import { type Drawing, Motion, type Values } from "./motion.ts";
+import { Motion, type Values } from "./motion.ts";
 import { MoveButtons } from "./move-buttons.ts";
 import { type Label, listNotes, lowRow, originKey } from "./past.ts";
 import type { ArrowOnBoard, RowOnBoard } from "./run.ts";
@@ -186,7 +187,7 @@ export class RunBoard {
     const onUnfold = () => this.options.onUnfold?.();
 
     motion.begin();
-    motion.put("now", { y: scene.now }, {}, () => ({ elements: [], draw: (values) => this.drawNow(values) }));
+    motion.put("now", { y: scene.now }, {}, () => ({ draw: ({ y }: Values<"y">) => this.drawNow(y) }));
     for (const [lane, node] of scene.nodes.entries()) this.drawNode(node, lane);
     for (const [index, row] of position.run.rows.entries()) this.drawRow(row, index);
 
@@ -226,43 +227,41 @@ export class RunBoard {
 
   // The past.
 
-  private drawNow({ y }: Values): void {
-    this.nowY = y!;
+  private drawNow(y: number): void {
+    this.nowY = y;
     this.futureBackground.style.transform = `translateY(${y}px)`;
-    this.futureBackground.style.height = `${Math.max(0, this.scene.height - y!)}px`;
-    this.timeLine.element.style.transform = `translateY(${y! - 11}px)`;
+    this.futureBackground.style.height = `${Math.max(0, this.scene.height - y)}px`;
+    this.timeLine.element.style.transform = `translateY(${y - 11}px)`;
   }
 
   private drawHead(node: NodeAt, lane: number): void {
     const { scene, motion } = this;
-    const head = motion.put(`head ${node.node}`, { x: scene.laneX(lane) }, {}, () => {
+    const { element, status } = motion.put(`head ${node.node}`, { x: scene.laneX(lane) }, {}, () => {
       const element = html("div", { class: "thing head" }, this.heads, node.title);
-      html("small", {}, element);
-      return positionedDrawing(
-        element,
-        ({ x }) => `translateX(clamp(4px, ${x}px - 50%, ${this.scene.width - 4}px - 100%))`,
-      );
+      const center = ({ x }: Values<"x">) => `translateX(clamp(4px, ${x}px - 50%, ${this.scene.width - 4}px - 100%))`;
+      return { ...positionedDrawing(element, center), status: html("small", {}, element) };
     });
 
-    const element = head.elements[0] as HTMLElement;
     element.classList.toggle("small", scene.isCrowded || (scene.narrow && !scene.captions));
     element.classList.toggle("staggered", scene.isStaggered);
     element.classList.toggle("lower", scene.isStaggered && lane % 2 === 1);
 
     const note = this.options.noteOf?.(node);
-    const state = element.lastElementChild!;
     const { run, rows } = this.position;
-    const fault = run.rows.slice(0, rows).some(({ isBroken }) => isBroken) ? run.lanes[lane]!.fault : undefined;
-    const status = note ?? (scene.narrow || scene.isCrowded ? shortenState(describeState(node)) : describeState(node));
-    state.textContent = status || (fault ?? "");
-    state.className = fault ? "bad" : note ? "note" : "";
+    const hasFailed = run.rows.slice(0, rows).some(({ isBroken }) => isBroken);
+    const fault = hasFailed ? itemAt(run.lanes, lane).fault : undefined;
+    const state = scene.narrow || scene.isCrowded ? shortenState(describeState(node)) : describeState(node);
+
+    status.textContent = (note ?? state) || (fault ?? "");
+    status.classList.toggle("bad", Boolean(fault));
+    status.classList.toggle("note", !fault && Boolean(note));
     element.style.color = fault ? "var(--bad)" : colourOf(lane);
   }
 
   private drawNode(node: NodeAt, lane: number): void {
     const { scene, motion } = this;
     const x = scene.laneX(lane);
-    const bottom = scene.compact ? scene.tops.at(-1)! : scene.height;
+    const bottom = scene.compact ? lastOf(scene.tops) : scene.height;
     if (!scene.compact) this.drawHead(node, lane);
     motion.put(`lane ${node.node}`, { x, top: scene.headHeight - 8, bottom }, {}, () => createLaneLine(this.lineLayer));
 
@@ -284,8 +283,9 @@ export class RunBoard {
     if (row.isAtFault)
       motion.put(`band ${index}`, this.extentOf(index), { h: 0 }, () => createBand(this.lineLayer, "var(--hurt)"));
     for (const { lane, kind } of row.marks) {
-      const colour = row.isAtFault && this.position.run.lanes[lane]!.fault ? "var(--bad)" : colourOf(lane);
-      const target = { ...scene.markAt(index, lane), r: scene.compact ? (kind === "force" ? 0.85 : 0.72) : 1 };
+      const colour = row.isAtFault && itemAt(this.position.run.lanes, lane).fault ? "var(--bad)" : colourOf(lane);
+      const compactScale = kind === "force" ? 0.85 : 0.72;
+      const target = { ...scene.markAt(index, lane), r: scene.compact ? compactScale : 1 };
       motion.put(`mark ${index} ${lane} ${kind} ${colour}`, target, { r: 0 }, () =>
         createStepMark(this.labelLayer, kind, colour),
       );
@@ -305,7 +305,7 @@ export class RunBoard {
     const { tops, width } = this.scene;
     const first = this.position.run.rows.findIndex(({ isInLoop }) => isInLoop);
     if (first < 0) return;
-    const target = { x: width - 2, from: tops[first]! + 4, to: tops.at(-1)! - 6 };
+    const target = { x: width - 2, from: itemAt(tops, first) + 4, to: lastOf(tops) - 6 };
     this.motion.put("loop", target, {}, () => createLoopBracket(this.lineLayer.into));
   }
 
@@ -317,7 +317,7 @@ export class RunBoard {
   /** The middle and the height of a row, which may lie beyond the end of the run. */
   private extentOf(row: number): { y: number; h: number } {
     const { tops, rowHeight } = this.scene;
-    const topOf = (index: number) => tops[index] ?? tops.at(-1)! + (index + 1 - tops.length) * rowHeight;
+    const topOf = (index: number) => tops[index] ?? lastOf(tops) + (index + 1 - tops.length) * rowHeight;
     return { y: (topOf(row) + topOf(row + 1)) / 2, h: topOf(row + 1) - topOf(row) };
   }
 
@@ -329,7 +329,7 @@ export class RunBoard {
     const { y, h } = this.extentOf(index);
     const sprite = this.motion.put(key, { y }, {}, () => createRowCaption(this.board, row));
 
-    const { style, classList } = sprite.elements[0] as HTMLElement;
+    const { style, classList } = sprite.element;
     const isPast = index < this.position.rows;
     style.height = `${h}px`;
     style.width = `${scene.laneX(0) - 22}px`;
@@ -341,27 +341,32 @@ export class RunBoard {
 
   private drawArrow(arrow: PlacedArrow): void {
     const { route, end, sender, key } = arrow;
-    const from = route[0]!;
-    const to = route.at(-1)!;
+    const from = firstOf(route);
+    const to = lastOf(route);
     const isLost = end.kind === "lost";
-    const origin = this.findOriginal(arrow) ?? { ex: from.x, ey: from.y };
+    const { ex = from.x, ey = from.y } = this.findOriginal(arrow) ?? {};
     const look = { d: end.kind === "in flight" ? 0 : 1, size: this.scene.compact ? 0.68 : 1, o: 1 };
     const target = { sx: from.x, sy: from.y, ex: to.x, ey: to.y, ...look };
 
-    const line = this.motion.put(`${key} ${isLost}`, target, { ex: origin["ex"]!, ey: origin["ey"]!, d: 0 }, () =>
+    const line = this.motion.put(`${key} ${isLost}`, target, { ex, ey, d: 0 }, () =>
       createMessageLine(this.lineLayer, sender, isLost),
     );
     line.route = route;
-    line.elements[0]!.classList.toggle("pending", end.kind === "in flight");
+    line.element.classList.toggle("pending", end.kind === "in flight");
   }
 
   private drawLabel(label: Label): void {
     const { row, side, lines, box } = label;
     const target = { x: side === 1 ? box.x : box.x + box.width, y: box.y };
-    const { isAtFault = false } = this.position.run.rows[row]!;
-    const background = `var(--${isAtFault ? "hurt" : row === this.position.selected ? "dawn" : "paper"})`;
+    const background = this.backgroundOf(row);
     const key = JSON.stringify(["label", row, label.slot, side, lines, background]);
     this.motion.put(key, target, {}, () => createLabel(this.labelLayer, label, background));
+  }
+
+  private backgroundOf(row: number): string {
+    const { run, selected } = this.position;
+    if (itemAt(run.rows, row).isAtFault) return "var(--hurt)";
+    return row === selected ? "var(--dawn)" : "var(--paper)";
   }
 
   /** The current position of the message that a duplicate splits off from. */
@@ -390,25 +395,26 @@ export class RunBoard {
       const className = `thing chip ${style} ${side === 1 ? "r" : "l"}`;
       const element = html("div", { class: className, style: `--own:${colourOf(arrow.sender)}` }, this.board);
       this.buttons.renderMessageButtons(element, text, style === "buttons" ? moves : []);
+      const [mainMove] = moves;
       // The keyboard has this move in the list below the board.
-      if (style === "label" && moves[0]?.choice.kind === "deliver") {
+      if (style === "label" && mainMove?.choice.kind === "deliver") {
         element.classList.add("tap");
-        element.onclick = () => this.options.onMove?.(moves[0]!.choice);
+        element.onclick = () => this.options.onMove?.(mainMove.choice);
       }
 
       return positionedDrawing(element, ({ x, y }) => `translate(${x}px, ${y}px)`);
     });
-    Object.assign(sprite.elements[0]!.style, { width: `${box.width}px`, height: `${box.height}px` });
+    Object.assign(sprite.element.style, { width: `${box.width}px`, height: `${box.height}px` });
   }
 
   private drawAnchor(anchor: MoveAnchor): void {
     const { key, kind, x, y, isFlipped, minX } = anchor;
-    this.motion.put(`${key} ${isFlipped}`, { x, y, minX }, {}, (): Drawing => {
+    this.motion.put(`${key} ${isFlipped}`, { x, y, minX }, {}, () => {
       const element = html("div", { class: `thing spot ${kind}` }, this.board);
       this.buttons.renderAnchoredMove(element, anchor);
       element.classList.toggle("turned", isFlipped);
-      return positionedDrawing(element, ({ x, y, minX }) => {
-        const left = isFlipped ? `${x! + 16}px - 100%` : kind === "clock" ? `${x! - 16}px` : `${x}px - 50%`;
+      return positionedDrawing(element, ({ x, y, minX }: Values<"x" | "y" | "minX">) => {
+        const left = leftEdgeOf(anchor, x);
         return `translate(clamp(${minX}px, ${left}, ${this.scene.width - 4}px - 100%), ${y}px)`;
       });
     });
@@ -422,13 +428,13 @@ export class RunBoard {
     dock.style.maxHeight = scene.compact ? `${scene.compact.dockHeight}px` : "";
 
     for (const { sender, moves } of scene.docked) {
-      const line = html(
-        "div",
-        sender === undefined ? {} : { style: `border-left:6px solid ${colourOf(sender)}` },
-        dock,
-      );
-      if (sender === undefined) buttons.renderMoveRow(line, moves[0]!);
-      else buttons.renderMessageButtons(line, moves[0]!.label, moves);
+      const [mainMove] = moves;
+      if (sender === undefined) {
+        buttons.renderMoveRow(html("div", {}, dock), mainMove);
+      } else {
+        const line = html("div", { style: `border-left:6px solid ${colourOf(sender)}` }, dock);
+        buttons.renderMessageButtons(line, mainMove.label, moves);
+      }
     }
   }
 
@@ -437,4 +443,10 @@ export class RunBoard {
     if (!row) return "Before the start";
     return `${row.number === undefined ? "Start" : `Event ${row.number}`}: ${row.caption}`;
   }
+}
+
+/** A CSS expression that puts a timer's clock face on the lane at `x`, and centers any other button there. */
+function leftEdgeOf({ kind, isFlipped }: MoveAnchor, x: number): string {
+  if (isFlipped) return `${x + 16}px - 100%`;
+  return kind === "clock" ? `${x - 16}px` : `${x}px - 50%`;
 }

@@ -1,4 +1,6 @@
 /** Draws the texts of the board's compact form: the nodes' names, a line for each event, the folds, and the messages in flight. */
+import { itemAt } from "@workbook/harness/internal";
+import type { RowText } from "./compact-columns.ts";
 import { footHeight, nameHeight } from "./compact-scene.ts";
 import { colourOf, html, positionedDrawing } from "./drawings.ts";
 import { foldHeight } from "./folding.ts";
@@ -16,19 +18,20 @@ export interface Canvas {
   onUnfold(): void;
 }
 
-const toPoint = ({ x = 0, y = 0 }: Values) => `translate(${x}px, ${y}px)`;
+const toPoint = ({ x, y }: Values<"x" | "y">) => `translate(${x}px, ${y}px)`;
+const toRow = ({ y }: Values<"y">) => toPoint({ x: 0, y });
 
 export function drawCompactTexts(canvas: Canvas, compact: CompactParts): void {
   drawNames(canvas, compact);
   drawColumnTitles(canvas, compact);
-  for (const row of compact.texts.keys()) drawRow(canvas, compact, row);
+  for (const [row, text] of compact.texts) drawRow(canvas, text, row);
   drawFolds(canvas, compact);
   drawInFlight(canvas, compact);
 }
 
 function drawNames({ motion, heads, position }: Canvas, { laneX, levels }: CompactParts): void {
   for (const [lane, { title, fault }] of position.run.lanes.entries()) {
-    const target = { x: laneX(lane), y: 5 + levels[lane]! * nameHeight };
+    const target = { x: laneX(lane), y: 5 + itemAt(levels, lane) * nameHeight };
     motion.put(`name ${lane} ${title} ${fault}`, target, {}, () => {
       const element = html("div", { class: "thing name", style: `color:${colourOf(lane)}` }, heads, title);
       if (fault) html("span", { class: "bad", title: fault }, element, " ✗");
@@ -48,20 +51,28 @@ function drawColumnTitles({ motion, heads }: Canvas, { textLeft, eventWidth, nam
   }
 }
 
-function drawRow({ motion, board, position, scene }: Canvas, compact: CompactParts, index: number): void {
-  const { number = "", caption, isKey = false, isAtFault = false } = position.run.rows[index]!;
-  const text = compact.texts.get(index)!;
-  const sprite = motion.put(`line ${index} ${number} ${JSON.stringify(text)}`, { y: scene.tops[index]! }, {}, () => {
-    const element = html("div", { class: "thing row line", title: caption }, board);
-    html("b", {}, element, String(number));
-    const colour = text.lane === undefined ? "var(--soft)" : colourOf(text.lane);
-    html(text.isMessage ? "span" : "i", { class: "event", style: `color:${colour}` }, element, text.event);
-    const notes = html("span", { class: text.hasMore ? "notes more" : "notes" }, element);
-    for (const { text: phrase, isCode } of text.notes) html(isCode ? "code" : "span", {}, notes, phrase);
-    return positionedDrawing(element, toPoint);
-  });
+function drawRow(
+  { motion, board, position, scene }: Canvas,
+  text: RowText & { readonly hasMore: boolean },
+  index: number,
+): void {
+  const { number = "", caption, isKey = false, isAtFault = false } = itemAt(position.run.rows, index);
+  const sprite = motion.put(
+    `line ${index} ${number} ${JSON.stringify(text)}`,
+    { y: itemAt(scene.tops, index) },
+    {},
+    () => {
+      const element = html("div", { class: "thing row line", title: caption }, board);
+      html("b", {}, element, String(number));
+      const colour = text.lane === undefined ? "var(--soft)" : colourOf(text.lane);
+      html(text.isMessage ? "span" : "i", { class: "event", style: `color:${colour}` }, element, text.event);
+      const notes = html("span", { class: text.hasMore ? "notes more" : "notes" }, element);
+      for (const { text: phrase, isCode } of text.notes) html(isCode ? "code" : "span", {}, notes, phrase);
+      return positionedDrawing(element, toRow);
+    },
+  );
 
-  const { style, classList } = sprite.elements[0] as HTMLElement;
+  const { style, classList } = sprite.element;
   const isPast = index < position.rows;
   style.height = `${scene.rowHeight}px`;
   classList.toggle("later", !isPast);
@@ -72,12 +83,12 @@ function drawRow({ motion, board, position, scene }: Canvas, compact: CompactPar
 function drawFolds({ motion, board, position, scene, onUnfold }: Canvas, { folds }: CompactParts): void {
   const { rows } = position.run;
   for (const { from, to } of folds) {
-    const height = scene.tops[to]! - scene.tops[from]!;
-    const first = rows[from]!.number;
-    const last = rows[to - 1]!.number;
+    const height = itemAt(scene.tops, to) - itemAt(scene.tops, from);
+    const first = itemAt(rows, from).number;
+    const last = itemAt(rows, to - 1).number;
     const label = first === last ? `Show event ${first}` : `Show events ${first} to ${last}`;
 
-    motion.put(`fold ${label} ${height}`, { y: scene.tops[from]! }, {}, () => {
+    motion.put(`fold ${label} ${height}`, { y: itemAt(scene.tops, from) }, {}, () => {
       const attributes = { class: "thing fold", title: label, style: `height:${height}px` };
       // A thin fold is too small a target, and the arrow keys reach its events.
       const element = height < foldHeight ? html("div", attributes, board) : html("button", attributes, board, label);
@@ -86,7 +97,7 @@ function drawFolds({ motion, board, position, scene, onUnfold }: Canvas, { folds
         event.stopPropagation();
         onUnfold();
       };
-      return positionedDrawing(element, toPoint);
+      return positionedDrawing(element, toRow);
     });
   }
 }
@@ -97,6 +108,6 @@ function drawInFlight({ motion, board, scene }: Canvas, { inFlight }: CompactPar
   motion.put(`in flight ${labels}`, { y: scene.height - footHeight }, {}, () => {
     const element = html("div", { class: "thing foot", title: labels }, board, "In flight: ");
     for (const { label, sender } of inFlight) html("span", { style: `color:${colourOf(sender)}` }, element, label);
-    return positionedDrawing(element, toPoint);
+    return positionedDrawing(element, toRow);
   });
 }

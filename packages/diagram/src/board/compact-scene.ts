@@ -1,4 +1,5 @@
 /** The board's compact form, for a run that is too long or too wide for sentences: one line for each event, and arrows without labels. */
+import { itemAt, lastOf } from "@workbook/harness/internal";
 import { createRouter, distance, interpolate } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";
 import { type Columns, countFittingNotes, describeRow, layOutColumns, type RowText } from "./compact-columns.ts";
@@ -31,16 +32,19 @@ export function layOutCompactScene(position: Position, stage: Stage): Scene {
   const rowsRoom = { height: room.height - reserved, preferred: room.preferred - reserved };
   const { rowHeight, heights, folds } = fitRows(run, rowsRoom, selected ?? visibleRows - 1);
   const tops = [headHeight];
-  for (const height of heights) tops.push(tops.at(-1)! + height);
+  for (const height of heights) tops.push(lastOf(tops) + height);
 
   const texts = fitTexts(allTexts, (row) => heights[row] === rowHeight, columns, measure);
   const compact = { ...columns, texts, folds, dockHeight, inFlight };
-  const markAt = (row: number, lane: number) => ({ x: columns.laneX(lane), y: (tops[row]! + tops[row + 1]!) / 2 });
+  const markAt = (row: number, lane: number) => ({
+    x: columns.laneX(lane),
+    y: (itemAt(tops, row) + itemAt(tops, row + 1)) / 2,
+  });
   const rows = { ...columns, compact, tops, markAt, rowHeight, headHeight, now: tops[visibleRows]! };
   return {
     ...rows,
     ...withoutLabels,
-    height: tops.at(-1)! + footHeight,
+    height: lastOf(tops) + footHeight,
     nodes: run.lanes.map((lane) => nodeAt(lane, visibleRows)),
     arrows: messages.flatMap((arrow) => placeArrow(arrow, run, rows)),
     docked,
@@ -64,8 +68,9 @@ function measureDock(groups: readonly MoveGroup[], { width, measure }: Stage): n
   let lines = 0;
   let spare = 0;
   for (const { moves } of groups) {
-    const sideButtons = moves.length - 1 + (moves[0]!.cuts.length > 0 ? 1 : 0);
-    const groupWidth = measure(moves[0]!.label, 13, 400) + 28 + sideButtons * 32;
+    const [mainMove, ...otherMoves] = moves;
+    const sideButtons = otherMoves.length + (mainMove.cuts.length > 0 ? 1 : 0);
+    const groupWidth = measure(mainMove.label, 13, 400) + 28 + sideButtons * 32;
     if (groupWidth > spare) {
       lines += Math.ceil(groupWidth / width);
       spare = width - 16;
@@ -87,8 +92,8 @@ function fitTexts(texts: readonly RowText[], isOpen: (row: number) => boolean, c
 
 function describeRows({ rows, arrows }: RunOnBoard): RowText[] {
   const sentByRow = rows.map((): ArrowOnBoard[] => []);
-  for (const arrow of arrows) if (arrow.copiedIn === undefined) sentByRow[arrow.sentIn]!.push(arrow);
-  return rows.map((row, index) => describeRow(row, sentByRow[index]!));
+  for (const arrow of arrows) if (arrow.copiedIn === undefined) itemAt(sentByRow, arrow.sentIn).push(arrow);
+  return rows.map((row, index) => describeRow(row, itemAt(sentByRow, index)));
 }
 
 type Rows = Pick<Scene, "markAt" | "rowHeight" | "gap"> & { readonly compact: CompactParts };
@@ -105,7 +110,7 @@ function placeArrow(arrow: ArrowOnBoard, run: RunOnBoard, rows: Rows): PlacedArr
   // An arrow through another event's mark would seem to end there.
   const obstacles = [...compact.texts.keys()]
     .filter((row) => row > sentIn && row < lastRow)
-    .flatMap((row) => run.rows[row]!.marks.map(({ lane }) => markAt(row, lane)))
+    .flatMap((row) => itemAt(run.rows, row).marks.map(({ lane }) => markAt(row, lane)))
     .map(({ x, y }) => ({ x: x - 5, y: y - 4, width: 10, height: 8 }));
   const route = createRouter(obstacles, 30, compact.textLeft - 4);
   const turn = { x: from.x + 13, y: (from.y + to.y) / 2 };

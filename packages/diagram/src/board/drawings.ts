@@ -1,4 +1,5 @@
 /** The board's drawing primitives: lanes, messages, marks and captions. Each returns a `Drawing`, which `Motion` animates. */
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { distance, interpolate, pathData } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";
 import { limitLength, type Measure } from "./measure.ts";
@@ -32,31 +33,46 @@ export function svg(tag: string, attributes: Attributes, into: ParentNode): SVGE
 
 /** Measures with the fonts of the reader's system. */
 export function createMeasure(): Measure {
-  const context = document.createElement("canvas").getContext("2d")!;
+  const context = document.createElement("canvas").getContext("2d");
+  if (!context) throw new Error("this browser has no 2D canvas, which the diagram needs to measure its text");
+
   const widths = new Map<string, number>();
   return (text, size, weight = 650) => {
     const key = `${weight} ${size} ${text}`;
-    if (!widths.has(key)) {
-      context.font = `${weight} ${size}px system-ui,"Noto Sans",sans-serif`;
-      widths.set(key, Math.ceil(context.measureText(text).width));
-    }
-    return widths.get(key)!;
+    const known = widths.get(key);
+    if (known !== undefined) return known;
+
+    context.font = `${weight} ${size}px system-ui,"Noto Sans",sans-serif`;
+    const width = Math.ceil(context.measureText(text).width);
+    widths.set(key, width);
+    return width;
   };
 }
 
+/** A drawing with an element of its own. */
+interface Shape<Name extends string> extends Drawing<Name> {
+  readonly element: HTMLElement | SVGElement;
+}
+
 /** An element that is positioned by a CSS transform. */
-export function positionedDrawing(element: HTMLElement, transform: (values: Values) => string): Drawing {
+export function positionedDrawing<Name extends string>(
+  element: HTMLElement,
+  transform: (values: Values<Name>) => string,
+): Shape<Name> {
   return fadingDrawing(element, (values) => {
     element.style.transform = transform(values);
   });
 }
 
-function fadingDrawing(group: HTMLElement | SVGElement, draw: (values: Values) => void): Drawing {
+function fadingDrawing<Name extends string>(
+  element: HTMLElement | SVGElement,
+  draw: (values: Values<Name>) => void,
+): Shape<Name> {
   return {
-    elements: [group],
+    element,
     draw: (values) => {
       draw(values);
-      group.style.opacity = String(values["o"]);
+      element.style.opacity = String(values.o);
     },
   };
 }
@@ -73,42 +89,45 @@ export interface LineLayer {
   readonly now: () => number;
 }
 
-export function createLaneLine({ into, now }: LineLayer): Drawing {
+export function createLaneLine({ into, now }: LineLayer): Shape<"x" | "top" | "bottom"> {
   const group = svg("g", { class: "lane", stroke: "var(--lane)", "stroke-width": "2" }, into);
   const past = svg("path", {}, group);
   const future = svg("path", { class: "dash" }, group);
   return fadingDrawing(group, ({ x, top, bottom }) => {
     past.setAttribute("d", `M${x} ${top}V${now()}`);
-    future.setAttribute("d", `M${x} ${Math.min(now() + 6, bottom!)}V${bottom}`);
+    future.setAttribute("d", `M${x} ${Math.min(now() + 6, bottom)}V${bottom}`);
   });
 }
 
 /** Hides the part of a lane in which the node is down or paused. */
-export function createLaneGap({ into }: LineLayer): Drawing {
+export function createLaneGap({ into }: LineLayer): Shape<"x" | "from" | "to"> {
   const gap = svg("path", { class: "gap", stroke: "var(--paper)", "stroke-width": "6" }, into);
   return fadingDrawing(gap, ({ x, from, to }) => gap.setAttribute("d", `M${x} ${from}V${to}`));
 }
 
 /** A bracket around one turn of a loop, with an arrowhead where the next turn would begin. */
-export function createLoopBracket(into: SVGElement): Drawing {
+export function createLoopBracket(into: SVGElement): Shape<"x" | "from" | "to"> {
   const bracket = svg("path", { class: "loop", fill: "none", stroke: "var(--ink)", "stroke-width": "2" }, into);
   return fadingDrawing(bracket, ({ x, from, to }) =>
-    bracket.setAttribute("d", `M${x! - 12} ${to}H${x}V${from}h-12m5 -4l-5 4l5 4`),
+    bracket.setAttribute("d", `M${x - 12} ${to}H${x}V${from}h-12m5 -4l-5 4l5 4`),
   );
 }
 
 /** The background of a row, or a bar at its edge. */
-export function createBand({ into }: LineLayer, fill: string, width = "100%"): Drawing {
+export function createBand({ into }: LineLayer, fill: string, width = "100%"): Shape<"y" | "h"> {
   const band = svg("rect", { width, fill }, into);
   if (width === "100%") into.prepend(band);
   return fadingDrawing(band, ({ y, h }) => {
-    band.setAttribute("y", String(y! - h! / 2));
+    band.setAttribute("y", String(y - h / 2));
     band.setAttribute("height", String(h));
   });
 }
 
+/** A line's start and end, and the opacity (`d`) and scale of its tip. */
+type LineValue = "sx" | "sy" | "ex" | "ey" | "d" | "size";
+
 /** A line whose ends are animated. Its bends are those of `route`, and follow the ends. */
-export interface MessageLine extends Drawing {
+export interface MessageLine extends Shape<LineValue> {
   route: readonly Point[];
 }
 
@@ -121,14 +140,14 @@ export function createMessageLine({ into, now }: LineLayer, sender: number, isLo
   const cross = { d: "M-6 -6L6 6M6 -6L-6 6" };
   const tip = svg("path", isLost ? cross : { d: "M1 0L-11 -5.5V5.5Z", fill: colour, stroke: "none" }, group);
 
-  const draw = ({ sx, sy, ex, ey, d, size }: Values) => {
-    const points = stretch(line.route, { x: sx!, y: sy! }, { x: ex!, y: ey! });
+  const draw = ({ sx, sy, ex, ey, d, size }: Values<LineValue>) => {
+    const points = stretch(line.route, { x: sx, y: sy }, { x: ex, y: ey });
     const [above, below] = splitAt(points, now());
     past.setAttribute("d", pathData(above));
     future.setAttribute("d", pathData(below));
 
-    const { x, y } = points.at(-2)!;
-    const angle = isLost ? 0 : (Math.atan2(ey! - y, ex! - x) * 180) / Math.PI;
+    const { x, y } = itemAt(points, points.length - 2);
+    const angle = isLost ? 0 : (Math.atan2(ey - y, ex - x) * 180) / Math.PI;
     tip.setAttribute("transform", `translate(${ex} ${ey}) rotate(${angle}) scale(${size})`);
     tip.style.opacity = String(d);
   };
@@ -139,8 +158,8 @@ export function createMessageLine({ into, now }: LineLayer, sender: number, isLo
 
 /** Fits a route between other ends. Its bends flatten as it gets shorter. */
 function stretch(route: readonly Point[], from: Point, to: Point): Point[] {
-  const start = route[0]!;
-  const end = route.at(-1)!;
+  const start = firstOf(route);
+  const end = lastOf(route);
   const scale = Math.min(1, distance(from, to) / distance(start, end));
 
   const bends = route.slice(1, -1).map((bend) => {
@@ -155,10 +174,11 @@ function stretch(route: readonly Point[], from: Point, to: Point): Point[] {
 /** The parts of a line above and below a height. */
 function splitAt(points: readonly Point[], y: number): [readonly Point[], readonly Point[]] {
   const index = points.findIndex((point) => point.y > y);
-  if (index <= 0) return index < 0 ? [points, []] : [[], points];
+  const before = points[index - 1];
+  const after = points[index];
+  if (!after) return [points, []];
+  if (!before) return [[], points];
 
-  const before = points[index - 1]!;
-  const after = points[index]!;
   const middle = interpolate(before, after, (y - before.y) / (after.y - before.y));
   return [
     [...points.slice(0, index), middle],
@@ -167,7 +187,7 @@ function splitAt(points: readonly Point[], y: number): [readonly Point[], readon
 }
 
 /** A label, aligned toward the point that it belongs to. Its background hides the lanes behind it. */
-export function createLabel(into: SVGElement, { lines, side, box }: Label, background: string): Drawing {
+export function createLabel(into: SVGElement, { lines, side, box }: Label, background: string): Shape<"x" | "y"> {
   const group = svg("g", { "text-anchor": side === 1 ? "start" : "end" }, into);
   const d = `M0 -1h${side * box.width}v${box.height + 2}H0Z`;
   svg("path", { d, fill: background }, group);
@@ -190,13 +210,17 @@ const shapes: Readonly<Record<string, string>> = {
 };
 const hollowKinds = new Set(["abort", "restart", "timer", "pause", "resume"]);
 
-export function createStepMark(into: SVGElement, kind: string, colour: string): Drawing {
+function radiusOf(kind: string): string {
+  if (kind in shapes) return "11";
+  return kind === "restart" ? "7" : "5";
+}
+
+export function createStepMark(into: SVGElement, kind: string, colour: string): Shape<"x" | "y" | "r"> {
   const group = svg("g", { fill: "none", stroke: colour, "stroke-width": "2.4", "stroke-linecap": "round" }, into);
 
   const isHollow = hollowKinds.has(kind);
-  const radius = kind in shapes ? "11" : kind === "restart" ? "7" : "5";
   if (kind === "force") svg("rect", { x: "-5", y: "-5", width: "10", height: "10", rx: "1", fill: colour }, group);
-  else svg("circle", { r: radius, fill: isHollow ? "var(--paper)" : colour }, group);
+  else svg("circle", { r: radiusOf(kind), fill: isHollow ? "var(--paper)" : colour }, group);
 
   const shape = shapes[kind];
   if (shape) svg("path", { d: shape, stroke: isHollow ? colour : "var(--paper)" }, group);
@@ -204,11 +228,11 @@ export function createStepMark(into: SVGElement, kind: string, colour: string): 
 }
 
 /** A row's caption, with the fields that it changed. */
-export function createRowCaption(into: ParentNode, row: Omit<RowOnBoard, "marks">): Drawing {
-  const { number, caption } = row;
+export function createRowCaption(into: ParentNode, row: Omit<RowOnBoard, "marks">): Shape<"y"> {
+  const { number = "", caption } = row;
   const element = html("div", { class: "thing row", title: caption }, into);
   const line = html("div", {}, element);
-  html("b", {}, line, number === undefined ? "" : String(number));
+  html("b", {}, line, String(number));
   html("span", {}, line, limitLength(caption));
   for (const note of listNotes(row)) html("code", {}, element, note);
   return positionedDrawing(element, ({ y }) => `translateY(calc(${y}px - 50%))`);

@@ -1,7 +1,8 @@
 /** Lays out what lies below the "now" line: a chip for each message in flight, and the buttons of the other moves. */
 import type { Choice } from "@workbook/harness";
+import { isNonEmpty, type NonEmpty } from "@workbook/harness/internal";
 import { cheapest, clearance } from "../svg/routes.ts";
-import type { Box, Point, Side } from "../svg/sizes.ts";
+import { type Box, opposite, type Point, type Side } from "../svg/sizes.ts";
 import type { Lanes } from "./lanes.ts";
 import { type Measure, wrapTo } from "./measure.ts";
 import type { ArrowOnBoard } from "./run.ts";
@@ -17,7 +18,7 @@ export interface Move {
 export interface MoveGroup {
   /** The lane that the message came from. */
   readonly sender?: number | undefined;
-  readonly moves: readonly Move[];
+  readonly moves: NonEmpty<Move>;
 }
 
 /** A chip is a row of buttons or, if there are no moves or there's no room for them, a label. */
@@ -71,27 +72,32 @@ export function createChip(
   // A message from a node to itself goes on the side that has room.
   const ahead = sender < receiver || (sender === receiver && roomOn(1) > roomOn(-1)) ? 1 : -1;
 
-  const labelPadding = frame.captions ? 24 : 14;
-  const [size, padding] =
-    style === "buttons" ? [14, labelPadding + sideButtonWidth * countSideButtons(moves)] : [13, 16];
+  const { fontSize, padding, minHeight } = measureChip(style, moves, frame);
   const wrapOn = (side: Side, room: number) => ({
     side,
-    ...wrapTo(label, room - padding, (line) => frame.measure(line, size)),
+    ...wrapTo(label, room - padding, (line) => frame.measure(line, fontSize)),
   });
 
   // It is best between its sender and its receiver. It can also reach past the sender, or go on the receiver's other side.
   const options = [
     wrapOn(ahead, Math.abs(x - frame.laneX(sender)) - 30),
     wrapOn(ahead, roomOn(ahead)),
-    wrapOn(-ahead as Side, roomOn(-ahead as Side)),
+    wrapOn(opposite(ahead), roomOn(opposite(ahead))),
   ];
   const best = cheapest(options, ({ lines, isSplit }) => Math.max(2, lines.length) + (isSplit ? 100 : 0));
 
   const { side, lines } = best;
   const width = best.width + padding;
-  const height = Math.max(style === "buttons" ? 36 : 0, lines.length * 15 + 8);
+  const height = Math.max(minHeight, lines.length * 15 + 8);
   const box = { x: side === 1 ? x - pointer - width : x + pointer, y: 0, width, height };
   return { key: `chip ${arrow.key}`, arrow, box, side, lines, moves };
+}
+
+function measureChip(style: ChipStyle, moves: readonly Move[], { captions }: Frame) {
+  if (style === "label") return { fontSize: 13, padding: 16, minHeight: 0 };
+
+  const labelPadding = captions ? 24 : 14;
+  return { fontSize: 14, padding: labelPadding + sideButtonWidth * countSideButtons(moves), minHeight: 36 };
 }
 
 /** The gap between lanes that a chip needs in a game, where the reader's eye is on the chips. */
@@ -138,9 +144,14 @@ function findMoves({ message }: ArrowOnBoard, moves: readonly Move[]): Move[] {
 
 /** Groups all moves for a list. */
 export function groupMoves(moves: readonly Move[], inFlight: readonly ArrowOnBoard[]): MoveGroup[] {
-  const ofMessages = inFlight.map((arrow) => ({ sender: arrow.sender, moves: findMoves(arrow, moves) }));
-  const others = moves.filter(({ choice }) => !("message" in choice)).map((move) => ({ moves: [move] }));
-  return [...ofMessages.filter((group) => group.moves.length > 0), ...others];
+  const ofMessages = inFlight.flatMap((arrow) => groupMessageMoves(arrow, findMoves(arrow, moves)));
+  const others = moves.filter(({ choice }) => !("message" in choice)).map((move): MoveGroup => ({ moves: [move] }));
+  return [...ofMessages, ...others];
+}
+
+/** A message without moves gets no line in the list. */
+export function groupMessageMoves({ sender }: ArrowOnBoard, moves: readonly Move[]): MoveGroup[] {
+  return isNonEmpty(moves) ? [{ sender, moves }] : [];
 }
 
 function countSideButtons(moves: readonly Move[]): number {
@@ -155,7 +166,7 @@ export function placeAnchors(
   top: number,
   frame: Frame,
 ): MoveAnchor[] {
-  const items = moves.flatMap((move) => ("message" in move.choice ? [] : [createAnchor(move, nodes, frame)]));
+  const items = moves.filter(({ choice }) => !("message" in choice)).map((move) => createAnchor(move, nodes, frame));
 
   let y = top + 8;
   return ["clock", "node", "network"].flatMap((kind) => {
@@ -169,22 +180,37 @@ export function placeAnchors(
   });
 }
 
+const timerKinds = new Set<Choice["kind"]>(["timer", "wake", "expire", "retransmit"]);
+
+const buttonSizes = {
+  clock: { padding: 39, height: 32 },
+  node: { padding: 20, height: 28 },
+  network: { padding: 20, height: 28 },
+};
+
 function createAnchor(move: Move, nodes: readonly string[], frame: Frame) {
-  const { laneX, width, captions, measure } = frame;
-  const { choice, label, cuts } = move;
+  const { laneX, width, measure } = frame;
+  const { choice, cuts } = move;
   const lane = "node" in choice ? nodes.indexOf(choice.node) : -1;
-  const isTimer = ["timer", "wake", "expire", "retransmit"].includes(choice.kind);
-  const kind: MoveAnchor["kind"] = isTimer ? "clock" : lane < 0 ? "network" : "node";
-  const isBrief = kind === "node" && !captions && !("late" in choice);
-  const text = isTimer ? timerLabel(choice) : isBrief ? choice.kind : label;
+  const { kind, text } = describeButton(move, lane, frame);
+  const { padding, height } = buttonSizes[kind];
+  const size = measure(text, 13, 400) + padding + (cuts.length > 0 ? 24 : 0);
 
   const x = laneX(Math.max(0, lane));
-  const size = measure(text, 13, 400) + (isTimer ? 39 : 20) + (cuts.length > 0 ? 24 : 0);
-  const isFlipped = isTimer && x + size - 16 > width;
-  const left = isFlipped ? x + 16 - size : x - (isTimer ? 16 : size / 2);
+  const overhang = kind === "clock" ? 16 : size / 2;
+  const isFlipped = kind === "clock" && x + size - overhang > width;
+  const left = isFlipped ? x + overhang - size : x - overhang;
   const minX = frame.left + 4;
-  const box = { x: Math.max(minX, Math.min(left, width - 4 - size)), y: 0, width: size, height: isTimer ? 32 : 28 };
+  const box = { x: Math.max(minX, Math.min(left, width - 4 - size)), y: 0, width: size, height };
   return { kind, text, isFlipped, minX, move, x, box };
+}
+
+function describeButton({ choice, label }: Move, lane: number, { captions }: Frame): Pick<MoveAnchor, "kind" | "text"> {
+  if (timerKinds.has(choice.kind)) return { kind: "clock", text: timerLabel(choice) };
+  if (lane < 0) return { kind: "network", text: label };
+
+  const isBrief = !captions && !("late" in choice);
+  return { kind: "node", text: isBrief ? choice.kind : label };
 }
 
 function timerLabel(choice: Choice): string {

@@ -1,12 +1,13 @@
 /** Keyed animation with exponential easing. A new sprite starts at a given origin, and a removed one fades out. */
 
 /** A sprite's animated values, by name. `o` is its opacity. */
-export type Values = Readonly<Record<string, number>>;
+export type Values<Name extends string = string> = Readonly<Record<Name, number>>;
 
-/** A sprite's elements, and how to draw them. */
-export interface Drawing {
-  readonly elements: readonly (HTMLElement | SVGElement)[];
-  draw(values: Values): void;
+/** How to draw a sprite from the values with these names. */
+export interface Drawing<Name extends string = string> {
+  /** Absent if the sprite only moves elements that outlive it. */
+  readonly element?: HTMLElement | SVGElement;
+  draw(values: Values<Name | "o">): void;
 }
 
 interface Sprite {
@@ -34,13 +35,13 @@ export class Motion {
    * Sets a sprite's target, and creates the sprite if it is new.
    * @param from where a new sprite starts
    */
-  put<D extends Drawing>(key: string, to: Values, from: Values, make: () => D): D {
+  put<Name extends string, D extends Drawing<Name>>(key: string, to: Values<Name>, from: Values, make: () => D): D {
     const existing = this.sprites.get(key);
-    const sprite = existing ?? { drawing: make(), values: { o: 0, ...to, ...from }, to, isInScene: true };
+    const sprite: Sprite = existing ?? { drawing: make(), values: { o: 0, ...to, ...from }, to, isInScene: true };
     if (!existing) this.sprites.set(key, sprite);
     sprite.to = { o: 1, ...to };
     sprite.isInScene = true;
-    for (const element of sprite.drawing.elements) element.removeAttribute("inert");
+    sprite.drawing.element?.removeAttribute("inert");
     return sprite.drawing as D;
   }
 
@@ -53,7 +54,7 @@ export class Motion {
     for (const sprite of this.sprites.values()) {
       if (sprite.isInScene) continue;
       sprite.to = { ...sprite.to, o: 0 };
-      for (const element of sprite.drawing.elements) element.setAttribute("inert", "");
+      sprite.drawing.element?.setAttribute("inert", "");
     }
 
     if (this.reducedMotion.matches) this.step(Number.POSITIVE_INFINITY);
@@ -84,7 +85,7 @@ export class Motion {
 
       drawing.draw(values);
       if (isInScene || values["o"]! > 0.02) continue;
-      for (const element of drawing.elements) element.remove();
+      drawing.element?.remove();
       this.sprites.delete(key);
     }
     return isAnimating;

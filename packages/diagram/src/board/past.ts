@@ -2,8 +2,9 @@
  * Lays out the board's rows, once for the whole run, so that nothing moves with the "now" line. Every label has a slot of its own in its
  * row, which grows to hold it, so no two can overlap. Within its slot, a label goes where it is in the way of the fewest arrows.
  */
+import { itemAt, lastOf, valueAt } from "@workbook/harness/internal";
 import { bendingCost, cheapest, clearance, type Segment } from "../svg/routes.ts";
-import type { Box, Point, Side } from "../svg/sizes.ts";
+import { type Box, opposite, type Point, type Side } from "../svg/sizes.ts";
 import { headHeight, type Lanes, sum } from "./lanes.ts";
 import { type Measure, wrapTo } from "./measure.ts";
 import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
@@ -79,26 +80,27 @@ export function layOutPast(run: RunOnBoard, grid: Grid): Past {
   const tops = [headHeight];
   const points = new Map<string, Point>();
   const placed = run.rows.flatMap((row, index) => {
-    const slots = stackSlots(buildSlots(run, index, grid), index, tops[index]!, heightOfCaption(row, grid), grid);
+    const top = lastOf(tops);
+    const slots = stackSlots(buildSlots(run, index, grid), index, top, heightOfCaption(row, grid), grid);
     for (const { owners, x, y, height } of slots)
       for (const owner of owners) points.set(`${index} ${owner}`, { x, y: Math.round(y + height / 2) });
-    tops.push(Math.round(tops[index]! + sum(slots.map(({ height }) => height))));
+    tops.push(Math.round(top + sum(slots.map(({ height }) => height))));
     return slots;
   });
 
   const markAt = (row: number, lane: number) => ({
     x: grid.laneX(lane),
-    y: points.get(`${row} ${lane}`)?.y ?? (tops[row]! + tops[row + 1]!) / 2,
+    y: points.get(`${row} ${lane}`)?.y ?? (itemAt(tops, row) + itemAt(tops, row + 1)) / 2,
   });
 
   const tipOf = (arrow: ArrowOnBoard) => {
     const { end, sender, receiver, label, key } = arrow;
-    if (end.kind === "lost") return points.get(`${end.row} ${key}`)!;
+    if (end.kind === "lost") return valueAt(points, `${end.row} ${key}`);
     const x = grid.laneX(receiver);
     if (end.kind === "delivered") return { x: x + approachOf(arrow) * 7, y: markAt(end.row, receiver).y };
     // Roughly where its chip will be at the end of the run.
     const toChip = Math.min(Math.abs(x - grid.laneX(sender)), grid.measure(label, 13) + 36);
-    return { x: x + approachOf(arrow) * toChip, y: tops.at(-1)! + 28 };
+    return { x: x + approachOf(arrow) * toChip, y: lastOf(tops) + 28 };
   };
 
   const arrows = run.arrows.map((arrow): Segment => [markAt(arrow.sentIn, arrow.sender), tipOf(arrow)]);
@@ -130,10 +132,12 @@ function heightOfCaption(row: RowOnBoard, grid: Grid): number {
   // The browser may take one more line for a word that it has to split.
   const lines = [...wrapTo(caption, room, widthOf).lines, ...caption.split(" ").filter((word) => widthOf(word) > room)];
 
-  const notes = rowHeight < lowRow ? [] : listNotes(row);
-  const changes = notes.flatMap((note) => wrapTo(note, room, ({ length }) => length * 7.3).lines);
-  // The rest is room for the word "now", between two rows.
-  return Math.max(rowHeight, (lines.length + changes.length) * (rowHeight < lowRow ? lineHeight : 16) + 16);
+  // The word "now" needs room between two rows.
+  const padding = 16;
+  if (rowHeight < lowRow) return Math.max(rowHeight, lines.length * lineHeight + padding);
+
+  const changes = listNotes(row).flatMap((note) => wrapTo(note, room, ({ length }) => length * 7.3).lines);
+  return Math.max(rowHeight, (lines.length + changes.length) * 16 + padding);
 }
 
 /** The marks without text share a slot. Each other mark has its own, and so has each message that the step loses. */
@@ -150,17 +154,21 @@ function buildSlots(run: RunOnBoard, row: number, grid: Grid): Slot[] {
       return { owners: [key], x, texts: [{ text: label, lane: sender }], approach };
     });
 
-  const event = captions || row === 0 || marks.length > 0 ? undefined : describeEvent(run, row, ending);
-  const events: Slot[] = event ? [{ owners: [], x: laneX(0), texts: [event], approach: 1, reach: width }] : [];
+  const slots = marks.filter(({ texts }) => texts.length > 0);
+  const owners = marks.filter(({ texts }) => texts.length === 0).flatMap(({ owners }) => owners);
+  const plainSlot = { owners, x: 0, texts: [] };
+  if (owners.length > 0) slots.push(plainSlot);
+  slots.push(...lost);
 
-  const labeled = marks.filter(({ texts }) => texts.length > 0);
-  const owners = marks.flatMap(({ owners, texts }) => (texts.length > 0 ? [] : owners));
-  const needsPlainSlot = owners.length > 0 || labeled.length + lost.length + events.length === 0;
-  return [...labeled, ...(needsPlainSlot ? [{ owners, x: 0, texts: [] }] : []), ...lost, ...events];
+  const needsText = !captions && row > 0 && marks.length === 0;
+  const event = needsText && describeEvent(run, row, ending);
+  if (event) slots.push({ owners: [], x: laneX(0), texts: [event], approach: 1, reach: width });
+
+  return slots.length > 0 ? slots : [plainSlot];
 }
 
 function buildMarkSlots(run: RunOnBoard, row: number, ending: readonly ArrowOnBoard[], { laneX, width }: Grid): Slot[] {
-  return run.rows[row]!.marks.map(({ lane, label }): Slot => {
+  return itemAt(run.rows, row).marks.map(({ lane, label }): Slot => {
     const arrow = ending.find(({ end }) => end.kind === "delivered" && end.lane === lane);
     const texts: Text[] = label ? [{ text: label, lane, style: "step" }] : [];
     const slot = { owners: [lane], x: laneX(lane), texts };
@@ -186,31 +194,37 @@ function describeEvent({ rows, arrows }: RunOnBoard, row: number, ending: readon
   const copy = arrows.find(({ copiedIn }) => copiedIn === row);
   if (copy) return { text: `${copy.label} is duplicated`, lane: copy.sender, style: "step" };
   const isDrop = ending.some(({ end }) => end.kind === "lost" && end.reason !== "cut off");
-  return isDrop ? undefined : { text: rows[row]!.caption, lane: 0, style: "step" };
+  return isDrop ? undefined : { text: itemAt(rows, row).caption, lane: 0, style: "step" };
 }
 
 /** Gives each slot the height of its text, and shares out what is left of the row. */
 function stackSlots(slots: readonly Slot[], row: number, top: number, minHeight: number, grid: Grid): PlacedSlot[] {
-  const wrappings = slots.map((slot) => wrapSlot(slot, grid));
   const padding = slots.length > 1 || grid.rowHeight < 44 ? 20 : 28;
-  const heights = wrappings.map((all) => Math.min(...all.map(({ lines }) => lines.length)) * lineHeight + padding);
+  const measured = slots.map((slot) => {
+    const wrappings = wrapSlot(slot, grid);
+    const minLines = Math.min(...wrappings.map(({ lines }) => lines.length));
+    return { ...slot, wrappings, height: minLines * lineHeight + padding };
+  });
+  const heights = measured.map(({ height }) => height);
   const extra = Math.max(0, minHeight - sum(heights)) / slots.length;
 
-  return slots.map((slot, index) => {
+  return measured.map((slot, index) => {
     const y = top + sum(heights.slice(0, index)) + index * extra;
-    return { ...slot, row, y, height: heights[index]! + extra, wrappings: wrappings[index]! };
+    return { ...slot, row, y, height: slot.height + extra };
   });
 }
 
 /** The ways to wrap a slot's texts. A word is split only if it fits on neither side. */
 function wrapSlot({ x, texts, approach = -1 }: Slot, { left, width, measure }: Grid): Wrapping[] {
-  const all = [approach, -approach as Side].flatMap((side) => {
-    const room = (side === 1 ? width - x : x - left) - 2 * clearance - (side === approach ? behindHead : besideMark);
+  const all = [approach, opposite(approach)].flatMap((side) => {
+    const toEdge = side === 1 ? width - x : x - left;
+    const toLabel = side === approach ? behindHead : besideMark;
+    const room = toEdge - 2 * clearance - toLabel;
     // A wider label would force arrows into long detours.
     return [Math.max(200, width / 3), 140, 90].map((maxWidth) => {
       const limit = Math.min(room, maxWidth);
-      const parts = texts.map(({ text }) => wrapTo(text, limit, (line) => measure(line, 13)));
-      const lines = parts.flatMap(({ lines }, index) => lines.map((text) => ({ ...texts[index]!, text })));
+      const parts = texts.map((source) => ({ source, ...wrapTo(source.text, limit, (line) => measure(line, 13)) }));
+      const lines = parts.flatMap(({ source, lines }) => lines.map((text) => ({ ...source, text })));
       const isSplit = parts.some(({ isSplit }) => isSplit);
       const widest = Math.max(0, ...parts.map(({ width }) => width));
       return { side, lines, width: widest, spare: room - widest, isSplit, limit };
@@ -236,7 +250,9 @@ function placeLabel(slot: PlacedSlot, arrows: readonly Segment[]): Label {
     return slides.flatMap((slide) => {
       const isBesideNow = side === -1 && x - behindHead - slide - width < nowWidth;
       const slack = (height - size.height) / 2 - (isBesideNow ? 10 : clearance);
-      const directions = slack < 0 ? [] : side === approach ? [1, 0, -1] : [0, -1, 1];
+      if (slack < 0) return [];
+
+      const directions = side === approach ? [1, 0, -1] : [0, -1, 1];
       return directions.map((direction) => {
         const shift = direction * Math.min(slack, clear);
         const distance = slide + (side === approach && shift < clear ? behindHead : besideMark);

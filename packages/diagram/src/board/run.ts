@@ -1,6 +1,7 @@
 /** The board's view model of a run: lanes, captioned rows and messages. It is plain data, so that a page needs no model checker. */
 
 import type { NodeId, Trace } from "@workbook/harness";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { describeChange, listChanges, type StepChanges } from "../analysis/changes.ts";
 import { isProvided } from "../analysis/roles.ts";
 import { findKeptRows } from "../analysis/slice.ts";
@@ -99,24 +100,27 @@ export function runOnBoard(trace: Trace): RunOnBoard {
     lanes: layout.lanes.map(({ node, title, idle }) => ({
       node,
       title,
-      ...(nodesAtFault.includes(node) ? { fault } : {}),
+      ...(nodesAtFault.includes(node) && { fault }),
       states: buildSnapshots(trace, layout.rows, node),
-      gaps: idle.map(({ from, untilRow }) => ({
-        from: from.row,
-        ...(untilRow === undefined ? {} : { until: untilRow }),
-      })),
+      gaps: idle.map(({ from, untilRow: until }) => ({ from: from.row, ...(until !== undefined && { until }) })),
     })),
-    rows: layout.rows.map((row, index) => ({
-      ...(row.number === undefined ? {} : { number: row.number }),
-      caption: captionRow(row, run),
-      ...(row.number === undefined ? {} : summarizeChanges(changes[row.steps[0]!]!)),
-      isBroken: layout.violation?.row === index,
-      ...(row.steps.some((step) => stepsAtFault.includes(step)) ? { isAtFault: true } : {}),
-      ...(row.steps[0]! >= loopFrom ? { isInLoop: true } : {}),
-      ...(layout.keyRows?.has(index) ? { isKey: true } : {}),
-      ...(keptRows.has(index) ? { isKept: true } : {}),
-      marks: summarizeLanes(row),
-    })),
+    rows: layout.rows.map((row, index) => {
+      const { number, steps } = row;
+      const isEvent = number !== undefined;
+      const isAtFault = steps.some((step) => stepsAtFault.includes(step));
+      // Pictures embed this data, so flags that are false are left out.
+      return {
+        ...(isEvent && { number }),
+        caption: captionRow(row, run),
+        ...(isEvent && summarizeChanges(itemAt(changes, firstOf(steps)))),
+        isBroken: layout.violation?.row === index,
+        ...(isAtFault && { isAtFault }),
+        ...(firstOf(steps) >= loopFrom && { isInLoop: true }),
+        ...(layout.keyRows?.has(index) && { isKey: true }),
+        ...(keptRows.has(index) && { isKept: true }),
+        marks: summarizeLanes(row),
+      };
+    }),
     arrows: layout.arrows.map(toArrowOnBoard),
   };
 }
@@ -143,15 +147,18 @@ const maxLabelLength = 48;
 function summarizeMarks(marks: readonly PlacedMark[], { number }: Row): Omit<RowOnBoard["marks"][number], "lane"> {
   const listTexts = (...kinds: MarkKind[]) => marks.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text);
   const has = (kind: MarkKind) => marks.some((mark) => mark.kind === kind);
-  const kind = markPriority.find(has) ?? marks[0]!.kind;
+  const kind = markPriority.find(has) ?? firstOf(marks).kind;
   if (has("send")) return { kind };
 
   const observations = listTexts("emit").slice(-maxLabelLength);
   while (observations.length > 1 && observations.join("; ").length > maxLabelLength) observations.shift();
 
+  const observed = observations.join("; ");
+  if (observed) return { kind, label: observed };
+
   // An arriving message already explains its step, and a plain start needs no explanation.
-  const other = has("arrival") || number === undefined ? undefined : listTexts("timer", "force", "write").at(-1);
-  const label = observations.join("; ") || other;
+  if (has("arrival") || number === undefined) return { kind };
+  const label = listTexts("timer", "force", "write").at(-1);
   return label === undefined ? { kind } : { kind, label };
 }
 
@@ -159,7 +166,7 @@ function summarizeMarks(marks: readonly PlacedMark[], { number }: Row): Omit<Row
 export function listOwnChanges(trace: Trace): StepChanges[] {
   const ownNodes = trace.nodes.filter((node) => !isProvided(trace, node));
   return listChanges(trace).map((changes, step) =>
-    ownNodes.includes(trace.steps[step]!.node ?? "") ? changes : { changes: [], storesNothing: false },
+    ownNodes.includes(itemAt(trace.steps, step).node ?? "") ? changes : { changes: [], storesNothing: false },
   );
 }
 

@@ -1,4 +1,5 @@
 /** The board's layout. The past is drawn above the "now" line. Below it are the possible next moves, each where it would happen. */
+import { itemAt, lastOf } from "@workbook/harness/internal";
 import { createRouter } from "../svg/routes.ts";
 import { footHeight, layOutCompactScene } from "./compact-scene.ts";
 import {
@@ -6,6 +7,8 @@ import {
   type ChipStyle,
   createChip,
   entryOf,
+  groupMessageMoves,
+  type MessageChip,
   type Move,
   type MoveGroup,
   minGapFor,
@@ -67,13 +70,13 @@ function layOutRoomyScene(position: Position, stage: Stage): Scene {
   const names = nodes.map(({ node }) => node);
   // Buttons can reach into the captions' column below its last caption.
   const anchors = placeAnchors(moves, names, chipsBottom, visibleRows < rows ? frame : { ...frame, left: 0 });
-  const height = Math.max(
-    narrow ? 0 : stage.height,
-    isAutoHeight ? inFlightBottom : 0,
-    chipsBottom + (narrow || isAutoHeight ? 4 : 60),
-    past.tops.at(-1)! + (rows - run.rows.length) * rowHeight + 20,
-    ...(narrow ? [] : anchors.map(({ y }) => y + 50)),
-  );
+
+  const rowsBottom = lastOf(past.tops) + (rows - run.rows.length) * rowHeight + 20;
+  const bottoms = [rowsBottom, chipsBottom + (narrow || isAutoHeight ? 4 : 60)];
+  if (isAutoHeight) bottoms.push(inFlightBottom);
+  if (!narrow) bottoms.push(stage.height, ...anchors.map(({ y }) => y + 50));
+  const height = Math.max(...bottoms);
+
   const scene = { ...frame, ...past, labels, nodes, height, narrow, now, rowHeight, chipStyle, chips, anchors };
   return { ...scene, headHeight, docked: listDockedMoves(scene), arrows: routeArrows(messages, scene, past) };
 }
@@ -81,18 +84,17 @@ function layOutRoomyScene(position: Position, stage: Stage): Scene {
 /** On a narrow board, the moves that have no button on it. */
 function listDockedMoves(scene: Pick<Scene, "narrow" | "chipStyle" | "chips" | "anchors">): MoveGroup[] {
   if (!scene.narrow) return [];
-  const chips = scene.chipStyle === "label" ? scene.chips.filter(({ moves }) => moves.length > 0) : [];
-  return [
-    ...chips.map(({ arrow, moves }) => ({ sender: arrow.sender, moves })),
-    ...scene.anchors.map(({ move }) => ({ moves: [move] })),
-  ];
+
+  const anchored = scene.anchors.map(({ move }): MoveGroup => ({ moves: [move] }));
+  if (scene.chipStyle === "buttons") return anchored;
+  return [...scene.chips.flatMap(({ arrow, moves }) => groupMessageMoves(arrow, moves)), ...anchored];
 }
 
 /** The lanes, with room for every status that their nodes can have. */
 function layOutFrame({ lanes }: RunOnBoard, nodes: readonly NodeAt[], stage: Stage): Omit<Grid, "rowHeight"> {
   const { measure, noteOf, keepsCaptions } = stage;
   const headings = nodes.map((node, lane) => {
-    const { states, fault = "" } = lanes[lane]!;
+    const { states, fault = "" } = itemAt(lanes, lane);
     return { title: node.title, states: [noteOf?.(node) ?? describeState(node), fault, ...states.map(describeState)] };
   });
   return { ...spreadLanes(headings, stage.width, measure, keepsCaptions ? 520 : 640), measure };
@@ -104,15 +106,16 @@ function createChips(
   moves: readonly Move[],
   isAutoHeight: boolean,
   frame: Omit<Grid, "rowHeight">,
-) {
+): { narrow: boolean; chipStyle: ChipStyle; looseChips: MessageChip[] } {
   const create = (style: ChipStyle) => inFlight.map((arrow) => createChip(arrow, moves, style, frame));
   const withButtons = isAutoHeight && moves.length === 0 ? [] : create("buttons");
   const isCramped =
     frame.gap < 96 || withButtons.some(({ lines, arrow }) => lines.length > 2 || lines.join(" ") !== arrow.label);
   const narrow = isCramped || (!isAutoHeight && frame.gap < Math.max(120, ...withButtons.map(minGapFor)));
   const hasButtons = !isCramped && (moves.length > 0 || !isAutoHeight);
-  const chipStyle: ChipStyle = hasButtons ? "buttons" : "label";
-  return { narrow, chipStyle, looseChips: hasButtons ? withButtons : create(chipStyle) };
+
+  if (hasButtons) return { narrow, chipStyle: "buttons", looseChips: withButtons };
+  return { narrow, chipStyle: "label", looseChips: create("label") };
 }
 
 /** What doesn't depend on the "now" line is computed once per run and size. */

@@ -4,13 +4,13 @@
  */
 
 import type { Trace } from "@workbook/harness";
-import { type FunctionCall, findFailedCall } from "@workbook/harness/internal";
+import { type FunctionCall, findFailedCall, firstOf, itemAt } from "@workbook/harness/internal";
 import { type RankedRow, rankRows } from "../analysis/slice.ts";
 import { drawCall, drawPrinted } from "../call/call-text.ts";
 import { type Layout, layOutForReader } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
 import { describeHiddenRows, describeWaits } from "../text/slice-text.ts";
-import { describeLoop, listRowChanges, sortLossesFirst } from "../text/step-text.ts";
+import { describeLoop, formatRowNumber, listRowChanges, sortLossesFirst } from "../text/step-text.ts";
 import { type Painter, TextLine } from "../text/text-chart.ts";
 import { type Canvas, createLanesForm, createListForm, type DrawnEvent, type Form } from "./forms.ts";
 import { listPhrases, type Phrase, Weight } from "./phrases.ts";
@@ -54,8 +54,10 @@ export class CompactRun {
     this.call = findFailedCall(trace);
     this.layout = layOutForReader(trace);
     const { rows } = this.layout;
-    const isEmptyStart = ({ row }: RankedRow) =>
-      rows.length > 1 && rows[row]!.number === undefined && rows[row]!.marks.length === 0;
+    const isEmptyStart = ({ row }: RankedRow) => {
+      const { number, marks } = itemAt(rows, row);
+      return rows.length > 1 && number === undefined && marks.length === 0;
+    };
     this.byImportance = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
     this.ranked = this.byImportance;
     this.loopFrom = describeLoop(trace, this.layout)?.fromRow ?? Infinity;
@@ -68,7 +70,7 @@ export class CompactRun {
 
   /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
   listMarkedEvents(): number[] {
-    return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
+    return this.ranked.filter(({ isKey }) => isKey).flatMap(({ row }) => itemAt(this.layout.rows, row).number ?? []);
   }
 
   /** Points at a row in the drawings that follow, and keeps it in them. */
@@ -100,12 +102,10 @@ export class CompactRun {
       this.ranked.filter((row) => !events.has(row)),
     );
     const inOrder = [...events].sort(([left], [right]) => left.row - right.row);
-    const lines = [
-      ...(form.names ? [form.names] : []),
-      ...inOrder.flatMap(([row, event]) => this.addGutter(row, event.lines)),
-      ...waits,
-      ...(hiddenNote ? [this.drawRemark(width, hiddenNote, "muted")] : []),
-    ];
+    const lines = [...inOrder.flatMap(([row, event]) => this.addGutter(row, event.lines)), ...waits];
+    if (form.names) lines.unshift(form.names);
+    if (hiddenNote) lines.push(this.drawRemark(width, hiddenNote, "muted"));
+
     const isWhole = this.measureLoss(events) === 0;
     const hasEveryEvent = hiddenNote === undefined;
     const hasLanes = form.names !== undefined;
@@ -115,8 +115,9 @@ export class CompactRun {
   private createCanvas(width: number, height: number): Canvas {
     const { layout, phrases, changes } = this;
     const phrasesOf = (row: number) => {
-      if (!phrases.has(row)) phrases.set(row, listPhrases(layout, row, sortLossesFirst(changes[row]!)));
-      return phrases.get(row)!;
+      const rowPhrases = phrases.get(row) ?? listPhrases(layout, row, sortLossesFirst(itemAt(changes, row)));
+      phrases.set(row, rowPhrases);
+      return rowPhrases;
     };
     const rows = this.ranked.slice(0, Math.max(1, height)).map(({ row }) => row);
     return { layout, width, gutter: this.gutter, rows, phrasesOf };
@@ -184,15 +185,14 @@ export class CompactRun {
   }
 
   private addGutter({ row }: RankedRow, lines: readonly TextLine[]): readonly TextLine[] {
-    const { rows, violation, keyRows } = this.layout;
-    const { number, time = "" } = rows[row]!;
-    const isViolating = violation?.row === row;
-    const mark = isViolating ? "✗" : keyRows?.has(row) ? "•" : "";
-    const label = number === undefined ? "start" : `${mark}${number}`;
+    const { rows, violation } = this.layout;
+    const { time = "" } = itemAt(rows, row);
+    const label = formatRowNumber(this.layout, row);
+    const firstLine = firstOf(lines);
 
-    lines[0]!.write(0, label.padStart(this.numberColumns), isViolating ? "violation" : "muted");
-    lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
-    if (row === this.selectedRow) lines[0]!.write(this.numberColumns, "▶", "timer");
+    firstLine.write(0, label.padStart(this.numberColumns), violation?.row === row ? "violation" : "muted");
+    firstLine.write(this.gutter - 1 - displayWidth(time), time, "muted");
+    if (row === this.selectedRow) firstLine.write(this.numberColumns, "▶", "timer");
     if (row >= this.loopFrom) for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
     return lines;
   }

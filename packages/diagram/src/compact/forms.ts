@@ -1,10 +1,18 @@
 /** The two ways to draw an event in little room: on lanes, where an arrow and its effects share a line, or in a list. */
-import { isNodeEventName } from "@workbook/harness/internal";
+import { firstOf, isNodeEventName, itemAt, lastOf } from "@workbook/harness/internal";
 import { type Arrow, duplicateNote, type Layout } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
 import { sentAtNote, signs } from "../text/text.ts";
 import { TextLine } from "../text/text-chart.ts";
-import { type PackedEvent, type Phrase, packPhrases, styleOf, Weight, writePhrases } from "./phrases.ts";
+import {
+  type PackedEvent,
+  type PackedLine,
+  type Phrase,
+  packPhrases,
+  styleOf,
+  Weight,
+  writePhrases,
+} from "./phrases.ts";
 
 export interface DrawnEvent {
   readonly lines: readonly TextLine[];
@@ -47,11 +55,11 @@ export function createListForm({ layout, width, gutter, phrasesOf }: Canvas, isR
     draw(row, maxLines) {
       const packed = packPhrases(phrasesOf(row), { columns, maxLines }, startsLine);
       const lines = packed.lines.map((phrases, index) => {
-        const { lane } = phrases[0]!;
-        const { kind, isContinued } = pickSignPhrase(phrases)!;
+        const [{ lane }] = phrases;
+        const { kind, isContinued } = pickSignPhrase(phrases);
         const line = new TextLine(width).write(signColumn, isContinued ? "" : signOf(kind), styleOf(kind));
-        const isNewNode = index === 0 || packed.lines[index - 1]![0]!.lane !== lane;
-        if (isNewNode && lane !== undefined) line.write(gutter, names[lane]!, "name");
+        const isNewNode = packed.lines[index - 1]?.[0].lane !== lane;
+        if (isNewNode && lane !== undefined) line.write(gutter, itemAt(names, lane), "name");
         return writePhrases(line, signColumn + 2, phrases);
       });
       return { lines, omitted: packed.omitted };
@@ -60,7 +68,7 @@ export function createListForm({ layout, width, gutter, phrasesOf }: Canvas, isR
 }
 
 /** The phrase whose sign stands for several: a crash or a decision, or else the first effect. */
-function pickSignPhrase(phrases: readonly Phrase[]): Phrase | undefined {
+function pickSignPhrase(phrases: PackedLine): Phrase {
   const marks = phrases.filter(({ kind, isContinued }) => !isContinued && kind !== "arrival" && kind !== "change");
   const isDecisive = ({ kind }: Phrase) => ["commit", "abort", "failure"].includes(kind) || isNodeEventName(kind);
   return marks.findLast(isDecisive) ?? marks[0] ?? phrases[0];
@@ -100,7 +108,7 @@ function placeLanes({ layout, width, gutter, rows }: Canvas): number[] | undefin
     const to = Math.max(arrow.from, arrow.to);
     const missing = needed - sum(from, to);
     const canWiden = from < to && missing > 0 && sum() + missing <= room;
-    if (canWiden) gaps[to - 1]! += missing;
+    if (canWiden) gaps[to - 1] = itemAt(gaps, to - 1) + missing;
   }
   return layout.lanes.map((_, lane) => gutter + sum(0, lane));
 }
@@ -122,12 +130,16 @@ function findArrow(layout: Layout, row: number): RowArrow | undefined {
   const duplicate = layout.arrows.find(({ copiedInRow }) => copiedInRow === row);
   if (duplicate) return toRowArrow(duplicate, " ×2", "duplicated");
 
+  const { marks, banner } = itemAt(layout.rows, row);
   // A crash also loses messages, but they aren't what its event is about.
-  const fate = layout.rows[row]!.marks.length === 0 ? "lost" : "delivered";
+  const fate = marks.length === 0 ? "lost" : "delivered";
   const arrow = layout.arrows.find(({ end }) => end.kind === fate && end.row === row);
-  if (!arrow || layout.rows[row]!.banner !== undefined) return undefined;
+  if (!arrow || banner !== undefined) return undefined;
   return toRowArrow(arrow, duplicateNote(arrow) + sentAtNote(layout, arrow, row), fate);
 }
+
+const rightward = { direction: 1, tail: "├", tip: "►" };
+const leftward = { direction: -1, tail: "┤", tip: "◄" };
 
 class LanesForm implements Form {
   readonly names: TextLine;
@@ -139,29 +151,34 @@ class LanesForm implements Form {
     this.canvas = canvas;
     this.positions = positions;
     this.names = new TextLine(canvas.width);
-    for (const [lane, { title }] of canvas.layout.lanes.entries()) this.names.write(positions[lane]!, title, "name");
+    for (const [lane, { title }] of canvas.layout.lanes.entries()) this.names.write(this.columnOf(lane), title, "name");
   }
 
   draw(row: number, maxLines: number): DrawnEvent {
     const { layout, width } = this.canvas;
     const arrow = findArrow(layout, row);
     const label = arrow?.labels.find((text) => displayWidth(text) + arrowColumns <= this.measure(arrow));
-    const noteColumn = this.positions.at(-1)! + 2;
+    const noteColumn = lastOf(this.positions) + 2;
     const phrases = this.listNotes(row, label === undefined ? undefined : arrow);
     const packed = packPhrases(phrases, { columns: width - noteColumn, maxLines }, isOtherNode);
 
-    const notes = packed.lines.length > 0 ? packed.lines : [[]];
-    const lines = notes.map((note) => writePhrases(this.drawLanes(row), noteColumn, note));
-    if (arrow) this.drawArrow(lines[0]!, arrow, label);
-    for (const [index, note] of notes.entries()) this.drawSign(lines[index]!, note);
+    const lines = packed.lines.map((note) => writePhrases(this.drawLanes(row), noteColumn, note));
+    if (lines.length === 0) lines.push(this.drawLanes(row));
+    if (arrow) this.drawArrow(firstOf(lines), arrow, label);
+    for (const [index, note] of packed.lines.entries()) this.drawSign(itemAt(lines, index), note);
 
-    const isShortened = label !== undefined && label !== arrow!.labels[0];
-    const details: Phrase[] = isShortened ? [{ text: label, weight: Weight.detail, kind: "arrival" }] : [];
-    return { lines, omitted: [...packed.omitted, ...details] };
+    const omitted = [...packed.omitted];
+    const isShortened = arrow && label !== undefined && label !== arrow.labels[0];
+    if (isShortened) omitted.push({ text: label, weight: Weight.detail, kind: "arrival" });
+    return { lines, omitted };
+  }
+
+  private columnOf(lane: number): number {
+    return itemAt(this.positions, lane);
   }
 
   private measure({ from, to }: RowArrow): number {
-    return Math.abs(this.positions[to]! - this.positions[from]!);
+    return Math.abs(this.columnOf(to) - this.columnOf(from));
   }
 
   /** An event's phrases without those that the arrows already say, and with each node's name before its first. */
@@ -174,7 +191,7 @@ class LanesForm implements Form {
 
     const all = phrasesOf(row);
     const actions = all.filter(({ kind }) => kind !== "change");
-    const { marks } = layout.rows[row]!;
+    const { marks } = itemAt(layout.rows, row);
     const isOnlySend = marks.length > 1 && marks.filter(({ kind }) => kind === "send").length === 1;
     const arrivesNext = ({ message }: Phrase) =>
       layout.arrows.some(
@@ -186,10 +203,11 @@ class LanesForm implements Form {
     const notes = all.filter((phrase) => !isThisArrow(phrase) && !isNextArrow(phrase));
 
     return notes.map((phrase, index) => {
-      const isFirst = index === 0 || isOtherNode(phrase, notes[index - 1]!);
+      const previous = notes[index - 1];
+      const isFirst = !previous || isOtherNode(phrase, previous);
       if (!isFirst || phrase.lane === undefined) return phrase;
       const weight = phrase.weight === Weight.timer ? phrase.weight : Weight.essential;
-      return { ...phrase, weight, text: `${layout.lanes[phrase.lane]!.title}: ${phrase.text}` };
+      return { ...phrase, weight, text: `${itemAt(layout.lanes, phrase.lane).title}: ${phrase.text}` };
     });
   }
 
@@ -201,19 +219,20 @@ class LanesForm implements Form {
       const isCutOff = partitions.some(
         ({ lanes: side, fromRow, untilRow = Infinity }) => side.includes(lane) && fromRow <= row && row < untilRow,
       );
-      line.write(this.positions[lane]!, isIdle ? "┊" : isCutOff ? "║" : "│", "lane");
+      const activeStroke = isCutOff ? "║" : "│";
+      line.write(this.columnOf(lane), isIdle ? "┊" : activeStroke, "lane");
     }
     return line;
   }
 
   private drawArrow(line: TextLine, arrow: RowArrow, label: string | undefined): void {
     const { fate } = arrow;
-    const from = this.positions[arrow.from]!;
-    const to = this.positions[arrow.to]!;
+    const from = this.columnOf(arrow.from);
+    const to = this.columnOf(arrow.to);
     const style = fate === "lost" ? "lost" : "arrival";
     const dash = fate === "duplicated" ? "┄" : "─";
-    const direction = to > from ? 1 : -1;
-    const head = { delivered: direction === 1 ? "►" : "◄", lost: "╳", duplicated: dash }[fate];
+    const { direction, tail, tip } = to > from ? rightward : leftward;
+    const head = { delivered: tip, lost: "╳", duplicated: dash }[fate];
     if (from === to) {
       line.write(to + 1, head, style);
       return;
@@ -222,14 +241,14 @@ class LanesForm implements Form {
     const left = Math.min(from, to);
     const length = this.measure(arrow);
     line.write(left + 1, dash.repeat(length - 1), style);
-    line.write(from, direction === 1 ? "├" : "┤", style).write(to - direction, head, style);
+    line.write(from, tail, style).write(to - direction, head, style);
     if (label) line.write(left + Math.floor((length - displayWidth(label) - 1) / 2), ` ${label} `, style);
   }
 
-  private drawSign(line: TextLine, note: readonly Phrase[]): void {
-    const phrase = pickSignPhrase(note);
-    const hasSign = phrase && !phrase.isContinued && !["arrival", "change", "network", "send"].includes(phrase.kind);
-    if (hasSign) line.write(this.positions[phrase.lane!]!, signOf(phrase.kind), styleOf(phrase.kind));
+  private drawSign(line: TextLine, note: PackedLine): void {
+    const { kind, lane, isContinued } = pickSignPhrase(note);
+    const hasSign = lane !== undefined && !isContinued && !["arrival", "change", "send"].includes(kind);
+    if (hasSign) line.write(this.columnOf(lane), signOf(kind), styleOf(kind));
   }
 }
 

@@ -1,4 +1,5 @@
 /** What an event says in a compact diagram: short phrases, of which the least important give way when lines are scarce. */
+import { itemAt, lastOf, type NonEmpty } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
 import { splitWords } from "../analysis/slice.ts";
 import type { Layout } from "../layout/layout.ts";
@@ -70,7 +71,7 @@ function weighChange({ loss, topic }: ChangeLine): number {
 }
 
 /** The phrases of one line. */
-export type PackedLine = readonly Phrase[];
+export type PackedLine = NonEmpty<Phrase>;
 
 export interface PackedEvent {
   readonly lines: readonly PackedLine[];
@@ -122,7 +123,9 @@ export function packPhrases(
 
   // The beginning of the next phrase fills the rest of the last line.
   const usedColumns =
-    count === 0 ? 0 : displayWidth(joinPhrases(pack(count, byWeight[count - 1]!.text).lines.at(-1)!) + separator);
+    count === 0
+      ? 0
+      : displayWidth(joinPhrases(lastOf(pack(count, itemAt(byWeight, count - 1).text).lines)) + separator);
   const spareColumns = columns - usedColumns;
   if (count > 0 && spareColumns < minCutColumns) return packed;
   const withBeginning = pack(count + 1, clip(next.text + ellipsis, spareColumns));
@@ -138,18 +141,18 @@ function fillLines(
   columns: number,
   startsLine: (phrase: Phrase, previous: Phrase) => boolean,
 ): PackedLine[] {
-  const lines: Phrase[][] = [];
+  const lines: [Phrase, ...Phrase[]][] = [];
   let usedColumns = 0;
   for (const phrase of phrases) {
     const line = lines.at(-1);
     const { width, pieces } = measure(phrase, columns);
-    const fitsLine = line && usedColumns + separator.length + width <= columns && !startsLine(phrase, line.at(-1)!);
+    const fitsLine = line && usedColumns + separator.length + width <= columns && !startsLine(phrase, lastOf(line));
     if (fitsLine) {
       line.push(phrase);
       usedColumns += separator.length + width;
     } else {
-      lines.push(...pieces.map((text, index) => [{ ...phrase, text, isContinued: index > 0 }]));
-      usedColumns = pieces.length === 1 ? width : displayWidth(pieces.at(-1)!);
+      for (const [index, text] of pieces.entries()) lines.push([{ ...phrase, text, isContinued: index > 0 }]);
+      usedColumns = pieces.length === 1 ? width : displayWidth(lastOf(pieces));
     }
   }
   return lines;

@@ -3,6 +3,7 @@
  * so that it is in the way of as few arrows as possible, and the arrows are then routed around the texts.
  */
 
+import { itemAt, lastOf } from "@workbook/harness/internal";
 import { type Arrow, isStub, type Layout } from "../layout/layout.ts";
 import type { MarkPosition } from "../layout/rows.ts";
 import { clip, wrap, wrapWithin } from "../printable.ts";
@@ -116,23 +117,29 @@ const passes = 3;
 /** The cost of another line of text, in the units of `bendingCost`. */
 const lineCost = 7;
 
+/** A slot, and the setting that is being tried for it. */
+interface SetSlot extends Slot {
+  readonly setting: Setting;
+}
+
 function setTexts(layout: Layout, rows: readonly Slot[][], top: number) {
-  const slots = rows.flat();
-  const attempt = (settings: readonly Setting[]) => {
-    const stacked = stackRows(rows, new Map(slots.map((slot, index) => [slot, settings[index]!])), top);
-    const arrows = layout.arrows.flatMap((arrow) => (isStub(arrow) ? [] : legsOf(arrow, stacked.slotAt)));
-    const ratings = slots.map((slot, index) => {
-      const at = stacked.slotAt(slot.key);
-      const costOf = rateSettings(slot, at, arrows);
-      return { cost: costOf(settings[index]!), best: cheapest(slot.settings, costOf) };
-    });
-    const boxes = slots.flatMap((slot, index) => boxAround(settings[index]!, stacked.slotAt(slot.key)) ?? []);
-    return { ...stacked, boxes, ratings };
+  /** Gives each slot its cheapest setting, and returns the costs in the resulting layout for the next pass. */
+  const attempt = (rate: (slot: Slot) => (setting: Setting) => number) => {
+    const setRows = rows.map((row) => row.map((slot) => ({ ...slot, setting: cheapest(slot.settings, rate(slot)) })));
+    const stacked = stackRows(setRows, top);
+    const arrows = layout.arrows.filter((arrow) => !isStub(arrow)).flatMap((arrow) => legsOf(arrow, stacked.slotAt));
+    const rateHere = (slot: Slot) => rateSettings(slot, stacked.slotAt(slot.key), arrows);
+
+    const slots = setRows.flat();
+    const cost = slots.reduce((sum, slot) => sum + rateHere(slot)(slot.setting), 0);
+    const boxes = slots.flatMap(({ key, setting }) => boxAround(setting, stacked.slotAt(key)) ?? []);
+    return { ...stacked, boxes, cost, rate: rateHere };
   };
 
-  const attempts = [attempt(slots.map((slot) => cheapest(slot.settings, ({ length }) => length)))];
-  for (let pass = 0; pass < passes; pass++) attempts.push(attempt(attempts[pass]!.ratings.map(({ best }) => best)));
-  return cheapest(attempts, ({ ratings }) => ratings.reduce((sum, { cost }) => sum + cost, 0));
+  const countLines = (setting: Setting) => setting.length;
+  const attempts = [attempt(() => countLines)];
+  for (let pass = 0; pass < passes; pass++) attempts.push(attempt(lastOf(attempts).rate));
+  return cheapest(attempts, ({ cost }) => cost);
 }
 
 /** Returns the cost of each of a slot's settings. */
@@ -145,22 +152,21 @@ function rateSettings({ settings }: Slot, at: Point, arrows: readonly Segment[])
   };
 }
 
-function stackRows(rows: readonly Slot[][], chosen: ReadonlyMap<Slot, Setting>, top: number) {
+function stackRows(rows: readonly SetSlot[][], top: number) {
   const tops: number[] = [];
   const placed = new Map<string, PlacedSlot>();
   let y = top;
 
-  for (const [row, slots] of rows.entries()) {
+  for (const slots of rows) {
     tops.push(y);
     y += sizes.rowTop;
-    for (const [index, slot] of slots.entries()) {
-      const { key, x, margin } = slot;
-      const setting = chosen.get(slot)!;
-      y += index > 0 ? margin : 0;
+    const minBottom = y + sizes.line;
+    for (const [index, { key, x, margin, setting }] of slots.entries()) {
+      if (index > 0) y += margin;
       placed.set(key, { x, y, lines: setting.map((line) => placedLine(line, x, y)) });
       y += (setting.at(-1)?.below ?? 0) + sizes.line + 2;
     }
-    y = Math.max(y, tops[row]! + sizes.rowTop + sizes.line) + sizes.rowBottom;
+    y = Math.max(y, minBottom) + sizes.rowBottom;
   }
   return { tops, slotAt: (key: string) => placed.get(key) ?? { x: 0, y: top, lines: [] }, bottom: y };
 }
@@ -170,7 +176,7 @@ function boxAround(setting: Setting, { x, y }: Point): Box | undefined {
   if (!first) return undefined;
   const near = first.distance;
   const far = Math.max(...setting.map(({ text, distance }) => distance + textWidth(text)));
-  const height = setting.at(-1)!.below - first.below + sizes.line;
+  const height = lastOf(setting).below - first.below + sizes.line;
   return { x: first.side === 1 ? x + near : x - far, y: y + first.below - 8, width: far - near, height };
 }
 
@@ -186,14 +192,13 @@ function legsOf(arrow: Arrow, slotAt: Geometry["slotAt"]): Segment[] {
   const isDelivered = arrow.end.kind === "delivered";
   const isLoop = arrow.end.lane === arrow.from.lane;
 
-  const points = [
-    from,
-    ...(isLoop ? [{ x: from.x + loopWidth, y: from.y + 2 }] : []),
-    ...(arrow.copiedInRow === undefined ? [] : [slotAt(slotKeys.copy(arrow))]),
-    ...(isLoop && isDelivered ? [{ x: from.x + loopWidth, y: end.y - 3 }] : []),
-    { x: end.x - (isDelivered ? directionOf(arrow) * 5 : 0), y: end.y },
-  ];
-  return points.slice(1).map((point, index) => [points[index]!, point]);
+  const points: Point[] = [from];
+  if (isLoop) points.push({ x: from.x + loopWidth, y: from.y + 2 });
+  if (arrow.copiedInRow !== undefined) points.push(slotAt(slotKeys.copy(arrow)));
+  if (isLoop && isDelivered) points.push({ x: from.x + loopWidth, y: end.y - 3 });
+  points.push({ x: end.x - (isDelivered ? directionOf(arrow) * 5 : 0), y: end.y });
+
+  return points.slice(1).map((point, index) => [itemAt(points, index), point]);
 }
 
 function routeArrows(layout: Layout, slotAt: Geometry["slotAt"], texts: readonly Box[], width: number): Point[][] {

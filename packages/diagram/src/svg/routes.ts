@@ -38,7 +38,7 @@ export function createRouter(texts: readonly Box[], left: number, right: number)
     if (goesDownEdge) return [...route(from, { x: right, y: from.y + 120 }), ...route({ x: right, y: to.y - 120 }, to)];
 
     const usable = corners.filter(({ x, y }) => y >= from.y && y <= to.y && x >= left && x <= right);
-    usable.sort((one, other) => one.y - other.y || (one.x - other.x) * (to.x < from.x ? -1 : 1));
+    usable.sort((first, second) => first.y - second.y || (first.x - second.x) * (to.x < from.x ? -1 : 1));
     const bends = findBends([from, to], usable, nearby);
 
     // The next arrow passes further out, so that the two don't merge.

@@ -50,6 +50,10 @@ export function overlaps(left: Box, right: Box): boolean {
 /** A side of a lane: 1 is to its right, -1 to its left. */
 export type Side = 1 | -1;
 
+export function opposite(side: Side): Side {
+  return side === 1 ? -1 : 1;
+}
+
 export interface LaneGrid {
   readonly width: number;
   /** The distance from one lane to the next. */

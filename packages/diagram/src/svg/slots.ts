@@ -3,12 +3,13 @@
  * overlap. A slot offers several settings of its text: on either side of its point, and wrapped to several widths.
  */
 
+import { itemAt, lastOf } from "@workbook/harness/internal";
 import { type Arrow, fullArrowLabel, isStub, type Layout, type WaitingNode } from "../layout/layout.ts";
 import type { MarkPosition, PlacedMark } from "../layout/rows.ts";
 import { receiverDown } from "../layout/run-index.ts";
 import { displayWidth, wrapWithin } from "../printable.ts";
 import type { Annotations } from "./annotations.ts";
-import { type LaneGrid, type Side, sizes, textWidth } from "./sizes.ts";
+import { type LaneGrid, opposite, type Side, sizes, textWidth } from "./sizes.ts";
 
 /** One line of text, relative to its slot's point. */
 export interface SideLine {
@@ -58,7 +59,9 @@ export function buildSlots(layout: Layout, { notes, loop, verdict }: Annotations
       const key = slotKeys.mark(mark);
       const x = grid.laneX(mark.lane);
       const settings = settingsOfMark(mark, (mark.kind === "send" ? stubs : tips).get(key), grid);
-      const slot = { key, x, settings, margin: index > 0 && marks[index - 1]!.lane !== mark.lane ? margin : 0 };
+      const previous = marks[index - 1];
+      const changesLane = previous !== undefined && previous.lane !== mark.lane;
+      const slot = { key, x, settings, margin: changesLane ? margin : 0 };
       const note = notes.get(mark.step);
       if (note === undefined || mark !== findNoteAnchor(marks, mark.step)) return [slot];
       return [slot, { key: slotKeys.note(mark.step), x, settings: settingsBeside(note, x, grid), margin: 0 }];
@@ -67,20 +70,24 @@ export function buildSlots(layout: Layout, { notes, loop, verdict }: Annotations
 
   for (const arrow of layout.arrows) {
     const { end, copiedInRow } = arrow;
-    if (copiedInRow !== undefined && !arrow.again) rows[copiedInRow]!.push(copySlot(arrow, copiedInRow, layout, grid));
+    if (copiedInRow !== undefined && !arrow.again)
+      itemAt(rows, copiedInRow).push(copySlot(arrow, copiedInRow, layout, grid));
     if (end.kind === "delivered" || isStub(arrow)) continue;
     const x = tipX(arrow, layout, grid);
     const slot = { key: slotKeys.tip(arrow), x, settings: settingsAtTip(arrow, x, grid), margin };
-    rows[end.kind === "lost" ? end.row : copiedInRow!]!.push(slot);
+    // Unless it's a duplicate, a message in flight is a stub.
+    const tipRow = end.kind === "lost" ? end.row : copiedInRow;
+    if (tipRow === undefined) throw new Error(`message ${arrow.message} has no row for its tip`);
+    itemAt(rows, tipRow).push(slot);
   }
 
   for (const [row, { banner }] of layout.rows.entries())
-    if (banner !== undefined) rows[row]!.push(slotAcross(slotKeys.banner(row), banner, grid));
-  if (loop) rows[loop.fromRow]!.unshift(slotAcross(slotKeys.loop, loop.text, grid));
+    if (banner !== undefined) itemAt(rows, row).push(slotAcross(slotKeys.banner(row), banner, grid));
+  if (loop) itemAt(rows, loop.fromRow).unshift(slotAcross(slotKeys.loop, loop.text, grid));
 
   rows.push(layout.waits.map((wait, index) => waitSlot(wait, index, grid)));
   if (verdict) rows[verdict.row]?.push(slotAcross(slotKeys.verdict, verdict.text, grid));
-  return rows.at(-1)!.length === 0 ? rows.slice(0, -1) : rows;
+  return lastOf(rows).length === 0 ? rows.slice(0, -1) : rows;
 }
 
 /** The mark that a step's note follows. The note comes before the step's last messages, so that their arrows needn't avoid it. */
@@ -108,7 +115,7 @@ export function stubDirection({ from, end }: Arrow): Side {
 /** An undelivered message ends short of its receiver, and close to it if the receiver's crash lost it. */
 function tipX(arrow: Arrow, { rows }: Layout, grid: LaneGrid): number {
   const { end } = arrow;
-  const isCrash = end.kind === "lost" && rows[end.row]!.marks.some(({ kind }) => kind === "crash");
+  const isCrash = end.kind === "lost" && itemAt(rows, end.row).marks.some(({ kind }) => kind === "crash");
   return grid.laneX(end.lane) - directionOf(arrow) * (isCrash ? 20 : Math.min(36, grid.gap * 0.35));
 }
 
@@ -123,9 +130,11 @@ function copySlot(arrow: Arrow, row: number, layout: Layout, grid: LaneGrid): Sl
 
 function settingsOfMark({ kind, text, lane }: PlacedMark, arrow: Arrow | undefined, grid: LaneGrid): Setting[] {
   const x = grid.laneX(lane);
-  if (kind === "send") return arrow ? settingsOfStub(arrow, x, grid) : [[]];
-  if (kind === "arrival") return arrow ? settingsAtTip(arrow, x, grid) : [[]];
-  return text === "" ? [[]] : settingsBeside(text, x, grid);
+  if (arrow && kind === "send") return settingsOfStub(arrow, x, grid);
+  if (arrow && kind === "arrival") return settingsAtTip(arrow, x, grid);
+
+  const hasOwnText = text !== "" && kind !== "send" && kind !== "arrival";
+  return hasOwnText ? settingsBeside(text, x, grid) : [[]];
 }
 
 function settingsBeside(text: string, x: number, grid: LaneGrid, below = 0): Setting[] {
@@ -137,7 +146,7 @@ function settingsBeside(text: string, x: number, grid: LaneGrid, below = 0): Set
 /** An arrow's label goes below its head, or beyond it. */
 function settingsAtTip(arrow: Arrow, x: number, grid: LaneGrid): Setting[] {
   const beyond = directionOf(arrow);
-  return [-beyond as Side, beyond].flatMap((side) =>
+  return [opposite(beyond), beyond].flatMap((side) =>
     wrapBeside(fullArrowLabel(arrow), x, side, grid).map((lines) => stack(lines, side, side === beyond ? 0 : 12)),
   );
 }
@@ -150,7 +159,7 @@ function settingsOfStub(arrow: Arrow, x: number, grid: LaneGrid): Setting[] {
   const text = `${label} → ${end.lane === from.lane ? "itself" : to}, ${status}`;
 
   const ahead = stubDirection(arrow);
-  const behind = -stubDirection(arrow) as Side;
+  const behind = opposite(ahead);
   const beyond = wrapBeside(text, x + ahead * sizes.stub, ahead, grid);
   return [
     ...beyond.map((lines) => stack(lines, ahead, 0, sizes.stub + sizes.beside)),
@@ -184,7 +193,7 @@ function wrapBeside(text: string, x: number, side: Side, grid: LaneGrid, isLastR
     .filter((columns) => columns >= minColumns)
     .map((columns) => wrapWithin(text, columns, maxLines));
 
-  const isRoomier = isLastResort || room >= grid.columnsBeside(x, -side as Side);
+  const isRoomier = isLastResort || room >= grid.columnsBeside(x, opposite(side));
   return whole.length === 0 && isRoomier ? [wrapWithin(text, room, maxLines)] : whole;
 }
 

@@ -1,7 +1,7 @@
 /** Renders a trace as an SVG space-time diagram: a lane per node, time going down, and messages as arrows. */
 
 import type { Trace } from "@workbook/harness";
-import { findFailedCall } from "@workbook/harness/internal";
+import { findFailedCall, itemAt, lastOf } from "@workbook/harness/internal";
 import { narrateRun } from "../board/narrated-run.ts";
 import { drawCallSvg } from "../call/call-picture.ts";
 import { type Arrow, fullArrowLabel, isStub, type Lane, type Layout, layOutForReader } from "../layout/layout.ts";
@@ -63,7 +63,7 @@ function drawRunSvg(trace: Trace, options: SvgOptions) {
     playable ? element("metadata", {}, serializeRun(trace)) : "",
     element("style", {}, styleSheet(theme)),
     element("rect", {
-      class: annotations.fault === "stuck" ? "ground stuck" : "ground",
+      class: classNames("ground", { stuck: annotations.fault === "stuck" }),
       width: geometry.width,
       height: legend.bottom,
     }),
@@ -84,6 +84,11 @@ function drawRunSvg(trace: Trace, options: SvgOptions) {
     legend.markup,
   );
   return { markup, width: geometry.width, height: legend.bottom };
+}
+
+/** A `class` attribute: the base class, and the modifiers that apply. */
+function classNames(base: string, modifiers: Readonly<Record<string, boolean | undefined>>): string {
+  return [base, ...Object.keys(modifiers).filter((name) => modifiers[name])].join(" ");
 }
 
 /** The run as JSON, with the characters escaped that XML would interpret. */
@@ -126,7 +131,7 @@ function annotationsMarkup({ rows }: Layout, { notes, loop }: Annotations, geome
 
 function textMarkup(className: string, lines: readonly PlacedLine[]): string {
   return lines
-    .map(({ text, x, y, end }) => element("text", { class: `${className}${end ? " end" : ""}`, x, y }, escaped(text)))
+    .map(({ text, x, y, end }) => element("text", { class: classNames(className, { end }), x, y }, escaped(text)))
     .join("");
 }
 
@@ -140,16 +145,19 @@ function rowsMarkup(layout: Layout, { rowsAtFault }: Annotations, geometry: Geom
       const height = geometry.rowBottom(index) - y;
       const isViolating = rowsAtFault.has(index);
       const isKey = !isViolating && index !== layout.violation?.row && layout.keyRows?.has(index);
-      const shade = isViolating ? " violated" : index % 2 === 0 ? " even" : "";
-
-      const box = element("rect", { class: `row${shade}`, "data-row": index, x: 0, y, width: geometry.width, height });
+      const rowClass = classNames("row", { violated: isViolating, even: !isViolating && index % 2 === 0 });
       const x = sizes.margin + sizes.gutter - 4;
-      const time = row.time === undefined ? "" : drawTime(row.time, x, y + 32);
-      const edge = { class: isViolating ? "edge" : "key", x: 0, y, width: 4, height };
+      const edge = { x: 0, y, width: 4, height };
 
-      const label = row.number === undefined ? "start" : `${isKey ? "•" : ""}${row.number}`;
-      const labelAttributes = { class: isViolating ? "number broken" : "number", x, y: y + sizes.rowTop + 4 };
-      return box + time + (isViolating || isKey ? element("rect", edge) : "") + element("text", labelAttributes, label);
+      const parts = [element("rect", { class: rowClass, "data-row": index, x: 0, y, width: geometry.width, height })];
+      if (row.time !== undefined) parts.push(drawTime(row.time, x, y + 32));
+      if (isViolating) parts.push(element("rect", { class: "edge", ...edge }));
+      if (isKey) parts.push(element("rect", { class: "key", ...edge }));
+
+      const mark = isKey ? "•" : "";
+      const label = row.number === undefined ? "start" : `${mark}${row.number}`;
+      const labelAttributes = { class: classNames("number", { broken: isViolating }), x, y: y + sizes.rowTop + 4 };
+      return parts.join("") + element("text", labelAttributes, label);
     })
     .join("");
 }
@@ -159,7 +167,7 @@ function partitionsMarkup(layout: Layout, geometry: Geometry): string {
   return layout.partitions
     .flatMap(({ lanes, fromRow, untilRow }) => {
       const y = geometry.rowBottom(fromRow) - sizes.rowBottom;
-      const bottom = untilRow === undefined ? geometry.footerTop : geometry.rowTop(untilRow) + sizes.rowTop;
+      const bottom = endOfPeriod(untilRow, geometry);
       return lanes.map((lane) => {
         const x = Math.max(geometry.laneX(lane) - geometry.laneGap / 2 + 4, sizes.margin + sizes.gutter);
         const right = Math.min(geometry.laneX(lane) + geometry.laneGap / 2 - 4, geometry.width);
@@ -168,6 +176,11 @@ function partitionsMarkup(layout: Layout, geometry: Geometry): string {
       });
     })
     .join("");
+}
+
+/** A partition or an outage that never ends reaches down to the footer. */
+function endOfPeriod(untilRow: number | undefined, geometry: Geometry): number {
+  return untilRow === undefined ? geometry.footerTop : geometry.rowTop(untilRow) + sizes.rowTop;
 }
 
 /** A lane is solid while its node is up, and dotted while it is down or paused. It breaks off where a text runs across it. */
@@ -184,7 +197,7 @@ function laneLine({ idle }: Lane, index: number, geometry: Geometry): string {
   let y = geometry.headerTop + sizes.header;
   for (const { from, untilRow } of idle) {
     const crash = geometry.markAt(from).y;
-    const end = untilRow === undefined ? geometry.footerTop : geometry.rowTop(untilRow) + sizes.rowTop;
+    const end = endOfPeriod(untilRow, geometry);
     parts.push(line("lane", y, crash), line("lane down", crash, end, from.row));
     y = end;
   }
@@ -194,7 +207,7 @@ function laneLine({ idle }: Lane, index: number, geometry: Geometry): string {
 
 /** A node's name above and below the rows, the latter with its final state. */
 function nameMarkup(lane: number, isAtFault: boolean, geometry: Geometry, row: number): string {
-  const name = geometry.names[lane]!;
+  const name = itemAt(geometry.names, lane);
   const x = geometry.laneX(lane);
   const width = nameWidth(name);
 
@@ -240,7 +253,7 @@ function markMarkup(mark: PlacedMark, geometry: Geometry): string {
   const at = geometry.slotAt(slotKeys.mark(mark));
   // A message's text is drawn with its arrow.
   const lines = mark.kind === "send" || mark.kind === "arrival" ? "" : textMarkup("beside", at.lines);
-  const className = `${mark.kind}${mark.early ? " early" : ""}`;
+  const className = classNames(mark.kind, { early: mark.early });
   const tooltip = mark.text === "" ? "" : element("title", {}, escaped(mark.text));
   return element("g", { class: className, "data-row": mark.row }, tooltip, drawGlyph(mark, at), lines);
 }
@@ -278,14 +291,14 @@ function waitsMarkup(layout: Layout, geometry: Geometry): string {
 // Messages: lines, arrowheads, crosses and labels.
 
 function arrowsMarkup({ arrows }: Layout, geometry: Geometry): string {
-  return arrows.map((arrow, index) => arrowMarkup(arrow, geometry.routes[index]!, geometry)).join("");
+  return arrows.map((arrow, index) => arrowMarkup(arrow, itemAt(geometry.routes, index), geometry)).join("");
 }
 
 function arrowMarkup(arrow: Arrow, route: readonly Point[], geometry: Geometry): string {
   const { end, from, copiedInRow, again } = arrow;
   const kind = end.kind === "in flight" ? "flying" : end.kind;
   const until = end.kind === "in flight" ? undefined : end.row;
-  const tip = route.at(-1)!;
+  const tip = lastOf(route);
   const { lines } = geometry.slotAt(isStub(arrow) ? slotKeys.mark(from) : slotKeys.tip(arrow));
 
   return element(
@@ -294,7 +307,7 @@ function arrowMarkup(arrow: Arrow, route: readonly Point[], geometry: Geometry):
     element("title", {}, escaped(fullArrowLabel(arrow))),
     textMarkup("label", lines),
     element("path", { class: "line", d: pathData(route) }),
-    end.kind === "lost" ? drawCross(tip, 5) : arrowHead(tip, route.at(-2)!),
+    end.kind === "lost" ? drawCross(tip, 5) : arrowHead(tip, itemAt(route, route.length - 2)),
     copiedInRow === undefined || again ? "" : copyMarkup(arrow, geometry),
   );
 }

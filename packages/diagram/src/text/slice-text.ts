@@ -1,11 +1,12 @@
 /** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it's folded. */
 import type { Trace } from "@workbook/harness";
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
 import { countEach, type Fault, type RankedRow, rankRows } from "../analysis/slice.ts";
 import { type Layout, markLegend } from "../layout/layout.ts";
 import { displayWidth, wrapWithin } from "../printable.ts";
-import { describeLoop, describeRow, listRowChanges, sortLossesFirst } from "./step-text.ts";
-import { TextLine, type TextStyle } from "./text-chart.ts";
+import { describeLoop, describeRow, formatRowNumber, listRowChanges, sortLossesFirst } from "./step-text.ts";
+import { TextLine } from "./text-chart.ts";
 
 /** The shortest gaps that get an ellipsis line. Shorter ones are evident from the step numbers. */
 const minFoldedSteps = { idle: 5, busy: 30 };
@@ -129,18 +130,18 @@ class StepList {
   }
 
   hasChanges({ row }: RankedRow): boolean {
-    return this.changes[row]!.length > 0;
+    return itemAt(this.changes, row).length > 0;
   }
 
   /** A row's changes that remove or overwrite data. */
   listLosses({ row }: RankedRow): ChangeLine[] {
-    return this.changes[row]!.filter(({ loss }) => loss);
+    return itemAt(this.changes, row).filter(({ loss }) => loss);
   }
 
   /** The lines that a row needs below its text to show what it removes or overwrites. */
   countLossLines(row: RankedRow, height: number): number {
     const losses = this.listLosses(row);
-    const hasOthers = losses.length < this.changes[row.row]!.length;
+    const hasOthers = losses.length < itemAt(this.changes, row.row).length;
     const lines = this.drawRow(row, height, maxChangeLines, hasOthers ? [...losses, { text: "…" }] : losses);
     return lines.length - this.drawRow(row, height, 0).length;
   }
@@ -164,8 +165,9 @@ class StepList {
 
       const extraLines = changeLines && (changeLines.get(rankedRow) ?? 0);
       const key = `${rankedRow.row} ${height} ${extraLines}`;
-      if (!this.lineCache.has(key)) this.lineCache.set(key, this.drawRow(rankedRow, height, extraLines));
-      lines.push(...this.fold(gap), ...this.lineCache.get(key)!);
+      const rowLines = this.lineCache.get(key) ?? this.drawRow(rankedRow, height, extraLines);
+      this.lineCache.set(key, rowLines);
+      lines.push(...this.fold(gap), ...rowLines);
       gap = [];
     }
 
@@ -181,11 +183,8 @@ class StepList {
   }
 
   private fold(gap: readonly RankedRow[]): TextLine[] {
-    const idle = gap.filter(({ isIdle }) => isIdle).length;
-    const kind = idle === gap.length ? " of" : idle * 2 > gap.length ? ", mostly" : undefined;
-    if (gap.length < (kind ? minFoldedSteps.idle : minFoldedSteps.busy)) return [];
-    const text = `⋮  ${gap.length} events${kind ? `${kind} polling and retries` : ""}`;
-    return [new TextLine(this.width).write(4, text, "muted")];
+    const text = describeGap(gap);
+    return text ? [new TextLine(this.width).write(4, `⋮  ${text}`, "muted")] : [];
   }
 
   private listWaits(): TextLine[] {
@@ -199,29 +198,39 @@ class StepList {
     { row, faults }: RankedRow,
     height: number,
     extraLines: number | undefined,
-    changes = this.changes[row]!,
+    changes = itemAt(this.changes, row),
   ): TextLine[] {
     const { layout, width } = this;
-    const { number, time = "" } = layout.rows[row]!;
+    const { time = "" } = itemAt(layout.rows, row);
     const isViolating = layout.violation?.row === row;
 
     const column = 7 + this.timeColumns;
-    const style: TextStyle | undefined = isViolating ? "violation" : faults.length > 0 ? "timer" : undefined;
+    const faultStyle = faults.length > 0 ? "timer" : undefined;
+    const style = isViolating ? "violation" : faultStyle;
     const texts = describeRow(layout, row, width - column, isViolating ? height + 1 : height);
     const lines = texts.map((text) => new TextLine(width).write(column, text, style));
 
-    const mark = isViolating ? "✗" : layout.keyRows?.has(row) ? "•" : "";
-    const label = number === undefined ? "start" : `${mark}${number}`;
-    lines[0]!
+    const label = formatRowNumber(layout, row);
+    firstOf(lines)
       .write(0, label.padStart(5), isViolating ? "violation" : "muted")
       .write(column - 2 - displayWidth(time), time, "muted");
 
-    const end = column + displayWidth(texts.at(-1)!) + 1;
+    const end = column + displayWidth(lastOf(texts)) + 1;
     const room = { behind: extraLines === undefined ? 0 : width - end - 2, below: width - column - 4 };
     const [behind, ...below] = packChanges(changes, room, extraLines);
-    if (behind) lines.at(-1)!.write(end, `│ ${behind}`, "write");
+    if (behind) lastOf(lines).write(end, `│ ${behind}`, "write");
     return [...lines, ...below.map((text) => new TextLine(width).write(column + 2, `│ ${text}`, "write"))];
   }
+}
+
+/** Returns `undefined` for a gap that is too short to get a line. */
+function describeGap(gap: readonly RankedRow[]): string | undefined {
+  if (gap.length < minFoldedSteps.idle) return undefined;
+
+  const idleCount = gap.filter(({ isIdle }) => isIdle).length;
+  if (idleCount === gap.length) return `${gap.length} events of polling and retries`;
+  if (idleCount * 2 > gap.length) return `${gap.length} events, mostly polling and retries`;
+  return gap.length < minFoldedSteps.busy ? undefined : `${gap.length} events`;
 }
 
 /**
@@ -254,24 +263,25 @@ function packChanges(
 /** Says how many events are left out, if any, and counts the faults among them. */
 export function describeHiddenRows({ rows }: Layout, hiddenRows: readonly RankedRow[]): string | undefined {
   const omittedCount = (rows.find(({ number }) => number !== undefined)?.number ?? 1) - 1;
-  const count = omittedCount + hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
+  const count = omittedCount + hiddenRows.filter(({ row }) => itemAt(rows, row).number !== undefined).length;
   if (count === 0) return undefined;
 
   const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
   // The faults in the beginning of a very long run aren't known.
   const faultNote = faults.length === 0 || omittedCount > 0 ? "" : `, with ${faults.join(", ")}`;
-  return `Not shown: ${count} of ${rows.at(-1)!.number} events${faultNote}.`;
+  return `Not shown: ${count} of ${lastOf(rows).number} events${faultNote}.`;
 }
 
 /** The nodes that wait forever, grouped by what they wait for. */
 export function describeWaits({ waits, lanes }: Layout): string {
   const descriptions = [...new Set(waits.map(({ text }) => text))].map((text) => {
-    const names = waits.filter((wait) => wait.text === text).map(({ lane }) => lanes[lane]!.title);
+    const names = waits.filter((wait) => wait.text === text).map(({ lane }) => itemAt(lanes, lane).title);
     return `${names.join(", ")}: ${text}`;
   });
   return descriptions.join("; ");
 }
 
 function formatFaultCount([fault, count]: [Fault, number]): string {
-  return `${count} ${fault}${count === 1 ? "" : fault === "crash" ? "es" : "s"}`;
+  if (count === 1) return `1 ${fault}`;
+  return fault === "crash" ? `${count} crashes` : `${count} ${fault}s`;
 }

@@ -1,5 +1,6 @@
 /** The words for one step in a text report: what its node does, and what that changes. */
 import type { Trace } from "@workbook/harness";
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { type ChangeLine, describeSteps } from "../analysis/changes.ts";
 import { splitWords } from "../analysis/slice.ts";
 import { type Arrow, duplicateNote, type Layout } from "../layout/layout.ts";
@@ -13,7 +14,7 @@ export function listRowChanges(trace: Trace, { rows }: Layout): ChangeLine[][] {
   const changesByStep = describeSteps(trace);
   return rows.map(({ steps, number }) => {
     if (number === undefined) return [];
-    const changes = changesByStep[steps[0]!]!.map((line) => ({ ...line, text: shortenNames(line.text) }));
+    const changes = itemAt(changesByStep, firstOf(steps)).map((line) => ({ ...line, text: shortenNames(line.text) }));
     if (changes.length <= maxChangesPerRow) return changes;
 
     const kept = sortLossesFirst(changes).slice(0, maxChangesPerRow - 1);
@@ -31,9 +32,17 @@ export function sortLossesFirst(changes: readonly ChangeLine[]): ChangeLine[] {
 export function describeLoop({ violation }: Trace, { rows }: Layout): { fromRow: number; text: string } | undefined {
   const fromRow = rows.findIndex(({ steps }) => steps.includes(violation?.loopFrom ?? -1));
   if (fromRow < 0) return undefined;
-  const first = rows[fromRow]!.number ?? 1;
-  const last = rows.at(-1)!.number ?? 1;
+  const first = itemAt(rows, fromRow).number ?? 1;
+  const last = lastOf(rows).number ?? 1;
   return { fromRow, text: `${first === last ? `event ${first}` : `events ${first} to ${last}`} can repeat forever` };
+}
+
+/** An event's number for the gutter, with `✗` for the violation and `•` for another marked event. */
+export function formatRowNumber({ rows, violation, keyRows }: Layout, row: number): string {
+  const { number } = itemAt(rows, row);
+  if (number === undefined) return "start";
+  if (violation?.row === row) return `✗${number}`;
+  return keyRows?.has(row) ? `•${number}` : `${number}`;
 }
 
 /** Only a message of several hundred characters is ever cut. */
@@ -54,7 +63,9 @@ export function describeRow(layout: Layout, row: number, columns: number, height
 
   const join = (count: number) => {
     const omittedParts = new Set(optionalParts.slice(count));
-    const texts = parts.flatMap((part) => (omittedParts.has(part) ? [] : (part.actor ?? "") + part.text + part.ending));
+    const texts = parts
+      .filter((part) => !omittedParts.has(part))
+      .map(({ actor = "", text, ending }) => actor + text + ending);
     return shortenNames(texts.join("; ")) + (omittedParts.size > 0 ? ` (+${omittedParts.size} more)` : "");
   };
 
@@ -79,7 +90,7 @@ export interface Part {
 }
 
 export function listParts(layout: Layout, row: number): Part[] {
-  const { marks, banner } = layout.rows[row]!;
+  const { marks, banner } = itemAt(layout.rows, row);
   if (marks.length === 0) return [describeNetworkStep(layout, row, banner)];
 
   const parts: Part[] = [];
@@ -92,7 +103,13 @@ export function listParts(layout: Layout, row: number): Part[] {
       parts[parts.length - 1] = { ...last, ending: `${last.ending},${ending.replace(" to", "")}` };
     else {
       const isEssential = isFirst || ["crash", "commit", "abort", "failure"].includes(mark.kind);
-      parts.push({ mark, actor: isFirst ? `${layout.lanes[mark.lane]!.title}: ` : "", text, ending, isEssential });
+      parts.push({
+        mark,
+        actor: isFirst ? `${itemAt(layout.lanes, mark.lane).title}: ` : "",
+        text,
+        ending,
+        isEssential,
+      });
     }
   }
   return parts;
@@ -104,18 +121,26 @@ function describeMark({ arrows, lanes }: Layout, { kind, text, shortText, messag
   const arrow = messageArrows.find(({ end }) => end.kind === "delivered" && end.row === row) ?? messageArrows[0];
   if (!arrow) return { text, ending: "" };
   if (kind === "send") return { text: `sends ${arrow.label}`, ending: ` to ${arrow.to}${describeDelivery(arrow)}` };
-  return { text: `gets ${arrow.label}`, ending: `${duplicateNote(arrow)} from ${lanes[arrow.from.lane]!.title}` };
+  return {
+    text: `gets ${arrow.label}`,
+    ending: `${duplicateNote(arrow)} from ${itemAt(lanes, arrow.from.lane).title}`,
+  };
 }
 
 function describeDelivery({ end }: Arrow): string {
-  return end.kind === "delivered" ? "" : end.kind === "lost" ? " (lost)" : " (in flight)";
+  return end.kind === "delivered" ? "" : ` (${end.kind})`;
 }
 
 function describeNetworkStep({ arrows, lanes, rows }: Layout, row: number, banner: string | undefined): Part {
+  if (banner !== undefined) return { text: banner, ending: "", isEssential: true };
+
   const duplicate = arrows.find(({ copiedInRow }) => copiedInRow === row);
   const arrow = duplicate ?? arrows.find(({ end }) => end.kind === "lost" && end.row === row);
-  const fallback = banner ?? (rows[row]!.number ? "nothing happens" : "all nodes start");
-  if (banner !== undefined || !arrow) return { text: fallback, ending: "", isEssential: true };
+  if (!arrow) {
+    const text = itemAt(rows, row).number ? "nothing happens" : "all nodes start";
+    return { text, ending: "", isEssential: true };
+  }
+
   const text = `the network ${duplicate ? "duplicates" : "drops"} ${arrow.label}`;
-  return { text, ending: ` from ${lanes[arrow.from.lane]!.title} to ${arrow.to}`, isEssential: true };
+  return { text, ending: ` from ${itemAt(lanes, arrow.from.lane).title} to ${arrow.to}`, isEssential: true };
 }

@@ -1,7 +1,7 @@
 /** Renders a trace as a space-time diagram in terminal text. */
 
 import type { Trace } from "@workbook/harness";
-import { findFailedCall, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { findFailedCall, itemAt, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { drawFailedCall } from "../call/call-text.ts";
 import {
   type Arrow,
@@ -15,7 +15,7 @@ import type { MarkKind, PlacedMark, Row } from "../layout/rows.ts";
 import { clip, displayWidth, wrapWithin } from "../printable.ts";
 import { listRemarks } from "../words/setup.ts";
 import { listSlice } from "./slice-text.ts";
-import { describeLoop, listRowChanges } from "./step-text.ts";
+import { describeLoop, formatRowNumber, listRowChanges } from "./step-text.ts";
 import {
   type Painter,
   TextChart,
@@ -64,12 +64,13 @@ function drawRun(trace: Trace, { width = 80, paint, atMost, heading = true }: Te
   const columns = textColumns(layout.lanes.length, width, times, lastName);
 
   const maxLines = atMost ?? Number.POSITIVE_INFINITY;
-  const chart =
-    columns && layout.rows.length <= maxLines ? drawChart(trace, layout, columns, atMost === undefined) : undefined;
-  const body = chart && chart.length <= maxLines ? chart : listSlice(trace, layout, width, maxLines);
+  const isFullReport = atMost === undefined;
+  const mayFitChart = columns && layout.rows.length <= maxLines;
+  const chart = mayFitChart && drawChart(trace, layout, columns, isFullReport);
+  const lines = chart && chart.length <= maxLines ? chart : listSlice(trace, layout, width, maxLines);
 
-  const headingLines = heading && atMost === undefined ? drawHeading(trace, layout, width) : [];
-  const lines = atMost === undefined ? [...headingLines, ...body, ...drawVerdict(layout, width)] : body;
+  if (isFullReport && heading) lines.unshift(...drawHeading(trace, layout, width));
+  if (isFullReport) lines.push(...drawVerdict(layout, width));
   return lines.map((line) => line.toString(paint)).join("\n");
 }
 
@@ -99,7 +100,7 @@ function drawChart(trace: Trace, layout: Layout, columns: TextColumns, repeatsNa
   for (const [index, changes] of listRowChanges(trace, layout).entries()) {
     if (index === loop?.fromRow) chart.addNote(`↻ ${loop.text}:`, "wait");
     drawRow(chart, layout, index);
-    const lane = layout.rows[index]!.marks[0]?.lane ?? 0;
+    const lane = itemAt(layout.rows, index).marks[0]?.lane ?? 0;
     for (const { text } of changes) chart.addTextBelow(`· ${text}`, lane, "write");
   }
 
@@ -116,10 +117,10 @@ function drawChart(trace: Trace, layout: Layout, columns: TextColumns, repeatsNa
 
 /** The nodes' final states, below their names. */
 function drawFinalStates(layout: Layout, columns: TextColumns): TextLine[] {
+  if (layout.lanes.every(({ ending }) => ending === "")) return [];
+
   const endings = new Map(layout.lanes.map((lane) => [lane, wrapWithin(lane.ending, columns.gap - 1, 3)]));
-  const height = layout.lanes.some(({ ending }) => ending !== "")
-    ? Math.max(...[...endings.values()].map(({ length }) => length))
-    : 0;
+  const height = Math.max(...[...endings.values()].map(({ length }) => length));
   return Array.from({ length: height }, (_, line) =>
     drawLaneTexts(layout, columns, (lane) => endings.get(lane)?.[line] ?? "", "muted"),
   );
@@ -140,7 +141,7 @@ function drawLaneTexts(
 
 /** Draws one row, with its number in the gutter. */
 function drawRow(chart: TextChart, layout: Layout, index: number): void {
-  const row = layout.rows[index]!;
+  const row = itemAt(layout.rows, index);
   const first = chart.lines.length;
   if (row.banner !== undefined) chart.addBanner(row.banner);
   for (const partition of layout.partitions) {
@@ -154,10 +155,9 @@ function drawRow(chart: TextChart, layout: Layout, index: number): void {
   if (chart.lines.length === first) chart.addLine();
 
   const isViolating = layout.violation?.row === index;
-  const number = row.number === undefined ? "start" : String(row.number);
-  const isKey = row.number !== undefined && layout.keyRows?.has(index);
-  const sign = isViolating ? "✗" : isKey ? "•" : "";
-  chart.writeGutter(first, `${sign}${number}`, row.time ?? "", isViolating ? "violation" : "muted");
+  const failsAtStart = isViolating && row.number === undefined;
+  const label = failsAtStart ? "✗start" : formatRowNumber(layout, index);
+  chart.writeGutter(first, label, row.time ?? "", isViolating ? "violation" : "muted");
 }
 
 function drawMarks(chart: TextChart, layout: Layout, { marks }: Row, index: number): void {

@@ -1,6 +1,6 @@
 /** Breaks a step down into clauses, from which the narration and the board's captions build their sentences. */
-import type { NodeId, TracedMessage } from "@workbook/harness";
-import { isNodeEvent, nodeEvents } from "@workbook/harness/internal";
+import type { NodeId, TracedMessage, TraceStep } from "@workbook/harness";
+import { isNodeEvent, itemAt, nodeEvents } from "@workbook/harness/internal";
 import { lostRecords, partitionSides } from "../layout/rows.ts";
 import { crashesIn, firesEarly, type IndexedRun } from "../layout/run-index.ts";
 import { printable } from "../printable.ts";
@@ -29,6 +29,7 @@ export interface Clause {
 /** A step, and what is needed to word it. */
 interface Context extends IndexedRun {
   readonly labels: RunLabels;
+  readonly step: TraceStep;
   readonly index: number;
   readonly node: NodeId;
   /** The node's name in a sentence. */
@@ -38,13 +39,15 @@ interface Context extends IndexedRun {
 /** The clauses of a step, in order: its cause, the node's actions, and the messages that are lost. */
 export function listClauses(index: number, run: IndexedRun): Clause[] {
   const labels = labelRun(run.trace);
-  const step = run.trace.steps[index]!;
+  const step = itemAt(run.trace.steps, index);
   const { node = "", choice, failure } = step;
   const subject = labels.node(node);
-  const context = { ...run, labels, index, node, subject };
+  const context = { ...run, labels, step, index, node, subject };
 
-  const prints = step.printed.map((line): Clause => ({ topic: "print", subject, verb: `prints “${printable(line)}”` }));
-  const actions = [...prints, ...(choice.kind === "retransmit" ? [] : describeEffects(step.effects, context))];
+  const actions = step.printed.map(
+    (line): Clause => ({ topic: "print", subject, verb: `prints “${printable(line)}”` }),
+  );
+  if (choice.kind !== "retransmit") actions.push(...describeEffects(step.effects, context));
   const finding = labels.violation(index);
   if (finding) actions.push(...describeObservation(finding, context));
   if (crashesIn(step)) actions.push(describeCrash(actions.length > 0, context));
@@ -59,8 +62,8 @@ export function listClauses(index: number, run: IndexedRun): Clause[] {
 }
 
 function describeCause(hasActions: boolean, context: Context): Clause[] {
-  const { trace, labels, index, node, subject } = context;
-  const { choice } = trace.steps[index]!;
+  const { step, labels, index, node, subject } = context;
+  const { choice } = step;
   const early = firesEarly(choice) ? " early" : "";
 
   switch (choice.kind) {
@@ -68,8 +71,9 @@ function describeCause(hasActions: boolean, context: Context): Clause[] {
       return [describeArrival(choice.message, context)];
     case "timer": {
       const { label, verb, subject: other } = labels.timer(choice.name, node, index);
-      const action = verb()?.concat(early && " (the timer fires early)");
-      if (action) return [{ topic: "timer", subject: other ?? subject, verb: action, brief: verb()! }];
+      const action = verb();
+      const note = early && " (the timer fires early)";
+      if (action) return [{ topic: "timer", subject: other ?? subject, verb: action + note, brief: action }];
       if (label === "" && hasActions) return [];
       return [{ topic: "timer", subject: `${subject}'s “${printable(choice.name)}” timer`, verb: `fires${early}` }];
     }
@@ -103,8 +107,8 @@ function describeArrival(number: number, { messages, deliveries, labels, index, 
   };
 }
 
-function describeNetworkEvent({ trace, messages, labels, index }: Context): Clause {
-  const { choice, lost } = trace.steps[index]!;
+function describeNetworkEvent({ trace, messages, labels, step }: Context): Clause {
+  const { choice, lost } = step;
   if (choice.kind === "partition") {
     const [left, right] = partitionSides(trace, choice.side).map((side) =>
       joinWithAnd(side.map((id) => labels.node(id))),
@@ -114,7 +118,8 @@ function describeNetworkEvent({ trace, messages, labels, index }: Context): Clau
 
   if (!("message" in choice)) return { topic: "fault", subject: "the partition", verb: "heals" };
   const message = messages.get(choice.message);
-  const action = choice.kind === "duplicate" ? "duplicates" : lost.length > 0 ? "loses" : "forgets";
+  const dropVerb = lost.length > 0 ? "loses" : "forgets";
+  const action = choice.kind === "duplicate" ? "duplicates" : dropVerb;
   const brief = `${action} ${message ? labels.message(message).noun : "a message"}`;
   return { topic: "fault", subject: "the network", verb: `${action} ${describeMessage(message, labels)}`, brief };
 }
@@ -137,7 +142,7 @@ function describeEffects(effects: readonly TracedEffect[], context: Context): Cl
       continue;
     }
 
-    const wording = labels.effect(effect, node, index)!;
+    const wording = labels.payload(effect, node, index);
     const earlierReceivers = multicast?.label === wording.label ? multicast.to : [];
     if (earlierReceivers.length > 0) clauses.pop();
     multicast = { label: wording.label, to: [...earlierReceivers, effect.to] };
@@ -153,12 +158,11 @@ function describeEffects(effects: readonly TracedEffect[], context: Context): Cl
 /** Setting a timer or sleeping has no clause, because diagrams don't show it. */
 function describeLocalEffect(effect: TracedEffect, context: Context): Clause[] {
   const { labels, node, index, subject } = context;
-  const wording = labels.effect(effect, node, index);
   switch (effect.kind) {
     case "decide":
       return [{ topic: "decision", subject, verb: `decides to ${effect.decision}` }];
     case "emit":
-      return describeObservation(wording!, context);
+      return describeObservation(labels.payload(effect, node, index), context);
     case "compact": {
       const records = joinWithAnd(effect.records.map((record) => labels.record(record, node, index).noun));
       const verb = records === "" ? "empties its log" : `replaces its log with ${records}`;
@@ -166,6 +170,7 @@ function describeLocalEffect(effect: TracedEffect, context: Context): Clause[] {
     }
     case "write":
     case "force": {
+      const wording = labels.effect(effect, node, index);
       if (!wording) return [{ topic: "record", subject, verb: "forces its log" }];
       // A record with a verb stands for an action, such as a charge in a service's ledger.
       const action = wording.verb();
@@ -191,9 +196,9 @@ function describeFailure(failure: string, { trace, subject }: Context): Clause {
   return { topic: "fault", subject, verb: isVerdict ? "fails" : `fails: ${printable(failure)}` };
 }
 
-function describeCrash(hasActed: boolean, { trace, labels, index, node, subject }: Context): Clause {
-  const isMidStep = trace.steps[index]!.choice.kind !== "crash";
-  const crash = !isMidStep ? "crashes" : hasActed ? "then crashes" : "crashes before it does anything";
+function describeCrash(hasActed: boolean, { trace, labels, step, index, node, subject }: Context): Clause {
+  const midStepCrash = hasActed ? "then crashes" : "crashes before it does anything";
+  const crash = step.choice.kind === "crash" ? "crashes" : midStepCrash;
   const lost = joinWithAnd(lostRecords(trace, index).map((record) => labels.record(record, node, index).noun));
   if (lost === "") return { topic: "fault", subject, verb: crash, brief: "crashes" };
   const verb = `${crash}, losing ${lost}, which it had not forced`;

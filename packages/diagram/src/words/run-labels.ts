@@ -3,7 +3,7 @@
  * the whole run, because it leaves out what never varies, and must tell the run's values apart.
  */
 import type { Effect, NodeId, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
-import type { LabelRule } from "@workbook/harness/internal";
+import { itemAt, type LabelRule } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
 import { isMessage, isObject, labelOf, messageLabel } from "./labels.ts";
 import { shortenList, shortenListsIn } from "./long-lists.ts";
@@ -110,8 +110,8 @@ export class RunLabels {
     const text = JSON.stringify(body);
     const isSource = (effect: TracedEffect) =>
       effect.kind === "reply" && effect.to === to && JSON.stringify(effect.message) === text;
-    const reply = kind === "reply" ? effects.find(isSource) : undefined;
-    if (reply) return this.effect(reply, from, sentAt)!;
+    const reply = kind === "reply" && effects.find(isSource);
+    if (reply) return this.payload(reply, from, sentAt);
     return this.word({ section: "messages", value: body, from, to, kind, trigger: choice?.kind });
   }
 
@@ -121,8 +121,15 @@ export class RunLabels {
     return occurrence && this.word(occurrence);
   }
 
+  /** Like {@link effect}, for one that always has a message or an observation. */
+  payload(effect: TracedEffect, node: NodeId, step: number): Wording {
+    const wording = this.effect(effect, node, step);
+    if (!wording) throw new Error(`the ${effect.kind} of ${node} in step ${step} has no payload`);
+    return wording;
+  }
+
   record(record: Plain, node: NodeId, step: number): Wording {
-    return this.effect({ kind: "write", record } as TracedEffect, node, step)!;
+    return this.word({ section: "records", value: record, from: node, trigger: this.trace.steps[step]?.choice.kind });
   }
 
   timer(name: string, node: NodeId, step: number): Wording {
@@ -179,14 +186,13 @@ export class RunLabels {
       return [{ section: "messages", value: effect.message, ...source, to: effect.to, kind, request }];
     }
     if (effect.kind === "emit") return [{ section: "emits", value: effect.observation, ...source }];
-    const records = effect.kind === "compact" ? effect.records : "record" in effect ? [effect.record] : [];
-    return records.flatMap((value) => (value === undefined ? [] : [{ section: "records", value, ...source } as const]));
+    return listRecords(effect).map((value) => ({ section: "records", value, ...source }));
   }
 
   /** Call ids may be reused, so this finds the last call with the id before a step. */
   private findCall(id: string, caller: NodeId, before: number) {
     for (let step = before - 1; step >= 0; step--) {
-      const { node, effects } = this.trace.steps[step]!;
+      const { node, effects } = itemAt(this.trace.steps, step);
       const call = node === caller && effects.findLast((effect) => effect.kind === "call" && effect.call === id);
       if (call && call.kind === "call") return call;
     }
@@ -261,6 +267,11 @@ export class RunLabels {
   }
 }
 
+function listRecords(effect: TracedEffect): readonly Plain[] {
+  if (effect.kind === "compact") return effect.records;
+  return "record" in effect && effect.record !== undefined ? [effect.record] : [];
+}
+
 function omitFields(value: Plain, names: readonly string[] | undefined): Plain {
   if (!names || !isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name)));
@@ -269,7 +280,8 @@ function omitFields(value: Plain, names: readonly string[] | undefined): Plain {
 /** The key of a value in its section of the table. */
 function keyOf(value: Plain): string {
   if (isMessage(value)) return value.type;
-  return typeof value === "string" ? value : typeof value === "number" ? "number" : "*";
+  if (typeof value === "string") return value;
+  return typeof value === "number" ? "number" : "*";
 }
 
 export function readOwn<T>(record: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
@@ -283,7 +295,9 @@ function groupKey({ section, from, to }: Occurrence, label: string): string {
 
 /** The paths of fields that together tell these values apart, as far as fields that aren't ignored can. */
 function findDistinguishingFields(values: readonly Plain[], ignored: readonly string[]): string[] {
-  const leaves = values.length > 1 ? values.map(listLeaves) : [];
+  if (values.length <= 1) return [];
+
+  const leaves = values.map(listLeaves);
   const countDistinct = (paths: readonly string[]) =>
     new Set(leaves.map((fields) => JSON.stringify(paths.map((path) => [fields.get(path)])))).size;
 
@@ -297,11 +311,13 @@ function findDistinguishingFields(values: readonly Plain[], ignored: readonly st
 
 /** The fields of an object and of the objects in it, by path. */
 function listLeaves(value: Plain | undefined): Map<string, Plain | undefined> {
-  const flatten = (inner: Plain | undefined, path: string): [string, Plain | undefined][] =>
-    isObject(inner)
-      ? Object.entries(inner).flatMap(([key, field]) => flatten(field, path === "" ? key : `${path}.${key}`))
-      : [[path, inner]];
-  return new Map(isObject(value) ? flatten(value, "") : []);
+  if (!isObject(value)) return new Map();
+
+  const flatten = (inner: Plain | undefined, path: string): [string, Plain | undefined][] => {
+    if (!isObject(inner)) return [[path, inner]];
+    return Object.entries(inner).flatMap(([key, field]) => flatten(field, path === "" ? key : `${path}.${key}`));
+  };
+  return new Map(flatten(value, ""));
 }
 
 function lastKey(path: string): string {

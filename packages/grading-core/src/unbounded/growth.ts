@@ -5,6 +5,8 @@
 import type { LongHistory } from "@workbook/explorer";
 import { privateMark } from "@workbook/harness";
 import {
+  firstOf,
+  lastOf,
   listMembers,
   mapChildren,
   parseState,
@@ -86,28 +88,34 @@ export function findGrowth(
   // Next to repeated calls, neither can one that has missed the last few, such as a capped backoff.
   const callIndexes = steps.flatMap(({ endsCall }, at) => (endsCall ? at : []));
   const repeatsCalls = callIndexes.length >= minCount;
-  const recent = Math.max(steps.length / 2, repeatsCalls ? callIndexes.at(-minValues.pumped)! : 0);
-  const suspects = changingParts.filter((changes) => changes.at(-1)!.at >= recent);
+  const lastCallsFrom = repeatsCalls ? firstOf(callIndexes.slice(-minValues.pumped)) : 0;
+  const recent = Math.max(steps.length / 2, lastCallsFrom);
+  const suspects = changingParts.filter((changes) => lastOf(changes).at >= recent);
 
-  const rank = (changes: Changes) => measures.indexOf(changes.at(-1)!.measure);
+  const rankedSuspects = sortPlainestFirst(suspects, code);
+  const [plainest] = rankedSuspects;
+  const [check] = [...rankedSuspects, ...changingParts].flatMap((changes) => findCheck(changes, code) ?? []);
+  if (plainest) {
+    const isLog = lastOf(plainest).name === "";
+    const cause = isLog ? describeLog(plainest, history, code) : describeChanges(plainest, history, code);
+    return { text: `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`, cause, check, isOfCalls: false };
+  }
+
+  if (!readsClock && !repeatsCalls) return undefined;
+  const cause = describeHarnessState(history, readsClock, code);
+  return cause === undefined ? undefined : { text: `${cause}.`, cause, check, isOfCalls: !readsClock };
+}
+
+function sortPlainestFirst(suspects: readonly Changes[], code: Code): Changes[] {
   const rankCheck = (changes: Changes) => (findCheck(changes, code) ? 0 : 1);
-  const [plainest] = suspects.sort(
+  const rankMeasure = (changes: Changes) => measures.indexOf(lastOf(changes).measure);
+  return suspects.toSorted(
     (left, right) =>
       rankCheck(left) - rankCheck(right) ||
-      rank(left) - rank(right) ||
+      rankMeasure(left) - rankMeasure(right) ||
       rankName(left) - rankName(right) ||
       countDistinct(right) - countDistinct(left),
   );
-
-  if (!plainest && !readsClock && !repeatsCalls) return undefined;
-
-  const describe = plainest?.[0]?.name === "" ? describeLog : describeChanges;
-  const cause = plainest ? describe(plainest, history, code) : describeHarnessState(history, readsClock, code);
-  if (cause === undefined) return undefined;
-
-  const text = plainest ? `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.` : `${cause}.`;
-  const checks = [...suspects, ...changingParts].flatMap((changes) => findCheck(changes, code) ?? []);
-  return { text, cause, check: checks[0], isOfCalls: !plainest && !readsClock };
 }
 
 /** False for a variable of provided code. */
@@ -117,11 +125,11 @@ function isInOwnCode(changes: Changes): boolean {
 
 /** Finds the comparison of a counter or a size with its largest limit. */
 function findCheck(changes: Changes, { limitChecks = [] }: Code): LimitCheck | undefined {
-  const { name, measure } = changes.at(-1)!;
+  const { name, measure } = lastOf(changes);
   if (measure === "text") return undefined;
 
-  // The innermost name on the path.
-  const ownName = name === "" ? "records" : name.replace(/\[.*/, "").split(/[ .]/).at(-1)!.replace("#", privateMark);
+  const path = name.replace(/\[.*/, "").split(/[ .]/);
+  const ownName = name === "" ? "records" : lastOf(path).replace("#", privateMark);
   const checks = limitChecks.filter(({ names, isTime }) => !isTime && names.includes(ownName));
   return checks.sort((left, right) => (right.limit ?? 0) - (left.limit ?? 0))[0];
 }
@@ -129,7 +137,7 @@ function findCheck(changes: Changes, { limitChecks = [] }: Code): LimitCheck | u
 /** The clock and the ids of calls are part of a node's state, although no field shows them. */
 function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean, code: Code): string | undefined {
   const location = code.changes({
-    className: readClassName(steps.at(-1)!.fields),
+    className: readClassName(lastOf(steps).fields),
     method: readsClock ? "now" : "call",
   });
   if (location === undefined) return undefined;
@@ -138,7 +146,7 @@ function describeHarnessState({ node, steps }: LongHistory, readsClock: boolean,
 }
 
 function rankName(changes: Changes): number {
-  const { name } = changes.at(-1)!;
+  const { name } = lastOf(changes);
   if (bookkeepingName.test(name)) return 2;
   return retryName.test(name) ? 0 : 1;
 }
@@ -217,8 +225,8 @@ function sizeOf(tree: StateTree): number {
 }
 
 function describeChanges(changes: Changes, { node, steps }: LongHistory, code: Code): string {
-  const { name, measure, field, place } = changes.at(-1)!;
-  const className = readClassName(steps.at(-1)!.fields);
+  const { name, measure, field, place } = lastOf(changes);
+  const className = readClassName(lastOf(steps).fields);
   const lastThree = changes.slice(-3).map(({ value }) => value);
   const values = measure === "text" ? "" : `: ${lastThree.join(", then ")}`;
   const where = field === undefined ? place : describeLocation(code.changes({ className, field }), place);
@@ -226,7 +234,7 @@ function describeChanges(changes: Changes, { node, steps }: LongHistory, code: C
 }
 
 function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code): string {
-  const last = steps.at(-1)!;
+  const last = lastOf(steps);
   const className = readClassName(last.fields);
 
   // The last input may have emptied the log.
@@ -235,7 +243,7 @@ function describeLog(changes: Changes, { node, steps }: LongHistory, code: Code)
   const type = record !== null && typeof record === "object" && "type" in record ? String(record["type"]) : "";
   const location = code.changes({ className, record: type });
 
-  const where = describeLocation(location, changes.at(-1)!.place);
+  const where = describeLocation(location, lastOf(changes).place);
   return `the log of ${node} kept growing, to ${records.length} records (${where})`;
 }
 

@@ -13,6 +13,8 @@ import {
 } from "@workbook/harness";
 import {
   blankMembers,
+  itemAt,
+  lastOf,
   listSubtrees,
   parseState,
   printState,
@@ -20,7 +22,10 @@ import {
   type StateTree,
 } from "@workbook/harness/internal";
 
-/** The steps of a pump. A retry may take two, and any limit above seven retries is a number that random testing exceeds. */
+/**
+ * How many steps a pump takes. One retry can take two steps, a timeout and a backoff, so 20 steps are enough to see a
+ * node give up after seven retries. Higher limits are left to random testing, which exceeds the numbers in the code.
+ */
 const pumpLengths = { retries: 20, duplicates: 8 };
 /** Fewer values than this are no sign of growth. */
 const minValues = 4;
@@ -61,7 +66,7 @@ export class StepSampler implements Executor {
 
   async execute(requests: readonly StepRequest[]): Promise<readonly StepResult[]> {
     const results = await this.executor.execute(requests);
-    for (const [index, request] of requests.entries()) if (!request.fresh) this.record(request, results[index]!);
+    for (const [index, request] of requests.entries()) if (!request.fresh) this.record(request, itemAt(results, index));
     return results;
   }
 
@@ -95,7 +100,7 @@ export async function pump({ request, result }: Sample, executor: Executor, repe
   const length = repeatsMessage ? pumpLengths.duplicates : pumpLengths.retries;
 
   while (results.length < length) {
-    const next = repeatsMessage ? input : chooseNextInput(input, results.at(-1)!.effects);
+    const next = repeatsMessage ? input : chooseNextInput(input, lastOf(results).effects);
     if (!next) break;
 
     const [step] = await executor.execute([{ node, history: [...inputs], input: next }]);
@@ -112,12 +117,12 @@ export async function pump({ request, result }: Sample, executor: Executor, repe
   return { node, className: readClassName(result.fields), inputs, isEndless, repeatsMessage, ...analyzeSteps(results) };
 }
 
-/** What a suspended function waits on: a call, whose id is new each time. */
-const awaitedNames = new Set(["on"]);
+/** The harness records what a suspended function awaits as `{ on: "call ID" }`. Each retry has a new id. */
+const callIdFields = new Set(["on"]);
 
 function readState(result: StepResult): StateTree {
   if (result.waiting === undefined) return parseState((result.effective ?? result).fields);
-  return blankMembers(parseState(result.waiting), awaitedNames);
+  return blankMembers(parseState(result.waiting), callIdFields);
 }
 
 function isSameState(left: StepResult, right: StepResult): boolean {
@@ -209,7 +214,7 @@ function listHistories(states: readonly StateTree[]): FieldHistory[] {
     if (multiplies) return [];
 
     const values = lists.map((list) => list.map(printState).join());
-    return { name, values: new Set(values), length: values.at(-1)!.length, isCount: isCount(lists[0]?.[0]) };
+    return { name, values: new Set(values), length: lastOf(values).length, isCount: isCount(lists[0]?.[0]) };
   });
 }
 

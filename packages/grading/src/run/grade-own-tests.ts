@@ -26,6 +26,8 @@ export interface TestsSettings extends Omit<GradeSettings, "targets"> {
   /** Only this test; all when left out. */
   readonly requirement?: string | undefined;
   /** True if the tests are untrusted. They then run in bubblewrap, and may import only from their exercise's folder. */
+  readonly isUntrusted?: boolean | undefined;
+  /** @deprecated Use `isUntrusted`. @hidden */
   readonly isOfOthers?: boolean | undefined;
 }
 
@@ -67,7 +69,12 @@ export async function judgeHandedInTests(
 
   try {
     const stagingErrors = stageFiles(join(root, "exercises", exercise), copy, exercise, files);
-    const options = { ...settings, executor: "in-process", files: ownTests(copy, exercise), isOfOthers: true } as const;
+    const options = {
+      ...settings,
+      executor: "in-process",
+      files: ownTests(copy, exercise),
+      isUntrusted: true,
+    } as const;
     const grade = await judgeTests(options, onProgress, signal.aborted ? signal : timeout.signal);
 
     const timeoutMessage = `the tests did not finish within ${patienceMs / 1_000} seconds; only the bugs they caught by then count`;
@@ -115,7 +122,7 @@ function stageFiles(from: string, copy: string, exercise: string, files: HandedI
  * @throws Error when the exercise has no protocols
  */
 export async function judgeTests(
-  { exercise, files, requirement, isOfOthers: isUntrusted, ...settings }: TestsSettings,
+  { exercise, files, requirement, isOfOthers, isUntrusted = isOfOthers, ...settings }: TestsSettings,
   onProgress: (text: string) => void,
   signal: AbortSignal,
 ): Promise<TestsGrade> {

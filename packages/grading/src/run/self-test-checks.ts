@@ -1,6 +1,7 @@
 /** The checks of the grader's self-test: what the records of each target must show. A check returns its problem, or `undefined`. */
 
 import {
+  type Declared,
   isFolder,
   type Mutant,
   readDemonstrations,
@@ -84,8 +85,12 @@ function listChecks(root: string, id: string): Check[] {
 
   const mustOutlast = strict && exemptFromOutlast === undefined;
   const outlastCheck = { name: "is tested with long losses and outages", findProblem: checkCallsOutlast };
+  const solutionChecks: Omit<Check, "target">[] = [];
   // A handout has no solutions.
-  const solutionChecks = isFolder(solutionFolder(root, id)) ? [fullPoints, ...(mustOutlast ? [outlastCheck] : [])] : [];
+  if (isFolder(solutionFolder(root, id))) {
+    solutionChecks.push(fullPoints);
+    if (mustOutlast) solutionChecks.push(outlastCheck);
+  }
 
   return [
     ...solutionChecks.map((check) => ({ target: { kind: "solution" } as const, ...check })),
@@ -93,10 +98,7 @@ function listChecks(root: string, id: string): Check[] {
     ...readMutants(root, id).map((mutant) => ({
       target: { kind: "mutant", name: mutant.name } as const,
       name: `fails ${mutant.fails}${describeCitation(mutant)}`,
-      findProblem: ([record]: readonly RequirementRecord[]) =>
-        findMutantProblem(root, id, mutant, record) ??
-        checkFailure(mutant, record!, maxSteps) ??
-        checkCitation(root, mutant, record!),
+      findProblem: ([record]: readonly RequirementRecord[]) => checkMutant(root, id, mutant, record, maxSteps),
     })),
     ...readVariants(root, id).map(({ name }) => ({ target: { kind: "variant", name } as const, ...fullPoints })),
     ...readDemonstrations(root, id).map((name) => ({
@@ -143,6 +145,17 @@ function checkLeavesWork(records: readonly RequirementRecord[]): string | undefi
   return isSolved ? "it passes every requirement; put a todo(…) in place of the answer" : undefined;
 }
 
+function checkMutant(
+  root: string,
+  id: string,
+  mutant: Declared<Mutant>,
+  record: RequirementRecord | undefined,
+  maxSteps: number,
+): string | undefined {
+  if (record?.status !== "failed") return findMutantProblem(root, id, mutant, record);
+  return checkFailure(mutant, record, maxSteps) ?? checkCitation(root, mutant, record);
+}
+
 function checkFailure({ steps, endless }: Mutant, record: RequirementRecord, maxSteps: number): string | undefined {
   if (!endless) return checkCounterexample(record, steps ?? maxSteps);
   const namesLine = record.notes.some((note) => note.startsWith(longFailureOpening) && /\(\S+:\d+/.test(note));
@@ -184,7 +197,8 @@ function checkCitation(root: string, mutant: Mutant, record: RequirementRecord):
 
 /** Requires a failure with a short counterexample. */
 function checkCounterexample(record: RequirementRecord | undefined, maxSteps: number): string | undefined {
-  if (record?.status !== "failed") return record ? `${record.status}: ${record.message}` : "it was not run";
+  if (!record) return "it was not run";
+  if (record.status !== "failed") return `${record.status}: ${record.message}`;
   if (!record.run) return `it fails without a counterexample: ${record.message}`;
   // A simulated run that wasn't shrunk is always long.
   if (record.partial) return undefined;

@@ -33,17 +33,20 @@ export function evidenceOf(
   const passed = record.status === "passed";
   if (passed && !run) return record.debrief ? [{ kind: "note", message: formatDebrief(record).join("\n") }] : [];
 
+  const evidence: Evidence[] = [];
+  if (run) {
+    const picture = address ? { address } : { svg: toSvg(run) };
+    evidence.push({ kind: passed ? "run" : "counterexample", message, picture });
+  } else {
+    evidence.push({ kind: "failure", message });
+  }
+  if (address) evidence.push({ kind: "steps", message: "click the picture to step through the run" });
+
+  evidence.push({ kind: "searched", message: coverage });
+  for (const note of record.notes) evidence.push({ kind: "note", message: note });
+
   const [hint] = diagnose(readLesson(root, exercise), record).hints;
-  return [
-    run
-      ? { kind: passed ? "run" : "counterexample", message, picture: address ? { address } : { svg: toSvg(run) } }
-      : { kind: "failure", message },
-    ...(address ? [{ kind: "steps", message: "click the picture to step through the run" } as const] : []),
-    { kind: "searched", message: coverage },
-    ...record.notes.map((note) => ({ kind: "note", message: note }) as const),
-    ...(hint
-      ? [{ kind: "hint", message: `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${hint}` } as const]
-      : []),
-    ...(trace ? [{ kind: "replay", message: replayCommand(trace, root, target) } as const] : []),
-  ];
+  if (hint) evidence.push({ kind: "hint", message: `${npmRun(root, "hint")} -- ${shortName(root, exercise)} ${hint}` });
+  if (trace) evidence.push({ kind: "replay", message: replayCommand(trace, root, target) });
+  return evidence;
 }

@@ -1,4 +1,7 @@
-/** The label table: plain data that tells diagrams what to call a protocol's messages and effects. docs/instructors/exercise-reference.md explains its templates. */
+/**
+ * The label table: plain data that tells diagrams what to call a protocol's messages and effects.
+ * docs/instructors/exercise-reference.md explains its templates.
+ */
 import * as z from "zod";
 import { parseJsonFile } from "./json-file.ts";
 

@@ -297,9 +297,9 @@ function isUnnamed({ id, name }: IndexedStudent): boolean {
 }
 
 /** Whether two names can be the same person's: one is empty, in another script, or a subset of the other. */
-function isCompatibleName(one: string, other: string): boolean {
-  const a = tokenize(one);
-  const b = tokenize(other);
+function isCompatibleName(left: string, right: string): boolean {
+  const a = tokenize(left);
+  const b = tokenize(right);
   const isLatin = (words: readonly string[]) => words.some((word) => /\p{Script=Latin}/u.test(word));
   if (a.length === 0 || isLatin(a) !== isLatin(b)) return true;
   return a.every((word) => b.includes(word)) || b.every((word) => a.includes(word));

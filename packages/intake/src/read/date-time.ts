@@ -61,17 +61,20 @@ export function withOffset(dateTime: string, zone: string): string {
 /** Resolves a zone written after the time. Abbreviations such as CST can be ambiguous. */
 function resolveZoneSuffix(dateTime: string, zone: string, text: string): string {
   if (zone.includes("/")) return withOffset(dateTime, zone);
+
+  const meanings = expandAbbreviation(zone);
   // ET and PT follow daylight saving time, unlike EST and PST.
-  if (/^[ECMP]T$/i.test(zone)) return withOffset(dateTime, expandAbbreviation(zone)[0]!.zone);
+  if (meanings[0] && /^[ECMP]T$/i.test(zone)) return withOffset(dateTime, meanings[0].zone);
 
   const offsetIn = (zone: string) => DateTime.fromISO(dateTime, { zone }).toFormat("ZZ");
-  const offsetPairs = expandAbbreviation(zone).map(({ offset, zone }) => [offset, offsetIn(zone)]);
+  const offsetPairs = meanings.map(({ offset, zone }) => [offset, offsetIn(zone)]);
   const consistentPairs = offsetPairs.filter(([offset, actualOffset]) => offset === actualOffset);
 
   // People also write the standard-time abbreviation in summer.
   const offsets = unique((consistentPairs.length > 0 ? consistentPairs : offsetPairs).flat());
   const forms = offsets.map((offset) => `${dateTime}${offset}`);
-  if (forms.length === 1) return forms[0]!;
+  const [form, alternative] = forms;
+  if (form && !alternative) return form;
   throw new Error(
     `${JSON.stringify(text)} could mean several different times because of ${zone}; write "${forms.join('" or "')}"`,
   );
@@ -94,17 +97,25 @@ function parseTime(text: string): ClockTime | undefined {
   const { hour = "", minute = "00", second = ":00", half, behind: suffix = "" } = timePattern.exec(text)?.groups ?? {};
   if (hour === "") return /^\(?\p{L}/u.test(text) ? withZone(endOfDay, text) : undefined;
 
-  if (half !== undefined && (Number(hour) < 1 || Number(hour) > 12)) return undefined;
-  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
+  const hours = toHourOfDay(Number(hour), half);
+  if (hours === undefined) return undefined;
   const time = `${String(hours).padStart(2, "0")}:${minute}${second}`;
   return suffix === "" ? { time } : withZone(time, suffix);
+}
+
+/** @param half `am` or `pm` in any spelling, which allows only the hours from 1 to 12 */
+function toHourOfDay(hour: number, half: string | undefined): number | undefined {
+  if (half === undefined) return hour;
+  if (hour < 1 || hour > 12) return undefined;
+  return (hour % 12) + (/p/i.test(half) ? 12 : 0);
 }
 
 function withZone(time: string, text: string): ClockTime | undefined {
   const offset = offsetPattern.exec(text)?.groups;
   const { sign, hours = "", minutes = "00" } = offset ?? {};
   if (Number(hours) > maxOffsetHours) return undefined;
-  if (offset) return { time: sign === undefined ? `${time}Z` : `${time}${sign}${hours.padStart(2, "0")}:${minutes}` };
+  if (sign) return { time: `${time}${sign}${hours.padStart(2, "0")}:${minutes}` };
+  if (offset) return { time: `${time}Z` };
 
   const zone = text.replace(/^\((.*)\)$/, "$1").replace(/\s+/g, "_");
   const isKnown = expandAbbreviation(zone).length > 0 || (zone.includes("/") && IANAZone.isValidZone(zone));
@@ -115,7 +126,7 @@ function withZone(time: string, text: string): ClockTime | undefined {
 const datePatterns = [
   /^(?<year>[1-9]\d{3})(?<sign>[-/.])\s?(?<month>\d\d?)\k<sign>\s?(?<day>\d\d?)(?!\d)\.?(?<rest>.*)$/u,
   /^(?<year>[1-9]\d{3})[年년]\s*(?<month>\d\d?)[月월]\s*(?<day>\d\d?)[日일](?<rest>.*)$/u,
-  /^(?<one>\d\d?)(?<sign>[-/.])\s?(?<other>\d\d?)\k<sign>\s?(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/u,
+  /^(?<left>\d\d?)(?<sign>[-/.])\s?(?<right>\d\d?)\k<sign>\s?(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/u,
   /^(?<day>\d\d?)\.?(?:st|nd|rd|th|er|o)?[\s-]+(?<month>\p{L}+)\.?,?[\s-]+(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/iu,
   /^(?<month>\p{L}+)\.?[\s-]+(?<day>\d\d?)(?:st|nd|rd|th)?,?[\s-]+(?<year>[1-9]\d{3})(?!\d)(?<rest>.*)$/iu,
 ];
@@ -124,7 +135,8 @@ const firstWord = /^(\p{L}[\p{L}-]*)[.,]*\s+/u;
 /** A leading weekday can settle which number is the month. */
 function parseDateAfterWeekday(text: string) {
   const weekdays = lookUpName("weekday", firstWord.exec(text)?.[1] ?? "");
-  const date = weekdays.length === 0 ? undefined : parseDate(text.replace(firstWord, ""));
+  if (weekdays.length === 0) return undefined;
+  const date = parseDate(text.replace(firstWord, ""));
   if (!date) return undefined;
 
   const days = date.days.filter((day) => weekdays.includes(DateTime.fromISO(day).weekday));
@@ -141,10 +153,10 @@ function parseDate(text: string) {
   const parts = datePatterns.map((form) => form.exec(text)?.groups).find(Boolean);
   if (!parts) return undefined;
 
-  const { year, month = "", day = "", one, other = "", rest = "" } = parts;
+  const { year, month = "", day = "", left, right = "", rest = "" } = parts;
   const toIso = (month: string, day: string) => `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
   const months = /^\d*$/.test(month) ? [month] : monthsNamed(month).map(String);
-  const candidates = one ? [toIso(other, one), toIso(one, other)] : months.map((number) => toIso(number, day));
+  const candidates = left ? [toIso(right, left), toIso(left, right)] : months.map((number) => toIso(number, day));
   if (candidates.length === 0) return undefined;
 
   const days = unique(candidates).filter((day) => DateTime.fromISO(day).isValid);

@@ -38,8 +38,8 @@ export function shortNameOf(task: string): string {
 }
 
 /** Whether two exercises have the same number or the same title, as an instructor's own and a later one of the course can. */
-function areNamesakes(one: string, other: string): boolean {
-  return one.slice(0, 2) === other.slice(0, 2) || loadTitles().get(one) === loadTitles().get(other);
+function areNamesakes(left: string, right: string): boolean {
+  return left.slice(0, 2) === right.slice(0, 2) || loadTitles().get(left) === loadTitles().get(right);
 }
 
 /**

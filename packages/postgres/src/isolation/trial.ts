@@ -13,6 +13,7 @@ import {
   totalOnModel,
 } from "@workbook/16-isolation-levels/given/schedule.ts";
 import { inChild, type Target } from "@workbook/grading";
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { NotStarted } from "../coordinator-host.ts";
 import type { RunningServers } from "../servers.ts";
 import { auditOnServers, runOnServer, type ScheduleResult } from "./play-on-servers.ts";
@@ -65,14 +66,18 @@ interface IsolationOptions {
  */
 export async function trySchedules({ root, target, servers, signal }: IsolationOptions) {
   const answers = await callTarget(root, target);
-  if (answers.every(({ todo }) => todo !== undefined)) throw new NotStarted(answers[0]!.todo!);
+  const todos = answers.flatMap(({ todo }) => todo ?? []);
+  if (todos.length === answers.length) throw new NotStarted(firstOf(todos));
+
   const rows: Row[] = [];
   for (const { name, answer, todo, failure } of answers) {
     if (signal?.aborted) break;
     const problem = todo === undefined ? failure : "not written yet";
     if (problem !== undefined) rows.push({ name, cells: [], problem });
-    else rows.push(await (name === "audit" ? runAudit(answer, servers) : runAnomaly(name, answer, servers)));
+    else if (name === "audit") rows.push(await runAudit(answer, servers));
+    else rows.push(await runAnomaly(name, answer, servers));
   }
+
   const report: IsolationReport = {
     schema: "workbook.postgres-isolation/1",
     target: target.name ?? target.kind,
@@ -94,7 +99,7 @@ async function callTarget(root: string, target: Target) {
     });
     return (await executor.execute(requests)).map(({ effects, todo, failure }, index) => {
       const answer: unknown = effects.find((effect) => effect.kind === "emit")?.observation;
-      return { name: names[index]!, answer, todo, failure: failure?.sentence };
+      return { name: itemAt(names, index), answer, todo, failure: failure?.sentence };
     });
   } finally {
     await executor.close();
@@ -111,7 +116,8 @@ async function runAudit(answer: unknown, servers: RunningServers | undefined): P
     cells.push({ level, model: toAuditResult(totalOnModel(steps)), ...serverResult });
   }
   const isWrongSum = cells.every((cell) => displayedResult(cell).appears);
-  return { name: "audit", cells, ...(isWrongSum ? {} : { problem: "the auditor finds the correct total" }) };
+  if (isWrongSum) return { name: "audit", cells };
+  return { name: "audit", cells, problem: "the auditor finds the correct total" };
 }
 
 async function runAnomaly(name: Anomaly, answer: unknown, servers: RunningServers | undefined): Promise<Row> {
@@ -121,7 +127,7 @@ async function runAnomaly(name: Anomaly, answer: unknown, servers: RunningServer
   for (const level of levels) {
     const scheduleAtLevel = { ...schedule, level };
     const serverResult = servers && {
-      postgres: toCellResult(name, await runOnServer(servers.addresses[0]!, scheduleAtLevel)),
+      postgres: toCellResult(name, await runOnServer(firstOf(servers.addresses), scheduleAtLevel)),
     };
     cells.push({ level, model: toCellResult(name, runOnModel(scheduleAtLevel)), ...serverResult });
   }
@@ -134,7 +140,7 @@ async function runAnomaly(name: Anomaly, answer: unknown, servers: RunningServer
 function runOnModel(schedule: Schedule): ScheduleResult {
   const history = playOnModel(schedule);
   const abortedTransactions = history.ended.filter(({ end }) => end === "refused");
-  const aborts = abortedTransactions.map(({ tx }) => schedule.steps.findLast((step) => step.tx === tx)!);
+  const aborts = abortedTransactions.map(({ tx }) => lastOf(schedule.steps.filter((step) => step.tx === tx)));
   return { history, aborts, waits: [] };
 }
 
@@ -162,19 +168,22 @@ function formatReport({ servers, rows }: IsolationReport): string {
   const notes = rowsWithResults.flatMap(({ name, cells }) =>
     cells.filter(differs).map(({ level, model }) => `- † ${name} at ${level}, in the model: "${model.text}"`),
   );
+
   const allCells = rowsWithResults.flatMap(({ cells }) => cells);
   const agreementCount = allCells.filter(({ postgres, model }) => postgres?.appears === model.appears).length;
   const summary = servers
     ? `In ${agreementCount} of ${allCells.length} runs, PostgreSQL and the model agree on whether the anomaly appears.`
     : "These results come from the course's model, not from PostgreSQL.";
   const problems = rows.flatMap(({ name, problem }) => (problem === undefined ? [] : [`✗ ${name}: ${problem}`]));
-  const parts = [formatTable([[servers ? "PostgreSQL" : "the model", ...levels], ...body]), notes, [summary], problems];
+
+  const parts = [formatTable([servers ? "PostgreSQL" : "the model", ...levels], body), notes, [summary], problems];
   const paragraphs = parts.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
   return `${paragraphs.join("\n\n")}\n`;
 }
 
-function formatTable(rows: readonly (readonly string[])[]): string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
-  const [head, ...body] = rows.map((row) => row.map((text, column) => text.padEnd(widths[column]!)));
-  return [head!, widths.map((width) => "-".repeat(width)), ...body].map((row) => `| ${row.join(" | ")} |`);
+function formatTable(head: readonly string[], body: readonly (readonly string[])[]): string[] {
+  const widths = head.map((title, column) => Math.max(title.length, ...body.map((row) => itemAt(row, column).length)));
+  const rule = widths.map((width) => "-".repeat(width));
+  const pad = (text: string, column: number) => text.padEnd(itemAt(widths, column));
+  return [head, rule, ...body].map((row) => `| ${row.map(pad).join(" | ")} |`);
 }

@@ -124,7 +124,7 @@ describe("the checker", () => {
     const ends = { broken: 0, whole: 0 };
     for (let seed = 1; seed <= 3_000; seed++) {
       const verdicts = [...growingHistory(seed)].map((history) => checkIsolation(history).anomalies.length > 0);
-      expect([seed, verdicts]).toEqual([seed, [...verdicts].sort((one, other) => Number(one) - Number(other))]);
+      expect([seed, verdicts]).toEqual([seed, [...verdicts].sort((left, right) => Number(left) - Number(right))]);
       ends[verdicts.at(-1) ? "broken" : "whole"]++;
     }
     expect(Math.min(ends.broken, ends.whole)).toBeGreaterThan(500);

@@ -10,7 +10,7 @@ const { progress, drawings } = defineProps<{
 const emit = defineEmits<{ play: [schedule: CheckedSchedule] }>();
 /** Violations first: they are what the reader is looking for. */
 const thumbnails = computed(() =>
-  [...drawings].sort((one, other) => Number(other.isBroken) - Number(one.isBroken)).slice(0, 120),
+  [...drawings].sort((left, right) => Number(right.isBroken) - Number(left.isBroken)).slice(0, 120),
 );
 const width = 52;
 const height = 56;

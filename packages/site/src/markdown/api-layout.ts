@@ -1,4 +1,6 @@
 /** Marks up the API reference for the theme: the tables whose descriptions get a line of their own, and the headings of the outline. */
+
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { MarkdownRenderer } from "vitepress";
 import { type PageEnv, sourceOf, type Tokens } from "./links.ts";
 
@@ -12,7 +14,7 @@ export function layOutReference(md: MarkdownRenderer, root: string): void {
     if (!sourceOf(env as PageEnv, root).startsWith("docs/api/")) return;
 
     for (const [index, token] of tokens.entries()) {
-      if (token.type === "table_open") markMemberTable(tokens.slice(index));
+      if (token.type === "table_open") markMemberTable(sliceUntil(tokens, index, "table_close"));
       // VitePress leaves a heading with this class out of the outline, along with the headings below it.
       const isSubsection = token.type === "heading_open" && token.tag === "h4";
       if (isSubsection && !hasMemberHeadings(tokens, index)) token.attrJoin("class", "ignore-header");
@@ -23,25 +25,45 @@ export function layOutReference(md: MarkdownRenderer, root: string): void {
 /** True for "Methods", and for "Properties" if each has its own heading. False for "Parameters", "Example" and the like. */
 function hasMemberHeadings(tokens: Tokens, open: number): boolean {
   const title = tokens[open + 1]?.content;
-  const next = tokens.slice(open + 3).find(({ type }) => type === "heading_open");
+  const next = tokens.find(({ type }, index) => index > open && type === "heading_open");
   return (title === "Methods" || title === "Properties") && next?.tag === "h5";
 }
 
-/** @param rest the page's tokens from the table's first on */
-function markMemberTable(rest: Tokens): void {
-  const end = rest.findIndex(({ type }) => type === "table_close");
-  const table = rest.slice(0, end);
-  const listCells = (type: string) =>
-    table.flatMap((token, index) => (token.type === type ? [{ token, text: table[index + 1]!.content }] : []));
-  const titles = listCells("th_open").map(({ text }) => text);
-  if (!memberTitles.has(titles[0]!) || titles.at(-1) !== "Description") return;
+/** The tokens of the element that opens at an index. */
+function sliceUntil(tokens: Tokens, open: number, closingType: string): Tokens {
+  const close = tokens.findIndex(({ type }, index) => index > open && type === closingType);
+  return tokens.slice(open, close);
+}
+
+/** A cell's opening token, and its Markdown. */
+interface Cell {
+  readonly token: Tokens[number];
+  readonly text: string;
+}
+
+function listRows(table: Tokens): Cell[][] {
+  const rows: Cell[][] = [];
+  for (const [index, { type, content }] of table.entries()) {
+    if (type === "tr_open") rows.push([]);
+    if (type === "inline") lastOf(rows).push({ token: itemAt(table, index - 1), text: content });
+  }
+  return rows;
+}
+
+function markMemberTable(table: Tokens): void {
+  const [head = [], ...body] = listRows(table);
+  const titles = head.map(({ text }) => text);
+  const listsMembers = titles.at(-1) === "Description" && memberTitles.has(firstOf(titles));
+  if (!listsMembers) return;
 
   // VitePress drops the attributes of the table itself.
   table.find(({ type }) => type === "thead_open")?.attrJoin("class", "visually-hidden");
   table.find(({ type }) => type === "tbody_open")?.attrJoin("class", "members");
-  for (const [index, { token, text }] of listCells("td_open").entries()) {
-    const isDefault = titles[index % titles.length]!.startsWith("Default");
-    if (isDefault && !noDefaults.has(text)) token.attrJoin("class", "default");
-    else if (isDefault) token.attrJoin("class", "visually-hidden");
+
+  const defaultColumn = titles.findIndex((title) => title.startsWith("Default"));
+  if (defaultColumn < 0) return;
+  for (const row of body) {
+    const { token, text } = itemAt(row, defaultColumn);
+    token.attrJoin("class", noDefaults.has(text) ? "visually-hidden" : "default");
   }
 }

@@ -110,7 +110,7 @@ function throttle(act: () => void): () => void {
 /** If an exercise was graded both in the browser and on the command line, the better grade wins. */
 function mergeProgress(exercises: readonly ExerciseLink[], fromDashboard: readonly Progress[]): Map<string, Progress> {
   const fromStorage = exercises.flatMap(({ id }) => readStoredProgress(id) ?? []);
-  const entries = [...fromStorage, ...fromDashboard].sort((one, other) => rankOf(one) - rankOf(other));
+  const entries = [...fromStorage, ...fromDashboard].sort((left, right) => rankOf(left) - rankOf(right));
   return new Map(entries.map((progress) => [progress.id, progress]));
 }
 

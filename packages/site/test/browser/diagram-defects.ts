@@ -162,9 +162,9 @@ function traceOutline(shape: SVGGraphicsElement): (readonly [Point, Point])[] {
 /** De Casteljau's algorithm. */
 function pointOnCurve(points: readonly Point[], t: number): Point {
   if (points.length === 1) return points[0]!;
-  const between = (one: Point, other: Point) => ({
-    x: one.x + (other.x - one.x) * t,
-    y: one.y + (other.y - one.y) * t,
+  const between = (first: Point, second: Point) => ({
+    x: first.x + (second.x - first.x) * t,
+    y: first.y + (second.y - first.y) * t,
   });
   return pointOnCurve(
     points.slice(1).map((point, index) => between(points[index]!, point)),
@@ -188,8 +188,10 @@ function crosses(from: Point, to: Point, { left, right, top, bottom }: Edges): b
   return enter < leave;
 }
 
-function overlaps(one: Edges, other: Edges): boolean {
-  return one.top < other.bottom && other.top < one.bottom && one.left < other.right && other.left < one.right;
+function overlaps(first: Edges, second: Edges): boolean {
+  return (
+    first.top < second.bottom && second.top < first.bottom && first.left < second.right && second.left < first.right
+  );
 }
 
 /** Allows for rounding to pixels. */

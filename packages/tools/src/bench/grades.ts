@@ -120,5 +120,5 @@ function waitForVerdicts(child: ChildProcess): Promise<{ first: number; last: nu
 }
 
 function median(seconds: readonly number[]): string {
-  return seconds.toSorted((one, other) => one - other)[seconds.length >> 1]!.toFixed(2);
+  return seconds.toSorted((left, right) => left - right)[seconds.length >> 1]!.toFixed(2);
 }

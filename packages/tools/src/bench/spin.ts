@@ -60,7 +60,7 @@ async function runRound(folder: string): Promise<Round> {
 }
 
 function formatSpread(ratios: readonly number[]): string {
-  const sorted = ratios.toSorted((one, other) => one - other);
+  const sorted = ratios.toSorted((left, right) => left - right);
   const [median, lowest, highest] = [sorted[sorted.length >> 1]!, sorted[0]!, sorted.at(-1)!].map((ratio) =>
     ratio.toFixed(2),
   );

@@ -3,7 +3,7 @@ import { faultsOf, type KeptHunt, Position, parOf } from "@workbook/adversary";
 import { huntLimits, isCandidate } from "@workbook/adversary/internal";
 import { boardWith, listMoves, type PlayedCode, verdictInHunt } from "@workbook/adversary/play";
 import type { Choice, Executor } from "@workbook/harness";
-import { isProgress } from "@workbook/harness/internal";
+import { firstOf, isProgress, itemAt } from "@workbook/harness/internal";
 import { Rng } from "@workbook/simulator";
 import { decodeToken } from "@workbook/token";
 
@@ -17,11 +17,11 @@ type Choices = readonly Choice[];
 export async function measureHunt(code: PlayedCode, hunt: KeptHunt): Promise<KeptHunt["measured"]> {
   if (!isCandidate(parOf(hunt))) return undefined;
   const games = new Games(code, hunt);
-  const firstChoicesWin = await isWon(code, hunt, await games.play(([first]) => first!));
-  for (const choices of await games.followShortestRun()) await games.listChoices(choices);
+  const firstChoicesWin = await isWon(code, hunt, await games.play(firstOf));
+  for (const branch of await games.followShortestRun()) await games.visit(branch);
   for (let seed = 1; seed <= randomGames && !firstChoicesWin; seed++) {
     const rng = new Rng(seed, randomGames);
-    await games.play((choices) => choices[rng.below(choices.length)]!);
+    await games.play((choices) => itemAt(choices, rng.below(choices.length)));
   }
   return { choices: games.maxChoices, firstChoicesWin };
 }
@@ -50,7 +50,8 @@ async function isWon(code: PlayedCode, hunt: KeptHunt, choices: Choices): Promis
     const next = choices[count];
     if (!couldEnd && next && isProgress(next)) continue;
     const { verdict } = await verdictInHunt(code, { ...token, choices: choices.slice(0, count) });
-    if (typeof verdict === "object") return true;
+    const isViolation = typeof verdict === "object";
+    if (isViolation) return true;
   }
   return false;
 }
@@ -67,8 +68,11 @@ class Games {
     this.par = parOf(hunt);
   }
 
-  /** The choices after a run, with each crash inside a step as one. Once the limit has been exceeded, nothing more is tried. */
-  async listChoices(run: Choices): Promise<Choices> {
+  /**
+   * Counts the choices after a run toward `maxChoices`, and returns them. Each crash point inside a step (`cuts`) is
+   * one choice. Once the limit has been exceeded, nothing more is tried.
+   */
+  async visit(run: Choices): Promise<Choices> {
     if (this.maxChoices > huntLimits.maxChoices) return [];
     const position = await Position.after(this.board, run);
     // A step that fails ends the hunt.
@@ -84,7 +88,7 @@ class Games {
     const branches: Choices[] = [];
     for (let count = starts; count < choices.length; count++) {
       const run = choices.slice(0, count);
-      for (const choice of await this.listChoices(run)) branches.push([...run, choice]);
+      for (const choice of await this.visit(run)) branches.push([...run, choice]);
     }
     return branches;
   }
@@ -93,7 +97,7 @@ class Games {
   async play(choose: (choices: Choices) => Choice): Promise<Choices> {
     const run = this.par.choices.slice(0, this.par.starts);
     for (let move = 0; move < movesPerGame; move++) {
-      const choices = await this.listChoices([...run]);
+      const choices = await this.visit([...run]);
       if (choices.length === 0) break;
       run.push(choose(choices));
     }
@@ -107,8 +111,9 @@ function memoize(executor: Executor): Executor {
   return {
     execute(requests) {
       const key = JSON.stringify(requests);
-      if (!results.has(key)) results.set(key, executor.execute(requests));
-      return results.get(key)!;
+      const result = results.get(key) ?? executor.execute(requests);
+      results.set(key, result);
+      return result;
     },
   };
 }

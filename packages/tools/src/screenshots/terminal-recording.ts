@@ -151,6 +151,6 @@ function splitByStyle(line: Line, columns: number): StyledText[] {
   return pieces.map((piece) => ({ ...piece, text: piece.text.trimEnd() })).filter(({ text }) => text !== "");
 }
 
-function hasSameStyle(one: StyledText, other: Omit<StyledText, "text" | "column">): boolean {
-  return one.colour === other.colour && one.bold === other.bold && one.dim === other.dim;
+function hasSameStyle(left: StyledText, right: Omit<StyledText, "text" | "column">): boolean {
+  return left.colour === right.colour && left.bold === right.bold && left.dim === right.dim;
 }

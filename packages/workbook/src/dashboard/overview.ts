@@ -65,7 +65,8 @@ export function failureText(status: ExerciseStatus | undefined): string {
 }
 
 function headingLine({ name, hours, exercises }: ExerciseGroup): string {
-  const time = hours === undefined ? "" : `, about ${hours} ${hours === 1 ? "hour" : "hours"} in total`;
+  const unit = hours === 1 ? "hour" : "hours";
+  const time = hours === undefined ? "" : `, about ${hours} ${unit} in total`;
   return `${bold(name)}  ${dim(`${tallyText(exercises)}${time}`)}`;
 }
 
@@ -91,7 +92,7 @@ function exerciseLine(status: ExerciseStatus, labelWidth: number, isSelected: bo
   const fittedLabel = label.length > labelWidth ? `${label.slice(0, labelWidth - 1)}…` : label.padEnd(labelWidth);
 
   const text = `${fittedLabel} ${state === "untouched" ? dim(`about ${minutes} minutes`) : score}`;
-  return `${isSelected ? "›" : " "} ${icons[state]} ${isSelected ? bold(text) : text}`;
+  return isSelected ? `› ${icons[state]} ${bold(text)}` : `  ${icons[state]} ${text}`;
 }
 
 /** Remarks on an exercise get a line of their own, because they wouldn't fit after its title. */
@@ -100,13 +101,13 @@ function noteLines(status: ExerciseStatus): CourseLine[] {
   const hasScore = state !== "untouched";
   const hasPassedBefore = (state === "solved" || state === "seen") && points < outOf;
 
-  const notes = [
-    ...(optional && !hasScore ? [dim(`optional: adds ${optional}`)] : []),
-    ...(hasPassedBefore ? [dim("passed earlier")] : []),
-    ...(again ? [yellow("exercise changed, so grade again")] : []),
-    ...(hasScore && changed && !again ? [yellow("changed since this grade")] : []),
-    ...(hasScore && partial ? [dim("only some requirements graded")] : []),
-    ...(shown ? [dim("reference shown")] : []),
-  ];
+  const notes: string[] = [];
+  if (optional && !hasScore) notes.push(dim(`optional: adds ${optional}`));
+  if (hasPassedBefore) notes.push(dim("passed earlier"));
+  if (again) notes.push(yellow("exercise changed, so grade again"));
+  else if (hasScore && changed) notes.push(yellow("changed since this grade"));
+  if (hasScore && partial) notes.push(dim("only some requirements graded"));
+  if (shown) notes.push(dim("reference shown"));
+
   return notes.length === 0 ? [] : [{ text: `        ${notes.join(dim("; "))}` }];
 }

@@ -124,7 +124,7 @@ function listProgress(root: string) {
     id,
     points,
     outOf,
-    passed: state !== "begun",
+    passed: state === "solved" || state === "seen",
     changed,
   }));
 }

@@ -7,9 +7,10 @@ import { rejections } from "./host.ts";
  * it reruns the batch with a check after each step, to find the step that caused it.
  */
 export function createWorkerExecutor(createSource: () => Source, host: HostEnvironment): Required<LiveExecutor> {
-  let hasWaited = false;
+  // Only a step that waits for a promise can cause a rejection.
+  let waitCount = 0;
   const settle = () => {
-    hasWaited = true;
+    waitCount++;
     return host.settle();
   };
 
@@ -21,8 +22,9 @@ export function createWorkerExecutor(createSource: () => Source, host: HostEnvir
     ...checkingExecutor,
     close: async () => {},
     async execute(requests) {
-      hasWaited = false;
+      const earlierWaitCount = waitCount;
       const results = await optimisticExecutor.execute(requests);
+      const hasWaited = waitCount > earlierWaitCount;
       const hasRejection = hasWaited && (await rejections()).length > 0;
       return hasRejection ? checkingExecutor.execute(requests) : results;
     },

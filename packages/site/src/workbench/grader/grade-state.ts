@@ -111,7 +111,9 @@ export class GradeState {
       record.status === "not-started" ? Number.MAX_SAFE_INTEGER : plainness;
     return results
       .filter(({ record }) => record.status !== "passed")
-      .sort((one, other) => findStage(steps, one.record) - findStage(steps, other.record) || rank(one) - rank(other));
+      .sort(
+        (left, right) => findStage(steps, left.record) - findStage(steps, right.record) || rank(left) - rank(right),
+      );
   });
   /** The result that the feedback asks the learner to work on. */
   readonly subject = computed(() => {
@@ -195,7 +197,7 @@ export class GradeState {
   listFailingSchedules({ requirements }: StepResult): Schedule[] {
     const passed = requirements.filter(({ id }) => this.byId.get(id)?.record.status === "passed");
     const schedules = passed.flatMap(({ id }) => this.schedules[id] ?? []);
-    return schedules.sort((one, other) => Number(one.isTimed) - Number(other.isTimed));
+    return schedules.sort((left, right) => Number(left.isTimed) - Number(right.isTimed));
   }
 
   /** Orders the requirements so that the failure to show is known soonest: the open step's, the other steps', and the hidden ones. */

@@ -16,14 +16,14 @@ export function toSchedule(token: string, run: NarratedRun): Schedule {
 }
 
 /** True if two schedules break the same property with the same faults. A token that can't be read tells no story. */
-export function isSameStory(one: Schedule, other: Schedule): boolean {
+export function isSameStory(left: Schedule, right: Schedule): boolean {
   const summarize = ({ token, messages }: Schedule) => {
     const { choices, violation } = decodeToken(token);
     return [violation?.property, ...listFaults(choices, messages)].join();
   };
 
   try {
-    return summarize(one) === summarize(other);
+    return summarize(left) === summarize(right);
   } catch {
     return false;
   }
