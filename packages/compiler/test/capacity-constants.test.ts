@@ -38,7 +38,7 @@ const retryLimits = [
   "let n = 0; n++; const tries = n; const isOver = tries > 50",
 ];
 
-it.each(retryLimits)("50 is a count, and the limit of n, in: %s", (code) => {
+it.each(retryLimits)("50 is classified as a count that limits n in: %s", (code) => {
   const { capacities, durations, limitChecks } = analyzeCode(code);
   expect({ capacities, durations }).toEqual({ capacities: [50], durations: [] });
   expect(limitChecks.find(({ names }) => names.includes("n"))).toMatchObject({ limit: 50, isTime: false });
@@ -53,7 +53,7 @@ it.each([
   "if (delay < 10000) delay *= 2",
   "if (delay < 10000) delay += 200",
   "const policy = { cap: 10000 }; delay += 200; if (delay > policy.cap) delay = policy.cap",
-])("a cap on a backoff is a duration, and no limit, in: %s", (code) => {
+])("a cap on a backoff is classified as a duration, and not as a limit, in: %s", (code) => {
   const found = analyzeCode(`let delay = 200; await ctx.sleep(delay); ${code}`);
   expect(found).toMatchObject({ capacities: [], durations: [200, 10_000], limitChecks: [] });
 });
@@ -66,7 +66,7 @@ it.each([
   "if (Math.floor((ctx.now() - at) / 1000) > 300) forget()",
   "const seen = new Map(); seen.set(id, ctx.now()); for (const [, at] of seen) if (latest - at > 300000) forget()",
   "if (message.issued - at > 300000) forget()",
-])("five minutes are a duration, and the limit of a time, in: %s", (code) => {
+])("five minutes are classified as a time limit in: %s", (code) => {
   const { capacities, durations, limitChecks } = analyzeCode(code);
   expect({ capacities, durations }).toEqual({ capacities: [], durations: [300_000] });
   expect(limitChecks).toContainEqual(expect.objectContaining({ limit: 300_000, isTime: true }));

@@ -113,7 +113,7 @@ describe("a field stays in the state", () => {
     expect(limitsOf("count = 0; onTimer() { this.count++; }", reading).fields).toEqual({});
   });
 
-  it("unless the class and its subclasses only write it", () => {
+  it("unless it's write-only in the class and all its subclasses", () => {
     const counting = "class Other extends Node { onVote() { this.count++; } }";
     expect(limitsOf("count = 0; onTimer() { this.count++; }", counting).fields).toEqual({ count: 0 });
   });

@@ -16,7 +16,7 @@ const widths = [390, 700, 1000];
 const measure = (text: string, size: number) => text.length * size * 0.55;
 
 describe("a board", () => {
-  it.each(widths)("is as wide as its page, with all words inside and none over others: %i pixels", (width) => {
+  it.each(widths)("fits its page's width, and no labels overlap: %i pixels", (width) => {
     for (const run of runs) {
       for (let rows = 0; rows <= run.rows.length; rows++) {
         const scene = layOutScene({ run, rows, moves: [] }, { width, height: 700, measure });
@@ -30,7 +30,7 @@ describe("a board", () => {
     }
   });
 
-  it.each(widths)("stays as high as it is while the line moves, if its page asks for no height: %i pixels", (width) => {
+  it.each(widths)("keeps its height while the line moves, if the page sets none: %i pixels", (width) => {
     for (const run of runs) {
       const scenes = run.rows.map((_, row) =>
         layOutScene({ run, rows: row + 1, moves: [] }, { width, height: 0, measure }),
@@ -75,7 +75,7 @@ describe("a board", () => {
     expect(arrived!.route.at(-1)!.y).toBeLessThan(after.now);
   });
 
-  it("gives each move a place: at its message, at its node, or at the edge", () => {
+  it("places each move at its message, at its node, or at the edge", () => {
     const moves: Move[] = [
       { label: "lose it", choice: { kind: "drop", message: 0 }, cuts: [] },
       { label: "it arrives", choice: { kind: "deliver", message: 0 }, cuts: [] },
@@ -98,7 +98,7 @@ describe("a row of a board", () => {
     expect(compact!.texts.get(0)!.event).toBe("The coordinator sends “prepare”.");
   });
 
-  it("says in few words who did what, and which field changed", () => {
+  it("summarizes who did what, and which field changed", () => {
     expect(runs[0]!.rows.slice(0, 2).map(({ caption }) => caption)).toEqual([
       "The coordinator sends “prepare”.",
       "p1 forces “prepared” and sends “vote yes”.",

@@ -6,7 +6,7 @@ import { drawCall } from "../src/call/call-text.ts";
 const source = ["sum([", "  1,", "  2,", "  3,", "])"];
 const call = { source, expected: ["6"], actual: ["5"], printed: [], figure: [], hasRun: false };
 
-it("in a small window, a long log gives way to the input and the values", () => {
+it("in a small window, a long log is cut to make room for the input and the values", () => {
   const printed = Array.from({ length: 50 }, (_, index) => `line ${index}`);
   const { lines, isWhole } = drawCall({ ...call, printed }, { width: 80, height: 12 });
 

@@ -36,19 +36,19 @@ beforeAll(async () => {
 });
 
 describe("the runs that the tests draw", () => {
-  it("hold every kind of choice", () => {
+  it("include every kind of choice", () => {
     const kinds = traces.flatMap(({ steps }) => steps.map(({ choice }) => choice.kind));
     expect([...new Set(kinds)].sort()).toEqual(Object.keys({ ...choices, ...nodeEvents }).sort());
   });
 
-  it("hold every kind of mark", () => {
+  it("include every kind of mark", () => {
     const kinds = traces.flatMap((trace) =>
       trace.steps.flatMap((_, step) => buildMarks(trace, step, indexMessages(trace))),
     );
     expect([...new Set(kinds.map(({ kind }) => kind))].sort()).toEqual(Object.keys({ ...marks, ...nodeEvents }).sort());
   });
 
-  it("hold every kind of effect", () => {
+  it("include every kind of effect", () => {
     const kinds = traces.flatMap(({ steps }) => steps.flatMap(({ effects }) => effects.map(({ kind }) => kind)));
     expect([...new Set(kinds)].sort()).toEqual([
       "call",

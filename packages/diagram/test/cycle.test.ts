@@ -6,13 +6,13 @@ const arc = (from: string, to: string, label: string) => ({ from, to, label });
 const skew = [arc("T1", "T2", "rw x"), arc("T2", "T1", "wr y")];
 const long = [arc("T1", "T2", "rw x"), arc("T2", "T3", "real-time"), arc("T3", "T4", "ww y"), arc("T4", "T1", "wr z")];
 
-/** The numbers of an attribute, in the order in which they stand. */
+/** The numbers of an attribute, in document order. */
 function numbers(svg: string, pattern: RegExp): number[] {
   return [...svg.matchAll(pattern)].map(([, number]) => Number(number));
 }
 
 describe("a cycle", () => {
-  test("is one line from a transaction back to itself", () => {
+  test("is printed as one line that leads from a transaction back to itself", () => {
     expect(cycleToText(skew)).toBe("T1 ─ rw x → T2 ─ wr y → T1");
     expect(cycleToText([])).toBe("");
   });
@@ -26,7 +26,7 @@ describe("a cycle", () => {
     expect(svg).toContain(`<title>${cycleToText(cycle)}</title>`);
   });
 
-  test("keeps inside its picture, and two arrows between the same two are apart", () => {
+  test("stays inside its picture, and separates two arrows between the same transactions", () => {
     const svg = cycleToSvg(skew);
     const [width = 0, height = 0] = numbers(svg, /(?:viewBox="0 0 |(?<=viewBox="0 0 [\d.]+ ))([\d.]+)/g);
     const xs = numbers(svg, / x="([\d.]+)"/g);
@@ -37,7 +37,7 @@ describe("a cycle", () => {
     expect(Math.abs(labels[0]! - labels[1]!)).toBeGreaterThan(60);
   });
 
-  test("shows names as they are, markup included", () => {
+  test("shows names literally, even if they contain markup", () => {
     expect(cycleToSvg([arc("<a>", "b", "&"), arc("b", "<a>", "x")])).toContain("&lt;a&gt;");
   });
 });

@@ -25,7 +25,7 @@ const statesIn = ({ lanes }: NarratedRun, row: number) =>
   );
 
 describe("a page", () => {
-  it("allows its own script alone, and loads nothing", async () => {
+  it("allows only its own script, and loads no resources", async () => {
     expect(scriptHash).toBe(`sha256-${createHash("sha256").update(script).digest("base64")}`);
     for (const run of Object.values(runs)) {
       const page = toHtml(await run());
@@ -37,7 +37,7 @@ describe("a page", () => {
     }
   });
 
-  it("has the same script whatever the run, so that no word of a run can be code", async () => {
+  it("has the same script for every run, so that a run's text can't become code", async () => {
     const page = toHtml(await runs.hostile());
     expect(page).toContain(`<script type="module">${script}</script>`);
     expect(page).toContain("&lt;/script&gt;&lt;img src=x onerror=alert(4)&gt;");
@@ -59,7 +59,7 @@ describe("a page", () => {
     expect(page).toContain('name="viewport" content="width=device-width, initial-scale=1"');
   });
 
-  it("holds the run in words, one sentence a row", async () => {
+  it("includes the narration, with one sentence for each row", async () => {
     const trace = await runs.splitDecision();
     const items = bodyOf(toHtml(trace)).filter(({ name }) => name === "li");
     expect(items.map(({ text }) => text)).toEqual(story(trace));
@@ -70,8 +70,8 @@ describe("a page", () => {
   });
 });
 
-describe("beside the board, for each row, stand", () => {
-  it("its effects in order, requests for time among them", async () => {
+describe("the panel beside the board", () => {
+  it("lists a row's effects in order, including timers", async () => {
     expect(narrateRun(await runs.faultyNetwork()).told[7]!.effects).toEqual([
       "cancels timer prepare",
       "forces decided abort to its log",
@@ -80,7 +80,7 @@ describe("beside the board, for each row, stand", () => {
     ]);
   });
 
-  it("calls with how long they wait, replies and sleeps", async () => {
+  it("lists calls with their timeouts, replies and sleeps", async () => {
     const { told } = narrateRun(await runs.calls());
     expect(told[0]!.effects).toContain(
       "shop calls bank: debit account=ann amount=5; waits 50 ms, retransmitting until a reply arrives",
@@ -89,14 +89,14 @@ describe("beside the board, for each row, stand", () => {
     expect(narrateRun(await runs.loners()).told[0]!.effects).toContain("sleeps 1000 ms");
   });
 
-  it("what the handlers printed", async () => {
+  it("shows what the handlers printed", async () => {
     expect(narrateRun(await runs.splitDecision()).told[4]).toMatchObject({
       effects: [],
       printed: ["1 of 3 voted yes"],
     });
   });
 
-  it("the line of the node's code, when a replay has found it", async () => {
+  it("shows the line of the node's code, if a replay has found it", async () => {
     const trace = await runs.splitDecision();
     const code = { place: "coordinator.ts:31", text: "onVote(from, { vote }) { // <3" };
     const steps = trace.steps.map((step, index) => (index === trace.steps.length - 1 ? { ...step, code } : step));
@@ -104,7 +104,7 @@ describe("beside the board, for each row, stand", () => {
     expect(told.slice(-2).map((row) => row.code)).toEqual([[], [code]]);
   });
 
-  it("where the property is violated, and who waits for ever", async () => {
+  it("shows where the property is violated, and who waits forever", async () => {
     const broken = async (run: () => Promise<Trace>) => narrateRun(await run()).told.flatMap(({ broken }) => broken);
     const { told } = narrateRun(await runs.splitDecision());
     expect(told[9]!.broken).toEqual(["p1 committed, p2 aborted"]);
@@ -112,7 +112,7 @@ describe("beside the board, for each row, stand", () => {
     expect(await broken(runs.blocked)).toContain("p1 waits for coordinator, which is down.");
   });
 
-  it("the fields of each node, and which of them the step changed", async () => {
+  it("shows each node's fields, and marks those that the step changed", async () => {
     const run = narrateRun(await runs.splitDecision());
     const changed = (row: number) =>
       statesIn(run, row).flatMap(([state]) =>
@@ -122,7 +122,7 @@ describe("beside the board, for each row, stand", () => {
     expect(changed(0)).toEqual([]);
   });
 
-  it("each node's log with its forced part marked, and what a crash leaves of both", async () => {
+  it("marks the forced part of each node's log, and shows what survives a crash", async () => {
     const run = narrateRun(await runs.loners());
     const logIn = (row: number) =>
       statesIn(run, row).flatMap(([state]) => state!.log.map(({ record, forced }) => [record, forced]));
@@ -139,7 +139,7 @@ describe("beside the board, for each row, stand", () => {
     expect(statesIn(run, 0)[1]).toMatchObject([{ status: "not started" }]);
   });
 
-  it("each node exactly once in every row", async () => {
+  it("lists each node exactly once in every row", async () => {
     for (const [name, run] of Object.entries(runs)) {
       const told = narrateRun(await run());
       for (const row of told.rows.keys())
@@ -151,7 +151,7 @@ describe("beside the board, for each row, stand", () => {
   });
 });
 
-describe("how a node ended", () => {
+describe("a node's final state", () => {
   /** A node that decides and restarts, with or without a record of its decision. */
   function decider(remembers: boolean): Promise<Trace> {
     const nodes = {
@@ -168,16 +168,16 @@ describe("how a node ended", () => {
     return record(nodes, [...deliver(0), { kind: "crash", node: "p1", survivors: 0 }, { kind: "restart", node: "p1" }]);
   }
 
-  it("tells that a restart has made it forget its decision", async () => {
+  it("says that the node forgot its decision in a restart", async () => {
     expect(layOut(await decider(false)).lanes[1]!.ending).toBe("aborted, then forgot it");
   });
 
-  it("is told beside the board as well", async () => {
+  it("also appears beside the board", async () => {
     const [, p1] = narrateRun(await decider(false)).lanes;
     expect(p1!.states.at(-1)!.memory).toEqual({ decision: "abort", forgotten: true });
   });
 
-  it("tells its decision as long as its log does", async () => {
+  it("keeps the decision if the log has it", async () => {
     expect(layOut(await decider(true)).lanes[1]!.ending).toBe("aborted");
   });
 });

@@ -107,7 +107,7 @@ describe("a message's label", () => {
     ]);
   });
 
-  it("has no plumbing in the generic form, and neither has the list of timers", () => {
+  it("omits what provided code adds, as does the list of timers", () => {
     const timers: Effects = ["resend", "giveUp"].map((name) => ({ kind: "setTimer", name, ms: 1 }));
     const effects = [send({ type: "seal", epoch: 2, askId: 7 }), ...timers];
     const run = buildRun({ plumbing: ["askId", "resend"] }, [start, effects]);
@@ -168,7 +168,7 @@ describe("a run with a table", () => {
     "Shard A charges the card (not forced) and finds 170.",
   ];
 
-  it("is narrated and captioned in its words", () => {
+  it("uses the table's wording in its narration and captions", () => {
     expect(narrate(run).map(({ text }) => text)).toEqual(sentences);
     expect(runOnBoard(run).rows.map(({ caption }) => caption)).toEqual(sentences);
   });
@@ -184,7 +184,7 @@ describe("a run with a table", () => {
   });
 });
 
-it("a table with a misspelled key is rejected with its file and place", () => {
+it("a table with a misspelled key is rejected with its file and path", () => {
   expect(() =>
     parseLabelTable('{ "messages": { "ack": { "label": "ack", "nuon": "" } } }', "labels.json"),
   ).toThrowErrorMatchingInlineSnapshot(

@@ -39,23 +39,23 @@ describe("a label", () => {
     expect(messageLabel({ kind: "reply", body: { ok: true } })).toBe("reply ok");
   });
 
-  it("holds no control character of a type, of a field's name or of its value", () => {
+  it("has no control characters from a type, a field's name or a value", () => {
     expect(labelOf({ type: "a\n", "b\u001b": "c\u202e", d: 1 })).toBe("a␊ b␛=c\ufffd d=1");
   });
 });
 
-describe("a run without the fields that say nothing in it", () => {
+describe("a run without its redundant fields", () => {
   const labels = (cluster: string) => {
     const run = lessonRuns.findLast(({ cluster: { name } }) => name === cluster)!;
     return run.messages.map((message) => labelRun(run).message(message).label);
   };
 
-  it("has no time that goes with a name and nobody's own name, but keeps a zero", () => {
+  it("omits timestamps that a name implies and a node's own name, but keeps a zero", () => {
     expect(labels("store")).toContain("write op=0 key=x value=1");
     expect(labels("store")).toContain("decision tx=T1 abort");
   });
 
-  it("tells messages apart that differ", () => {
+  it("still distinguishes different messages", () => {
     for (const run of lessonRuns) {
       const shown = run.messages.map((message) => ({ ...message, body: labelRun(run).message(message).label }));
       const keyOf = ({ from, to, kind, body }: TracedMessage) => JSON.stringify([from, to, kind, body]);
@@ -63,7 +63,7 @@ describe("a run without the fields that say nothing in it", () => {
     }
   });
 
-  it("names a message that a record quotes by what tells it from others", () => {
+  it("identifies a message inside a record by its distinguishing fields", () => {
     const run = lessonRuns.find(({ cluster: { name } }) => name === "checkout")!;
     const records = run.steps.flatMap(({ effects, node }, step) =>
       effects.flatMap((effect) => (effect.kind === "force" ? [labelRun(run).effect(effect, node!, step)?.label] : [])),
@@ -71,7 +71,7 @@ describe("a run without the fields that say nothing in it", () => {
     expect(records).toContain("state=charging place={place 1}");
   });
 
-  it("is otherwise as it was", async () => {
+  it("is otherwise unchanged", async () => {
     const run = await runs.splitDecision();
     expect(run.messages.map((message) => labelRun(run).message(message).label)).toEqual(run.messages.map(messageLabel));
   });

@@ -32,13 +32,13 @@ describe("a run that gets stuck", () => {
 });
 
 describe("what the nodes store", () => {
-  it("is told under the events of the learner's nodes", async () => {
+  it("is shown under the events of the learner's nodes", async () => {
     const { rows, told } = narrateRun(await countingRun());
     expect(rows.slice(1, 3)).toMatchObject([{ change: "count: 0 → 1" }, { storesNothing: true }]);
     expect(told[1]!.changes).toEqual(["count: 0 → 1"]);
   });
 
-  it("isn't told for a scripted node, which is named instead", async () => {
+  it("isn't shown for a scripted node, which is named instead", async () => {
     const run = narrateRun({ ...(await countingRun()), labels: { scripted: { Counter: "count forever" } } });
     expect(numbersOf(run, "change")).toEqual([]);
     expect(run.remarks).toEqual([expect.stringContaining("count forever")]);
@@ -52,7 +52,7 @@ describe("what the nodes store", () => {
 });
 
 describe("a row's summary", () => {
-  it("names the event, and apart from it what the node does", () => {
+  it("separates the event from what the node does", () => {
     const [start, prepare] = narrateRun(lessonRuns[0]!).rows;
     expect(start!.summary).toEqual({ event: "start" });
     expect(prepare!.summary).toEqual({ event: "prepare", sender: 0, records: ["forces prepared"] });
@@ -71,7 +71,7 @@ describe("the rows of a compact board", () => {
     fitRows(run, { height, preferred: height }, selected);
   const sum = (heights: readonly number[]) => heights.reduce((total, height) => total + height, 0);
 
-  it("get lower before any is folded", async () => {
+  it("shrink before any is folded", async () => {
     const run = narrateRun(await countingRun());
     expect(fitInto(run, 31 * 25)).toMatchObject({ rowHeight: 25, folds: [] });
     expect(fitInto(run, 31 * 17)).toMatchObject({ rowHeight: 17, folds: [] });

@@ -6,7 +6,7 @@ import * as runs from "./support/runs.ts";
 const told = async (run: () => Promise<Trace>) => story(await run());
 
 about("a run in words", () => {
-  it("has one text a row, and ends with what is violated", async () => {
+  it("the narration has one text for each row, and ends with the violation", async () => {
     const sentences = await told(runs.splitDecision);
     expect(sentences.map((sentence) => sentence.split(":")[0])).toEqual([
       "Start",
@@ -16,13 +16,13 @@ about("a run in words", () => {
     expect(sentences.at(-1)).toBe("AC1 (agreement) is violated: p1 committed, p2 aborted.");
   });
 
-  it("tells starts without a deed together, and one message to several nodes as one deed", async () => {
+  it("the narration groups starts without effects, and describes a multicast as one action", async () => {
     expect((await told(runs.splitDecision))[0]).toBe(
       "Start: The coordinator starts and sends “prepare” to p1, p2 and p3. p1, p2 and p3 start.",
     );
   });
 
-  it("ends with who waits for whom", async () => {
+  it("the narration ends with who waits for whom", async () => {
     expect((await told(runs.blocked)).slice(-2)).toEqual([
       "p1 waits for coordinator, which is down.",
       "p2 waits for coordinator, which is down.",
@@ -108,28 +108,28 @@ about("a run in words", () => {
       4,
       "night wakes up, replaces its log with “dawn”, and writes “egg n=1” to its log. night writes “egg n=2” to its log",
     ],
-  ])("tells %s", async (_, run, row, sentence) => {
+  ])("the narration describes %s", async (_, run, row, sentence) => {
     expect((await told(run))[row]).toBe(`Event ${row}: ${sentence}.`);
   });
 
-  it("tells a broken rule of the harness", async () => {
+  it("the narration reports a broken harness rule", async () => {
     expect((await told(runs.calls))[5]).toMatchInlineSnapshot(
       `"Event 5: The bank receives the request “debit account=bob amount=7” from the shop and fails: bank's onDebit threw Error: the bank is closed."`,
     );
   });
 
-  it("tells when a step happened, where virtual time was kept", async () => {
+  it("the narration gives each step's virtual time, if the trace has it", async () => {
     expect((await told(runs.timed))[2]).toMatch(/^Event 2, at 31 ms: The coordinator receives “vote yes” from p1/);
   });
 
-  it("holds no control character", async () => {
+  it("the narration contains no control characters", async () => {
     const text = (await told(runs.hostile)).join("\n");
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there
     expect(text).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e\u2028]/);
     expect(text).toContain("␛[2Jwiped");
   });
 
-  it("describes a single step as it stands in the story", async () => {
+  it("a single step is described as it is in the whole narration", async () => {
     const trace = await runs.partitioned();
     expect(describe(trace.steps.at(-2)!, trace)).toBe("The partition heals");
   });

@@ -7,17 +7,17 @@ import { TextLine } from "../src/text/text-chart.ts";
 import { randomRun } from "./support/random-runs.ts";
 import * as runs from "./support/runs.ts";
 
-describe("text that others wrote", () => {
+describe("untrusted text", () => {
   it("shows control characters as pictures, so that none moves the cursor", () => {
     expect(printable("\u001b[2J\r\n\t\u0000\u007f")).toBe("␛[2J␍␊␉␀␡");
   });
 
-  it("shows a mark of replacement for what turns the reading direction round", () => {
+  it("has its bidirectional overrides replaced", () => {
     for (const character of ["\u061c", "\u200e", "\u200f", "\u202a", "\u202e", "\u2066", "\u2069"])
       expect(printable(`a${character}b`)).toBe("a\ufffdb");
   });
 
-  it("shows a mark of replacement for what cannot be seen or cannot stand in XML", () => {
+  it("has invisible characters, and those that XML forbids, replaced", () => {
     for (const character of [
       "\u0085",
       "\u00ad",
@@ -37,13 +37,13 @@ describe("text that others wrote", () => {
     expect(printable(text)).toBe(text);
   });
 
-  it("keeps three of the marks that are stacked on one character", () => {
+  it("keeps at most three combining marks on one character", () => {
     expect(printable(`a${"\u0301".repeat(50)}`)).toBe("a\u0301\u0301\u0301");
   });
 });
 
-describe("columns", () => {
-  it("are two for a wide character and none for a combining mark", () => {
+describe("the display width", () => {
+  it("is two columns for a wide character, and zero for a combining mark", () => {
     expect(displayWidth("abc")).toBe(3);
     expect(displayWidth("東京")).toBe(4);
     expect(displayWidth("\u{20000}")).toBe(2);
@@ -54,7 +54,7 @@ describe("columns", () => {
 });
 
 describe("clipping", () => {
-  it("leaves alone what fits, and ends what does not with an ellipsis", () => {
+  it("keeps text that fits, and ends longer text with an ellipsis", () => {
     expect(clip("commit", 6)).toBe("commit");
     expect(clip("committed", 6)).toBe("commi…");
     expect(clip("all of it", 5)).toBe("all…");
@@ -71,7 +71,7 @@ describe("wrapping", () => {
     expect(wrap("abcdefgh i", 3)).toEqual(["abc", "def", "gh", "i"]);
   });
 
-  it("ends the last line that is allowed with an ellipsis when there would be more", () => {
+  it("ends with an ellipsis if the text exceeds the line limit", () => {
     expect(wrapWithin("one two three four", 7, 2)).toEqual(["one two", "three…"]);
     expect(wrapWithin("one two", 7, 1)).toEqual(["one two"]);
   });
@@ -83,7 +83,7 @@ describe("the widths of a diagram in text", () => {
   describe("a diagram in text, at any width", () => {
     const widths = Array.from({ length: 36 }, (_, index) => 20 + 4 * index);
 
-    it.each(Object.entries(runs))("has no line of %s that is longer than asked for", async (_, run) => {
+    it.each(Object.entries(runs))("keeps every line of %s within the width", async (_, run) => {
       const trace = await run();
       for (const width of widths) {
         const tooLong = lines(trace, width).filter((line) => displayWidth(line) > width);
@@ -91,7 +91,7 @@ describe("the widths of a diagram in text", () => {
       }
     });
 
-    it("has no line of a run that nobody chose that is longer than asked for", async () => {
+    it("keeps every line of a random run within the width", async () => {
       for (let seed = 0; seed < 12; seed++) {
         const trace = await randomRun(seed, 2 + (seed % 4), 20);
         for (const width of [60, 80, 120]) {
@@ -101,24 +101,24 @@ describe("the widths of a diagram in text", () => {
       }
     });
 
-    it("has six nodes at 80 columns", async () => {
+    it("fits six nodes into 80 columns", async () => {
       const text = toText(await runs.manyNodes(6));
       expect(text).toContain("coordinator   p1            p2            p3            p4            p5");
       expect(text).toContain("├── prepare ─►│");
     });
 
-    it("is a list where lanes would stand too close", async () => {
+    it("becomes a list if the lanes would be too close together", async () => {
       const text = toText(await runs.manyNodes(9));
       expect(text).toContain("    1  p1: gets prepare from coordinator");
       expect(text).not.toContain("►");
     });
 
-    it("is 80 columns wide when nothing is asked for", async () => {
+    it("is 80 columns wide by default", async () => {
       const trace = await runs.splitDecision();
       expect(lines(trace)).toEqual(lines(trace, 80));
     });
 
-    it("clips words that no lane can hold, and ends them with an ellipsis", async () => {
+    it("clips words that are too long for a lane, with an ellipsis", async () => {
       const long = `a${"b".repeat(5000)}`;
       const trace = await runs.saying(long);
       const text = toText(trace);
@@ -128,7 +128,7 @@ describe("the widths of a diagram in text", () => {
   });
 
   describe("a diagram in text, painted", () => {
-    it("tells the same without colours", async () => {
+    it("has the same text without its colours", async () => {
       for (const run of Object.values(runs)) {
         const trace = await run();
         const painted = toText(trace, { paint: (text, style) => `\u0001${style}\u0002${text}\u0003` });
@@ -154,12 +154,12 @@ describe("the widths of a diagram in text", () => {
 });
 
 describe("a line of text", () => {
-  it("is written on at any column, and what is written later stands", () => {
+  it("can be written at any column, and later writes overwrite earlier ones", () => {
     const line = new TextLine(20).write(4, "─────").write(8, "►").write(0, "12");
     expect(line.toString()).toBe("12  ────►");
   });
 
-  it("leaves out what passes its width, and never half of a wide character", () => {
+  it("is clipped to its width without splitting a wide character", () => {
     expect(new TextLine(5).write(2, "abcdef").toString()).toBe("  abc");
     expect(new TextLine(5).write(2, "東京").toString()).toBe("  東");
   });
@@ -169,7 +169,7 @@ describe("a line of text", () => {
     expect(line.toString()).toBe("東e\u0301 │");
   });
 
-  it("ends with its last character that is not blank", () => {
+  it("has no trailing spaces", () => {
     expect(new TextLine(20).write(0, "a   ").toString()).toBe("a");
     expect(new TextLine(20).toString()).toBe("");
   });
@@ -179,7 +179,7 @@ describe("a line of text", () => {
     expect(line.toString((text, style) => `<${style} ${text}>`)).toBe("<lane │> <commit commit> !");
   });
 
-  it("holds no control character, whoever writes one", () => {
+  it("never contains a control character", () => {
     expect(new TextLine(20).write(0, "\u001b[2J").toString()).toBe("␛[2J");
   });
 });

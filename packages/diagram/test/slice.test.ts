@@ -117,7 +117,7 @@ describe("a run that doesn't fit", () => {
     for (const name of ["a1", "a2", "a3"]) expect(text).toContain(`${name} rm1=prepared rm2=aborted rm3=prepared`);
   });
 
-  it("keeps to its room, and shows the violating step", async () => {
+  it("stays within its line limit, and shows the violating step", async () => {
     for (const run of [buried, await hostile(), ...lessonRuns.filter(({ violation }) => violation)]) {
       for (const atMost of [8, 14, 45]) {
         const lines = toText(run, { atMost, width: 78 }).split("\n");

@@ -24,7 +24,7 @@ describe("a picture", () => {
     expect((await draw(run))[0]?.name).toBe("svg");
   });
 
-  it("tells the same in words: a title, and the run as a description", async () => {
+  it("has a title, and the narration as its description", async () => {
     const trace = await runs.splitDecision();
     const [svg, title, desc] = parseXml(toSvg(trace));
     expect(svg?.attributes["role"]).toBe("img");
@@ -35,7 +35,7 @@ describe("a picture", () => {
     expect(desc).toMatchObject({ name: "desc", text: story(trace).join(" ") });
   });
 
-  it("loads nothing from anywhere and runs no script", async () => {
+  it("loads no resources and runs no script", async () => {
     for (const [, run] of everyRun) {
       const elements = await draw(run);
       expect(elements.map(({ name }) => name)).not.toContain("script");
@@ -52,7 +52,7 @@ describe("a picture", () => {
     expect(shown).toContain("✗ </script><img src=x onerror=alert(4)> \ufffd");
   });
 
-  it("has one lane a node, with its name above and below and how it ended", async () => {
+  it("has a lane for each node, with its name at both ends and its final state", async () => {
     const elements = await draw(runs.splitDecision);
     const names = texts(withClass(elements, "name"));
     expect(names).toEqual(["coordinator", "coordinator", "p1", "p1", "p2", "p2", "p3", "p3"]);
@@ -78,12 +78,12 @@ describe("a picture", () => {
     expect(texts(elements)).toContain("the partition heals");
   });
 
-  it("draws a line to whom a node waits for", async () => {
+  it("draws a line from a waiting node to the node that it waits for", async () => {
     const waits = withClass(await draw(runs.blocked), "wait");
     expect(waits).toHaveLength(2);
   });
 
-  it("tells when a step happened, where virtual time was kept", async () => {
+  it("shows each step's virtual time, if the trace has it", async () => {
     expect(texts(withClass(await draw(runs.timed), "time"))).toEqual(["12 ms", "31 ms", "12.35 s"]);
     expect(withClass(await draw(runs.splitDecision), "time")).toEqual([]);
   });
@@ -113,7 +113,7 @@ describe("messages in a picture", () => {
     expect(shown).toContain("decision abort → p3, in flight");
   });
 
-  it("bear a sign where the network repeats them", async () => {
+  it("are marked where the network duplicates them", async () => {
     const elements = await draw(runs.faultyNetwork);
     expect(texts(withClass(elements, "badge-text"))).toEqual(["×2"]);
     expect(texts(elements)).toContain("vote yes (duplicate)");
@@ -131,14 +131,14 @@ describe("messages in a picture", () => {
     expect(await drawDeliveries(0, 1)).not.toContain("prewrite (again)");
   });
 
-  it("bow back to the lane that they left, when a node writes to itself", async () => {
+  it("loop back to their own lane if a node sends to itself", async () => {
     const paths = (await draw(runs.loners)).filter(({ attributes }) => attributes["class"] === "line");
     expect(paths.some(({ attributes }) => attributes["d"]?.includes("C"))).toBe(true);
   });
 });
 
 describe("the colours of a picture", () => {
-  it("follow the reader's preference, or stay as they are told to", async () => {
+  it("follow the reader's preference, unless a theme is given", async () => {
     const trace = await runs.partitioned();
     const dark = "@media (prefers-color-scheme:dark)";
     expect(toSvg(trace)).toContain(dark);
@@ -147,20 +147,17 @@ describe("the colours of a picture", () => {
   });
 });
 
-describe("the words of a picture", () => {
-  it.each(everyRun)("of %s do not cover each other and stay on it", async (_, run) => {
+describe("the labels in a picture", () => {
+  it.each(everyRun)("of %s don't overlap or leave the picture", async (_, run) => {
     expectClearWords(await draw(run));
   });
 
-  it.each([2, 3, 4, 5])(
-    "do not cover each other in runs of %i participants that nobody chose",
-    async (participants) => {
-      for (let seed = 0; seed < 8; seed++)
-        expectClearWords(parseXml(toSvg(await randomRun(seed, participants, participants + 16))));
-    },
-  );
+  it.each([2, 3, 4, 5])("don't overlap in random runs with %i participants", async (participants) => {
+    for (let seed = 0; seed < 8; seed++)
+      expectClearWords(parseXml(toSvg(await randomRun(seed, participants, participants + 16))));
+  });
 
-  it("make it wider where there are many nodes", async () => {
+  it("widen the picture if there are many nodes", async () => {
     expect((await draw(runs.splitDecision))[0]!.attributes["width"]).toBe("680");
     expect((await draw(() => runs.manyNodes(7)))[0]!.attributes["width"]).toBe("680");
     const [svg] = parseXml(toSvg(await runs.manyNodes(12)));
@@ -186,7 +183,7 @@ function boxOf(element: XmlElement) {
   return { text, x: classes(element).includes("end") ? x - width : x, y: Number(attributes["y"]), width };
 }
 
-/** Lines of text stand 15 pixels apart, and 12 of them are inked. */
+/** Lines of text are 15 pixels apart, and their glyphs are 12 pixels high. */
 function overlap(first: ReturnType<typeof boxOf>, second: ReturnType<typeof boxOf>): boolean {
   return first.x < second.x + second.width && second.x < first.x + first.width && Math.abs(first.y - second.y) < 12;
 }
@@ -198,7 +195,7 @@ describe("a run of a lesson", () => {
 
   const named = lessonRuns.map((run) => [`${run.cluster.name}, ${run.nodes.length} nodes`, run] as const);
 
-  it.each(named)("is drawn as wide as the lesson's column, in letters that can be read: %s", (_, run) => {
+  it.each(named)("fits the lesson's column at a readable font size: %s", (_, run) => {
     const elements = parseXml(toSvg(run));
     const width = Number(elements[0]!.attributes["width"]);
     const style = elements.find(({ name }) => name === "style")!.text;
@@ -209,7 +206,7 @@ describe("a run of a lesson", () => {
     expect(Math.min(...fonts) * Math.min(1, column / width)).toBeGreaterThanOrEqual(smallestFont);
   });
 
-  it.each(named)("has no label that is cut: %s", (_, run) => {
+  it.each(named)("has no truncated label: %s", (_, run) => {
     const texts = parseXml(toSvg(run)).filter(({ name }) => name === "text");
     expect(texts.length).toBeGreaterThan(0);
     expect(texts.filter(({ text }) => text.includes("…"))).toEqual([]);

@@ -53,7 +53,7 @@ describe("a declared table", () => {
     ]);
   });
 
-  it("is left out on other nodes than its own, and where its rows don't exist", () => {
+  it("is left out for other nodes, and if its rows don't exist", () => {
     const tables = {
       Shard: [
         { ...rows, node: "b" },
@@ -85,7 +85,7 @@ describe("a declared table", () => {
   });
 });
 
-describe("a node without a declaration", () => {
+describe("a node without a valid declaration", () => {
   const states = [{ fields: free }, { fields: locked, ...logged(["locked", "noted"], 1) }];
 
   it("shows the fields that change in the run, and its log", () => {
@@ -105,7 +105,7 @@ describe("a node without a declaration", () => {
     expect(show({ ...runOfStates(states, {}), labels: { provided: ["Shard"] } })).toEqual([]);
   });
 
-  it("is what a trace with invalid declarations has", () => {
+  it("falls back to its fields if the trace's declarations are invalid", () => {
     const trace = { ...runOfStates(states, {}), labels: { tables: { Shard: [{ title: 1 }] } } };
     expect(show(trace, 0)).toEqual(["fields:", "rows.x.lock | none"]);
   });

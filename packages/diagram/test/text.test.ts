@@ -108,7 +108,7 @@ describe("a diagram in text", () => {
     `);
   });
 
-  it("shows losses, repetitions and early timers, and dates a message whose sender has acted since", async () => {
+  it("shows losses, duplicates and early timers, and says when an older message was sent", async () => {
     expect(draw(await runs.faultyNetwork(), 100)).toMatchInlineSnapshot(`
       "
       two-phase-commit votes=yes,yes,no
@@ -284,7 +284,7 @@ describe("a diagram in text", () => {
     `);
   });
 
-  it("shows when a step happened, where virtual time was kept", async () => {
+  it("shows each step's virtual time, if the trace has it", async () => {
     expect(draw(await runs.timed(), 80)).toMatchInlineSnapshot(`
       "
       two-phase-commit
@@ -314,7 +314,7 @@ describe("a diagram in text", () => {
     `);
   });
 
-  it("shows what hostile strings say without doing what they ask", async () => {
+  it("prints hostile strings without letting them control the terminal", async () => {
     expect(draw(await runs.hostile(), 80)).toMatchInlineSnapshot(`
       "
       ✗ </script><img src=x onerror=alert(4)> �

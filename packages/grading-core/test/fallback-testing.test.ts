@@ -106,7 +106,7 @@ it.each([
   expect(unproved).not.toContain("need to change");
 });
 
-it("the platform hears what makes a grade slow before the requirement ends", async () => {
+it("the platform is notified of what makes a grade slow before the requirement ends", async () => {
   const causes: string[] = [];
   const body: RequirementBody = async (tools) => {
     await underAnyLosses({ backoff: 2 })(tools);

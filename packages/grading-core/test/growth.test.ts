@@ -27,8 +27,8 @@ const step = (fields: string, ...types: string[]) => ({
 
 const describeGrowth = (...[history, code]: Parameters<typeof findGrowth>) => findGrowth(history, code, "pumped")?.text;
 
-describe("the note on a search that does not finish names", () => {
-  it("the field that kept changing, and its line", () => {
+describe("the note on an unfinished search", () => {
+  it("names the field that kept changing, and its line", () => {
     const steps = [0, 1, 2, 3, 4, 5].map((count) => step(`attempts: ${count}, yes: Set {"p1"}`, "commit"));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(
       "The field attempts of coordinator kept changing: 3, then 4, then 5 (coordinator.ts:6, in onAck from p1).",
@@ -56,20 +56,20 @@ describe("the note on a search that does not finish names", () => {
       (_, journal) => `#journal: [${journal}]`,
       "The size of the field #journal of coordinator kept changing: 4, then 5, then 6",
     ],
-  ])("%s", (_, fields, expected) => {
+  ])("names %s", (_, fields, expected) => {
     const journal = (count: number) => Array(count).fill('"[0.5] telling, again: timeout"').join(", ");
     const steps = [0, 1, 2, 3, 4, 5, 6].map((count) => step(fields(count, journal(count))));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(`${expected} (in onAck from p1).`);
   });
 
-  it("the log that repeats a record, and the line that writes it", () => {
+  it("names the log that repeats a record, and the line that writes it", () => {
     const steps = [1, 2, 3, 4, 5].map((count) => step("attempts: 1", "commit", ...Array(count).fill("end")));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBe(
       "The log of coordinator kept growing, to 6 records (coordinator.ts:8, in onAck from p1).",
     );
   });
 
-  it.each([["c++("], [null]])("the log also where its records are unusual, and gone at the end: %s", (type) => {
+  it.each([["c++("], [null]])("names the log even if its records are unusual, and gone at the end: %s", (type) => {
     const record = type === null ? null : { type };
     const steps = [1, 2, 3, 4, 5, 0].map((count) => ({ ...step("n: 1"), log: Array(count).fill(record) }));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toMatch(
@@ -80,13 +80,13 @@ describe("the note on a search that does not finish names", () => {
   it.each([
     ["has come to rest", (count: number) => Math.min(count, 5)],
     ["gets a few records late", (count: number) => Math.max(0, count - 94)],
-  ])("the clock, and not a log that %s", (_, length) => {
+  ])("names the clock, and not a log that %s", (_, length) => {
     const types = (count: number) => Array(length(count)).fill("end");
     const steps = Array.from({ length: 100 }, (_, count) => ({ ...step("n: 1", ...types(count)), readsClock: true }));
     expect(describeGrowth({ node: "p1", steps }, bundle)).toMatch(/^p1 reads ctx\.now\(\) \(coordinator\.ts:10\)/);
   });
 
-  it("a call that keeps timing out, and not a backoff that has reached its cap", () => {
+  it("names a call that keeps timing out, and not a backoff that has reached its cap", () => {
     const steps = Array.from({ length: 50 }, (_, at) => ({ ...step(`delay: ${Math.min(at, 30)}`), endsCall: true }));
     expect(describeGrowth({ node: "p1", steps }, bundle)).toMatch(/^p1 repeats a ctx\.call \(coordinator\.ts:10\)/);
   });
@@ -97,14 +97,14 @@ describe("the note on a search that does not finish names", () => {
     ["n", (count: number) => `budget: { n: ${50 - count} }`],
     ["n", (count: number) => `n: Map {"p1" → ${count}}`],
     ["n", (count: number) => `n: [${Array(count).fill(1).join(", ")}]`],
-  ])("the value that is compared with a limit, before any other (%#)", (name, describeField) => {
+  ])("prefers the value that is compared with a limit (%#)", (name, describeField) => {
     const check = { names: [name], limit: 50, isTime: false, location: "coordinator.ts:2" };
     const steps = Array.from({ length: 20 }, (_, count) => step(`attempts: ${count}, ${describeField(count)}`));
     const growth = findGrowth({ node: "p1", steps }, { ...bundle, limitChecks: [check] });
     expect(growth).toMatchObject({ check, text: expect.not.stringContaining("attempts") });
   });
 
-  it("the line in a class that the node's class extends", () => {
+  it("finds the line in a superclass of the node", () => {
     const steps = [0, 1, 2, 3, 4, 5].map((count) => ({ ...step(""), fields: `Last { attempts: ${count} }` }));
     const extended = {
       changes: (part: Parameters<typeof findWriteSite>[1]) =>
@@ -113,12 +113,12 @@ describe("the note on a search that does not finish names", () => {
     expect(describeGrowth({ node: "coordinator", steps }, extended)).toContain("(coordinator.ts:6,");
   });
 
-  it("nothing where a log only has a few records for each request", () => {
+  it("doesn't blame a log that has only a few records for each request", () => {
     const steps = Array.from({ length: 20 }, (_, at) => step("n: 1", ...Array(at >> 1).fill("end")));
     expect(findGrowth({ node: "coordinator", steps }, bundle)).toBeUndefined();
   });
 
-  it("nothing in provided code", () => {
+  it("doesn't blame provided code", () => {
     const steps = Array.from({ length: 20 }, (_, count) => step(`attempts: ${count}`));
     const inGiven = steps.map((_, at) => ({
       ...step("n: 1"),
@@ -129,7 +129,7 @@ describe("the note on a search that does not finish names", () => {
     expect(describeGrowth({ node: "c", steps: inGiven }, bundle)).toBeUndefined();
   });
 
-  it("nothing where each part of the state returns to earlier values", () => {
+  it("blames nothing if each part of the state returns to earlier values", () => {
     const steps = Array.from({ length: 50 }, (_, index) => step(`attempts: ${index % 3}`));
     expect(describeGrowth({ node: "coordinator", steps }, bundle)).toBeUndefined();
   });

@@ -69,7 +69,7 @@ describe("a citation", () => {
     expect(citeRun({ id: "early", property: "cost" }).rules).toEqual([]);
   });
 
-  it("states the guarantee alone if the run doesn't tell", () => {
+  it("states only the guarantee if the run doesn't identify a rule", () => {
     const guarantee = "All nodes that decide reach the same decision.";
     expect(citeRun({ hint: "own", property: "AC1 agreement" })).toEqual({ rules: [], guarantee });
     expect(citeRun({ hint: "own", property: "unlisted" })).toEqual({ rules: [], guarantee: "Nothing is lost." });

@@ -43,14 +43,14 @@ it("a mutant passes if it declares no rule, or the cited one", () => {
   expect(check("breaks rule 2\n").detail).toContain('its report cites rule 1 for "no effect twice"');
 });
 
-it("an exception is listed, and must be true", () => {
+it("a mutant that is reported as another rule must declare that accurately", () => {
   const listed = { ok: true, name: expect.stringContaining("cites rule 1 instead of 2") };
   expect(check("breaks rule 2, reported as rule 1\n")).toMatchObject(listed);
   expect(check("breaks rule 2, reported as rule 3\n").ok).toBe(false);
   expect(check("breaks rule 1, reported as rule 2\n").detail).toContain('remove "reported as"');
 });
 
-it("a mutant whose run doesn't tell must say so, and must then cite no rule", () => {
+it("a mutant whose run identifies no rule must declare that, and must then cite none", () => {
   const untold = "breaks rule 1, but the run doesn't tell\n";
   expect(check(untold, "unlisted")).toMatchObject({ ok: true, name: expect.stringContaining("cites no rule") });
   expect(check("breaks rule 1\n", "unlisted").detail).toContain("its report cites no rule");

@@ -10,8 +10,8 @@ import { evidenceOf, gradeCommand, type RequirementRecord, replayCommand } from 
 const root = findRoot(import.meta.dirname);
 const inCourse = { kind: "submission", dir: join(root, "exercises", "00-warm-up", "starter") } as const;
 
-describe("a command that is told", () => {
-  it("names the folder of a submission that lies elsewhere, which a token does not know", () => {
+describe("a suggested command", () => {
+  it("names the folder of an external submission, because the token doesn't include it", () => {
     expect(replayCommand("wb1.x", root, { kind: "submission" })).toBe("npm run replay -- wb1.x");
     expect(replayCommand("wb1.x", root, { kind: "mutant", name: "m" })).toBe("npm run replay -- wb1.x");
     expect(replayCommand("wb1.x", root, inCourse)).toBe(
@@ -30,7 +30,7 @@ describe("a command that is told", () => {
     expect(replayCommand(token, join(home, "no-folder"), { kind: "submission" })).toContain(token);
   });
 
-  it("grades the same target, whose path is one word", () => {
+  it("grades the same target, and passes its path as one argument", () => {
     expect(gradeCommand("00-warm-up", root, { kind: "submission" })).toBe("npm run grade -- 00");
     expect(gradeCommand("00-warm-up", root, { kind: "solution" })).toBe("npm run grade -- 00 --solution");
     expect(gradeCommand("00-warm-up", root, { kind: "mutant", name: "m" })).toBe("npm run grade -- 00 --mutant m");
@@ -40,7 +40,7 @@ describe("a command that is told", () => {
     );
   });
 
-  it("stands beside a failure in the browser, too", () => {
+  it("also appears beside a failure in the Vitest UI", () => {
     const record = {
       exercise: "00-warm-up",
       title: "",

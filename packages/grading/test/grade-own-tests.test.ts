@@ -1,5 +1,5 @@
 /**
- * Tests of learners, judged by right and wrong protocols. The requirements of the warm-up stand for them.
+ * Grades a learner's tests against correct and buggy implementations, with the warm-up's requirements as the tests.
  *
  * @module-tag thorough
  */
@@ -14,7 +14,7 @@ const exercise = "00-warm-up";
 const visible = join(root, "exercises", exercise, "test", "visible.test.ts");
 const hidden = join(root, "exercises", exercise, "grading", "hidden.test.ts");
 const mistakes = readMutants(root, exercise).length;
-/** The reference, and right protocols of other shapes. */
+/** The reference, and its correct variants. */
 const correct = 1 + readVariants(root, exercise).length;
 
 function judged(files: readonly string[], requirement?: string, processes = 2): Promise<TestsGrade> {
@@ -24,7 +24,7 @@ function judged(files: readonly string[], requirement?: string, processes = 2): 
 
 const isWalled = (await probeLevels()).some(({ level, available }) => level === "A" && available);
 
-/** A file of tests outside the exercise. Where it lies, the packages are found. */
+/** A test file outside the exercise, in a folder from which the packages resolve. */
 const mine = join(
   root,
   "node_modules",
@@ -37,8 +37,8 @@ const mine = join(
 );
 afterAll(() => rmSync(join(mine, "../../../.."), { recursive: true, force: true }));
 
-describe("tests of a learner", () => {
-  it("accept every right protocol, and catch every mistake, if they are the course's own", async () => {
+describe("a learner's tests", () => {
+  it("accept every correct implementation and catch every bug if they equal the course's", async () => {
     const { tests, right, wrong, missed, errors } = await judged([visible, hidden]);
     expect(tests.every(({ isRight }) => isRight)).toBe(true);
     expect(right).toEqual({ accepted: correct, outOf: correct });
@@ -46,7 +46,7 @@ describe("tests of a learner", () => {
     expect([...missed, ...errors]).toEqual([]);
   });
 
-  it("catch fewer mistakes if they ask for less, in one process as in two", async () => {
+  it("catch fewer bugs if they check less, with one process or two", async () => {
     const grade = await judged([visible], "shipped");
     expect(grade.wrong.caught).toBeGreaterThan(0);
     expect(grade.missed).toHaveLength(mistakes - grade.wrong.caught);
@@ -55,7 +55,7 @@ describe("tests of a learner", () => {
     expect([alone.wrong, alone.missed]).toEqual([grade.wrong, grade.missed]);
   });
 
-  it("catch nothing if they refuse a right protocol", async () => {
+  it("get no credit for bugs if they reject a correct implementation", async () => {
     mkdirSync(dirname(mine), { recursive: true });
     writeFileSync(
       mine,
@@ -87,7 +87,7 @@ describe.runIf(isWalled)("tests that a student has handed in", () => {
       .map(([id, body]) => `requirement("${id}", { id: "${id}", points: 0 }, async () => { ${body} });`)
       .join("\n")}`;
 
-  it("catch what they catch for the learner, and replace no file of the course", async () => {
+  it("catch the same bugs as they do locally, and overwrite no file of the course", async () => {
     const files = { "mine.test.ts": readFileSync(visible, "utf8"), "rules.ts": "", "../given/cluster.ts": "" };
     const grade = await handedIn(files, { requirement: "shipped" });
     const own = await judged([visible], "shipped", 1);
@@ -117,7 +117,7 @@ describe.runIf(isWalled)("tests that a student has handed in", () => {
     ]);
   });
 
-  it("catch nothing if they end their process, while they load or later", async () => {
+  it("catch nothing if they exit their process, during or after loading", async () => {
     const early = await handedIn({ "mine.test.ts": "process.exit(3);" });
     expect(early.errors).toEqual([expect.stringContaining("the tests cannot be loaded")]);
     const late = await handedIn({ "mine.test.ts": stating({ ends: "process.exit(3)" }) });
@@ -125,7 +125,7 @@ describe.runIf(isWalled)("tests that a student has handed in", () => {
     expect([early.wrong.caught, late.wrong.caught, late.right.accepted]).toEqual([0, 0, 0]);
   });
 
-  it("are ended if they do not end", async () => {
+  it("are stopped after a timeout", async () => {
     const { wrong, errors } = await handedIn(
       { "mine.test.ts": stating({ loops: "for (;;);" }) },
       { patienceMs: 2_000 },

@@ -23,16 +23,16 @@ const waiting = (...nodes: string[]): Exploration => {
 };
 
 describe("toBlock", () => {
-  it("accepts a search in which exactly these wait", () => {
+  it("accepts a search in which exactly the given nodes are blocked", () => {
     expect(waiting("p1", "p2")).toBlock(["p1", "p2"]);
   });
 
-  it("refuses others, and a search in which nobody waits", () => {
+  it("rejects a search in which other nodes are blocked, or none", () => {
     expect(() => expect(waiting("p1")).toBlock(["p1", "p2"])).toThrow("only p1 can be blocked, but p1 and p2 must be");
     expect(() => expect(exhausted).toBlock(["p1"])).toThrow("no node is ever blocked, but p1 must be");
   });
 
-  it("says nothing of a search that a todo cut short, or that nobody asked for", () => {
+  it("doesn't fail for a search that reached a todo or was skipped", () => {
     expect({ ...exhausted, todos: ["1a: whom do you ask?"] }).toBlock(["p1"]);
     expect({ ...exhausted, coverage: { ...coverage, states: 0 } }).toBlock(["p1"]);
   });
@@ -53,12 +53,12 @@ describe("toHold and toReach", () => {
   const said = { setting: "", unreached: [], todos: [], notes: [] };
   const held: Simulation = { ...said, outcome: "held", coverage: sampled, runs: [] };
 
-  it("accept a sample in which nothing broke", () => {
+  it("accept a simulation without a violation", () => {
     expect(held).toHold();
     expect(held).toReach("anything");
   });
 
-  it("refuse one that was stopped, and one that never reached its goal", () => {
+  it("reject a simulation that was stopped or never reached its goal", () => {
     expect(() => expect({ ...held, outcome: "bounded" }).toHold()).toThrow("stopped before its runs finished");
     expect(() => expect({ ...held, unreached: ["a commit"] }).toHold()).toThrowErrorMatchingInlineSnapshot(
       `[Error: no run of the sample leads to "a commit"]`,
@@ -68,7 +68,7 @@ describe("toHold and toReach", () => {
     ).toThrowErrorMatchingInlineSnapshot(`[Error: no schedule within the bounds leads to "a commit"]`);
   });
 
-  it("say of a search that met its bound how far it came, in which setting, and which code makes it large", () => {
+  it("report how far a bounded search got, its setting, and the code that makes it large", () => {
     const bounded = { ...exhausted, outcome: "bounded", setting: "toy; multiset" } as const;
     const sentence = /^The search stopped after 7 states, .* Look for code .* only grows .* Setting: toy; multiset\.$/;
     expect(() => expect(bounded).toHold()).toThrow(sentence);

@@ -40,14 +40,14 @@ beforeEach(() => {
 });
 
 describe("built packages", () => {
-  it("share what they share", async () => {
+  it("share one instance of a common module", async () => {
     const one = await load("one");
     const two = await load("two");
     expect(one["things"]).toEqual([]);
     expect(two["things"]).toBe(one["things"]);
   });
 
-  it("know where their sources are", async () => {
+  it("keep the locations of their sources", async () => {
     expect((await load("two"))["place"]).toMatch(/two\/src\/index\.ts$/);
   });
 
@@ -59,7 +59,7 @@ describe("built packages", () => {
     expect((await load("one"))["things"]).toEqual([1]);
   });
 
-  it("make vitest forget what it has rewritten before they changed", async () => {
+  it("invalidate Vitest's transform cache when they change", async () => {
     const keyNow = async () => {
       let key: CacheKeyIdGenerator | undefined;
       const { configureVitest } = nativePackages(root);
@@ -72,14 +72,14 @@ describe("built packages", () => {
     expect(await keyNow()).not.toBe(before);
   });
 
-  it("are those that exercises depend on, and no others", async () => {
+  it("include only the packages that exercises depend on", async () => {
     writePackage("three", "export {};");
     const { resolveId } = nativePackages(root);
     expect(await resolveId("@workbook/three")).toBeUndefined();
     expect(await resolveId("vitest")).toBeUndefined();
   });
 
-  it("tell what is wrong with a source", async () => {
+  it("report an error in a source file", async () => {
     writePackage("one", "export const = 1;");
     await expect(load("one")).rejects.toThrow(/index\.ts/);
   });

@@ -29,7 +29,7 @@ it.each<[string, Results, string | undefined]>([
   ["a hidden failure comes last", { a: "passed", b: "passed", c: "passed", d: "passed", secret: 1 }, "secret"],
 ])("%s", (_, results, shown) => expect(show(results)).toBe(shown));
 
-it("whichever requirements have ended, it names the failure that the whole grade shows, or none yet", () => {
+it("a partial grade names the same failure as the whole grade, or none yet", () => {
   const outcomes = ["passed", 1, 2] as const;
   for (let grade = 0; grade < outcomes.length ** ids.length; grade++) {
     const results = ids.map((id, index) => [id, outcomes[Math.floor(grade / 3 ** index) % 3]!] as const);

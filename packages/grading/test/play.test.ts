@@ -35,7 +35,7 @@ const kindsOf = (record: Awaited<ReturnType<typeof recordAfter>>) =>
 const ping = { from: "pinger", to: "ponger" };
 
 describe("a script on a learner's nodes", () => {
-  it("is drawn although nothing breaks, and can be replayed", async () => {
+  it("is drawn even without a violation, and can be replayed", async () => {
     const record = await recordAfter(toyCourse(), [{ do: "deliver", ...ping, type: "ping" }, { do: "settle" }]);
     expect(record).toMatchObject({ status: "passed", message: "" });
     expect(record.coverage).toContain("played");
@@ -43,7 +43,7 @@ describe("a script on a learner's nodes", () => {
     expect(decodeToken(record.trace).choices).toEqual(record.run?.steps.map(({ choice }) => choice));
   });
 
-  it("may pause a node: messages wait for it, and the token tells the pause", async () => {
+  it("can pause a node, which delays its messages and is recorded in the token", async () => {
     const script = [{ do: "pause", node: "ponger" }, { do: "settle" }, { do: "resume", node: "ponger" }] as const;
     const record = await recordAfter(toyCourse(), [...script, { do: "settle" }]);
     expect(kindsOf(record)).toBe("start start pause resume deliver deliver deliver deliver");
@@ -52,7 +52,7 @@ describe("a script on a learner's nodes", () => {
     expect(twice.message).toContain("ponger cannot pause: it is not up");
   });
 
-  it("may lose a message, repeat one, and crash a node between", async () => {
+  it("can drop a message, duplicate one, and crash a node in between", async () => {
     const script: NodeCommand[] = [
       { do: "repeat", ...ping },
       { do: "lose", ...ping },
@@ -77,7 +77,7 @@ describe("a script on a learner's nodes", () => {
     expect(kindsOf(record)).toBe("start start deliver");
   });
 
-  it("ends with the step that breaks a claim", async () => {
+  it("ends with the step that violates a property", async () => {
     const noCrash: Always = {
       kind: "always",
       name: "no crash",
@@ -98,13 +98,13 @@ describe("a script on a learner's nodes", () => {
     expect(record.message).toContain("no such round");
   });
 
-  it("is not started where it comes to an open question", async () => {
+  it("counts as not started if it reaches a todo", async () => {
     const course = toySubmission({ "ponger.ts": pongerThat('todo("1a: what do you answer?");') });
     const record = await recordAfter(course, [{ do: "settle" }]);
     expect(record).toMatchObject({ status: "not-started", message: "1a: what do you answer?" });
   });
 
-  it("that is none says where its mistake is", async () => {
+  it("is reported as an error if it's invalid", async () => {
     const record = await recordAfter(toyCourse(), [{ do: "delivers" } as never]);
     expect(record.status).toBe("error");
     expect(record.message).toContain("the script is invalid");

@@ -6,7 +6,7 @@ import { nodeSurroundings, type Repetition, repeatRun } from "@workbook/grading/
 import type { Choice } from "@workbook/harness";
 import { expect, it } from "vitest";
 
-it("performs each choice through the repetition, and returns a trace with the lines of the code", async () => {
+it("repeating a run performs each choice, and returns a trace with source lines", async () => {
   const target = { kind: "submission" } as const;
   const bundle = await bundleSubmission({ root: toyCourse(), exerciseId: toy, target, debug: true });
   const choices: Choice[] = [

@@ -12,18 +12,18 @@ const root = createTempFolder("numbers-");
 for (const id of ["01-commit", "20-lease-renewal", "20-lease", "20-raft"])
   mkdirSync(join(root, "exercises", id), { recursive: true });
 
-it("finds each by its full name, and asks for that if it gets the number", () => {
+it("exercises that share a number must be selected by their full names", () => {
   expect(findExercises(root, ["20-raft", "20-lease", "1"])).toEqual(["01-commit", "20-lease", "20-raft"]);
   expect(() => findExercises(root, ["20"])).toThrow(/20-lease or 20-lease-renewal or 20-raft; use the full name/);
 });
 
-it("takes the number for the exercise in whose folder a script runs", () => {
+it("a shared number means the exercise in whose folder the script runs", () => {
   const cwd = vi.spyOn(process, "cwd").mockReturnValue(join(root, "exercises", "20-raft"));
   onTestFinished(() => cwd.mockRestore());
   expect(findExercises(root, ["20"])).toEqual(["20-raft"]);
 });
 
-it("asks for the full name if a name fits several, even in the folder of one", () => {
+it("an ambiguous name is rejected, even in the folder of one of its exercises", () => {
   mkdirSync(join(root, "exercises", "21-paxos-commit"));
   mkdirSync(join(root, "exercises", "22-paxos-log"));
   const cwd = vi.spyOn(process, "cwd").mockReturnValue(join(root, "exercises", "22-paxos-log"));
@@ -51,7 +51,7 @@ it("suggests commands with the full name only where the number is shared", () =>
   expect(gradeCommand("01-commit", root, { kind: "submission" })).toBe("npm run grade -- 01");
 });
 
-it("tells the instructor's exercise from the course's, even on a track, but not from another of the instructor's", () => {
+it("an instructor's exercise is distinguished from the course's, even on a track, but not from another of their own", () => {
   const describeExercise = (id: string, strict: boolean) => {
     const exercise = { id, title: id, strict, track: { name: "Core", position: 1 } };
     writeFileSync(join(root, "exercises", id, "exercise.json"), JSON.stringify(exercise));

@@ -7,7 +7,7 @@ import { exerciseIds, findRoot, readTracks } from "../src/course.ts";
 
 const root = findRoot(import.meta.dirname);
 
-it("puts every prerequisite earlier in its own track, or in the core track", () => {
+it("every prerequisite comes earlier in its own track, or is in the core track", () => {
   const tracks = readTracks(root).filter(({ exercises }) => exercises.every(({ track }) => track));
   const core = tracks[0]!.exercises;
   const unmet = tracks.flatMap(({ exercises }) =>
@@ -27,7 +27,7 @@ it("orders the course's own exercises by number in every track", () => {
   }
 });
 
-it("lets the README's short path do without any other exercise", () => {
+it("the README's short path needs no other exercise", () => {
   const [, numbers = ""] = /short path.*?<!-- time: ([\d ]+) -->/s.exec(readFileSync(join(root, "README.md"), "utf8"))!;
   const ids = exerciseIds(root).filter((id) => numbers.split(" ").includes(id.slice(0, 2)));
   const neededIds = readTracks(root, ids).flatMap(({ exercises }) => exercises.flatMap((one) => one.prerequisites));

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { sortVisibleFirst } from "../src/vitest/options.ts";
 
 describe("a grade", () => {
-  test("takes exercise by exercise, what learners see before what is hidden", () => {
+  test("goes exercise by exercise, and runs visible requirements before hidden ones", () => {
     const files = [
       "/c/exercises/01-b/grading/hidden.test.ts",
       "/c/exercises/00-a/grading/hidden.test.ts",

@@ -168,7 +168,7 @@ describe("a call", () => {
   it.each([
     ["nothing", () => undefined],
     ["a set", () => new Set([1])],
-  ])("answered by %s is refused", async (_, onCharge) => {
+  ])("fails if its handler returns %s", async (_, onCharge) => {
     const stage = new Stage({ client: (ctx) => new Client(ctx), bank: () => ({ onCharge }) });
     await stage.start();
     expect((await stage.deliver("bank", "charge")).failure).toMatchSnapshot();

@@ -39,7 +39,7 @@ describe("fields as text", () => {
     expect(fields(node)).toMatchObject({ text: shown, complete: true });
   });
 
-  it("are equal for equal data only: order of insertion and aliasing included", () => {
+  it("are equal only for equal data with the same insertion order and aliasing", () => {
     const different = [
       { s: new Set([1, 2]) },
       { s: new Set([2, 1]) },
@@ -91,7 +91,7 @@ describe("fields as text", () => {
   });
 });
 
-describe("writing fields runs none of the node's own code", () => {
+describe("serializing a node's fields", () => {
   class Liar extends Set<number> {
     override [Symbol.iterator](): SetIterator<number> {
       throw new Error("asked");
@@ -115,11 +115,11 @@ describe("writing fields runs none of the node's own code", () => {
     ["toJSON and toString", { toJSON: () => 1, toString: () => "lie" }, "{ toJSON: <function>, toString: <function> }"],
     ["a date's getTime", Object.assign(new Date(5), { getTime: () => 6 }), "Date 5"],
     ["a class whose name is computed", new Renamed(), "{}"],
-  ])("such as %s", (_, node, shown) => {
+  ])("doesn't run %s", (_, node, shown) => {
     expect(text(node)).toBe(shown);
   });
 
-  it("except for a proxy's traps, whose errors it passes on", () => {
+  it("runs a proxy's traps, and passes their errors on", () => {
     const node = {
       bad: new Proxy(
         {},
@@ -134,7 +134,7 @@ describe("writing fields runs none of the node's own code", () => {
   });
 });
 
-describe("fields without measure are rejected", () => {
+describe("oversized fields are rejected", () => {
   const list = (length: number) => {
     let head: unknown;
     for (let n = 0; n < length; n++) head = { head };
@@ -142,9 +142,9 @@ describe("fields without measure are rejected", () => {
   };
 
   it.each<[string, unknown]>([
-    ["nested as deep as a long list", list(100_000)],
-    ["as long as nothing can need", new Array(1e9)],
-    ["as many", new Set(Array(200_000).keys())],
+    ["if they nest too deeply", list(100_000)],
+    ["if an array is too long", new Array(1e9)],
+    ["if a Set is too large", new Set(Array(200_000).keys())],
   ])("%s", (_, value) => {
     expect(() => fields({ value })).toThrow(expect.objectContaining({ name: "Refusal", rule: "too-large" }));
     expect(() => fields({ value })).toThrowErrorMatchingSnapshot();
@@ -181,7 +181,7 @@ describe("a value as one line", () => {
     });
   });
 
-  describe("what was thrown", () => {
+  describe("a thrown value", () => {
     const evil = Object.defineProperty(new Error("x"), "message", {
       get: () => {
         throw new Error("again");
@@ -202,11 +202,11 @@ describe("a value as one line", () => {
       ["a cycle", cycle],
       ["an error that throws again", evil],
       ["a proxy", new Proxy({}, { getPrototypeOf: trap, ownKeys: trap })],
-    ])("as %s is one line", (_, thrown) => {
+    ])("is described in one line: %s", (_, thrown) => {
       expect(describeThrown(thrown)).toMatchSnapshot();
     });
 
-    it("is never longer than 200 characters", () => {
+    it("is described in at most 200 characters", () => {
       expect(describeThrown(new Error("x".repeat(1000)))).toHaveLength(200);
     });
   });

@@ -18,34 +18,38 @@ import {
   silentOnceAcknowledged,
   tellsOneStory,
 } from "../src/index.ts";
-import { decide, deliver, reaches, rng, says, send } from "./support.ts";
+import { decide, deliver, reaches, rng, send, violationOf } from "./support.ts";
 
 const nodes = ["coordinator", "p1", "p2"];
 const yes = { type: "vote", vote: "yes" };
 const decision = (what: string) => ({ type: "decision", decision: what });
-const judged = (property: Always, ...events: Observed[]) => says(property, nodes, events);
+const violationAfter = (property: Always, ...events: Observed[]) => violationOf(property, nodes, events);
 
 describe("atomic commitment", () => {
-  it("AC1 is broken by two different decisions, and by nothing less", () => {
-    expect(judged(agreement, decide("p1", "commit"), decide("p2", "commit"))).toBeUndefined();
-    expect(judged(agreement, decide("p1", "commit"), decide("p2", "abort"))).toBe("p1 committed, but p2 aborted");
+  it("AC1 is violated only by two different decisions", () => {
+    expect(violationAfter(agreement, decide("p1", "commit"), decide("p2", "commit"))).toBeUndefined();
+    expect(violationAfter(agreement, decide("p1", "commit"), decide("p2", "abort"))).toBe(
+      "p1 committed, but p2 aborted",
+    );
   });
 
-  it("AC2 is broken by a node that decides otherwise after a crash", () => {
+  it("AC2 is violated by a node that changes its decision after a crash", () => {
     const crashed: Observed[] = [
       decide("p1", "commit"),
       { kind: "crash", node: "p1" },
       { kind: "restart", node: "p1" },
     ];
-    expect(judged(finality, ...crashed, decide("p1", "commit"))).toBeUndefined();
-    expect(judged(finality, ...crashed, decide("p1", "abort"))).toBe("p1 decided commit, and later it decided abort");
+    expect(violationAfter(finality, ...crashed, decide("p1", "commit"))).toBeUndefined();
+    expect(violationAfter(finality, ...crashed, decide("p1", "abort"))).toBe(
+      "p1 decided commit, and later it decided abort",
+    );
   });
 
   it("AC3 and AC4 name who decided against the votes", () => {
-    expect(judged(nobodyCommits, decide("p2", "commit"))).toMatch(/^p2 committed/);
-    expect(judged(nobodyAborts, decide("p2", "abort"))).toMatch(/^p2 aborted/);
-    expect(judged(nobodyCommits, decide("p2", "abort"))).toBeUndefined();
-    expect(judged(nobodyAborts, decide("p2", "commit"))).toBeUndefined();
+    expect(violationAfter(nobodyCommits, decide("p2", "commit"))).toMatch(/^p2 committed/);
+    expect(violationAfter(nobodyAborts, decide("p2", "abort"))).toMatch(/^p2 aborted/);
+    expect(violationAfter(nobodyCommits, decide("p2", "abort"))).toBeUndefined();
+    expect(violationAfter(nobodyAborts, decide("p2", "commit"))).toBeUndefined();
   });
 
   it("AC5 is reached when the last node has decided", () => {
@@ -58,7 +62,7 @@ describe("atomic commitment", () => {
     expect(reached(state)).toBe(true);
   });
 
-  it("who has nothing to decide is not waited for, where it is said who has", () => {
+  it("only the listed deciders have to decide", () => {
     const participants = ["p1", "p2"];
     const committed = participants.map((id) => decide(id, "commit"));
     expect(reaches(everybodyDecides(eventually, participants), nodes, committed)).toBe(true);
@@ -71,58 +75,60 @@ describe("atomic commitment", () => {
 describe("uncertainty", () => {
   it("forbids a decision between a Yes and the outcome", () => {
     const voted = send("p1", "coordinator", yes);
-    expect(judged(noDecisionInDoubt, voted, decide("p1", "abort"))).toMatch(/^p1 decided unilaterally/);
+    expect(violationAfter(noDecisionInDoubt, voted, decide("p1", "abort"))).toMatch(/^p1 decided unilaterally/);
     const told = deliver("p1", "coordinator", decision("abort"));
-    expect(judged(noDecisionInDoubt, voted, told, decide("p1", "abort"))).toBeUndefined();
-    expect(judged(noDecisionInDoubt, decide("p1", "abort"))).toBeUndefined();
+    expect(violationAfter(noDecisionInDoubt, voted, told, decide("p1", "abort"))).toBeUndefined();
+    expect(violationAfter(noDecisionInDoubt, decide("p1", "abort"))).toBeUndefined();
   });
 
   it("counts a Yes that arrives twice as one", () => {
     const rule = commitNeedsEveryYes("coordinator", ["p1", "p2"]);
     const vote = (from: string) => deliver("coordinator", from, yes);
-    expect(judged(rule, vote("p1"), vote("p1"), decide("coordinator", "commit"))).toMatch(/without a Yes from p2/);
-    expect(judged(rule, vote("p1"), vote("p2"), decide("coordinator", "commit"))).toBeUndefined();
+    expect(violationAfter(rule, vote("p1"), vote("p1"), decide("coordinator", "commit"))).toMatch(
+      /without a Yes from p2/,
+    );
+    expect(violationAfter(rule, vote("p1"), vote("p2"), decide("coordinator", "commit"))).toBeUndefined();
   });
 
-  it("needs every Yes for a pre-commit, too", () => {
+  it("requires every Yes before a pre-commit", () => {
     const rule = commitNeedsEveryYes("coordinator", ["p1", "p2"]);
     const [first, second] = ["p1", "p2"].map((from) => deliver("coordinator", from, yes));
     const preCommit = send("coordinator", "p1", { type: "preCommit" });
-    expect(judged(rule, first!, preCommit)).toMatch(/sent a pre-commit without a Yes from p2/);
-    expect(judged(rule, first!, second!, preCommit)).toBeUndefined();
+    expect(violationAfter(rule, first!, preCommit)).toMatch(/sent a pre-commit without a Yes from p2/);
+    expect(violationAfter(rule, first!, second!, preCommit)).toBeUndefined();
   });
 });
 
-describe("asking for the outcome", () => {
+describe("the property on inquiries", () => {
   const nodes = ["coordinator", "p1", "p2"];
   const rule = asksEveryNode("inquiry", { askers: ["p1"] });
   const ask = (to: string, times = 1) => Array.from({ length: times }, () => send("p1", to, { type: "inquiry" }));
 
-  it("may favour one node, but not leave another out", () => {
+  it("lets a node ask one peer more often, but not skip another", () => {
     const round = [...ask("coordinator", 8), ...ask("p2")];
-    expect(says(rule, nodes, [...round, ...round])).toBeUndefined();
-    expect(says(rule, nodes, [...round, ...ask("coordinator", 9)])).toMatch(
+    expect(violationOf(rule, nodes, [...round, ...round])).toBeUndefined();
+    expect(violationOf(rule, nodes, [...round, ...ask("coordinator", 9)])).toMatch(
       /keeps resending its inquiry, but not to p2/,
     );
   });
 
-  it("begins anew after a crash", () => {
+  it("resets its counts after a crash", () => {
     const life = [...ask("coordinator", 8), { kind: "crash", node: "p1" } as const];
-    expect(says(rule, nodes, [...life, ...life])).toBeUndefined();
+    expect(violationOf(rule, nodes, [...life, ...life])).toBeUndefined();
   });
 });
 
-describe("telling the outcome", () => {
+describe("a decision message", () => {
   const rule = silentOnceAcknowledged("coordinator");
   const tell = (to: string, what = "commit") => send("coordinator", to, decision(what));
   const ack = (from: string) => deliver("coordinator", from, { type: "ack" });
 
-  it("may be repeated while somebody has not acknowledged", () => {
-    expect(judged(rule, tell("p1"), tell("p2"), ack("p1"), tell("p1"), tell("p2"))).toBeUndefined();
+  it("may be retransmitted until every participant has acknowledged it", () => {
+    expect(violationAfter(rule, tell("p1"), tell("p2"), ack("p1"), tell("p1"), tell("p2"))).toBeUndefined();
   });
 
-  it("may not be repeated afterwards", () => {
-    expect(judged(rule, tell("p1"), tell("p2"), ack("p1"), ack("p2"), tell("p2"))).toMatch(
+  it("may not be retransmitted after the last acknowledgment", () => {
+    expect(violationAfter(rule, tell("p1"), tell("p2"), ack("p1"), ack("p2"), tell("p2"))).toMatch(
       /^coordinator sends the decision to p2 again/,
     );
   });
@@ -136,10 +142,10 @@ describe("telling the outcome", () => {
     expect(reaches(goal, nodes, [told, { kind: "crash", node: "p1" }])).toBe(true);
   });
 
-  it("is one story", () => {
+  it("must carry the same decision for every participant", () => {
     const one = tellsOneStory("coordinator");
-    expect(judged(one, tell("p1"), tell("p2"))).toBeUndefined();
-    expect(judged(one, tell("p1"), tell("p2", "abort"))).toBe(
+    expect(violationAfter(one, tell("p1"), tell("p2"))).toBeUndefined();
+    expect(violationAfter(one, tell("p1"), tell("p2", "abort"))).toBe(
       "coordinator sent the decision commit first, and the decision abort later",
     );
   });
@@ -152,46 +158,48 @@ describe("the end of a run", () => {
   const ack = (from: string) => deliver("coordinator", from, { type: "ack" });
   const vote = (from: string, what: string) => deliver("coordinator", from, { type: "vote", vote: what });
 
-  describe("silence at the end", () => {
+  describe("quiescence", () => {
     const again = [timer("coordinator"), tell("p1"), tell("p2")];
     const rule = fallsSilent({ teller: "coordinator", by: ["p1", "p2"] });
 
-    it("lets a timer repeat a message once after the decision, and not twice", () => {
+    it("allows one retransmission after the decision, but not two", () => {
       const once = [decide("coordinator", "commit"), tell("p1"), tell("p2"), ...again];
-      expect(says(fallsSilent(), nodes, once)).toBeUndefined();
-      expect(says(fallsSilent(), nodes, [...once, ...again])).toMatch(
+      expect(violationOf(fallsSilent(), nodes, once)).toBeUndefined();
+      expect(violationOf(fallsSilent(), nodes, [...once, ...again])).toMatch(
         /^coordinator waits for nothing, but keeps sending/,
       );
     });
 
-    it("begins for a coordinator with the last ack, and anew after a crash", () => {
+    it("is required of a coordinator after the last ack, and resets after a crash", () => {
       const waiting = [decide("coordinator", "commit"), ack("p1"), ...again, ...again, ...again];
-      expect(says(rule, nodes, waiting)).toBeUndefined();
+      expect(violationOf(rule, nodes, waiting)).toBeUndefined();
       const restarted: Observed[] = [
         ack("p2"),
         { kind: "crash", node: "coordinator" },
         decide("coordinator", "commit"),
       ];
-      expect(says(rule, nodes, [...waiting, ...restarted, ...again, ...again])).toBeUndefined();
-      expect(says(rule, nodes, [...waiting, ack("p2"), ...again, ...again])).toMatch(/^coordinator waits for nothing/);
+      expect(violationOf(rule, nodes, [...waiting, ...restarted, ...again, ...again])).toBeUndefined();
+      expect(violationOf(rule, nodes, [...waiting, ack("p2"), ...again, ...again])).toMatch(
+        /^coordinator waits for nothing/,
+      );
     });
 
-    it("allows any number of answers", () => {
+    it("allows any number of replies", () => {
       const answer = [deliver("p1", "p2", { type: "inquiry" }), send("p1", "p2", { type: "decision" })];
-      expect(says(rule, nodes, [decide("p1", "commit"), ...answer, ...answer, ...answer])).toBeUndefined();
+      expect(violationOf(rule, nodes, [decide("p1", "commit"), ...answer, ...answer, ...answer])).toBeUndefined();
     });
   });
 
   describe("a timeout without a failure", () => {
     const no = send("p1", "coordinator", { type: "vote", vote: "no" });
 
-    it("decides only for a participant that voted No", () => {
-      expect(says(decidesWithoutTimeout, nodes, [no, timer("p1"), decide("p1", "abort")])).toBeUndefined();
-      expect(says(decidesWithoutTimeout, nodes, [timer("p2"), decide("p2", "abort")])).toMatch(
+    it("may trigger a decision only in a participant that voted No", () => {
+      expect(violationOf(decidesWithoutTimeout, nodes, [no, timer("p1"), decide("p1", "abort")])).toBeUndefined();
+      expect(violationOf(decidesWithoutTimeout, nodes, [timer("p2"), decide("p2", "abort")])).toMatch(
         /^p2 decided only when its timer fired/,
       );
       const told = deliver("p2", "coordinator", { type: "abort" });
-      expect(says(decidesWithoutTimeout, nodes, [timer("p2"), told, decide("p2", "abort")])).toBeUndefined();
+      expect(violationOf(decidesWithoutTimeout, nodes, [timer("p2"), told, decide("p2", "abort")])).toBeUndefined();
     });
   });
 
@@ -200,8 +208,10 @@ describe("the end of a run", () => {
     const commit = decide("coordinator", "commit");
 
     it("forbids the commit, whatever the same participant votes later", () => {
-      expect(says(rule, nodes, [vote("p1", "yes"), vote("p1", "no"), commit])).toBeUndefined();
-      expect(says(rule, nodes, [vote("p1", "no"), vote("p1", "yes"), commit])).toMatch(/the first vote of p1 was No$/);
+      expect(violationOf(rule, nodes, [vote("p1", "yes"), vote("p1", "no"), commit])).toBeUndefined();
+      expect(violationOf(rule, nodes, [vote("p1", "no"), vote("p1", "yes"), commit])).toMatch(
+        /the first vote of p1 was No$/,
+      );
     });
   });
 });

@@ -43,20 +43,20 @@ const twoPhase = graphOf(...beginning, "cww", "ccw", "cwc", "ccc");
 const threePhase = graphOf(...beginning, "pww", "ppw", "pwp", "ppp", "cpp", "ccp", "cpc", "ccc");
 
 describe("the concurrency set", () => {
-  it("holds what occurs together, and nothing of the node itself", () => {
+  it("contains the concurrent states of other nodes, and none of the node's own", () => {
     const beside = stateNames(twoPhase, concurrencySet(twoPhase, named(twoPhase, "p1 c")));
     expect(beside.sort()).toEqual(["c c", "p2 c", "p2 w"]);
   });
 
-  it("is not what can be reached: p1 in w is never beside p2 in c while nobody was told to commit", () => {
+  it("of a waiting participant in three-phase commit has a pre-commit, but no commit", () => {
     const beside = stateNames(threePhase, concurrencySet(threePhase, named(threePhase, "p1 w")));
     expect(beside).not.toContain("p2 c");
     expect(beside).toContain("p2 p");
   });
 });
 
-describe("the fundamental theorem", () => {
-  it("tells two-phase commit from three-phase commit", () => {
+describe("Skeen's theorem", () => {
+  it("distinguishes two-phase commit from three-phase commit", () => {
     expect(isNonBlocking(twoPhase, voters)).toBe(false);
     expect(isNonBlocking(threePhase, voters)).toBe(true);
   });
@@ -70,19 +70,19 @@ describe("the fundamental theorem", () => {
     ).toEqual(["p1 w", "p2 w"]);
   });
 
-  it("calls a state committable when it takes every Yes to be in it", () => {
+  it("calls a state committable if reaching it requires every Yes", () => {
     expect(isCommittable(threePhase, named(threePhase, "p1 p"), voters)).toBe(true);
     expect(isCommittable(threePhase, named(threePhase, "p1 w"), voters)).toBe(false);
   });
 
-  it("has a first condition of its own: a prepared state beside commit and abort", () => {
+  it("can fail on its first condition alone: a state is concurrent with both commit and abort", () => {
     const graph = graphOf("www", "ppp", "cpp", "app");
     expect(besideBothOutcomes(graph).length).toBeGreaterThan(0);
     expect(noncommittableBesideCommit(graph, voters)).toEqual([]);
     expect(isNonBlocking(graph, voters)).toBe(false);
   });
 
-  it("has a second condition of its own: a commit beside a Yes, where nobody ever aborts beside it", () => {
+  it("can fail on its second condition alone: a noncommittable state is concurrent with a commit", () => {
     const graph = graphOf("wqq", "wwq", "www", "cww", "ccc");
     expect(besideBothOutcomes(graph)).toEqual([]);
     const breaking = noncommittableBesideCommit(graph, voters).map(({ state }) => state);
@@ -91,8 +91,8 @@ describe("the fundamental theorem", () => {
   });
 });
 
-describe("the judgement", () => {
-  it("names the state, both outcomes, and shows the commit", () => {
+describe("a violation of the first condition", () => {
+  it("names the state and both outcomes, and shows the run with the commit", () => {
     const flaw = noStateBesideBothOutcomes(twoPhase);
     expect(flaw?.sentence).toMatch(
       /^p1 can be in the same local state in two runs: in one, c has committed \(toy\); in the other, p2 has ab/,

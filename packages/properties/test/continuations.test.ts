@@ -15,17 +15,17 @@ function after(property: Always | Goal, events: readonly Observed[]) {
   return property.kind === "always" ? property.check(state) : property.reached(state);
 }
 
-describe("the continuations of a run", () => {
+describe("a property of a run's continuations", () => {
   const { nobodyDecides, seen } = continuationsOf(run);
 
-  it("are broken by a decision after its end", () => {
+  it("is violated by a decision after the run's end", () => {
     expect(after(nobodyDecides, run)).toBeFalsy();
     expect(after(nobodyDecides, [...run, decides("p")])).toMatch(
       /^p is not blocked: after the script, it can still decide abort/,
     );
   });
 
-  it("are no run that went another way", () => {
+  it("ignores runs with a different prefix", () => {
     const [start, ...rest] = run;
     expect(after(nobodyDecides, [start!, decides("p"), ...rest, decides("p")])).toBeFalsy();
     expect(after(seen, [...rest, start!])).toBe(false);
@@ -33,7 +33,7 @@ describe("the continuations of a run", () => {
   });
 });
 
-it("a node's position is how many effects it has had", () => {
+it("a node's position is the number of its effects so far", () => {
   expect(positionIn(run, "c")).toEqual({ effects: 1, crashed: true });
   expect(positionIn(run, "p")).toEqual({ effects: 0, crashed: false });
 });

@@ -1,7 +1,7 @@
 import type { NodeId, Observed } from "@workbook/harness";
 import { expect, it } from "vitest";
 import { type Cost, costsAtMost, Meter } from "../src/index.ts";
-import { decide, deliver, says, send } from "./support.ts";
+import { decide, deliver, send, violationOf } from "./support.ts";
 
 const start = (node: string): Observed => ({ kind: "start", node });
 const force = (node: string): Observed => ({ kind: "force", node });
@@ -43,7 +43,7 @@ it("messages within a host cost nothing and take no time", () => {
   expect(costOf(commit, () => "one")).toMatchObject({ messages: 0, delaysToDecide: 0, delaysInAll: 0, writeDelays: 2 });
 });
 
-it("what one step tells one host is one message, what two steps tell it is two", () => {
+it("messages to one host count once for each step that sends them", () => {
   const together = [start("a"), send("a", "b1", "x"), send("a", "b2", "x"), send("a", "c", "x")];
   const hostOf = (node: string) => node[0]!;
   expect(costOf(together, hostOf).messages).toBe(2);
@@ -53,7 +53,7 @@ it("what one step tells one host is one message, what two steps tell it is two",
   expect(costOf([...together, send("d", "b1", "x")], hostOf).messages).toBe(3);
 });
 
-it("a node is as late as its latest message, and equal messages arrive in the order in which they were sent", () => {
+it("a node's latency is that of its latest message, and equal messages arrive in FIFO order", () => {
   const relayed = [send("a", "b", "x"), deliver("b", "a", "x"), send("b", "c", "x")];
   const both = [...relayed, send("a", "c", "x"), deliver("c", "b", "x"), deliver("c", "a", "x"), decide("c", "commit")];
   expect(costOf(both)).toMatchObject({ delaysToDecide: 2, messages: 3 });
@@ -64,17 +64,17 @@ it("a node is as late as its latest message, and equal messages arrive in the or
   expect(costOf([...again, deliver("b", "a", "x")]).delaysInAll).toBe(3);
 });
 
-it("sequential forced writes are told from those at the same time", () => {
+it("sequential forced writes are distinguished from concurrent ones", () => {
   const apart = [force("a"), force("b"), send("a", "c", "x"), send("b", "c", "x")];
   const joined = [...apart, deliver("c", "a", "x"), deliver("c", "b", "x"), decide("c", "abort"), force("c")];
   expect(costOf(joined)).toMatchObject({ forcedWrites: 3, writesToDecide: 2, writeDelays: 1 });
 });
 
-it("a run that costs more than it may is told what is too much", () => {
-  expect(says(costsAtMost({ messages: 8, delaysInAll: 4 }), [], commit)).toBeUndefined();
-  expect(says(costsAtMost({ messages: 7 }), [], commit)).toBe("this run takes 8 messages, but the limit is 7");
+it("a run that exceeds its cost limit gets a message that names the excess", () => {
+  expect(violationOf(costsAtMost({ messages: 8, delaysInAll: 4 }), [], commit)).toBeUndefined();
+  expect(violationOf(costsAtMost({ messages: 7 }), [], commit)).toBe("this run takes 8 messages, but the limit is 7");
   expect(
-    says(
+    violationOf(
       costsAtMost({ messages: 3 }, (node) => (node === "c" ? "p1" : node)),
       [],
       commit,

@@ -24,7 +24,7 @@ describe("effects", () => {
     expect(noEffectTwice.check(after(shipped, shipped))).toBe('shop did the same thing twice: {"shipped":7}');
   });
 
-  it("are reached by the node that is asked for", () => {
+  it("satisfy a goal only at the node that it names", () => {
     const goal = effect(eventually, "the order is shipped", "shop", { shipped: 7 });
     expect(goal.reached(after(emit("other", { shipped: 7 })))).toBe(false);
     expect(goal.reached(after(emit("shop", { shipped: 7 })))).toBe(true);
@@ -32,7 +32,7 @@ describe("effects", () => {
 
   const shipped = { node: "shop", field: "shipped" };
 
-  it("are missing as long as one value is", () => {
+  it("don't satisfy a goal while any value is missing", () => {
     const goal = effectWithEach(eventually, "each order is shipped", shipped, [1, 12]);
     const some = after(emit("shop", { shipped: 12 }), emit("customer", { shipped: 1 }));
     expect(goal.reached(some)).toBe(false);
@@ -40,7 +40,7 @@ describe("effects", () => {
     expect(goal.reached(after(emit("shop", { shipped: 12 }), emit("shop", { shipped: 1 })))).toBe(true);
   });
 
-  it("may have only the values that are wanted, beside effects of other kinds", () => {
+  it("must have the expected values, unless they're of another kind", () => {
     const { check } = effectOnlyWith(shipped, [1, 12]);
     expect(check(after(emit("shop", { shipped: 12 }), emit("shop", "closed"), emit("other", { shipped: 2 })))).toBe(
       undefined,
@@ -57,7 +57,7 @@ describe("effects", () => {
   });
 });
 
-describe("exactly once in effect", () => {
+describe("the exactly-once property", () => {
   const effects = followEffects((node, record) => (node === "bank" ? String(record) : undefined));
   const { check } = exactlyOnce(effects);
 
@@ -66,18 +66,18 @@ describe("exactly once in effect", () => {
   const after = (...events: Observed[]) =>
     events.reduce((had, event) => effects.observe(had, event), effects.initial([]));
 
-  it("is broken by the same effect on stable storage twice, and by nothing else", () => {
+  it("is violated only if the same effect reaches stable storage twice", () => {
     expect(check(after(force("charge a"), force("charge b"), force("charge a", "elsewhere")))).toBeUndefined();
     expect(check(after(force("charge a"), force("charge b"), force("charge a")))).toBe("charge a took effect twice");
   });
 
-  it("counts what a replaced log adds, and not what it keeps", () => {
+  it("counts the records that a compaction adds, and not those that it keeps", () => {
     expect(check(after(force("charge a"), replace("charge a", "charge b")))).toBeUndefined();
     expect(check(after(replace("charge a", "charge a")))).toBe("charge a took effect twice");
     expect(check(after(force("charge a"), replace(), force("charge a")))).toBe("charge a took effect twice");
   });
 
-  it("is reached when the effect was had", () => {
+  it("reaches its goal once the effect has happened", () => {
     const { reached } = tookEffect(eventually, effects, "charge a");
     expect(reached(after(force("charge b")))).toBe(false);
     expect(reached(after(force("charge a")))).toBe(true);

@@ -21,7 +21,7 @@ describe("conservation", () => {
   });
   const after = (...events: Observed[]) => events.reduce((all, event) => cents.observe(all, event), cents.initial([]));
 
-  it("is broken while something is between two places, or is there twice", () => {
+  it("is violated while an amount is in transit or counted twice", () => {
     const { check, name } = conservation(cents);
     expect(name).toBe("conservation of money");
     expect(check(after(move("ann", -300), move("shop", 300)))).toBe(false);
@@ -31,13 +31,13 @@ describe("conservation", () => {
     );
   });
 
-  it("is a goal, too, for what takes more than one step", () => {
+  it("can be a goal for transfers that take several steps", () => {
     const { reached } = conserved(eventually, cents);
     expect(reached(after(move("ann", -300)))).toBe(false);
     expect(reached(after(move("ann", -300), move("shop", 300)))).toBe(true);
   });
 
-  it("takes nothing that is not there", () => {
+  it("forbids a negative balance", () => {
     const { check } = neverNegative(cents);
     expect(check(after(move("ann", -1000)))).toBeUndefined();
     expect(check(after(move("ann", -1001)))).toMatch(/^ann holds -1: a node took more money/);
@@ -58,12 +58,12 @@ describe("the status that readers see", () => {
   const after = (...events: Observed[]) =>
     events.reduce((all, event) => status.observe(all, event), status.initial([]));
 
-  it("what is seen goes through the stages, may leave some out, and may be seen again", () => {
+  it("may skip or repeat stages as it advances", () => {
     expect(check(after(see("placed"), see("placed"), see("paid"), see("completed"), see("completed")))).toBeUndefined();
     expect(check(after(see("placed"), see("cancelled"), see("placed", "order 2")))).toBeUndefined();
   });
 
-  it("it goes back neither to an earlier stage nor from one end to another, nor to one that there is not", () => {
+  it("may not go backward, switch between final stages, or be unknown", () => {
     expect(check(after(see("paid"), see("placed")))).toBe('a reader saw order 1 as "paid", and later as "placed"');
     expect(check(after(see("cancelled"), see("completed")))).toBe(
       'a reader saw order 1 as "cancelled", and later as "completed"',
@@ -71,13 +71,13 @@ describe("the status that readers see", () => {
     expect(check(after(see("lost")))).toMatch(/^a reader saw order 1 as "lost", but the only stages are placed/);
   });
 
-  it("what was first wrong is kept", () => {
+  it("is reported by its first violation", () => {
     expect(check(after(see("paid"), see("placed"), see("completed")))).toBe(
       'a reader saw order 1 as "paid", and later as "placed"',
     );
   });
 
-  it("a stage is reached when it is the last that was seen", () => {
+  it("has reached a stage if that was the last one read", () => {
     const { reached } = isSeen(sometimes, status, { of: "order 1", status: "completed" });
     expect(reached(after(see("paid")))).toBe(false);
     expect(reached(after(see("completed")))).toBe(true);

@@ -17,7 +17,7 @@ function recordOf(fields: Iterable<readonly [string, number]>): Numbers {
 const textOf = (record: Numbers) => canonical(record as unknown as Plain);
 
 describe("a persistent record", () => {
-  it("holds what a map holds, whatever is set and taken away", () => {
+  it("behaves like a Map under any sequence of writes and deletions", () => {
     const below = rng(1);
     const map = new Map<string, number>();
     let record: Numbers = noFields;
@@ -44,7 +44,7 @@ describe("a persistent record", () => {
     }
   });
 
-  it("is not changed by what is made of it, and is the same where nothing changes", () => {
+  it("is never mutated, and an update that changes nothing returns the same record", () => {
     const before = recordOf([
       ["a", 1],
       ["b", 2],
@@ -61,7 +61,7 @@ describe("a persistent record", () => {
     expect(withField(before, "c", undefined)).toBe(before);
   });
 
-  it("shares with the one before all but a few of its fields", () => {
+  it("shares all but a few fields with its previous version", () => {
     const names = Array.from({ length: 4096 }, (_, at) => `c${at % 5}.${at >> 3}.${at % 8}`);
     const before = recordOf(names.map((name) => [name, 0]));
     const known = new Set(partsOf(before));

@@ -18,7 +18,7 @@ import {
   promisesAreStable,
   staysForgotten,
 } from "../src/index.ts";
-import { decide, deliver, reaches, says, send } from "./support.ts";
+import { decide, deliver, reaches, send, violationOf } from "./support.ts";
 
 const nodes = ["coordinator", "p1", "p2"];
 const vote = (node: string, what: string) => send(node, "coordinator", { type: "vote", vote: what });
@@ -32,7 +32,7 @@ const crash = (node: string): Observed => ({ kind: "crash", node });
 const restart = (node: string): Observed => ({ kind: "restart", node });
 
 describe("votes", () => {
-  it("are assigned in every way, or once of each kind", () => {
+  it("are enumerated in every combination, or once for each kind", () => {
     expect(assignments(2)).toEqual([
       ["yes", "yes"],
       ["yes", "no"],
@@ -48,125 +48,133 @@ describe("votes", () => {
     expect(allYes(2)).toEqual(["yes", "yes"]);
   });
 
-  it("are constant, across crashes", () => {
-    expect(says(constantVote, nodes, [vote("p1", "yes"), vote("p2", "no"), vote("p1", "yes")])).toBeUndefined();
-    expect(says(constantVote, nodes, [vote("p1", "no"), restart("p1"), vote("p1", "yes")])).toMatch(
+  it("must not change, even across crashes", () => {
+    expect(violationOf(constantVote, nodes, [vote("p1", "yes"), vote("p2", "no"), vote("p1", "yes")])).toBeUndefined();
+    expect(violationOf(constantVote, nodes, [vote("p1", "no"), restart("p1"), vote("p1", "yes")])).toMatch(
       /^p1 voted both Yes and No/,
     );
     const second = [vote("p1", "yes"), vote("p2", "yes"), vote("p2", "no")];
-    expect(says(constantVote, nodes, second)).toMatch(/^p2 voted both Yes and No/);
+    expect(violationOf(constantVote, nodes, second)).toMatch(/^p2 voted both Yes and No/);
   });
 
-  it("do not bind whoever has been told that the transaction is aborted, as far as a No goes", () => {
+  it("may change from Yes to No once the participant has learned of the abort", () => {
     const told = deliver("p1", "coordinator", { type: "decision", decision: "abort" });
-    expect(says(constantVote, nodes, [vote("p1", "yes"), told, vote("p1", "no")])).toBeUndefined();
-    expect(says(constantVote, nodes, [vote("p1", "no"), told, vote("p1", "yes")])).toMatch(/^p1 voted both Yes and No/);
-    expect(says(constantVote, nodes, [vote("p2", "yes"), told, vote("p2", "no")])).toMatch(/^p2 voted both Yes and No/);
+    expect(violationOf(constantVote, nodes, [vote("p1", "yes"), told, vote("p1", "no")])).toBeUndefined();
+    expect(violationOf(constantVote, nodes, [vote("p1", "no"), told, vote("p1", "yes")])).toMatch(
+      /^p1 voted both Yes and No/,
+    );
+    expect(violationOf(constantVote, nodes, [vote("p2", "yes"), told, vote("p2", "no")])).toMatch(
+      /^p2 voted both Yes and No/,
+    );
   });
 });
 
 describe("the commit point", () => {
   const rule = commitPoint("coordinator", ["p1", "p2"]);
 
-  it("lies between the last Yes and the first commit that is told", () => {
-    expect(says(rule, nodes, [heard("p1"), heard("p2"), stable("coordinator"), tell("p1", "commit")])).toBeUndefined();
-    expect(says(rule, nodes, [heard("p1"), heard("p2"), tell("p2", "commit")])).toMatch(
+  it("lies between the last Yes and the first commit message", () => {
+    expect(
+      violationOf(rule, nodes, [heard("p1"), heard("p2"), stable("coordinator"), tell("p1", "commit")]),
+    ).toBeUndefined();
+    expect(violationOf(rule, nodes, [heard("p1"), heard("p2"), tell("p2", "commit")])).toMatch(
       /^coordinator told p2 to commit before/,
     );
   });
 
-  it("is no record from before, none of a participant, and no emptied log", () => {
+  it("can't be an earlier record, a participant's record, or an emptied log", () => {
     const votes = [heard("p1"), heard("p1"), stable("coordinator"), heard("p2"), stable("p1")];
-    expect(says(rule, nodes, [...votes, tell("p1", "commit")])).toMatch(/^coordinator told p1 to commit before/);
+    expect(violationOf(rule, nodes, [...votes, tell("p1", "commit")])).toMatch(/^coordinator told p1 to commit before/);
     const emptied: Observed = { kind: "compact", node: "coordinator", records: [] };
-    expect(says(rule, nodes, [...votes, emptied, tell("p1", "commit")])).toMatch(
+    expect(violationOf(rule, nodes, [...votes, emptied, tell("p1", "commit")])).toMatch(
       /^coordinator told p1 to commit before/,
     );
   });
 
-  it("does not concern aborts", () => {
-    expect(says(rule, nodes, [heard("p1"), tell("p1", "abort")])).toBeUndefined();
+  it("isn't required for an abort", () => {
+    expect(violationOf(rule, nodes, [heard("p1"), tell("p1", "abort")])).toBeUndefined();
   });
 });
 
-describe("a promise", () => {
-  it("is on stable storage before it is given", () => {
-    expect(says(promisesAreStable, nodes, [stable("p1"), vote("p1", "yes"), vote("p2", "no")])).toBeUndefined();
-    expect(says(promisesAreStable, nodes, [stable("p1"), vote("p2", "yes")])).toMatch(/^p2 voted Yes before forcing/);
+describe("a Yes vote", () => {
+  it("must be on stable storage before it's sent", () => {
+    expect(violationOf(promisesAreStable, nodes, [stable("p1"), vote("p1", "yes"), vote("p2", "no")])).toBeUndefined();
+    expect(violationOf(promisesAreStable, nodes, [stable("p1"), vote("p2", "yes")])).toMatch(
+      /^p2 voted Yes before forcing/,
+    );
   });
 
-  it("may be repeated by who has been told the outcome, and decided again after a crash", () => {
+  it("doesn't put a participant back in doubt once it knows the outcome, even after a crash", () => {
     const told = [vote("p1", "yes"), deliver("p1", "coordinator", { type: "decision", decision: "commit" })];
     const later = [decide("p1", "commit"), vote("p1", "yes"), restart("p1"), decide("p1", "commit")];
-    expect(says(noDecisionInDoubt, nodes, [...told, ...later])).toBeUndefined();
+    expect(violationOf(noDecisionInDoubt, nodes, [...told, ...later])).toBeUndefined();
   });
 });
 
 describe("forced writes", () => {
   const rule = forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 });
 
-  it("are counted from the first vote that the coordinator hears", () => {
+  it("are counted from the first vote that the coordinator receives", () => {
     const begun = [force("coordinator"), heard("p1"), force("coordinator")];
-    expect(says(rule, nodes, begun)).toBeUndefined();
-    expect(says(rule, nodes, [...begun, force("coordinator")])).toMatch(/^coordinator forced its log 2 times/);
+    expect(violationOf(rule, nodes, begun)).toBeUndefined();
+    expect(violationOf(rule, nodes, [...begun, force("coordinator")])).toMatch(/^coordinator forced its log 2 times/);
   });
 
   it("are counted until the acks", () => {
     const participant = [force("p1"), force("p1"), ack("p1"), force("p1")];
-    expect(says(rule, nodes, participant)).toBeUndefined();
+    expect(violationOf(rule, nodes, participant)).toBeUndefined();
     const coordinator = [heard("p1"), force("coordinator"), ack("p1"), ack("p2"), force("coordinator")];
-    expect(says(rule, nodes, coordinator)).toBeUndefined();
-    expect(says(rule, nodes, [force("p2"), force("p2"), force("p2")])).toMatch(/^p2 forced its log 3 times/);
+    expect(violationOf(rule, nodes, coordinator)).toBeUndefined();
+    expect(violationOf(rule, nodes, [force("p2"), force("p2"), force("p2")])).toMatch(/^p2 forced its log 3 times/);
   });
 });
 
-describe("a coordinator whose duty has ended", () => {
+describe("a coordinator that has logged its end record", () => {
   const rule = staysForgotten("coordinator");
   const goal = endsItsDuty(sometimes, "coordinator");
   const end = { type: "end" };
   const ended: Observed[] = [{ kind: "stable", node: "coordinator", record: end }];
   const inquiry = deliver("coordinator", "p1", { type: "inquiry" });
 
-  it("answers who asks, and tells nobody else", () => {
-    expect(says(rule, nodes, [...ended, inquiry, tell("p1", "abort")])).toBeUndefined();
+  it("replies to inquiries, and sends nothing else", () => {
+    expect(violationOf(rule, nodes, [...ended, inquiry, tell("p1", "abort")])).toBeUndefined();
     const unasked = [...ended, inquiry, heard("p2"), tell("p2", "abort")];
-    expect(says(rule, nodes, unasked)).toMatch(/^coordinator sends a decision to p2, which has not asked/);
+    expect(violationOf(rule, nodes, unasked)).toMatch(/^coordinator sends a decision to p2, which has not asked/);
   });
 
-  it("decides nothing more", () => {
+  it("makes no further decision", () => {
     const again = [...ended, crash("coordinator"), restart("coordinator"), decide("coordinator", "abort")];
-    expect(says(rule, nodes, again)).toMatch(/^coordinator decides/);
+    expect(violationOf(rule, nodes, again)).toMatch(/^coordinator decides/);
   });
 
-  it("has not ended when a crash lost the record", () => {
+  it("isn't finished if a crash has lost the record", () => {
     const written: Observed = { kind: "write", node: "coordinator", record: end };
     expect(reaches(goal, nodes, [written])).toBe(true);
-    expect(says(rule, nodes, [written, tell("p1", "commit")])).toMatch(
+    expect(violationOf(rule, nodes, [written, tell("p1", "commit")])).toMatch(
       /^coordinator sends a decision to p1, which has not asked/,
     );
     const lost = [written, crash("coordinator"), restart("coordinator")];
     expect(reaches(goal, nodes, lost)).toBe(false);
-    expect(says(rule, nodes, [...lost, tell("p1", "commit")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [...lost, tell("p1", "commit")])).toBeUndefined();
   });
 
-  it("has ended by a log that says nothing else", () => {
+  it("is finished even if a compaction leaves only that record", () => {
     expect(reaches(goal, nodes, [{ kind: "compact", node: "coordinator", records: [end] }])).toBe(true);
     expect(reaches(goal, nodes, [{ kind: "compact", node: "coordinator", records: [] }])).toBe(false);
   });
 });
 
-describe("everybody who is up", () => {
+describe("the nodes that are up", () => {
   const votes = [...up("coordinator", "p1", "p2"), vote("p1", "yes"), vote("p2", "yes")];
   const stuck = everybodyUpIsInDoubt(sometimes, ["p1", "p2"]);
   const settled = everybodyUpKnowsOrIsInDoubt(eventually, ["p1", "p2"]);
 
-  it("is in doubt when all have voted Yes and the coordinator is down", () => {
+  it("are in doubt if all have voted Yes and the coordinator is down", () => {
     expect(reaches(stuck, nodes, votes)).toBe(false);
     expect(reaches(stuck, nodes, [...votes, crash("coordinator")])).toBe(true);
     expect(reaches(stuck, nodes, [...votes, crash("coordinator"), restart("coordinator")])).toBe(false);
   });
 
-  it("is in doubt when one comes back with a log that may say so", () => {
+  it("are in doubt if one restarts with a log that may hold a Yes vote", () => {
     const [, , , first] = votes;
     const second = [...up("coordinator", "p1", "p2"), first!, crash("coordinator")];
     const back = [crash("p2"), restart("p2")];
@@ -176,7 +184,7 @@ describe("everybody who is up", () => {
     expect(reaches(stuck, nodes, [...second, stable("coordinator"), ...back, restart("coordinator")])).toBe(false);
   });
 
-  it("is not in doubt when one knows, whatever it votes once more", () => {
+  it("aren't all in doubt if one knows the decision, even if it votes again", () => {
     const known = [...votes, crash("coordinator"), decide("p1", "commit"), vote("p1", "yes")];
     expect(reaches(stuck, nodes, known)).toBe(false);
     expect(reaches(settled, nodes, known)).toBe(false);
@@ -229,14 +237,18 @@ describe("if only participants that voted Yes are up", () => {
 describe("the size of a log", () => {
   const record = (node: string): Observed => ({ kind: "stable", node, record: "r" });
 
-  function says(most: number, ...events: Observed[]): string | false | undefined {
+  function violationOf(most: number, ...events: Observed[]): string | false | undefined {
     const { monitor, check } = logHoldsAtMost("a", most);
     return check(events.reduce((state, event) => monitor.observe(state, event), monitor.initial([])));
   }
 
   it("a log is too long when it holds more stable records than needed, after compaction", () => {
-    expect(says(2, record("a"), record("a"), record("b"))).toBe(false);
-    expect(says(2, record("a"), record("a"), record("a"))).toMatch(/^the log of a has 3 records, but the limit is 2/);
-    expect(says(2, record("a"), record("a"), { kind: "compact", node: "a", records: ["r"] }, record("a"))).toBe(false);
+    expect(violationOf(2, record("a"), record("a"), record("b"))).toBe(false);
+    expect(violationOf(2, record("a"), record("a"), record("a"))).toMatch(
+      /^the log of a has 3 records, but the limit is 2/,
+    );
+    expect(violationOf(2, record("a"), record("a"), { kind: "compact", node: "a", records: ["r"] }, record("a"))).toBe(
+      false,
+    );
   });
 });

@@ -1,7 +1,7 @@
 import type { Observed } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { everyRequestAnswered, repeatsOnlyAfterWaiting } from "../src/index.ts";
-import { deliver, reaches, says, send } from "./support.ts";
+import { deliver, reaches, send, violationOf } from "./support.ts";
 
 describe("a request", () => {
   const nodes = ["customer", "shop"];
@@ -10,23 +10,23 @@ describe("a request", () => {
 
   const goal = everyRequestAnswered({ node: "shop", request: "order", answer: "receipt", key: "id" });
 
-  it("is answered each time", () => {
+  it("needs a reply each time that it arrives", () => {
     expect(reaches(goal, nodes, [order(1), receipt(1)])).toBe(true);
     expect(reaches(goal, nodes, [order(1), receipt(1), order(1)])).toBe(false);
     expect(reaches(goal, nodes, [order(1), order(1), receipt(1)])).toBe(true);
   });
 
-  it("is answered by its own answer", () => {
+  it("is answered only by the matching reply", () => {
     expect(reaches(goal, nodes, [order(1), order(2), receipt(2)])).toBe(false);
     expect(reaches(goal, nodes, [order(1), order(2), receipt(2), receipt(1)])).toBe(true);
   });
 
-  it("needs no answer after a crash of the node that owes it", () => {
+  it("needs no reply after its receiver crashes", () => {
     expect(reaches(goal, nodes, [order(1), { kind: "crash", node: "customer" }])).toBe(false);
     expect(reaches(goal, nodes, [order(1), { kind: "crash", node: "shop" }])).toBe(true);
   });
 
-  it("is answered to the node that asks, if the messages have no key", () => {
+  it("is matched to its reply by node if the messages have no key", () => {
     const asks = (from: string) => deliver("shop", from, { type: "question" });
     const answers = everyRequestAnswered({ node: "shop", request: "question", answer: "reply" });
     expect(reaches(answers, nodes, [asks("a"), asks("b"), send("shop", "a", { type: "reply" })])).toBe(false);
@@ -39,26 +39,26 @@ describe("a request", () => {
   const timer = (node: string): Observed => ({ kind: "timer", node, name: "patience" });
 
   const rule = repeatsOnlyAfterWaiting({ node: "shop", request: "order", answer: "receipt", key: "id" });
-  const judged = (...events: Observed[]) => says(rule, ["customer", "shop"], events);
+  const violationAfter = (...events: Observed[]) => violationOf(rule, ["customer", "shop"], events);
 
-  it("is repeated after a timer or a sleep", () => {
-    expect(judged(order(1), timer("customer"), order(1), receipt(1), order(2))).toBeUndefined();
-    expect(judged(order(1), { kind: "wake", node: "customer" }, order(1))).toBeUndefined();
+  it("may be retried after a timer or a sleep", () => {
+    expect(violationAfter(order(1), timer("customer"), order(1), receipt(1), order(2))).toBeUndefined();
+    expect(violationAfter(order(1), { kind: "wake", node: "customer" }, order(1))).toBeUndefined();
   });
 
-  it("is not repeated at once", () => {
+  it("may not be retried immediately", () => {
     const early = "customer sends the order id=2 again, without waiting for the receipt";
-    expect(judged(order(1), receipt(1), order(2), receipt(1), order(2))).toBe(early);
-    expect(judged(order(2), timer("shop"), order(2))).toBe(early);
-    expect(judged(order(2), order(2, "neighbour"))).toBeUndefined();
+    expect(violationAfter(order(1), receipt(1), order(2), receipt(1), order(2))).toBe(early);
+    expect(violationAfter(order(2), timer("shop"), order(2))).toBe(early);
+    expect(violationAfter(order(2), order(2, "neighbour"))).toBeUndefined();
   });
 
-  it("is not repeated after its answer", () => {
+  it("may not be retried after its reply", () => {
     const needless = "customer sends the order id=1 again, although it already has the receipt";
-    expect(judged(order(1), receipt(1), timer("customer"), order(1))).toBe(needless);
+    expect(violationAfter(order(1), receipt(1), timer("customer"), order(1))).toBe(needless);
   });
 
-  it("may be repeated after a crash of its sender", () => {
-    expect(judged(order(1), receipt(1), { kind: "crash", node: "customer" }, order(1))).toBeUndefined();
+  it("may be retried after its sender crashes", () => {
+    expect(violationAfter(order(1), receipt(1), { kind: "crash", node: "customer" }, order(1))).toBeUndefined();
   });
 });

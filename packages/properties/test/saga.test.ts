@@ -38,14 +38,14 @@ function stateAfter<S>(monitor: Monitor<S>, events: readonly Observed[]): S {
   return events.reduce((state, event) => monitor.observe(state, event), monitor.initial([]));
 }
 
-function says({ monitor, check }: Always, ...events: Observed[]): string | false | undefined {
+function violationOf({ monitor, check }: Always, ...events: Observed[]): string | false | undefined {
   return check(stateAfter(monitor, events));
 }
 
 describe("the saga guarantee", () => {
   const sagas = followSagas(steps, readEffect);
   const guarantee = sagaGuarantee(sagas);
-  const judge = (...effects: string[]) => says(guarantee, ...effects.map((what) => force(what)));
+  const judge = (...effects: string[]) => violationOf(guarantee, ...effects.map((what) => force(what)));
 
   it("allows T1 … Tn, and T1 … Tj Cj … C1 for every j < n", () => {
     expect(judge("reserve", "charge", "ship")).toBeUndefined();
@@ -53,7 +53,7 @@ describe("the saga guarantee", () => {
     expect(judge("reserve", "charge", "refund", "release")).toBeUndefined();
   });
 
-  it("forbids steps out of order, repeated, or after the saga has turned back", () => {
+  it("forbids steps that are out of order, repeated, or taken after compensation has begun", () => {
     expect(judge("charge")).toMatch(/^charge took effect before reserve/);
     expect(judge("reserve", "reserve")).toBe("reserve took effect twice");
     expect(judge("reserve", "charge", "refund", "charge")).toBe("charge took effect again, after refund");
@@ -63,20 +63,20 @@ describe("the saga guarantee", () => {
     expect(judge("reserve", "release", "reserve")).toBe("reserve took effect again, after release");
   });
 
-  it("forbids compensations out of order, repeated, or of what never happened", () => {
+  it("forbids compensations that are out of order, repeated, or for a step that never happened", () => {
     expect(judge("reserve", "charge", "release")).toMatch(/^release took effect before refund/);
     expect(judge("reserve", "charge", "refund", "refund")).toBe("refund took effect twice");
     expect(judge("reserve", "refund")).toBe("refund took effect, but charge had not: there was nothing to undo");
   });
 
-  it("forbids to go back once the pivot, or else the last step, has taken effect", () => {
+  it("forbids compensation once the pivot, or else the last step, has taken effect", () => {
     expect(judge("reserve", "charge", "ship", "refund")).toMatch(/^refund took effect after ship/);
     const early = followSagas([steps[0]!, { ...steps[1]!, pivot: true }, steps[2]!], readEffect);
-    const sentence = says(sagaGuarantee(early), force("reserve"), force("charge"), force("refund"));
+    const sentence = violationOf(sagaGuarantee(early), force("reserve"), force("charge"), force("refund"));
     expect(sentence).toMatch(/^refund took effect after charge, the pivot/);
   });
 
-  it("counts what a log holds for the first time when it is replaced, and nothing that was had before", () => {
+  it("counts only the new records in a compacted log", () => {
     const replace = (...whats: string[]): Observed => {
       return { kind: "compact", node: "service", records: whats.map((what) => `s ${what}`) };
     };
@@ -86,16 +86,18 @@ describe("the saga guarantee", () => {
     expect(after(force("reserve"), replace("release"), replace(), replace("release"))).toEqual({
       s: { done: 1, standing: 0 },
     });
-    expect(says(guarantee, replace("reserve"), replace("refund"))).toMatch(/^refund took effect, but charge had not/);
+    expect(violationOf(guarantee, replace("reserve"), replace("refund"))).toMatch(
+      /^refund took effect, but charge had not/,
+    );
   });
 
-  it("judges each saga for itself", () => {
+  it("checks each saga separately", () => {
     const events = [force("reserve", "a"), force("reserve", "b"), force("charge", "b"), force("release", "a")];
-    expect(says(guarantee, ...events)).toBeUndefined();
-    expect(says(guarantee, ...events, force("charge", "b"))).toBe("charge took effect twice");
+    expect(violationOf(guarantee, ...events)).toBeUndefined();
+    expect(violationOf(guarantee, ...events, force("charge", "b"))).toBe("charge took effect twice");
   });
 
-  it("is at its end when all steps stand or none does", () => {
+  it("considers a saga finished if all of its steps are in effect, or none", () => {
     const reached = (goal: { reached(state: unknown): boolean }, ...effects: string[]) =>
       goal.reached(
         stateAfter(
@@ -113,7 +115,7 @@ describe("the saga guarantee", () => {
     expect(reached(sagaGoesBack(sometimes, sagas, 2), "reserve", "release")).toBe(false);
   });
 
-  it("is named, with the step on which it is stuck, if it never ends", () => {
+  it("names a saga that never ends, and the step on which it's stuck", () => {
     const missing = (...effects: string[]) =>
       sagasEnd(eventually, sagas, steps).missing?.(
         stateAfter(
@@ -126,31 +128,31 @@ describe("the saga guarantee", () => {
   });
 });
 
-describe("what is said of a saga", () => {
+describe("a saga's reported status", () => {
   const claims = followClaims(steps, readEffect, readClaim);
   const truth = truthfulEnd(claims);
   const announced = announcedEffects(claims);
   const back = [force("reserve"), force("release")];
   const forward = [force("reserve"), force("charge"), force("ship")];
 
-  it("is a true end only when all steps stand, or none does", () => {
-    expect(says(truth, ...forward, say("completed"))).toBeUndefined();
-    expect(says(truth, ...back, say("compensated"))).toBeUndefined();
-    expect(says(truth, force("reserve"), say("completed"))).toMatch(/charge had not taken effect$/);
-    expect(says(truth, force("reserve"), say("compensated"))).toMatch(/reserve had not been undone$/);
+  it("may be final only if all steps are in effect, or none", () => {
+    expect(violationOf(truth, ...forward, say("completed"))).toBeUndefined();
+    expect(violationOf(truth, ...back, say("compensated"))).toBeUndefined();
+    expect(violationOf(truth, force("reserve"), say("completed"))).toMatch(/charge had not taken effect$/);
+    expect(violationOf(truth, force("reserve"), say("compensated"))).toMatch(/reserve had not been undone$/);
   });
 
-  it("may not become untrue, nor be taken back", () => {
-    expect(says(truth, say("compensated"), force("reserve"))).toMatch(
+  it("may not become false or be retracted", () => {
+    expect(violationOf(truth, say("compensated"), force("reserve"))).toMatch(
       /^the saga reported that it was compensated, but then/,
     );
-    expect(says(truth, ...forward, say("completed"), say("running"))).toMatch(
+    expect(violationOf(truth, ...forward, say("completed"), say("running"))).toMatch(
       /completed, and later that it was running$/,
     );
-    expect(says(truth, ...forward, say("completed"), say("completed"))).toBeUndefined();
+    expect(violationOf(truth, ...forward, say("completed"), say("completed"))).toBeUndefined();
   });
 
-  it("is a goal, too", () => {
+  it("can be required as a goal", () => {
     const word = sagaEndsAreSaid(eventually, claims);
     expect(word.reached(stateAfter(claims, [say("running")]))).toBe(true);
     expect(word.reached(stateAfter(claims, [say("running"), force("reserve")]))).toBe(false);
@@ -160,10 +162,14 @@ describe("what is said of a saga", () => {
     expect(reached(stateAfter(claims, [say("running"), say("compensated")]))).toBe(true);
   });
 
-  it("announces effects where failures are definite", () => {
-    expect(says(announced, say("running"), force("reserve"), say("compensating"), force("release"))).toBeUndefined();
-    expect(says(announced, force("reserve"))).toBe("reserve took effect while the saga had not yet reported a status");
-    expect(says(announced, say("running"), ...back)).toMatch(
+  it("must precede the effects if failures are definite", () => {
+    expect(
+      violationOf(announced, say("running"), force("reserve"), say("compensating"), force("release")),
+    ).toBeUndefined();
+    expect(violationOf(announced, force("reserve"))).toBe(
+      "reserve took effect while the saga had not yet reported a status",
+    );
+    expect(violationOf(announced, say("running"), ...back)).toMatch(
       /^release took effect while the saga reported that it was running/,
     );
   });

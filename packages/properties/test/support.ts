@@ -1,8 +1,8 @@
-/** Functions that show a run to a property, and seeded random numbers. */
+/** Helpers that check a property against a run, and seeded random numbers. */
 import type { Always, Goal, Observed, Plain } from "@workbook/harness";
 
-/** The sentence for the first breach of a property in a run. */
-export function says(
+/** The message for the first violation of a property in a run. */
+export function violationOf(
   { monitor, check }: Always,
   nodes: readonly string[],
   events: readonly Observed[],

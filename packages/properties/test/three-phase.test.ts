@@ -10,7 +10,7 @@ import {
   threeRounds,
   totalFailure,
 } from "../src/index.ts";
-import { decide, deliver, reaches, says, send } from "./support.ts";
+import { decide, deliver, reaches, send, violationOf } from "./support.ts";
 
 const nodes = ["coordinator", "p1", "p2"];
 const told = (node: string, type: string) => deliver(node, "coordinator", { type });
@@ -19,67 +19,71 @@ const answered = (from: string, message: { type: string; vote?: string }) =>
 const yes = (from: string) => answered(from, { type: "vote", vote: "yes" });
 const ack = (from: string) => answered(from, { type: "ack" });
 
-describe("three rounds", () => {
+describe("the three-round rule", () => {
   const rule = threeRounds("coordinator", ["p1", "p2"]);
 
-  it("are what a participant has heard before it commits", () => {
+  it("requires a participant to receive all three messages before it commits", () => {
     const heard = [told("p1", "canCommit"), told("p1", "preCommit"), told("p1", "doCommit")];
-    expect(says(rule, nodes, [...heard, decide("p1", "commit")])).toBeUndefined();
-    expect(says(rule, nodes, [...heard.slice(0, 2), decide("p1", "commit")])).toMatch(
+    expect(violationOf(rule, nodes, [...heard, decide("p1", "commit")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [...heard.slice(0, 2), decide("p1", "commit")])).toMatch(
       /^p1 committed before it had received doCommit/,
     );
-    expect(says(rule, nodes, [...heard, decide("p2", "commit")])).toMatch(
+    expect(violationOf(rule, nodes, [...heard, decide("p2", "commit")])).toMatch(
       /^p2 committed before it had received canCommit/,
     );
-    expect(says(rule, nodes, [decide("p2", "abort")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [decide("p2", "abort")])).toBeUndefined();
   });
 
-  it("are what the coordinator has been answered: every Yes, every ack", () => {
+  it("requires the coordinator to receive every Yes and every ack before it commits", () => {
     const all = [yes("p1"), yes("p2"), ack("p1"), ack("p2")];
-    expect(says(rule, nodes, [...all, decide("coordinator", "commit")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [...all, decide("coordinator", "commit")])).toBeUndefined();
     const early = [...all.slice(0, 3), ack("p1"), decide("coordinator", "commit")];
-    expect(says(rule, nodes, early)).toMatch(/^coordinator committed before it had received ack from p2/);
+    expect(violationOf(rule, nodes, early)).toMatch(/^coordinator committed before it had received ack from p2/);
     const no = [yes("p1"), answered("p2", { type: "vote", vote: "no" }), ack("p1"), ack("p2")];
-    expect(says(rule, nodes, [...no, decide("coordinator", "commit")])).toMatch(/before it had received yes from p2/);
+    expect(violationOf(rule, nodes, [...no, decide("coordinator", "commit")])).toMatch(
+      /before it had received yes from p2/,
+    );
   });
 });
 
 describe("the pre-commit", () => {
   const preCommit = send("coordinator", "p1", { type: "preCommit" });
 
-  it("settles: after it nobody aborts, and before it nobody commits", () => {
-    expect(says(preCommitSettles, nodes, [preCommit, decide("p1", "commit")])).toBeUndefined();
-    expect(says(preCommitSettles, nodes, [decide("p1", "abort")])).toBeUndefined();
-    expect(says(preCommitSettles, nodes, [preCommit, decide("p2", "abort")])).toMatch(/^p2 aborted, although/);
-    expect(says(preCommitSettles, nodes, [decide("p1", "commit")])).toMatch(/^p1 committed before any pre-commit/);
-    expect(says(preCommitSettles, nodes, [decide("p1", "abort"), preCommit])).toMatch(/^p1 aborted, although/);
+  it("must precede every commit, and rules out an abort", () => {
+    expect(violationOf(preCommitSettles, nodes, [preCommit, decide("p1", "commit")])).toBeUndefined();
+    expect(violationOf(preCommitSettles, nodes, [decide("p1", "abort")])).toBeUndefined();
+    expect(violationOf(preCommitSettles, nodes, [preCommit, decide("p2", "abort")])).toMatch(/^p2 aborted, although/);
+    expect(violationOf(preCommitSettles, nodes, [decide("p1", "commit")])).toMatch(
+      /^p1 committed before any pre-commit/,
+    );
+    expect(violationOf(preCommitSettles, nodes, [decide("p1", "abort"), preCommit])).toMatch(/^p1 aborted, although/);
   });
 });
 
-describe("the uncertain", () => {
-  it("are brought to pre-commit before anybody commits", () => {
+describe("uncertain participants", () => {
+  it("must reach pre-commit before any node commits", () => {
     const rule = preCommitsFirst(["p2"]);
-    expect(says(rule, nodes, [told("p2", "preCommit"), decide("p1", "commit")])).toBeUndefined();
-    expect(says(rule, nodes, [told("p1", "preCommit"), decide("p1", "commit")])).toMatch(
+    expect(violationOf(rule, nodes, [told("p2", "preCommit"), decide("p1", "commit")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [told("p1", "preCommit"), decide("p1", "commit")])).toMatch(
       /while p2 had not received a pre-commit/,
     );
-    expect(says(rule, nodes, [decide("p1", "abort")])).toBeUndefined();
+    expect(violationOf(rule, nodes, [decide("p1", "abort")])).toBeUndefined();
   });
 });
 
 describe("messages", () => {
-  it("are counted when they leave", () => {
+  it("are counted when they're sent", () => {
     const two = [send("p1", "p2", { type: "ack" }), send("p2", "p1", { type: "ack" })];
-    expect(says(messagesAtMost(2), nodes, two)).toBeUndefined();
-    expect(says(messagesAtMost(1), nodes, two)).toBe("this run sends message 2, but the limit is 1");
+    expect(violationOf(messagesAtMost(2), nodes, two)).toBeUndefined();
+    expect(violationOf(messagesAtMost(1), nodes, two)).toBe("this run sends message 2, but the limit is 1");
     expect(reaches(messagesSent(eventually, 2), nodes, two)).toBe(true);
     expect(reaches(messagesSent(eventually, 1), nodes, two)).toBe(false);
     expect(reaches(messagesSent(eventually, 2), nodes, [...two, ...two])).toBe(false);
   });
 });
 
-describe("non-blocking", () => {
-  it("excuses those who have crashed and are in doubt, when nobody else is up", () => {
+describe("the non-blocking property", () => {
+  it("excuses restarted nodes that are in doubt after a total failure", () => {
     const failure = totalFailure(eventually);
     const goal = everybodyUpDecidesButForTotalFailure(eventually);
     const up: Observed[] = nodes.map((node) => ({ kind: "start", node }));
@@ -95,7 +99,7 @@ describe("non-blocking", () => {
     expect([reaches(failure, nodes, all), reaches(goal, nodes, all)]).toEqual([false, true]);
   });
 
-  it("asks for a decision of those who are up", () => {
+  it("requires a decision from the nodes that are up", () => {
     const goal = everybodyUpDecides(eventually);
     const up: Observed[] = nodes.map((node) => ({ kind: "start", node }));
     const two = [...up, decide("p1", "abort"), decide("p2", "abort")];

@@ -33,69 +33,73 @@ function after(...events: readonly string[]): LockRequests {
   return emitted.reduce((state, event) => wishes.observe(state, event), wishes.initial(["client"]));
 }
 
-function says(goal: Goal, state: LockRequests): string | undefined {
+function violationOf(goal: Goal, state: LockRequests): string | undefined {
   return goal.reached(state) ? undefined : goal.missing?.(state);
 }
 
 const bothHold = ["T1.0 asks w x", "T1.0 gets", "T2.0 asks w y", "T2.0 gets"];
 const deadlock = [...bothHold, "T1.1 asks w y", "T2.1 asks w x"];
 
-describe("who waits for whom", () => {
-  test("whoever has asked and has no answer waits for those who got what is in its way", () => {
+describe("the waits-for graph", () => {
+  test("has an edge from a pending request to each holder of a conflicting lock", () => {
     expect(waitsOf(after(...bothHold, "T1.1 asks w y"))).toEqual([{ from: "T1", to: "T2", key: "y" }]);
   });
 
-  test("readers are not in each other's way", () => {
+  test("has no edge between readers", () => {
     expect(waitsOf(after("T1.0 asks r x", "T1.0 gets", "T2.0 asks r x"))).toEqual([]);
     expect(waitsOf(after("T1.0 asks r x", "T1.0 gets", "T2.0 asks w x"))).toHaveLength(1);
   });
 
-  test("one that asks for an operation again has asked once, and what it has got it does not ask for", () => {
+  test("counts a retried request once, and ignores it once it's granted", () => {
     expect(after("T1.0 asks w x", "T1.0 asks w x").asked).toHaveLength(1);
     expect(after("T1.0 asks w x", "T1.0 gets", "T1.0 asks w x").asked).toEqual([]);
   });
 
-  test("one that gives up or ends waits for nobody", () => {
+  test("has no edge from a transaction that has given up or ended", () => {
     expect(waitsOf(after(...deadlock, "T2 gives-up"))).toEqual([{ from: "T1", to: "T2", key: "y" }]);
     expect(waitsOf(after(...deadlock, "T2 ends"))).toEqual([{ from: "T1", to: "T2", key: "y" }]);
   });
 });
 
-describe("a circle of waits", () => {
-  test("is found whole, and nothing that only leads into it", () => {
+describe("cycle detection", () => {
+  test("finds a whole cycle, without the paths that lead into it", () => {
     const waits = ["0>1", "1>2", "2>3", "3>1"].map((it) => ({ from: it[0]!, to: it[2]!, key: "k" }));
     expect(describeWaits(waitCycleIn(waits)!)).toBe("1 waits for 2 (k), 2 waits for 3 (k), 3 waits for 1 (k)");
   });
 
-  test("is none where waits lead nowhere", () => {
+  test("finds nothing in an acyclic graph", () => {
     const waits = ["0>1", "1>2", "0>2"].map((it) => ({ from: it[0]!, to: it[2]!, key: "k" }));
     expect(waitCycleIn(waits)).toBeUndefined();
   });
 });
 
 describe("deadlock, leaked locks, starvation", () => {
-  test("a deadlock is told by who waits for whom", () => {
-    expect(says(noDeadlock(wishes), after(...deadlock))).toBe("T1 waits for T2 (y), T2 waits for T1 (x)");
-    expect(says(noDeadlock(wishes), after(...bothHold, "T1.1 asks w y"))).toBeUndefined();
+  test("a deadlock's message says who waits for whom", () => {
+    expect(violationOf(noDeadlock(wishes), after(...deadlock))).toBe("T1 waits for T2 (y), T2 waits for T1 (x)");
+    expect(violationOf(noDeadlock(wishes), after(...bothHold, "T1.1 asks w y"))).toBeUndefined();
   });
 
-  test("a circle through one that has ended is no deadlock, but its lock has leaked", () => {
+  test("a cycle through a finished transaction is a leaked lock, and not a deadlock", () => {
     const state = after(...deadlock, "T2 ends");
-    expect(says(noDeadlock(wishes), state)).toBeUndefined();
-    expect(says(noLockLeak(wishes), state)).toBe(
+    expect(violationOf(noDeadlock(wishes), state)).toBeUndefined();
+    expect(violationOf(noLockLeak(wishes), state)).toBe(
       "T1 still waits for a lock on y, although T2, which held it, has ended",
     );
   });
 
-  test("a lock has not leaked while another one is in the way", () => {
+  test("a lock doesn't count as leaked while another lock also blocks the request", () => {
     const two = ["T1.0 asks r x", "T1.0 gets", "T2.0 asks r x", "T2.0 gets", "T3.0 asks w x"];
-    expect(says(noLockLeak(wishes), after(...two, "T1 ends"))).toBeUndefined();
-    expect(says(noLockLeak(wishes), after(...two, "T1 ends", "T2 ends"))).toContain("T3 still waits for a lock on x");
+    expect(violationOf(noLockLeak(wishes), after(...two, "T1 ends"))).toBeUndefined();
+    expect(violationOf(noLockLeak(wishes), after(...two, "T1 ends", "T2 ends"))).toContain(
+      "T3 still waits for a lock on x",
+    );
   });
 
-  test("one that is never answered starves, whoever is served meanwhile", () => {
+  test("a transaction that never gets a reply starves, even if others are served", () => {
     const events = ["T1.0 asks w x", "T2.0 asks r x", "T2.0 gets", "T2 ends", "T3.0 asks r x", "T3.0 gets"];
-    expect(says(noStarvation(wishes), after(...events))).toBe("T1 still waits for a lock on x, while T2, T3 got it");
-    expect(says(noStarvation(wishes), after(...events, "T1.0 gets"))).toBeUndefined();
+    expect(violationOf(noStarvation(wishes), after(...events))).toBe(
+      "T1 still waits for a lock on x, while T2, T3 got it",
+    );
+    expect(violationOf(noStarvation(wishes), after(...events, "T1.0 gets"))).toBeUndefined();
   });
 });

@@ -30,16 +30,16 @@ async function costs(protocol: Protocol, votes: Vote[], messages: number): Promi
   return outcome === "exhausted" && unreached.length === 0;
 }
 
-describe("a protocol's messages, every reply counted", () => {
+describe("a protocol's message count, including replies,", () => {
   for (const n of [1, 2, 3]) {
-    it(`are 4N and 6N for a commit, N = ${n}`, async () => {
+    it(`is 4N or 6N for a commit, with N = ${n}`, async () => {
       expect(await costs(twoPhaseCommit, allYes(n), 4 * n)).toBe(true);
       expect(await costs(threePhaseCommit, allYes(n), 6 * n)).toBe(true);
       expect(await costs(twoPhaseCommit, allYes(n), 4 * n - 1)).toBe(false);
     });
   }
 
-  it("are 4N for an abort that all are told, and 3N − 1 where it is presumed", async () => {
+  it("is 4N for an abort that is sent to all, and 3N − 1 with presumed abort", async () => {
     expect(await costs(twoPhaseCommit, ["no", "yes", "yes"], 12)).toBe(true);
     expect(await costs(presumedAbortTwoPhaseCommit, ["no", "yes", "yes"], 8)).toBe(true);
   });

@@ -82,13 +82,13 @@ async function blockingPositions(protocol: Protocol, participants: number): Prom
   return [...new Set(blocked)].sort((left, right) => left - right);
 }
 
-describe("a crash of two-phase commit's coordinator", () => {
-  it("blocks from the first prepare until all but one are told", async () => {
+describe("a crash of the coordinator", () => {
+  it("blocks two-phase commit from the first prepare until the last decision is sent", async () => {
     expect(await blockingPositions(twoPhaseCommit, 2)).toEqual([1, 2, 3, 4, 5]);
     expect(await blockingPositions(twoPhaseCommit, 3)).toEqual([1, 2, 3, 4, 5, 6, 7]);
   });
 
-  it("blocks those who ask each other while all of them are in doubt", async () => {
+  it("blocks cooperative termination while all participants are in doubt", async () => {
     expect(await blockingPositions(cooperativeTwoPhaseCommit, 2)).toEqual([2, 3, 4]);
     expect(await blockingPositions(cooperativeTwoPhaseCommit, 3)).toEqual([3, 4, 5]);
   });

@@ -19,7 +19,7 @@ const probes = await probeLevels();
 const has = (level: SandboxLevel) => probes.some((probe) => probe.level === level && probe.available);
 
 /** Runs a script at a level as if Node refused nothing, and returns its answer. */
-async function said(level: SandboxLevel, script: string): Promise<string> {
+async function runAtLevel(level: SandboxLevel, script: string): Promise<string> {
   const launch = launchAt(level);
   const free: Launch = { ...launch, args: launch.args.filter((flag) => !/^--(experimental-)?permission$/.test(flag)) };
   const { process, code, replies } = spawnSandboxed(free);
@@ -48,7 +48,7 @@ async function callFrom(level: SandboxLevel): Promise<{ answer: string; calls: n
   const server = createServer(() => calls++).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };
-  const answer = await said(
+  const answer = await runAtLevel(
     level,
     `require("node:net").connect(${port}, "127.0.0.1").on("error", (e) => say(e.code)).on("connect", () => say("connected"))`,
   );
@@ -71,20 +71,20 @@ const filling = `say(tried(() => {
   return kept.length;
 }))`;
 
-describe("the levels", () => {
-  test("are tried, strongest first, and what is missing is said", () => {
+describe("the sandbox levels", () => {
+  test("are tried from strongest to weakest, and report what is missing", () => {
     expect(probes.map(({ level }) => level)).toEqual(levels);
     for (const { available, missing } of probes) expect(available).toBe(missing === "");
     expect(has("D")).toBe(true);
   });
 
-  test("are named by what they keep apart: without a sandbox the canary is seen", async () => {
+  test("are verified with a canary, which is visible without a sandbox", async () => {
     expect(
-      await said("D", `say(tried(() => require("node:fs").readFileSync(${JSON.stringify(canary())}, "utf8")))`),
+      await runAtLevel("D", `say(tried(() => require("node:fs").readFileSync(${JSON.stringify(canary())}, "utf8")))`),
     ).toBe("seen");
   });
 
-  test("need a filter that knows the machine's system calls", () => {
+  test("need a system call filter for the machine's architecture", () => {
     expect(() => seccompFilter("mips")).toThrowErrorMatchingInlineSnapshot(
       `[Error: there is no system call filter for mips, so level A isn't available]`,
     );
@@ -93,34 +93,39 @@ describe("the levels", () => {
 });
 
 describe.runIf(has("A"))("at level A, which needs bubblewrap", () => {
-  test("no file of the machine is there, and none can be made", async () => {
+  test("the host's files are invisible, and no file can be created", async () => {
     const file = JSON.stringify(canary());
-    expect(await said("A", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
-    const top = await said("A", `say(require("node:fs").readdirSync("/").filter((name) => !/^(lib|usr)/.test(name)))`);
+    expect(await runAtLevel("A", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
+    const top = await runAtLevel(
+      "A",
+      `say(require("node:fs").readdirSync("/").filter((name) => !/^(lib|usr)/.test(name)))`,
+    );
     expect(top).toBe("node");
-    expect(await said("A", `say(tried(() => require("node:fs").writeFileSync("/x", "x")))`)).toBe("EROFS");
-    expect(await said("A", `say(tried(() => require("node:fs").readdirSync("/proc")))`)).toBe("ENOENT");
+    expect(await runAtLevel("A", `say(tried(() => require("node:fs").writeFileSync("/x", "x")))`)).toBe("EROFS");
+    expect(await runAtLevel("A", `say(tried(() => require("node:fs").readdirSync("/proc")))`)).toBe("ENOENT");
   });
 
-  test("no process can be started, and no other is seen", async () => {
-    expect(await said("A", `say(require("node:child_process").spawnSync("/node", ["-v"]).error?.code)`)).toBe("EPERM");
-    expect(await said("A", `say(tried(() => process.kill(${process.pid}, 0)))`)).toBe("ESRCH");
-    expect(await said("A", "say(process.getuid() + ' ' + Object.keys(process.env))")).toBe("65534 PWD");
+  test("no process can be started, and other processes are invisible", async () => {
+    expect(await runAtLevel("A", `say(require("node:child_process").spawnSync("/node", ["-v"]).error?.code)`)).toBe(
+      "EPERM",
+    );
+    expect(await runAtLevel("A", `say(tried(() => process.kill(${process.pid}, 0)))`)).toBe("ESRCH");
+    expect(await runAtLevel("A", "say(process.getuid() + ' ' + Object.keys(process.env))")).toBe("65534 PWD");
   });
 
-  test("nobody can be called, not even on this machine", async () => {
+  test("network connections fail, even to this machine", async () => {
     expect(await callFrom("A")).toEqual({ answer: "EPERM", calls: 0 });
   });
 
-  test("memory off the heap has a limit", async () => {
-    expect(await said("A", filling)).toMatch(/allocation|^$/i);
+  test("off-heap memory is limited", async () => {
+    expect(await runAtLevel("A", filling)).toMatch(/allocation|^$/i);
   });
 
-  test("threads have a limit of their own, and those of the user's other programs do not count", async () => {
+  test("threads are limited, without counting those of the user's other programs", async () => {
     const others = sleepers(300);
     await once(others.stdout!, "data");
     try {
-      const limit = await said("A", "say(process.report.getReport().userLimits.max_user_processes.hard)");
+      const limit = await runAtLevel("A", "say(process.report.getReport().userLimits.max_user_processes.hard)");
       expect(Number(limit)).toBeLessThanOrEqual(256);
       expect(Number(limit)).toBeGreaterThan(0);
     } finally {
@@ -131,32 +136,37 @@ describe.runIf(has("A"))("at level A, which needs bubblewrap", () => {
 });
 
 describe.runIf(has("B"))("at level B, which needs podman", () => {
-  test("no file of the machine is there, and none can be made", async () => {
+  test("the host's files are invisible, and no file can be created", async () => {
     const file = JSON.stringify(canary());
-    expect(await said("B", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
+    expect(await runAtLevel("B", `say(tried(() => require("node:fs").readFileSync(${file}, "utf8")))`)).toBe("ENOENT");
     for (const place of ["/x", "/var/x", "/dev/shm/x"])
-      expect(await said("B", `say(tried(() => require("node:fs").writeFileSync("${place}", "x")))`)).toMatch(/^E/);
+      expect(await runAtLevel("B", `say(tried(() => require("node:fs").writeFileSync("${place}", "x")))`)).toMatch(
+        /^E/,
+      );
   });
 
-  test("no other process is seen, and it is nobody", async () => {
-    expect(await said("B", "say(process.getuid() + ' ' + process.pid)")).toBe("65534 1");
+  test("the code runs as the user nobody, and other processes are invisible", async () => {
+    expect(await runAtLevel("B", "say(process.getuid() + ' ' + process.pid)")).toBe("65534 1");
     const seen = `require("node:fs").readdirSync("/proc").filter((name) => /^[0-9]+$/.test(name))`;
-    expect(await said("B", `say(${seen})`)).toBe("1");
+    expect(await runAtLevel("B", `say(${seen})`)).toBe("1");
   });
 
-  test("nobody can be called, not even on this machine", async () => {
+  test("network connections fail, even to this machine", async () => {
     expect(await callFrom("B")).toEqual({ answer: "ECONNREFUSED", calls: 0 });
   });
 
-  test("memory off the heap has a limit", async () => {
-    expect(await said("B", filling)).toMatch(/allocation|^$/i);
+  test("off-heap memory is limited", async () => {
+    expect(await runAtLevel("B", filling)).toMatch(/allocation|^$/i);
   });
 });
 
 describe.runIf(has("C"))("at level C, which needs root", () => {
-  test("it is another user, who owns nothing", async () => {
+  test("the code runs as another user, who owns no files", async () => {
     const [uid, write] = (
-      await said("C", `say(process.getuid() + " " + tried(() => require("node:fs").writeFileSync("/etc/x", "x")))`)
+      await runAtLevel(
+        "C",
+        `say(process.getuid() + " " + tried(() => require("node:fs").writeFileSync("/etc/x", "x")))`,
+      )
     ).split(" ");
     expect(Number(uid)).toBeGreaterThanOrEqual(61_000);
     expect(write).toBe("EACCES");

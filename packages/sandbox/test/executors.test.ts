@@ -1,5 +1,5 @@
 /**
- * The promises of an executor to its callers.
+ * What an executor guarantees its callers.
  *
  * @module-tag thorough
  */
@@ -32,8 +32,8 @@ async function traceOf(kind: "in-process" | "child", root: string) {
   return trace;
 }
 
-describe("two executors", () => {
-  test("make the same trace, to the byte", async () => {
+describe("the in-process and child executors", () => {
+  test("produce byte-identical traces", async () => {
     const root = toyCourse();
     const here = await traceOf("in-process", root);
     const there = await traceOf("child", root);
@@ -42,7 +42,7 @@ describe("two executors", () => {
     expect(here.steps[0]?.fields).toContain("Pinger { rounds: 2, done: false }");
   });
 
-  test("say of a mutant where it stands", async () => {
+  test("run a mutant in place of the reference", async () => {
     const root = toyCourse();
     const executor = await openToy(root, "in-process", { kind: "mutant", name: "answers-twice" });
     const { effects, fields } = await ask(executor);
@@ -63,7 +63,7 @@ describe("an executor", () => {
     await executor.close();
   });
 
-  test("runs a run", async () => {
+  test("can drive a Run", async () => {
     const executor = await openToy(toyCourse());
     const run = new Run({ cluster, executor, network: "multiset" });
     await run.perform({ kind: "start", node: "pinger" });
@@ -82,7 +82,7 @@ describe("a child process", () => {
     const bundle = await bundleSubmission({ root, exerciseId: toy, target: { kind: "submission" } });
     return childExecutor(bundle, pingPong, timeoutMs);
   };
-  test("answers many questions in their order", async () => {
+  test("responds to a batch of requests in order", async () => {
     const executor = await childOf(pongerThat(`this.ctx.emit(round);`));
     const rounds = [...Array(50).keys()];
     const requests = rounds.map(pingOf);
@@ -94,7 +94,7 @@ describe("a child process", () => {
     await executor.close();
   });
 
-  test("that dies over one of many questions says over which", async () => {
+  test("that dies during a batch is reported with the request that it was handling", async () => {
     const executor = await childOf(pongerThat(String.raw`if (round === 2) /^(a|a)+\1b$/.test("a".repeat(60));`), 1000);
     expect(await refusalOf(() => executor.execute([1, 2, 3].map(pingOf)))).toMatchInlineSnapshot(
       `"node ponger, on its "ping" from pinger, didn't respond for 1 s, so its process was killed; look for slow work outside loops, such as a huge string or a slow regular expression"`,
@@ -102,21 +102,21 @@ describe("a child process", () => {
     await executor.close();
   });
 
-  test("makes no code from text", async () => {
+  test("can't generate code from strings", async () => {
     const executor = await childOf(pongerThat(`[].at.constructor("return 1")();`));
     const { failure } = await ask(executor);
     expect(failure?.sentence).toContain("EvalError");
     await executor.close();
   });
 
-  test("that is silent is killed, and the message says which node was asked", async () => {
+  test("that doesn't respond is killed, and the message names the node", async () => {
     const executor = await childOf(pongerThat(String.raw`/^(a|a)+\1b$/.test("a".repeat(60));`), 300);
     const request = { node: "ponger", input: { kind: "deliver", from: "pinger", message: { type: "ping" } } };
     await expect(ask(executor)).rejects.toMatchObject({ failure: { code: "timed-out", seconds: 0, request } });
     await executor.close();
   });
 
-  test("that is slow at each of many steps is killed, though it is never silent for long", async () => {
+  test("that is slow over many steps is killed, even if no single step times out", async () => {
     const executor = await childOf(pongerThat(String.raw`/^(a|a)+\1b$/.test("a".repeat(21));`), 4_000);
     const oneByOne = async () => {
       for (let round = 0; round < 2_000; round++) await executor.execute([pingOf(round)]);
@@ -125,7 +125,7 @@ describe("a child process", () => {
     await executor.close();
   });
 
-  test("that runs out of memory is an error with a message, and another takes its place", async () => {
+  test("that runs out of memory is reported and replaced", async () => {
     const executor = await childOf(
       pongerThat("const all: unknown[] = []; for (let i = 0; i < 999; i++) all.push(Array(1e6).fill(i));"),
     );
@@ -149,7 +149,7 @@ describe("a child process", () => {
     expect(String(stdout)).toBe(`${refused}${refused}${refused}${process.platform === "win32" ? 1 : 0}\n`);
   });
 
-  test("is not needed to be closed twice, nor to have begun", async () => {
+  test("can be closed twice, or before it has started", async () => {
     const executor = await childOf(pongerThat(""));
     await executor.close();
     await ask(executor);
@@ -159,7 +159,7 @@ describe("a child process", () => {
 });
 
 describe("the host environment", () => {
-  test("settle when every continuation has run, however many hops it takes", async () => {
+  test("settles once every continuation has run, however long the promise chain is", async () => {
     let hops = 0;
     const hop = async () => {
       for (; hops < 1000; hops++) await null;
@@ -169,7 +169,7 @@ describe("the host environment", () => {
     expect(hops).toBe(1000);
   });
 
-  test("tell of what was rejected, to each who waits, and leave others' listeners as they were", async () => {
+  test("reports rejections to every waiter, and leaves other listeners intact", async () => {
     const before = process.rawListeners("unhandledRejection");
     Promise.reject("a");
     const { rejections } = nodeHostEnvironment();

@@ -27,7 +27,7 @@ async function canDecide(cluster: Cluster): Promise<boolean> {
     if (run.observed.some(({ kind }) => kind === "decide")) return true;
     for (const message of run.flight.numbers) open.push([...choices, { kind: "deliver", message }]);
     if (run.flight.numbers.length > 0) continue;
-    // Time passes when nothing is on its way.
+    // Time passes when no message is in flight.
     for (const { input } of run.stateOf("keeper").local.expirable())
       open.push([...choices, { ...input, node: "keeper", early: false } as Choice]);
   }
@@ -50,7 +50,7 @@ const undecided = always("nobody decides", ({ nodes }) =>
 );
 
 describe.each(Object.keys(holders))("a node that keeps its state in %s", (holder) => {
-  it.each([9, 50])("breaks a claim if some order of messages does, with seed %i", async (seed) => {
+  it.each([9, 50])("gets a violation if some order of messages has one, with seed %i", async (seed) => {
     const cluster = generatedCluster(`seed ${seed}`, holder);
     const options = { network: "multiset", faults: none, always: [undecided] } as const;
     const { outcome } = await explore(cluster, { ...options, executor: executorOf(cluster) });

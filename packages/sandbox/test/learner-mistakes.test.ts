@@ -109,13 +109,13 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     ["let a: unknown = 1; for (let n = 0; n < 60; n++) a = { l: a, r: a }; console.log(a);", [expect.any(String)]],
     ["for (let n = 0; n < 1e4; n++) console.log(n);", expect.objectContaining({ length: 201 })],
     ["Object.assign(this, { me: this });", []],
-  ])("%s is no mistake, and takes no time", async (body, printed) => {
+  ])("%s is allowed, and takes no time", async (body, printed) => {
     const result = await pingedBy(pongerThat(body), kind);
     expect(result.failure).toBeUndefined();
     expect(result.printed).toEqual(printed);
   });
 
-  test("a getter in place of a handler, and a node that is a proxy, are looked at with care", async () => {
+  test("a throwing getter or proxy trap doesn't crash the executor", async () => {
     const getter = "export class Ponger { get onPing() { throw new Error('no'); } }";
     expect((await pingedBy(getter, kind)).failure?.sentence).toMatchSnapshot();
     const traps = "getPrototypeOf() { throw 1; }, ownKeys() { throw 1; }, getOwnPropertyDescriptor() { throw 1; }";
@@ -130,7 +130,7 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     expect(result.failure).toBeUndefined();
   });
 
-  test("a todo that is reached is neither failure nor error", async () => {
+  test("reaching a todo is neither a failure nor an error", async () => {
     const result = await pingedBy(pongerThat(`todo("1a: what now?");`), kind);
     expect(result.todo).toBe("1a: what now?");
     expect(result.failure).toBeUndefined();
@@ -141,7 +141,7 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     expect(result.todo).toBe("1b: which table?");
   });
 
-  test("state in a module variable shows when the modules are fresh", async () => {
+  test("state in a module variable is revealed by reloading the modules", async () => {
     const counting = pongerThat(`this.ctx.emit(++count);`, "let count = 0;");
     const executor = await openToy(toySubmission({ "ponger.ts": counting }), kind);
     const emitted = async (fresh: boolean) => (await ask(executor, { ...firstPing, fresh })).effects;
@@ -162,7 +162,7 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     await executor.close();
   });
 
-  test("#private fields work, and hide nothing from a run from the beginning", async () => {
+  test("#private fields keep their values when a history is replayed", async () => {
     const text = `export class Ponger { #count = 0; constructor(readonly ctx) {} onPing() { this.ctx.emit(++this.#count); } }`;
     const executor = await openToy(toySubmission({ "ponger.ts": text }), kind);
     const result = await ask(executor, { node: "ponger", history: [start, ping], input: ping });
@@ -170,7 +170,7 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     await executor.close();
   });
 
-  test("a getter among the fields is not called, and counts by its code", async () => {
+  test("a getter among the fields is compared by its code, and never called", async () => {
     const text = `export class Ponger {
   constructor(readonly ctx) { Object.defineProperty(this, "lie", { enumerable: true, get() { for (;;); } }); }
   onPing() {} }`;
@@ -188,7 +188,7 @@ describe.each(kinds)("in an executor of kind %s", (kind) => {
     expect(effects).toEqual([{ kind: "send", to: "pinger", message: { type: "pong", round: 1 } }]);
   });
 
-  test("what is printed belongs to the step", async () => {
+  test("console output is attached to its step", async () => {
     const { printed } = await pingedBy(pongerThat("console.log('got', { round });"), kind);
     expect(printed).toEqual(["got { round: 1 }"]);
   });

@@ -15,7 +15,7 @@ import { launchAt, libraryPathArgs } from "../src/confinement.ts";
 import { childExecutor, endIdleChildren } from "../src/open-executor.ts";
 import { addAppArmorHint, findCause } from "../src/start-process.ts";
 
-/** A program that stands in for one of the machine's. */
+/** A fake of a system program. */
 function program(name: string, script: string): { folder: string; file: string } {
   const folder = createTempFolder("program-");
   const file = join(folder, name);
@@ -31,7 +31,7 @@ afterEach(() => {
 });
 
 describe.runIf(isUnix)("a process for a submission (needs Unix)", () => {
-  test("that the machine does not start is no fault of the submission", async () => {
+  test("that fails to start isn't blamed on the submission", async () => {
     const bundle = await bundleSubmission({ root: toyCourse(), exerciseId: toy, target: { kind: "submission" } });
     // A process of an earlier test would be there already.
     await endIdleChildren();
@@ -42,7 +42,7 @@ describe.runIf(isUnix)("a process for a submission (needs Unix)", () => {
     await executor.close();
   });
 
-  test("gets the flags that the Node of its container knows", () => {
+  test("gets only the flags that its container's Node.js supports", () => {
     const { folder } = program(
       "podman",
       'case "$*" in *older*) echo --experimental-permission -r;; *) echo --permission --experimental-permission -r;; esac',
@@ -65,8 +65,8 @@ test.runIf(isUnix)("the sandbox's loader searches the folders of Node's own libr
   expect(libraryPathArgs([...own, ...system])).toEqual(["--setenv", "LD_LIBRARY_PATH", "/conda/lib:/opt/icu"]);
 });
 
-describe("a refusal", () => {
-  test("is told by the line that names the cause, not by the last one", () => {
+describe("a sandbox's startup error", () => {
+  test("is reported by the line that names the cause, and not by the last line", () => {
     const place = "node:net:707\n    throw error;\n    ^\n";
     const report = "\n    at new Socket (node:net:707:24) {\n  code: 'ERR_ACCESS_DENIED'\n}\n\nNode.js v26.15.1\n";
     expect(findCause(`${place}\nError: Access has been restricted.${report}`)).toBe(
@@ -78,7 +78,7 @@ describe("a refusal", () => {
     expect(findCause("")).toBe("");
   });
 
-  test("by AppArmor is explained with the way out", () => {
+  test("explains the fix if AppArmor caused it", () => {
     for (const words of [
       "setting up uid map: Permission denied",
       "loopback: Failed RTM_NEWADDR: Operation not permitted",
@@ -86,7 +86,7 @@ describe("a refusal", () => {
       expect(addAppArmorHint(`bwrap: ${words}`, true)).toMatchSnapshot();
   });
 
-  test("for another reason keeps its text", () => {
+  test("keeps its text if it has another cause", () => {
     expect(addAppArmorHint("bwrap: setting up uid map: Permission denied", false)).toBe(
       "bwrap: setting up uid map: Permission denied",
     );

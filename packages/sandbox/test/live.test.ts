@@ -1,4 +1,4 @@
-/** Simulations of a submission's nodes: byte for byte the same in this process and in one of their own. */
+/** Simulations of a submission's nodes: byte for byte the same in this process and in a child process. */
 
 import { pingPong } from "@workbook/compiler/internal/test/fixtures/steps";
 import { toyCourse } from "@workbook/compiler/internal/test/fixtures/toy-course";
@@ -17,7 +17,7 @@ async function resultOf(kind: "in-process" | "child") {
 }
 
 describe("a simulation", () => {
-  test("is the same here and there", async () => {
+  test("gives the same result in this process and in a child process", async () => {
     const here = await resultOf("in-process");
     const there = await resultOf("child");
     expect(JSON.stringify(there)).toBe(JSON.stringify(here));

@@ -15,8 +15,8 @@ const result = {
 };
 const answer = (changes: object) => JSON.stringify({ kind: "result", result: { ...result, ...changes } });
 
-describe("an answer", () => {
-  test("is taken over as it was said, the order of fields included", () => {
+describe("a child process's response", () => {
+  test("is parsed unchanged, including the order of its fields", () => {
     expect(JSON.stringify(parseResponse(answer({})))).toContain(`{"vote":"yes","type":"vote"}`);
   });
 
@@ -29,24 +29,24 @@ describe("an answer", () => {
     ["a timer in the past", answer({ effects: [{ kind: "setTimer", name: "t", ms: -1 }] })],
     ["a field too many", answer({ score: 100 })],
     ["an unknown rule", `{ "kind": "refused", "failure": { "rule": "luck", "sentence": "" } }`],
-  ])("is refused when it is %s", (_, line) => {
+  ])("is rejected if it is %s", (_, line) => {
     expect(() => parseResponse(line)).toThrow(expect.objectContaining({ code: "invalid-response" }));
   });
 
-  test("has one line, whatever the other side says", () => {
+  test("has its error message collapsed to one line", () => {
     expect(parseResponse(`{ "kind": "broken", "sentence": "a\\nb" }`)).toEqual({ kind: "broken", sentence: "a b" });
   });
 });
 
 describe("a line", () => {
-  test("is whole, however it arrives", () => {
+  test("is reassembled from any chunks", () => {
     const lines: string[] = [];
     const read = createLineReader((line) => lines.push(line));
     for (const piece of ["a", "b\nc\n\nd", "", "e\n", "f"]) read(piece);
     expect(lines).toEqual(["ab", "c", "", "de"]);
   });
 
-  test("that is too long is not kept", () => {
+  test("is discarded if it's too long", () => {
     const tooLong = vi.fn();
     const read = createLineReader(() => {}, 5, tooLong);
     read("123");
@@ -56,7 +56,7 @@ describe("a line", () => {
   });
 });
 
-test("each input of questions is sent once, and every question comes back whole", () => {
+test("a batch encodes each input once, and decodes to the same requests", () => {
   const start: Input = { kind: "start", incarnation: 0, log: [] };
   const timer: Input = { kind: "timer", name: "patience" };
   const first: StepRequest = { node: "p1", history: [], input: start };

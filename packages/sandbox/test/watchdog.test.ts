@@ -21,22 +21,22 @@ function silence(limitMs: number, starved: (ms: number) => number): [hundredths:
   return ended[0]!;
 }
 
-test("a process that could run all the time has its limit, and no more", () => {
+test("a process that is never starved times out at its limit", () => {
   expect(silence(1000, () => 0)).toEqual([100, "silence"]);
 });
 
-test("time without a CPU does not count", () => {
+test("time spent waiting for a CPU doesn't count toward the limit", () => {
   expect(silence(1000, (ms) => Math.min(ms, 700))[0]).toBe(170);
   const [half] = silence(1000, (ms) => ms / 2);
   expect(half).toBeGreaterThan(195);
   expect(half).toBeLessThanOrEqual(200);
 });
 
-test("a process that never gets a CPU has ten times its limit", () => {
+test("a process that never gets a CPU times out at ten times its limit", () => {
   expect(silence(1000, (ms) => ms)).toEqual([1000, "silence"]);
 });
 
-test("starvation before the question gives no more than a second wait", () => {
+test("starvation before a request at most doubles its timeout", () => {
   let starved = 0;
   const watchdog = new Watchdog(() => starved);
   starved = 1_000_000;
@@ -48,7 +48,7 @@ test("starvation before the question gives no more than a second wait", () => {
   expect(over).toHaveBeenCalledOnce();
 });
 
-test("slow answers use up the time for all of them, unless the process was starved", () => {
+test("slow responses use up the batch's time, unless the process was starved", () => {
   const answersUntilOver = (share: number) => {
     const over = vi.fn();
     const watchdog = new Watchdog(() => performance.now() * share, 2000);
@@ -65,7 +65,7 @@ test("slow answers use up the time for all of them, unless the process was starv
   expect(answersUntilOver(0.995)).toBe("never");
 });
 
-test("an answer that has arrived while this process was busy counts", async () => {
+test("a response that arrives while this process is busy isn't a timeout", async () => {
   vi.useRealTimers();
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");

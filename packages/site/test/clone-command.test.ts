@@ -21,7 +21,7 @@ describe("the clone command", () => {
     expect(toPublicUrl(remote)).toBe(expected);
   });
 
-  it("leads into the new folder, and starts the course", () => {
+  it("changes into the new folder, and starts the course", () => {
     expect(formatCloneCommand("https://example.org/ann/course.git")).toBe(
       "git clone https://example.org/ann/course.git\ncd course\nnpm start\n",
     );

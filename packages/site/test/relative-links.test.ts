@@ -11,7 +11,7 @@ describe("a page of the instructors' edition", () => {
     expect(withRelativeLinks('<a href="https://example.org/">', "index.md")).toBe('<a href="https://example.org/">');
   });
 
-  it("starts the site's script only at the root of an address, because the script finds no page elsewhere", () => {
+  it("starts the site's script only at a root URL, because the script finds no page elsewhere", () => {
     const page = withRelativeLinks('<script type="module" src="/assets/app.js"></script>', "review/01.md");
     const started = (href: string) => {
       const [, code = ""] = /<script type="module">(.*)<\/script>/.exec(page) ?? [];

@@ -135,7 +135,7 @@ it("saves at random moments never mix two grades", async () => {
   expect(expected.length).toBeLessThan(10);
 });
 
-it("a watch says what has become of the last failing run before any requirement has ended", async () => {
+it("watch mode says whether the last failing run still fails before any requirement has finished", async () => {
   const versions = ["forgets-what-it-shipped", "reference"];
   const readGrade = () => readOutput().split(`\n${warmUp}  `).at(-1)!;
   const grades: string[] = [];

@@ -28,7 +28,7 @@ function folderOf(files: Readonly<Record<string, string>>): string {
 const [majority = "", repeated = ""] = released.tokens;
 
 describe("a token of an earlier version", () => {
-  it("shows the run and what is wrong in it, in the words of today", async () => {
+  it("shows the run and its violation in the current wording", async () => {
     const { out, err, code } = await inThisProcess("replay", majority, "--submission", folderOf(released.files));
     expect(code).toBe(0);
     expect(out).toContain("✗ coordinator committed, although not every participant voted Yes");
@@ -85,7 +85,7 @@ describe("a token", async () => {
     expect(err).toBe("");
   });
 
-  it("says at which step the code begins to act otherwise, and what is still wrong", async () => {
+  it("says at which step the code diverges, and what is still wrong", async () => {
     const { out, err } = await replay(wrong.replace("shipped: id", "shipped: id, from"));
     expect(out).toContain("✗");
     expect(err).toContain("at event 2, your code behaves differently than in the recorded run\n");
@@ -98,7 +98,7 @@ describe("a token", async () => {
     expect(out).toMatch(/^warm-up orders=1\n/);
   });
 
-  it("has no verdict on code that is right, and says what the run once showed", async () => {
+  it("reports no violation for correct code, and says what the run used to show", async () => {
     const { out, err } = await replay(right);
     expect(out).not.toContain("✗");
     expect(err).toContain('the run broke "no effect twice": the shop shipped order 1 twice');

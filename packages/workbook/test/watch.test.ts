@@ -40,7 +40,7 @@ afterEach(() => {
   rmSync(dir, { recursive: true });
 });
 
-/** Starts a command of the workbook, and notes its output. */
+/** Starts a command of the workbook, and records its output. */
 function begin(words: readonly string[], env: NodeJS.ProcessEnv = {}): void {
   out = "";
   child = spawn(process.execPath, [runSource, main, ...words], {
@@ -52,7 +52,7 @@ function begin(words: readonly string[], env: NodeJS.ProcessEnv = {}): void {
   });
 }
 
-/** Waits for words in the output, and fails if the command ends before. */
+/** Waits for text in the output, and fails if the command exits first. */
 async function untilSaid(words: RegExp): Promise<void> {
   while (!words.test(out)) {
     if (child.exitCode !== null) throw new Error(`the command has ended, after it said: ${out}`);
@@ -68,8 +68,8 @@ async function nextGrade(): Promise<string> {
   return said;
 }
 
-describe("a watch", () => {
-  it("grades again when a file is saved, gone or back, what learners see first, writes each report, and ends at Ctrl-C", async () => {
+describe("watch mode", () => {
+  it("regrades when a file is saved, deleted or restored, visible requirements first, writes each report, and exits on Ctrl-C", async () => {
     const report = join(dir, "report.json");
     const words = ["grade", "00", "--submission", join(dir, "src"), "--watch", "--json", report];
     begin(words);
@@ -116,7 +116,7 @@ describe("a watch", () => {
     expect(await nextGrade()).toContain('there is no requirement "nope" here');
   });
 
-  it("leaves no complaint in the terminal when it is killed while it prepares the next grade", async () => {
+  it("prints no error if it's killed while preparing the next grade", async () => {
     begin(["grade", "00", "--submission", join(dir, "src"), "--watch"]);
     const complaints = textOf(child.stderr!);
     await nextGrade();
@@ -125,7 +125,7 @@ describe("a watch", () => {
   });
 });
 
-describe("without a free watch of the system, as where an editor has taken all", () => {
+describe("when the system has no file watchers left", () => {
   const refuse = `
     import fs from "node:fs";
     import { syncBuiltinESMExports } from "node:module";
@@ -133,7 +133,7 @@ describe("without a free watch of the system, as where an editor has taken all",
     syncBuiltinESMExports();`;
   const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(refuse)}` };
 
-  it("a watch still grades again when a file is saved", async () => {
+  it("watch mode still regrades when a file is saved", async () => {
     begin(["grade", "00", "--submission", join(dir, "src"), "--watch"], env);
     expect(await nextGrade()).toContain("0 of 100 points");
     writeFileSync(join(dir, "src", "shop.ts"), readFileSync(join(root, "solutions", "00-warm-up", "src", "shop.ts")));

@@ -1,5 +1,5 @@
 /**
- * A watch searches again only what a save can have changed, and its grade is the same as a fresh one.
+ * Watch mode reruns only what a save can have changed, and its grade is the same as a fresh one.
  *
  * @module-tag thorough
  */
@@ -15,7 +15,7 @@ const root = findRoot(import.meta.dirname);
 const warmUp = "00-warm-up";
 const all = ["shipped", "once", "heard", "hasty"];
 
-/** The learner's folder. Each test has its own, so that no other test's answers are remembered. */
+/** The learner's folder. Each test has its own, so that no other test's results are cached. */
 let dir: string;
 
 beforeEach(() => {
@@ -43,8 +43,8 @@ async function save(file: string, found: string | RegExp, instead: string): Prom
 const timeless = ({ records, errors }: GradeRun) =>
   JSON.parse(JSON.stringify({ records, errors }, (key, value) => (key === "elapsedMs" ? 0 : value)));
 
-describe("after a save, a watch searches again", () => {
-  it("nothing if only comments and blanks have changed, and only what runs the function that has changed", async () => {
+describe("after a save, watch mode", () => {
+  it("reruns only the requirements that execute a changed function, ignoring comments and whitespace", async () => {
     expect(await save("shop.ts", /^/, "")).toEqual(all);
     expect(await save("shop.ts", /^/, "// My shop.\n\n")).toEqual([]);
     expect(
@@ -52,7 +52,7 @@ describe("after a save, a watch searches again", () => {
     ).toEqual(["heard", "hasty"]);
   });
 
-  it("what failed if its lines have moved, and nothing after an undo", async () => {
+  it("reruns a failed requirement if its lines have moved, and nothing after an undo", async () => {
     const right = "if (!this.shipped.has(id)) {";
     const wrong = "if (id > 0) {";
     expect(await save("shop.ts", right, wrong)).toEqual(all);
@@ -64,13 +64,13 @@ describe("after a save, a watch searches again", () => {
     expect(await save("shop.ts", right, wrong)).toEqual([]);
   });
 
-  it("everything after a mistake that nothing can be searched with, unless the mistake is undone", async () => {
+  it("reruns everything after a syntax error, and nothing once the error is undone", async () => {
     expect(await save("shop.ts", /^/, "")).toEqual(all);
     expect(await save("shop.ts", /$/, "const = 1;")).toEqual(all);
     expect(await save("shop.ts", "const = 1;", "")).toEqual([]);
   });
 
-  it("as if earlier code had never run", { tags: "release" }, async () => {
+  it("isn't affected by code that ran in an earlier grade", { tags: "release" }, async () => {
     const mistakes = [
       "Array.prototype.map = () => [];",
       "Map.prototype.set = function () { return this; };",
@@ -95,7 +95,7 @@ describe("after a save, a watch searches again", () => {
     }
   });
 
-  it("everything that a change outside comments may concern, if the code runs in a process of its own", async () => {
+  it("reruns whatever a code change may affect if the code runs in a child process", async () => {
     await grade(true, "child");
     writeFileSync(join(dir, "shop.ts"), `// My shop.\n${readFileSync(join(dir, "shop.ts"), "utf8")}`);
     expect((await grade(true, "child")).remembered).toEqual(all);

@@ -1,5 +1,5 @@
 /**
- * Requirements are judged in processes of their own, whatever their files hold.
+ * Requirements run in worker processes, whatever their files contain.
  *
  * @module-tag thorough
  */
@@ -40,7 +40,7 @@ function copyWarmUp(folder: string): void {
   cpSync(join(project, exercise, "starter"), join(folder, exercise, "src"), { recursive: true });
 }
 
-/** Installs the course below a learner's folder, as npm does, and returns its place. */
+/** Installs the course below a learner's folder, as npm does, and returns its path. */
 function installCourse(home: string): string {
   const course = join(home, "node_modules", "distributed-transactions-workbook");
   mkdirSync(course, { recursive: true });
@@ -75,7 +75,7 @@ const timeless = (records: readonly RequirementRecord[]) =>
   JSON.parse(JSON.stringify(records, (key, value) => (key === "elapsedMs" ? 0 : value)));
 
 describe("a grade", () => {
-  it("is the same with one process as with three, and tells its records in the same order", async () => {
+  it("reports the same records in the same order with one process or three", async () => {
     const one = await graded("");
     const three = await graded("", { processes: 3 });
     expect(one.told).toEqual(courses);
@@ -83,7 +83,7 @@ describe("a grade", () => {
     expect(timeless(three.records)).toEqual(timeless(one.records));
   });
 
-  it("of a watch begins with the requirement that failed last, and previews it only while it fails", async () => {
+  it("in watch mode begins with the requirement that failed last, and previews it only while it fails", async () => {
     const mutant = { kind: "mutant", name: "gives-up" } as const;
     const broken = { isRepeated: true, targets: { [warmUp]: [{ target: mutant }] } };
 
@@ -95,20 +95,20 @@ describe("a grade", () => {
     expect(repaired.told).toEqual(courses);
   });
 
-  it("names the place of a mistake in one file, and judges the others", async () => {
+  it("locates an error in one file, and still runs the others", async () => {
     const { errors, ids } = await graded("\nconst = 1;\n");
     expect(errors).toEqual([expect.stringMatching(/^exercises\/00-warm-up\/test\/mine\.test\.ts:2:7: /)]);
     expect(ids).toEqual(courses);
   });
 
-  it("goes on when a requirement ends its process", async () => {
+  it("continues if a requirement exits its process", async () => {
     const { errors, ids } = await graded(`import { requirement } from "@workbook/grading";
 requirement("ends", { id: "ends", points: 0 }, async () => process.kill(process.pid, "SIGKILL"));`);
     expect(errors).toEqual([expect.stringContaining("00-warm-up ends: the grading process exited")]);
     expect(ids).toEqual(courses);
   });
 
-  it("runs files in vitest that use more of it than expect", async () => {
+  it("uses Vitest for files that need more of it than expect", async () => {
     const { errors, ownTests, ids } = await graded(`import { expect, it } from "vitest";
 it("adds", () => expect(1 + 1).toBe(3));`);
     const name = "exercises/00-warm-up/test/mine.test.ts:2 > adds";

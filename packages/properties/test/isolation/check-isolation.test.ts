@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { checkIsolation, type History, type Operation, type Transaction, type Value } from "../../src/index.ts";
 
 /**
- * A transaction from words: `T1 w x 1, r y -` writes 1 to register x and finds nothing in y; `a x 1, l x 1 2` appends to list x and finds
+ * Parses a transaction: `T1 w x 1, r y -` writes 1 to register x and finds nothing in y; `a x 1, l x 1 2` appends to list x and finds
  * [1, 2] in it. `T1!` aborted, and the outcome of `T1?` is unknown; `T1@s` is of session s; `T1[3-5]` began at 3 and ended at 5.
  */
 function transaction(words: string): Transaction {
@@ -101,7 +101,7 @@ describe("a history", () => {
     expect(anomalies.map(({ name }) => name)).toEqual(names);
   });
 
-  it("is judged by levels", () => {
+  it("is checked against each isolation level", () => {
     const keeps = (...transactions: string[]) => checkIsolation(history(transactions)).keeps[0];
     expect(keeps("T1 w x 1")).toBe("strict serializability");
     expect(keeps("T1[0-1] w x 1", "T2[2-3] r x -")).toBe("serializability");
@@ -110,7 +110,7 @@ describe("a history", () => {
     expect(keeps("T1! w x 1", "T2 r x 1")).toBe("read uncommitted");
   });
 
-  it("shows the gravest cycle of a large knot, however many lighter ones there are", () => {
+  it("reports the most severe cycle in a large component, however many milder ones it has", () => {
     const ring = Array.from(
       { length: 300 },
       (_, at) => `T${at} r k${at} -, w k${(at + 1) % 300} ${at}${at === 299 ? ", r p -" : ""}`,

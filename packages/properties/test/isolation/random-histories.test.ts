@@ -69,7 +69,7 @@ describe("the checker", () => {
     return state;
   }
 
-  it("finds an anomaly where no order explains a history, and none where one does", () => {
+  it("finds an anomaly exactly if no serial order explains the history", () => {
     const verdicts = { serializable: 0, not: 0 };
     for (let seed = 1; seed <= 3_000; seed++) {
       const history = randomHistory(seed);
@@ -120,7 +120,7 @@ describe("the checker", () => {
     }
   }
 
-  it("finds an anomaly in whatever becomes of a history that shows one", () => {
+  it("still finds an anomaly in every extension of an anomalous history", () => {
     const ends = { broken: 0, whole: 0 };
     for (let seed = 1; seed <= 3_000; seed++) {
       const verdicts = [...growingHistory(seed)].map((history) => checkIsolation(history).anomalies.length > 0);

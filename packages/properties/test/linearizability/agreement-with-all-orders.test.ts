@@ -31,7 +31,7 @@ function randomHistory(seed: number): RegisterOperation[] {
 const fromNumber = (number: number) => number || null;
 
 describe("the checker", () => {
-  it("finds an order where there is one, and none where there is none", () => {
+  it("finds a linearization exactly if one exists", () => {
     const verdicts = { linearizable: 0, "not linearizable": 0, undecided: 0 };
     for (let seed = 1; seed <= 6_000; seed++) {
       const history = randomHistory(seed);
@@ -44,7 +44,7 @@ describe("the checker", () => {
     expect(Math.min(verdicts.linearizable, verdicts["not linearizable"])).toBeGreaterThan(1_000);
   });
 
-  it("names the longest prefix that there is", () => {
+  it("reports the longest linearizable prefix", () => {
     const seen = { violations: 0 };
     for (let seed = 10_001; seed <= 11_500; seed++) {
       const history = randomHistory(seed);

@@ -44,7 +44,7 @@ function keepsTime(order: RegisterHistory): boolean {
 function precedes(a: RegisterOperation, b: RegisterOperation): boolean {
   if (a === b || a.outcome !== "ok" || a.returnedAt! > b.invokedAt) return false;
   if (a.returnedAt! < b.invokedAt) return true;
-  // Two operations without duration would need the history's own order, and these tests have no such two.
+  // Two operations without duration would need the history's own order, and these tests have no such pair.
   return a.session === b.session;
 }
 

@@ -140,24 +140,24 @@ describe("a history of registers", () => {
     expect(verdict).toMatchObject({ verdict: "not linearizable", violation: { blocked: operation(blocked) } });
   });
 
-  it("tells a number from its text", () => {
+  it("distinguishes a number from the same digits as a string", () => {
     const [write, read] = history("a[0-1] w x 1, b[2-3] r x 1");
     expect(checkLinearizability([{ ...write!, value: "1" } as never, read!]).verdict).toBe("not linearizable");
   });
 
-  it("is judged mildly where equal times leave open in each of two keys what is impossible in both", () => {
+  it("is accepted if tied timestamps allow an order for each key, although none fits both keys", () => {
     const operations = history("p[0-5] r y 1, p[5-6] w x 1, q[0-5] r x 1, q[5-6] w y 1");
     expect(checkLinearizability(operations).verdict).toBe("linearizable");
     const apart = operations.map((one) => (one.invokedAt === 5 ? { ...one, invokedAt: 5.5 } : one));
     expect(checkLinearizability(apart).verdict).toBe("not linearizable");
   });
 
-  it("leaves nothing to explain where all failed", () => {
+  it("is linearizable if every operation failed", () => {
     const verdict = checkLinearizability(history("a![0-1] w x 1, a![2-3] r x 2"));
     expect(verdict).toEqual({ verdict: "linearizable", steps: 0, orders: new Map([["x", []]]) });
   });
 
-  it("has an order without the unknown that need not have taken effect", () => {
+  it("is linearized without the indeterminate operations that needn't have taken effect", () => {
     const operations = history("a?[0] w x 1, b?[0] w x 2, c[1-2] r x 2");
     const verdict = checkLinearizability(operations);
     expect(verdict).toMatchObject({ orders: new Map([["x", [operations[1], operations[2]]]]) });
@@ -172,7 +172,7 @@ describe("x", () => {
   }
 
   describe("a violation", () => {
-    it("is explained by the longest prefix and by what has no place after it", () => {
+    it("is explained by the longest linearizable prefix, and the operations that can't follow it", () => {
       const operations = "a[0-1] w x 1, a[2-3] w x 2, b[4-5] r x 1, b[6-7] r x 2";
       const { key, prefix, blocked, sentence } = violation(operations);
       expect({ key, prefix, blocked }).toEqual({
@@ -186,14 +186,14 @@ describe("x", () => {
       );
     });
 
-    it("has the longest prefix of all that were tried", () => {
-      // To place b first leads nowhere at once; a first leads to a's read, and no further.
+    it("reports the longest prefix among all orders that were tried", () => {
+      // Placing b first fails immediately. Placing a first gets as far as a's read.
       const words = "a[0-2] w x 1, b[0-2] w x 2, c[3-4] r x 2, d[5-6] r x 2, d[7-8] r x 1";
       expect(violation(words).prefix).toEqual(history(words).slice(0, 4));
       expect(violation(words.replace("x 1, b[0-2] w x 2", "x 2, b[0-2] w x 1")).prefix).toHaveLength(4);
     });
 
-    it("shows at the beginning what has no place even there", () => {
+    it("reports an operation that can't even come first", () => {
       expect(violation("a[0-1] r x 3").sentence).toBe(
         "No sequential order explains the operations on x. " +
           "At the start, when x is nothing, a's read of 3 [0, 1] cannot take effect before it returns: no operation wrote 3.",
@@ -221,7 +221,7 @@ describe("x", () => {
     });
   });
 
-  describe("a history that nobody can have observed", () => {
+  describe("the validation of a history", () => {
     const ok = { session: "a", key: "x", outcome: "ok", invokedAt: 1, returnedAt: 2 } as const;
     const faulty: [RegisterOperation, string][] = [
       [{ ...ok, kind: "write", value: 1, returnedAt: 0 }, "a's write of x, returned before it was invoked"],
@@ -236,18 +236,18 @@ describe("x", () => {
       [{ ...ok, kind: "write", value: 1, outcome: "committed" } as never, `has the outcome "committed"`],
     ];
 
-    it.each(faulty)("such as %j is refused: it %s", (one, words) => {
+    it.each(faulty)("rejects %j, because it %s", (one, words) => {
       expect(() => checkLinearizability([operation("b[0-1] w x 1"), one])).toThrow(words);
       expect(() => checkLinearizability([operation("b[0-1] w x 1"), one])).toThrow("operation 1 of the history");
     });
 
-    it("because a session does two things at once is refused", () => {
+    it("rejects a session with two concurrent operations", () => {
       expect(() => checkLinearizability(history("a[0-3] w x 1, a[2-5] r y -"))).toThrow(
         "a's read of nothing [2, 5] begins before a's write of 1 [0, 3] of the same session has ended",
       );
     });
 
-    it("is not one whose session goes on after it gave up", () => {
+    it("accepts a session that continues after an unknown outcome", () => {
       expect(checkLinearizability(history("a?[0] w x 1, a[2-5] r x -")).verdict).toBe("linearizable");
     });
   });
@@ -255,7 +255,7 @@ describe("x", () => {
   describe("a budget", () => {
     const words = "a[0-1] w x 1, b[2-3] r x 1, a[4-5] w y 1, b[6-7] r y 1, b[8-9] r y 1";
 
-    it("counts steps, for each key by itself", () => {
+    it("counts steps separately for each key", () => {
       expect(checkLinearizability(history(words), { budget: 3 })).toMatchObject({ verdict: "linearizable", steps: 5 });
       expect(checkLinearizability(history(words), { budget: 2 })).toEqual({
         verdict: "undecided",
@@ -270,7 +270,7 @@ describe("x", () => {
       expect(checkLinearizability(bad, { budget: 1 })).toMatchObject({ violation: { key: "z" } });
     });
 
-    it.each([0, -1, 1.5, Number.NaN, 16_000_001])("of %d is refused", (budget) => {
+    it.each([0, -1, 1.5, Number.NaN, 16_000_001])("of %d is rejected", (budget) => {
       expect(() => checkLinearizability([], { budget })).toThrow(RangeError);
     });
   });

@@ -147,7 +147,7 @@ describe("a generated history", () => {
     },
   );
 
-  it("of 20,000 operations takes about a step for each", () => {
+  it("of 20,000 operations takes about one step per operation", () => {
     const history = linearizableHistory(1, { operations: 20_000, sessions: 4, keys: 5, unheard: 100 });
     const { verdict, steps } = checkLinearizability(history);
     expect(verdict).toBe("linearizable");

@@ -12,7 +12,7 @@ let site: ServedSite;
 visitSite((visit) => ({ browser, site } = visit));
 
 describe("the adversary's page", () => {
-  it("lets a reader break a protocol, keeps the run in its address, and takes moves back", async () => {
+  it("lets a reader break a protocol, keeps the run in its URL, and undoes moves", async () => {
     const { page, choose, words, complaints, departures } = await playedPage(
       browser,
       site.at("/be-the-adversary.html"),
@@ -55,7 +55,7 @@ describe("the adversary's page", () => {
     await page.close();
   });
 
-  it("has the moves on the board, or below it where the lanes stand close", async () => {
+  it("shows the moves on the board, or below it if the lanes are close together", async () => {
     const { page, choose } = await playedPage(browser, site.at("/be-the-adversary.html"), { width: 1280 });
     const move = page.getByRole("button", { name: "deliver prepare, coordinator → p2", exact: true });
     await choose("deliver prepare, coordinator → p1", 1);
@@ -73,7 +73,7 @@ describe("the adversary's page", () => {
     await page.close();
   });
 
-  it("keeps the keyboard at the next move, and goes back and on with the arrow keys", async () => {
+  it("keeps the focus on the next move, and steps back and forward with the arrow keys", async () => {
     const { page } = await playedPage(browser, site.at("/be-the-adversary.html"));
     const time = page.getByRole("slider", { name: "Time" });
     await page
@@ -95,7 +95,7 @@ describe("the adversary's page", () => {
   });
 
   it.each(games.map(({ title }) => title))(
-    "asks the explorer in the browser for a shortest way, and plays it: %s",
+    "finds a shortest counterexample in the browser, and plays it: %s",
     async (title) => {
       const { page, complaints } = await playedPage(browser, site.at("/be-the-adversary.html"));
       if (title !== games[0]!.title) await page.getByRole("button", { name: title, exact: true }).click();

@@ -19,24 +19,24 @@ beforeAll(() => {
   texts = [...textsOnPages(dist), ...packedTexts(dist)];
 });
 
-it("has the visible requirements in a form that the page can judge", () => {
+it("a class's site has the visible requirements in a form that the page can run", () => {
   const visible = "an order that arrives twice is shipped once";
   expect(
     texts.some((text) => text.includes(visible) && text.includes("exercises/00-warm-up/test/visible.test.ts")),
   ).toBe(true);
 });
 
-it("has no hidden requirement and no reference in any file, packed or not", () => {
+it("a class's site has no hidden requirement or reference in any file, packed or not", () => {
   expect(secretsOf().filter((secret) => texts.some((text) => text.includes(secret)))).toEqual([]);
   expect(texts.filter((text) => text.includes("/grading/hidden"))).toEqual([]);
 });
 
-it("has no checkpoints", () => {
+it("a class's site has no checkpoints", () => {
   expect(texts.filter((text) => text.includes("The participants that have acknowledged the decision"))).toEqual([]);
   expect(texts.filter((text) => /"checkpointCount":[1-9]/.test(text))).toEqual([]);
 });
 
-it("has hunts with black boxes, which end in the terminal, too", () => {
+it("a class's site has black-box hunts, which can also be finished in the terminal", () => {
   const words = ["packages/launcher/run.cjs", "packages/workbook/src/main.ts", "hunt", "01-1"];
   const input = `${"h\n".repeat(9)}q\n`;
   const { stdout } = spawnSync(process.execPath, words, { cwd: join(folder, "course"), input, encoding: "utf8" });

@@ -63,7 +63,7 @@ describe("a folded rule", () => {
 });
 
 describe("a long page", () => {
-  it("shows titles, opens the part to which a link leads, and then one at a time", async () => {
+  it("shows section titles, opens a linked section, and keeps one open at a time", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/glossary.html#in-doubt"), { waitUntil: "networkidle" });
     expect(await openTitles(page)).toEqual(["in doubt"]);
@@ -76,7 +76,7 @@ describe("a long page", () => {
     await page.close();
   });
 
-  it("finds parts by their titles or else by their texts, and rows of tables", async () => {
+  it("finds sections by title or text, and finds table rows", async () => {
     const { page } = await watchedPage(browser);
     await page.goto(site.at("/glossary.html"), { waitUntil: "networkidle" });
     const count = page.getByRole("status");
@@ -104,7 +104,7 @@ describe("a long page", () => {
     await page.close();
   });
 
-  it("opens what is closed for as long as it is printed, and prints the day's colours at night", async () => {
+  it("expands every section for printing, and prints in light colours even in dark mode", async () => {
     const { page } = await watchedPage(browser, { colorScheme: "dark" });
     await page.goto(site.at("/common-mistakes.html"), { waitUntil: "networkidle" });
     const state = () => [document.querySelectorAll("details[open]").length, document.documentElement.className];

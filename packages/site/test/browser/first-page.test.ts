@@ -63,7 +63,7 @@ describe("the first page", () => {
     await page.close();
   });
 
-  it("says what is wrong with a line that cannot be read, or never ends", async () => {
+  it("explains a line that doesn't parse or never terminates", async () => {
     const { page, words } = await playedPage(browser, site.at("/"));
     await page.getByRole("button", { name: "Fix it" }).click();
     const write = async (line: string) => {

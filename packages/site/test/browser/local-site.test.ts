@@ -82,7 +82,7 @@ function testMainPath(): void {
     await keep(page, "local-failing");
   });
 
-  it("hands a fix in the page to the dashboard, npm test and pack", async () => {
+  it("a fix in the page reaches the dashboard, npm test and pack", async () => {
     await editInPage("forgets the order", fix);
     await page.keyboard.press("Control+Enter");
     await dashboard.waitFor(/Warm-up.* 100\/100/);
@@ -110,13 +110,13 @@ function testGuidance(): void {
     await keep(page, "local-todo");
   });
 
-  it("says again only for the second delivery in the lesson's run", async () => {
+  it("labels only the second delivery in the lesson's run with 'again'", async () => {
     await page.getByRole("tab", { name: "Lesson" }).click();
     await see("duplicated by the network");
     expect(await page.locator(':text("order 1 again"):visible').count()).toBe(1);
   });
 
-  it("serves no files without the key, and the key on no route", async () => {
+  it("serves no files without the key, and never reveals the key", async () => {
     expect((await fetch(new URL("/__work/00-warm-up/src/files", link))).status).toBe(401);
 
     const key = new URL(link).searchParams.get("key")!;

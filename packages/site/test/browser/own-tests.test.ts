@@ -14,7 +14,7 @@ visitSite((begun) => {
   visit = begun;
 });
 
-it("a reader's tests catch more mistakes with more faults, and go into the archive", async () => {
+it("a reader's tests catch more bugs with more faults, and are included in the archive", async () => {
   const { page, bench, summary, complaints } = await openLesson(visit.browser, visit.site, { width: 1440 });
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   expect((await loaded()).filter((name) => name.includes("tests"))).toEqual([]);

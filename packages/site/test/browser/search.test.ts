@@ -73,25 +73,25 @@ const apiNames = {
 
 describe("the search", () => {
   it.each(Object.entries(lessons).flatMap(([number, queries]) => queries.map((query) => [query, number] as const)))(
-    "finds for %j lesson %s first",
+    "for %j ranks lesson %s first",
     async (query, number) => {
       expect((await search(query))[0]).toMatch(`/exercises/${number}-`);
     },
   );
 
   it.each(["reset", "npm run reset", "start over", "console.log", "hand in", "pack", "doctor", "hint", "breakpoint"])(
-    "finds for %j the page of commands first",
+    "for %j ranks the page of commands first",
     async (query) => {
       expect((await search(query))[0]).toMatch("/commands.html");
     },
   );
 
-  it.each(Object.entries(apiNames))("finds for %j its section of the API reference first", async (query, anchor) => {
+  it.each(Object.entries(apiNames))("for %j ranks its section of the API reference first", async (query, anchor) => {
     expect((await search(query))[0]).toMatch(new RegExp(`^/api/.*#${anchor}(-\\d+)?$`));
   });
 
   it.each(["quorum", "vote", "timeout", "decision", "commi"])(
-    "finds for the word %j lessons, and no API page",
+    "for the word %j finds lessons, and no API page",
     async (word) => {
       const urls = await search(word);
       expect(urls[0]).toMatch("/exercises/");
@@ -108,7 +108,7 @@ describe("the search", () => {
     ["comparison", "/comparison.html"],
     ["Spanner", "/real-databases.html#spanner"],
     ["API", "/api/"],
-  ])("finds for %j the page %s first", async (query, url) => {
+  ])("for %j ranks the page %s first", async (query, url) => {
     expect((await search(query))[0]).toMatch(url);
   });
 
@@ -119,7 +119,7 @@ describe("the search", () => {
     ["send message", /#send/],
     ["timeout", /\/api\//],
     ["crash", /\/api\//],
-  ])("finds for %j, from the API reference, %s among the first three", async (query, entry) => {
+  ])("for %j from the API reference ranks %s among the first three", async (query, entry) => {
     await page.evaluate(() => history.replaceState(null, "", "/api/"));
     const urls = await search(query);
     await page.evaluate(() => history.replaceState(null, "", "/course.html"));
@@ -130,7 +130,7 @@ describe("the search", () => {
     expect(await search("steppingExecutor")).toEqual([]);
   });
 
-  it("shows the part of the open lesson that Enter chooses", async () => {
+  it("jumps to a section of the open lesson on Enter", async () => {
     const { page: lesson } = await watchedPage(visit.browser);
     const heading = (name: string) => lesson.locator(".split").getByRole("heading", { level: 1, name });
     await lesson.goto(visit.site.at("/exercises/00-warm-up/#step-2-a-reply-can-be-lost"));

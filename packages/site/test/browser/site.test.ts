@@ -24,7 +24,7 @@ let site: ServedSite;
 visitSite((visit) => ({ browser, site } = visit));
 
 describe("the course site", () => {
-  it("leads from a lesson to what it uses of the harness, and from there to all lessons that use it", () => {
+  it("links from a lesson to the harness APIs that it uses, and from those to their lessons", () => {
     expect(readPage("/exercises/02-coordinator-recovery/")).toContain(
       'href="/api/harness/context.html#uses-ctx-log-force"',
     );
@@ -36,7 +36,7 @@ describe("the course site", () => {
     expect(shown).not.toContain("/exercises/01-two-phase-commit/");
   });
 
-  it("shows on its pages no reference, no notes on one, no hidden requirement and no page for instructors", () => {
+  it("shows no reference solutions, solution notes, hidden requirements or instructors' pages", () => {
     const texts = textsOnPages(dist);
     expect(texts.some((text) => text.includes("two-phase commit"))).toBe(true);
     expect(secretsOf().filter((secret) => texts.some((text) => text.includes(secret)))).toEqual([]);
@@ -48,12 +48,12 @@ describe("the course site", () => {
     expect(packed).toContain("an order that the customer retries too early is shipped once");
   });
 
-  it("has no link that leads nowhere, to a page or to a part of one", () => {
+  it("has no broken links or anchors", () => {
     expect(listPages()).toContain("/exercises/01-two-phase-commit/");
     expect(listPages().flatMap(brokenLinks)).toEqual([]);
   });
 
-  it("opens each page without complaint, and shows it well in a narrow window by day and in a wide one by night", {
+  it("renders each page without errors, in a narrow light window and a wide dark one", {
     tags: "release",
   }, async () => {
     // One window for all: to open a window takes a browser longer than to show a page.
@@ -69,7 +69,7 @@ describe("the course site", () => {
 });
 
 describe("a page of the course site", () => {
-  it("leads to the reference, although it does not have the reference's addresses", async () => {
+  it("navigates to the API reference, although it doesn't embed the reference's routes", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/exercises/02-coordinator-recovery/#your-task"), { waitUntil: "networkidle" });
     await page.evaluate(() => Object.assign(window, { stays: true }));
@@ -98,7 +98,7 @@ describe("a page of the course site", () => {
     await page.close();
   });
 
-  it("is seen in the list of pages, however long that is", async () => {
+  it("is visible in the sidebar, however long the sidebar is", async () => {
     const { page } = await watchedPage(browser);
     await page.goto(site.at("/exercises/15-checkout-saga/#your-task"), { waitUntil: "networkidle" });
     const entry = await boxOf(page.locator('.VPSidebar a[href="/exercises/15-checkout-saga/"]'));

@@ -44,7 +44,7 @@ const where = (page: Page) => page.locator(".where").textContent();
 const last = () => `Event ${trace.steps.length - 3} of ${trace.steps.length - 3}`;
 
 describe("the page of a run", () => {
-  it("goes from step to step by keys and by buttons, and not beyond the ends", async () => {
+  it("steps with keys and buttons, and stops at both ends", async () => {
     const { page } = await open();
     expect(await where(page)).toBe(last());
     await page.keyboard.press("Home");
@@ -99,7 +99,7 @@ describe("the page of a run", () => {
     expect(await line.getAttribute("aria-valuetext")).toMatch(/^Event 1: p2 /);
   });
 
-  it("describes the step, marks what comes later, and shows each node as it then is", async () => {
+  it("describes the step, marks later ones, and shows each node's state at that point", async () => {
     const { page } = await open();
     await page.keyboard.press("Home");
     await page.keyboard.press("ArrowRight");
@@ -125,13 +125,13 @@ describe("the page of a run", () => {
     expect(await page.locator(".node:visible").count()).toBe(trace.nodes.length);
   });
 
-  it("asks for nothing and complains of nothing", async () => {
+  it("makes no requests and logs no errors", async () => {
     const { page, noted } = await open();
     await page.keyboard.press("End");
     expect(noted).toEqual([]);
   });
 
-  it("runs no code of a run, whatever its nodes are called, send and print", async () => {
+  it("never executes a run's node names, messages or output", async () => {
     const evil = "</script><script>alert(1)</script><img src=x onerror=alert(2)>";
     const hostile = JSON.parse(JSON.stringify(trace).replaceAll("prepare", evil)) as Trace;
     const steps = hostile.steps.map((step) => ({ ...step, printed: [evil] }));
@@ -142,7 +142,7 @@ describe("the page of a run", () => {
     expect(await page.locator("ul.printed").textContent()).toBe(evil);
   });
 
-  it("describes the run in text where no script runs", async () => {
+  it("describes the run in text if scripts are disabled", async () => {
     const { page } = await open(trace, await browser.newContext({ javaScriptEnabled: false }));
     expect(await page.getByRole("button").count()).toBe(0);
     expect(await page.locator("svg").isVisible()).toBe(true);
@@ -155,7 +155,7 @@ describe("the page of a run", () => {
     { width: 390, height: 844, colorScheme: "dark" as const },
     { width: 1280, height: 800, colorScheme: "light" as const },
     { width: 1280, height: 800, colorScheme: "dark" as const },
-  ])("can be used by everybody: $width pixels wide, $colorScheme", async ({ width, height, colorScheme }) => {
+  ])("is accessible: $width pixels wide, $colorScheme", async ({ width, height, colorScheme }) => {
     const { page } = await open();
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
@@ -199,7 +199,7 @@ describe("the player of a long run", () => {
     expect(await where(page)).toBe("Event 30 of 30");
   });
 
-  it("folds what matters little, until the reader asks for it or goes there", async () => {
+  it("folds minor events until the reader expands or selects them", async () => {
     const listNumbers = (page: Page) => page.locator("div.row b").allTextContents();
     const page = await show(1280);
     const unfold = page.getByRole("button", { name: /^Show events/ });

@@ -54,7 +54,7 @@ describe("the top bar", () => {
 
 describe("a generated page", () => {
   it.each(["/api/", "/api/harness/context.html", "/no-such-page.html"])(
-    "has the first page's book face, is accessible in light and dark, and fits a phone: %s",
+    "uses the first page's typeface, is accessible in light and dark, and fits a phone: %s",
     async (url) => {
       const { page } = await watchedPage(browser, { width: 390 });
       await page.goto(site.at(url));

@@ -30,7 +30,7 @@ afterAll(async () => {
   await browser.close();
 });
 
-it("shows the score of the present code, and no green before it passes", async () => {
+it("the Vitest UI shows the current code's score, and nothing green until it passes", async () => {
   const { page, complaints } = await watchedPage(browser);
   const shop = join(home, "exercises", "00-warm-up", "src", "shop.ts");
   const shows = async (tone: string, words: string | RegExp) => {

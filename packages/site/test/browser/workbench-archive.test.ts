@@ -14,7 +14,7 @@ const files = new Map([
   ["shop.ts", 'import "./more/tax.ts";\n'],
 ]);
 
-it("an archive of the page is collected like one of `pack`, with the time at which it was made", async () => {
+it("an archive from the page is collected like one from `pack`, with its creation time", async () => {
   const dir = createTempFolder("page-");
   mkdirSync(join(dir, "handed-in"));
   writeFileSync(

@@ -17,7 +17,7 @@ visitSite((visit) => {
 });
 
 describe("a broken protocol of a lesson", () => {
-  it("shows its run at once, which one line makes disappear; the reader's own files stay as they are", async () => {
+  it("shows its failing run immediately, is fixed by one line, and leaves the reader's files alone", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/exercises/00-warm-up/#your-task"));
     await page.getByRole("button", { name: "Open this protocol" }).click();

@@ -21,7 +21,7 @@ afterAll(() => browser.close());
 const gradeWith = (top: string, files: Record<string, string> = {}) =>
   gradedInBrowser(page, id, { ...reference, ...files, "shop.ts": `${top}\n${reference["shop.ts"]}` });
 
-it("imports load however tsc lets them be spelled", async () => {
+it("an import loads in every spelling that tsc accepts", async () => {
   const records = await gradeWith('import "./util"; import "./lib/"; import "../given/messages";', {
     "util.ts": 'import "."; import "./esm.mjs"; import "#given/messages.js"; import "../src/data.json";',
     "lib/index.ts": 'import ".."; import "../util.js";',

@@ -40,7 +40,7 @@ describe("the workbench", () => {
     await page.close();
   });
 
-  it("grades on when a new version of the site has taken the place of its files", async () => {
+  it("keeps grading after a new version of the site is deployed", async () => {
     const { page, bench, summary } = await openLesson(browser, site);
     await replaceSite(page);
     for (const line of [`${answer} // once`, `${answer} // twice`]) {
@@ -56,7 +56,7 @@ describe("the workbench", () => {
     await page.close();
   });
 
-  it("shows a failing run on its board when a new version has taken the place of its files", async () => {
+  it("still shows a failing run after a new version is deployed", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await replaceSite(page);
@@ -66,7 +66,7 @@ describe("the workbench", () => {
     await page.close();
   });
 
-  it("loads a new version that has come before it was opened", async () => {
+  it("loads a new version that was deployed before it was opened", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
     await reloadClosed(page);
@@ -81,7 +81,7 @@ describe("the workbench", () => {
     await page.close();
   });
 
-  it("says that it cannot be loaded when the page couldn't be had either", async () => {
+  it("shows a load error if the page can't be fetched either", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
     await reloadClosed(page);

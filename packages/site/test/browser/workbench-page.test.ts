@@ -39,7 +39,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("shows a failing run on a board with the line of code, in a narrow window by night, too", async () => {
+  it("shows a failing run with its line of code, even in a narrow window in dark mode", async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 390, colorScheme: "dark" });
     await replaceLine(bench, "todo(", "");
     await bench.getByRole("button", { name: "Grade" }).click();
@@ -60,7 +60,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("marks a mistake at its line while the reader writes", async () => {
+  it("marks an error at its line while the reader types", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", "this.shipped.add(id;");
     const sentence = bench.locator(".compile-error");
@@ -72,7 +72,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("has the keys of an editor, and one more way out", async () => {
+  it("supports the usual editor shortcuts, and lets the keyboard leave the editor", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer.trim());
     await page.keyboard.press("ArrowUp");
@@ -91,7 +91,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("offers the files of another course on the host, and says where work is when the dashboard has another port than usual", async () => {
+  it("offers the files of another course on the host, and says where the work is if the dashboard's port has changed", async () => {
     const context = await browser.newContext();
     const { port } = new URL(site.at("/"));
     await context.addCookies([{ name: `workbook-${port}`, value: "5173/spring", url: site.at("/") }]);
@@ -141,7 +141,7 @@ describe("the workbench on a lesson's page", () => {
     await other.page.close();
   });
 
-  it("stops at once when it is told to, also in the middle of a step, and grades again", async () => {
+  it("stops immediately on request, even in the middle of a step, and can grade again", async () => {
     const { page, bench, summary } = await openLesson(browser, site);
     // A step of this handler takes longer than a reader waits, and meanwhile the worker hears nothing.
     await replaceLine(bench, "todo(", 'for (let i = 0; i < 1e5; i++) "a".repeat(1e6).indexOf("ab");');
@@ -168,7 +168,7 @@ describe("the workbench on a lesson's page", () => {
     await context.close();
   });
 
-  it("says when the browser does not keep the files", async () => {
+  it("warns if the browser can't store the files", async () => {
     const { page, bench } = await openLesson(browser, site);
     await page.evaluate(() => {
       Storage.prototype.setItem = () => {
@@ -202,7 +202,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("begins again with a way back", async () => {
+  it("can start over, and then restore the previous version", async () => {
     const { page, bench } = await openLesson(browser, site);
     await replaceLine(bench, "todo(", answer);
     await openFileMenu(bench);
@@ -213,7 +213,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("has the run beside the code, and the run follows what the reader writes", async () => {
+  it("shows the run beside the code, and updates it as the reader types", async () => {
     const { page, bench } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");
@@ -230,7 +230,7 @@ describe("the workbench on a lesson's page", () => {
     await page.close();
   });
 
-  it("has a run that goes on as the reader chooses, without crashes where no node crashes", async () => {
+  it("lets the reader continue a run, and offers crashes only if nodes may crash", async () => {
     const { page, bench, summary } = await openLesson(browser, site, { width: 1280 });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
     await page.keyboard.press("Control+Enter");

@@ -27,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 it.each(exercises)(
-  "%s: the reference gets all points, and the report is the same as in Node.js, but for times",
+  "%s: the reference gets all points, and the report matches that of Node.js except for timings",
   async (id) => {
     const folder = join(root, "solutions", id, "src");
     const records = await gradedInBrowser(page, id, readSources(folder));

@@ -74,7 +74,7 @@ it.each([
   ["a handler that waits", warmUp, shopWith("void (async () => { await null; this.shipped.add(id); })();")],
   ["a promise that a later step resolves", warmUp, shopWithKeptResolve()],
   ["a change to what all nodes share", warmUp, shopWith("Array.prototype.map = () => [];")],
-])("%s: the report is the same as in Node.js, but for times", async (_, id, files) => {
+])("%s: the report matches that of Node.js except for timings", async (_, id, files) => {
   const inBrowser = await gradedInBrowser(page, id, files);
   expect(withoutTimes(inBrowser)).toEqual(withoutTimes(await filesGradedInNode(id, files)));
 });

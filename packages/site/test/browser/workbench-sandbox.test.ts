@@ -57,7 +57,7 @@ const attempts = `
     postMessage(open);
   })();`;
 
-it("no way out of the sandbox is open", async () => {
+it("a submission can't escape the browser's sandbox", async () => {
   const page = await browser.newPage();
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   await page.goto(address);

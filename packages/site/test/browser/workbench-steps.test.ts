@@ -35,7 +35,7 @@ async function expectRoomForCode(page: Page): Promise<void> {
 }
 
 describe("a step that passes", () => {
-  it("replays the schedule that broke it, also after a reload, and is no pass for edited code", async () => {
+  it("replays the schedule that broke it, even after a reload, and no longer counts after an edit", async () => {
     const { page, bench, summary, complaints } = await openLesson(browser, site, { width: 1280, height: 720 });
     const outcome = page.getByRole("tabpanel", { name: "Result" });
     await replaceLine(bench, "todo(", "      this.shipped.clear();");
@@ -297,7 +297,7 @@ describe("a part of a lesson", () => {
     await page.close();
   });
 
-  it("has a URL that survives a reload, and Back and Forward follow the reader's way", async () => {
+  it("has a URL that survives a reload, and works with Back and Forward", async () => {
     const { page, complaints } = await watchedPage(browser);
     await page.goto(site.at("/exercises/01-two-phase-commit/#step-5-the-first-decision-stands"));
     await heading(page, "The first decision is final");

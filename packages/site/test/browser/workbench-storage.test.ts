@@ -68,7 +68,7 @@ function store(page: Page, key: string, value: object): Promise<void> {
 it.each([
   ["on one host", pageOf, ["/autumn/", "/spring/"]],
   ["whose dashboards have the same port in turns", pageOfDesk, ["autumn", "spring"]],
-] as const)("two courses %s have files of their own, and know of each other's", async (_, open, [one, other]) => {
+] as const)("two courses %s store their files separately, and can find each other's", async (_, open, [one, other]) => {
   const autumn = await open(one);
   await writeOn(autumn, "autumn");
   const spring = await open(other);
@@ -82,7 +82,7 @@ it.each([
   expect(await shopOn(await open(one))).toBe("autumn");
 });
 
-it("files that were kept without a course's name are there until the course has its own, also after a new beginning", async () => {
+it("files stored without a course's name are used until the course has its own, and starting over doesn't bring them back", async () => {
   const page = await pageOf("/autumn/");
   await store(page, `workbook:${exercise}`, { files: { "shop.ts": "old" }, basis: {} });
   expect(await shopOn(page)).toBe("old");
@@ -93,7 +93,7 @@ it("files that were kept without a course's name are there until the course has 
   expect(await shopOn(await pageOf("/spring/"))).toBe("old");
 });
 
-it("files of a newer version of the page stay as they are, if this version cannot read them", async () => {
+it("unreadable files from a newer version of the page are left intact", async () => {
   const page = await pageOf("/");
   const key = `workbook:/:${exercise}`;
   await store(page, key, { parts: ["shop"] });
@@ -105,7 +105,7 @@ it("files of a newer version of the page stay as they are, if this version canno
   expect(await page.evaluate((name) => localStorage.getItem(name), key)).toContain('"cursor":7');
 });
 
-it("a full storage gives up grades for files; when it is still full, they last as long as the page, which asks before it closes", async () => {
+it("a full storage evicts grades first, then keeps files in memory and warns before the page closes", async () => {
   const page = await pageOf("/");
   await page.evaluate(() => {
     localStorage.setItem("workbook:01-two-phase-commit:grade", "x".repeat(2_000_000));
@@ -129,7 +129,7 @@ it("a full storage gives up grades for files; when it is still full, they last a
   await closing;
 });
 
-it("files last as long as the page where storage is switched off", async () => {
+it("files are kept in memory if storage is disabled", async () => {
   await context.addInitScript(() => {
     Object.defineProperty(globalThis, "localStorage", {
       get() {

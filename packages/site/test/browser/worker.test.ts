@@ -39,7 +39,7 @@ async function openPage(code: string): Promise<Page> {
 }
 
 describe("in a browser's worker", () => {
-  it("explorer and simulator find what they find in Node, and the replay shows the same trace", async () => {
+  it("the explorer, the simulator and a replay give the same results as in Node.js", async () => {
     const page = await openPage(await workerCode());
     const inBrowser = await page.evaluate(
       () =>
