@@ -20,7 +20,7 @@ const rows = computed(() => {
     <dl>
       <template v-for="[label, lines] in rows" :key="label">
         <dt>{{ label }}</dt>
-        <dd><pre>{{ lines.join("\n") }}</pre></dd>
+        <dd><pre :class="{ wraps: lines !== call.figure }">{{ lines.join("\n") }}</pre></dd>
       </template>
     </dl>
   </section>
@@ -30,7 +30,7 @@ const rows = computed(() => {
 .call-view {
   flex: 1 1 auto;
   min-height: 0;
-  padding: 4px 16px 12px;
+  padding: 4px 20px 12px;
   overflow: auto;
   font-size: 13px;
 }
@@ -55,5 +55,9 @@ dt {
 
 pre {
   font: 12px / 1.35 var(--vp-font-family-mono);
+}
+
+.wraps {
+  white-space: pre-wrap;
 }
 </style>
