@@ -85,6 +85,14 @@ describe("a token", async () => {
     expect(err).toBe("");
   });
 
+  it("shows the lines of an event on request, and rejects an event that the run doesn't have", async () => {
+    const args = ["replay", token, "--submission", folderOf({ "shop.ts": wrong, "customer.ts": customer }), "--event"];
+
+    expect((await inThisProcess(...args)).out).toMatch(/In event \d, shop ran the lines with ▌[\s\S]*▌ .*ctx\.emit/);
+    expect((await inThisProcess(...args, "0")).out).toContain("At the start");
+    expect((await inThisProcess(...args, "99")).err).toContain("this run has no event 99");
+  });
+
   it("says at which step the code begins to act otherwise, and what is still wrong", async () => {
     const { out, err } = await replay(wrong.replace("shipped: id", "shipped: id, from"));
     expect(out).toContain("✗");

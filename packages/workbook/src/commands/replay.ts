@@ -79,7 +79,8 @@ async function replay(name: string, requirement: string | undefined, options: Op
   for (const note of notes) process.stderr.write(`${yellow(note)}\n`);
   if (options.json) printJson("replay", { exercise, trace });
   else process.stdout.write(`${render.text()}\n${code}`);
-  if (code === "" && !options.json && replayed.steps.some(({ path }) => path))
+  const hasUnseenCode = code === "" && replayed.steps.some(({ path }) => path);
+  if (hasUnseenCode && process.stdout.isTTY)
     process.stderr.write(`\n${dim("to see the lines that an event ran, add --event and its number")}\n`);
 
   const isFromLastGrade = !sample && fileToken === undefined && isExercise;
