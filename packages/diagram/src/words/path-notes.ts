@@ -54,6 +54,9 @@ function describeEffects(trace: Trace, step: number, indexes: readonly number[])
   const { node = "", effects = [] } = trace.steps[step] ?? {};
   const receiversByAction = new Map<string, string[]>();
   for (const effect of indexes.flatMap((index) => effects[index] ?? [])) {
+    const isPlumbing = "name" in effect && trace.labels?.plumbing?.includes(effect.name);
+    if (isPlumbing) continue;
+
     const action = describeAction(effect, labelRun(trace).effect(effect, node, step)?.label ?? "");
     const receivers = receiversByAction.get(action) ?? [];
     receiversByAction.set(action, "to" in effect ? [...receivers, effect.to] : receivers);
