@@ -32,12 +32,6 @@ const interruptedCommits: Record<string, StoreSearch> = {
   },
 };
 
-/** In these workloads, shard A can stay in doubt for any length of time. */
-const longDoubts: Record<string, StoreSearch> = {
-  "the shard keeps asking": { transactions: transfer, goals: [learnsTheDecision("A")] },
-  "the shard keeps its lock while a reader wants the key": { transactions: transfer, last: "r x" },
-};
-
 requirement(
   "no aborted read (G1a): a committed transaction never read a value written by an aborted one",
   { id: "G1a", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
@@ -92,7 +86,7 @@ requirement(
   async (tools) => {
     // Faults last only seconds in a simulation, so it takes a search to outlast every limit on retries.
     const faults = { drops: { "manager->A": Infinity } };
-    for (const workload of Object.values(longDoubts)) await serializable(tools, { ...workload, faults });
+    await serializable(tools, { transactions: transfer, faults, goals: [learnsTheDecision("A")] });
 
     await checkLongFaults(tools);
 

@@ -12,4 +12,14 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
     eventually: [learnsTheDecision("A"), learnsTheDecision("B"), allAreOver(eventually, 1)],
   });
   expect(result).toHold();
+
+  // Only a later reader can tell whether the shards kept their promises while the manager was down.
+  const above = "Checked above.";
+  const crashes = { T1: above, T2: "The last client hears only once that it may begin.", A: above, B: above };
+  const withReader = await outlast(store({ transactions: "w x 1, w y 1", last: "r x, r y" }), {
+    always: [strictlySerializable, oneAnswer],
+    eventually: [allAreOver(eventually, 2)],
+    exempt: { crashes, drops: above, pauses: above },
+  });
+  expect(withReader).toHold();
 }

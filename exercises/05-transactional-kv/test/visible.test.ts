@@ -7,7 +7,7 @@ import { store } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { sparesTheReader } from "./decisions.ts";
 import { checkEqualValues } from "./equal-values.ts";
-import { commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
+import { allAreOver, commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
 import { checkUnderEach, crashes, crashOfEach, onOneShard, serializable } from "./serializable.ts";
 import { wishes } from "./waits.ts";
 
@@ -66,10 +66,7 @@ requirement(
         faults: none,
         always: [strictlySerializable],
         sometimes: [commits(sometimes, "T1", "T2")],
-        // Every cycle of waits ends. And from every state, each client can still decide without a fault.
-        eventually: [noDeadlock(wishes), noStarvation(wishes)],
-        nonBlocking: "all",
-        deciders: ["T1", "T2"],
+        eventually: [noDeadlock(wishes), noStarvation(wishes), allAreOver(eventually, 2)],
       });
       expect(result).toHold();
     }

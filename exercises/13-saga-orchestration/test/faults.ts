@@ -24,7 +24,7 @@ export const stuck = ["release poisoned"] as const;
 /** One run without faults. */
 export const faultFreeRun = { seeds: 1, latency: uniform(1, 9), faults: calm, healingMs };
 
-/** Runs in which the orchestrator crashes again and again as it starts, and runs in which it stays down for more than a day. */
+/** Runs in which the orchestrator keeps crashing as it starts, and runs in which a year passes while it's down. */
 export const crashProfiles = [
   {
     ...faultFreeRun,
@@ -34,7 +34,7 @@ export const crashProfiles = [
   {
     ...faultFreeRun,
     seeds: 600,
-    faults: { ...calm, crash: { orchestrator: 0.2 }, sleepMs: healingMs, outage: constant(healingMs) },
+    faults: { ...calm, crash: { orchestrator: 0.2 }, sleepMs: 400 * healingMs, outage: constant(healingMs) },
   },
 ];
 

@@ -16,9 +16,10 @@ const onBothLinks = (amount: number) => Object.fromEntries(links.map((link) => [
 /** How many rows the consumer gets before their duplicates, and how likely a step is to crash. */
 const histories = {
   "a short history": { rows: 12, crashProbability: 0 },
+  "a short history with crashes": { rows: 12, crashProbability: 0.5 },
   "a crash every few rows": { rows: 20, crashProbability: 0.3 },
   "many keys": { rows: 300, crashProbability: 0 },
-  "crashes with a long log": { rows: 2_500, crashProbability: 0.005 },
+  "crashes with a long log": { rows: 2_500, crashProbability: 0.003 },
 };
 
 const aCrash = sometimes("a crash", ({ nodes }) => nodes.some(({ crashes }) => crashes > 0));

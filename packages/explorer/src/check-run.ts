@@ -3,7 +3,13 @@
  * everything that can follow without further faults.
  */
 import { type Choice, type Cluster, canonical, type Executor, type Goal, type Plain, Run } from "@workbook/harness";
-import { endsWithout, nameWaitingHandler, type PropertyFailure, type RunToCheck, type RunVerdict } from "@workbook/harness/internal";
+import {
+  endsWithout,
+  nameWaitingHandler,
+  type PropertyFailure,
+  type RunToCheck,
+  type RunVerdict,
+} from "@workbook/harness/internal";
 import { EffectiveState, retryAfterAudit } from "./cluster/audit.ts";
 import { ClusterSystem } from "./cluster/cluster-system.ts";
 import { toChoice } from "./cluster/counterexample.ts";
@@ -110,7 +116,12 @@ class RunChecker {
     if (site) {
       const failure = nameWaitingHandler(site.describe?.(replay) ?? site.failure, replay.model);
       const { waits, kind } = site;
-      return { ...(await this.explain(failure, replay)), step, ...(waits && { waits: [...waits] }), ...(kind && { kind }) };
+      return {
+        ...(await this.explain(failure, replay)),
+        step,
+        ...(waits && { waits: [...waits] }),
+        ...(kind && { kind }),
+      };
     }
 
     const isTerminal = findings.end?.state === 0;

@@ -85,7 +85,8 @@ function describeUndecided(nodes: readonly NodeView[]): Diagnosis | undefined {
   const ids = nodes.filter(({ decision }) => decision === undefined).map(({ id }) => id);
   if (ids.length === 0) return undefined;
 
-  const clause = ids.length === 1 ? "never decides (it never calls ctx.decide)" : "never decide (they never call ctx.decide)";
+  const clause =
+    ids.length === 1 ? "never decides (it never calls ctx.decide)" : "never decide (they never call ctx.decide)";
   return { code: "undecided", sentence: `${listNodes(ids)} ${clause}`, nodes: ids };
 }
 
