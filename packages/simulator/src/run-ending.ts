@@ -60,7 +60,7 @@ export function followLiveRun(executor: Executor, liveRun: LiveRun): Executor {
 function dropBeginning(trace: Trace, startCount: number): Trace {
   const starts = trace.steps
     .slice(0, startCount)
-    .map(({ choice, node }) => ({ choice, node, effects: [], sent: [], lost: [], printed: [] }));
+    .map(({ choice, node, fields }) => ({ choice, node, fields, effects: [], sent: [], lost: [], printed: [] }));
   const ending = trace.steps.slice(startCount);
 
   const sent = new Set(ending.flatMap((step) => step.sent));

@@ -194,6 +194,6 @@ function describeShrinking(violation: SampledViolation): string[] {
   if (foundSteps === 0) return [];
 
   const found = `found with seed ${seed} after ${formatCount(foundSteps)} events`;
-  if (trace.omittedEvents) return [`${found}; ${describeEnding(violation)}`];
-  return [`${found}, of which ${formatCount(steps)} are needed`];
+  const needed = `${found}, of which ${formatCount(steps)} are needed`;
+  return [trace.omittedEvents ? `${needed}; ${describeEnding(violation)}` : needed];
 }

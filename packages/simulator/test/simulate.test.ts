@@ -217,7 +217,7 @@ describe("a simulation", () => {
     expect({ omittedEvents, step: verdict?.step }).toEqual({ omittedEvents: 2_350, step: 150 });
     expect(steps.at(-1)?.choice).toBe(violation!.choices[2_500]);
     expect(notes[0]).toMatchInlineSnapshot(
-      `"found with seed 1 after 2,500 events; the run is too long to replay, so the report has only its last 150 events"`,
+      `"found with seed 1 after 2,500 events, of which 2,500 are needed; the run is too long to replay, so the report has only its last 150 events"`,
     );
   });
 

@@ -33,7 +33,8 @@ export function listChanges(trace: Trace): StepChanges[] {
     const { node, fields: text, choice, effects } = step;
     // A step that fails has empty fields, and so has one of a very long run.
     if (node !== undefined && text === "") latest.delete(node);
-    if (node === undefined || !text) return { changes: [], storesNothing: false };
+    const isBeforeGap = choice.kind === "start" && trace.omittedEvents !== undefined;
+    if (node === undefined || !text || isBeforeGap) return { changes: [], storesNothing: false };
 
     const before = latest.get(node);
     const isSame = before?.text === text;
