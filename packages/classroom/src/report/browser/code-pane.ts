@@ -30,6 +30,11 @@ export function markLines(panes: Element, marks: readonly LineMark[]): number {
   return lines.length;
 }
 
+/** An event can run lines in several files, and a closed file can't be scrolled in advance. */
+export function scrollOnOpening(panel: Element): void {
+  findTab(panel)?.addEventListener("click", () => scrollToLines([...panel.querySelectorAll<HTMLElement>("[data-mark]")]));
+}
+
 export function findLine(panes: Element, place: string): HTMLElement | undefined {
   const [, path, line] = /^(.*?):(\d+)/.exec(place) ?? [];
   const listing = [...panes.querySelectorAll<HTMLElement>(".code")].find(({ dataset }) => dataset["path"] === path);

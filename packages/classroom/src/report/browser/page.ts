@@ -1,5 +1,5 @@
 /** The script of every page. It turns a plain document into tabs and panes, with keys and buttons that copy. */
-import { findLine, markLines } from "./code-pane.ts";
+import { findLine, markLines, scrollOnOpening } from "./code-pane.ts";
 import { startRoster } from "./roster.ts";
 import { isShown, startTabs } from "./tabs.ts";
 
@@ -11,6 +11,7 @@ addEventListener("beforeprint", unfoldForPrint);
 for (const button of document.querySelectorAll(".command button")) button.addEventListener("click", () => copy(button));
 for (const link of document.querySelectorAll<HTMLAnchorElement>("a[rel]"))
   link.addEventListener("click", () => keepTask(link));
+for (const panel of document.querySelectorAll(".files > .panel")) scrollOnOpening(panel);
 for (const failure of document.querySelectorAll(".failure")) linkLocations(failure);
 
 /** A key presses the visible link or button that shows it. */
