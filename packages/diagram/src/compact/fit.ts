@@ -2,8 +2,11 @@
  * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its importance, and the
  * lines that are left go round the events that have more to say. Of the lanes and the list, the form that leaves out less is shown.
  */
+
 import type { Trace } from "@workbook/harness";
+import { type FunctionCall, findFailedCall } from "@workbook/harness/internal";
 import { type RankedRow, rankRows } from "../analysis/slice.ts";
+import { drawCall, drawPrinted } from "../call/call-text.ts";
 import { type Layout, layOutForReader } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
 import { describeHiddenRows, describeWaits } from "../text/slice-text.ts";
@@ -25,7 +28,6 @@ export interface FittedRun {
 /** The events that got lines. */
 type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
 
-const numberColumns = 5;
 /** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
 const markedLines = 2;
 /** Lanes are easier to read than a list, unless their notes make them this much taller. */
@@ -40,12 +42,16 @@ export class CompactRun {
   private ranked: readonly RankedRow[];
   private selectedRow: number | undefined;
   private readonly loopFrom: number;
-  /** The columns for a mark and a number, the sign of a loop, and a time. */
+  /** The columns for a mark and a number. */
+  private readonly numberColumns: number;
+  /** Those, and the columns for the sign of a loop and for a time. */
   private readonly gutter: number;
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
+  private readonly call: FunctionCall | undefined;
 
   constructor(trace: Trace) {
+    this.call = findFailedCall(trace);
     this.layout = layOutForReader(trace);
     const { rows } = this.layout;
     const isEmptyStart = ({ row }: RankedRow) =>
@@ -56,10 +62,11 @@ export class CompactRun {
     this.changes = listRowChanges(trace, this.layout);
 
     const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
-    this.gutter = numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+    this.numberColumns = Math.max("start".length, `✗${rows.at(-1)?.number ?? ""}`.length);
+    this.gutter = this.numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
   }
 
-  /** The numbers of the events that matter most, which a reader must see. */
+  /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
   listMarkedEvents(): number[] {
     return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
   }
@@ -74,6 +81,17 @@ export class CompactRun {
 
   /** Draws at most `height` lines, or a single event if there's no room for more. */
   draw(width: number, height: number, paint?: Painter): FittedRun {
+    if (this.call?.hasRun === false) {
+      const { lines, isWhole } = drawCall(this.call, { width, height, paint });
+      return { lines, isWhole, hasEveryEvent: isWhole, hasLanes: false };
+    }
+
+    const printed = this.call ? drawPrinted(this.call, { width, paint }) : [];
+    const run = this.drawEvents(width, height - printed.length, paint);
+    return { ...run, lines: [...printed, ...run.lines] };
+  }
+
+  private drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
     const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
 
@@ -172,15 +190,15 @@ export class CompactRun {
     const mark = isViolating ? "✗" : keyRows?.has(row) ? "•" : "";
     const label = number === undefined ? "start" : `${mark}${number}`;
 
-    lines[0]!.write(0, label.padStart(numberColumns), isViolating ? "violation" : "muted");
+    lines[0]!.write(0, label.padStart(this.numberColumns), isViolating ? "violation" : "muted");
     lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
-    if (row === this.selectedRow) lines[0]!.write(numberColumns, "▶", "timer");
-    if (row >= this.loopFrom) for (const line of lines) line.write(numberColumns + 1, "↻", "wait");
+    if (row === this.selectedRow) lines[0]!.write(this.numberColumns, "▶", "timer");
+    if (row >= this.loopFrom) for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
     return lines;
   }
 
   private drawRemark(width: number, text: string, style: "muted" | "wait"): TextLine {
-    return new TextLine(width).write(numberColumns + 1, clip(text, width - numberColumns - 1), style);
+    return new TextLine(width).write(this.numberColumns + 1, clip(text, width - this.numberColumns - 1), style);
   }
 }
 

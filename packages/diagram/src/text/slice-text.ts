@@ -1,4 +1,4 @@
-/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it keeps the run's backward causal slice. */
+/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it's folded. */
 import type { Trace } from "@workbook/harness";
 import type { ChangeLine } from "../analysis/changes.ts";
 import { countEach, type Fault, type RankedRow, rankRows } from "../analysis/slice.ts";
@@ -253,11 +253,13 @@ function packChanges(
 
 /** Says how many events are left out, if any, and counts the faults among them. */
 export function describeHiddenRows({ rows }: Layout, hiddenRows: readonly RankedRow[]): string | undefined {
-  const count = hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
+  const omittedCount = (rows.find(({ number }) => number !== undefined)?.number ?? 1) - 1;
+  const count = omittedCount + hiddenRows.filter(({ row }) => rows[row]!.number !== undefined).length;
   if (count === 0) return undefined;
 
   const faults = [...countEach(hiddenRows.flatMap(({ faults }) => faults))].map(formatFaultCount);
-  const faultNote = faults.length === 0 ? "" : `, with ${faults.join(", ")}`;
+  // The faults in the beginning of a very long run aren't known.
+  const faultNote = faults.length === 0 || omittedCount > 0 ? "" : `, with ${faults.join(", ")}`;
   return `Not shown: ${count} of ${rows.at(-1)!.number} events${faultNote}.`;
 }
 

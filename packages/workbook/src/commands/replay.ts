@@ -1,4 +1,5 @@
 /** `replay`: deterministically replays the run in a token. */
+
 import { existsSync, readFileSync, statSync } from "node:fs";
 import inspector from "node:inspector";
 import { type ReplayResult, replayRun } from "@workbook/compiler";
@@ -6,6 +7,7 @@ import { printJson } from "@workbook/course/internal/json";
 import { findShownFailure, progressOf, readProgress } from "@workbook/course/internal/progress";
 import { save } from "@workbook/course/internal/save";
 import { describe as sentenceOf, toHtml, toSvg } from "@workbook/diagram";
+import { CodeFrames } from "@workbook/diagram/internal";
 import {
   bundleSubmission,
   replayCommand as commandToReplay,
@@ -16,8 +18,10 @@ import {
   parseTarget,
   type Target,
 } from "@workbook/grading";
-import { matchByName, matchByPath, resolveTypedPath } from "@workbook/grading/course";
-import { judgeRecordedRun, openRunJudge } from "@workbook/grading/run";
+import { markCitedSteps } from "@workbook/grading/citation";
+import { matchByName, matchByPath, readExercise, resolveTypedPath } from "@workbook/grading/course";
+import { openRunJudge } from "@workbook/grading/run";
+import type { JudgedRun, RecordedRun } from "@workbook/grading-core";
 import type { Trace } from "@workbook/harness";
 import { detailsOf, type RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
@@ -27,13 +31,16 @@ import getPort from "get-port";
 import { dim, yellow } from "../colours.ts";
 import { runPagePath } from "../grade-text.ts";
 import { root, version } from "../installation.ts";
-import { drawRun } from "../run-diagram.ts";
+import { renderCall } from "../replay-call.ts";
+import { drawRun, paint, readColumns } from "../run-diagram.ts";
 import { parseTargetOptions } from "../targets.ts";
 
 interface Options {
   readonly svg?: string;
   readonly html?: string;
   readonly debug?: number;
+  /** True for the event that the other views open at. */
+  readonly event?: number | true;
   readonly json?: boolean;
   readonly submission?: string;
   readonly sample?: boolean;
@@ -45,6 +52,7 @@ export function replayCommand(): Command {
     .argument("<TOKEN|FILE|NN>", "a token (wb1.…), a file that contains one, or an exercise whose last grade failed")
     .argument("[REQUIREMENT]", "the failed requirement to replay (default: the one that the grade showed)")
     .option("--sample", "show a run of the exercise in which your code prints, even if nothing fails")
+    .option("--event [N]", "also show the lines that this event ran (default: the rule's last event)", parseStep)
     .option("--svg <FILE>", "write the diagram as a picture")
     .option("--html <FILE>", "write a page to step through the run")
     .option("--json", "print the result as JSON")
@@ -65,11 +73,14 @@ async function replay(name: string, requirement: string | undefined, options: Op
 
   const isExercise = /^\d/.test(name) || matchByName(name, exerciseIds(root)).length > 0 || isInExercise(name);
   const text = sample?.token ?? fileToken ?? (isExercise ? findSavedToken(name, requirement) : name);
-  const { exercise, trace, notes } = await replayToken(text, target, options.debug);
+  const { exercise, trace, notes, render, replayed } = await replayToken(text, target, options.debug);
+  const code = drawCode(replayed, options);
 
   for (const note of notes) process.stderr.write(`${yellow(note)}\n`);
   if (options.json) printJson("replay", { exercise, trace });
-  else process.stdout.write(`${drawRun(trace)}\n`);
+  else process.stdout.write(`${render.text()}\n${code}`);
+  if (code === "" && !options.json && replayed.steps.some(({ path }) => path))
+    process.stderr.write(`\n${dim("to see the lines that an event ran, add --event and its number")}\n`);
 
   const isFromLastGrade = !sample && fileToken === undefined && isExercise;
   if (isFromLastGrade) {
@@ -77,8 +88,18 @@ async function replay(name: string, requirement: string | undefined, options: Op
     process.stderr.write(`\n${dim(`the same run for others, if you send them the file: ${command}`)}\n`);
   }
 
-  if (options.svg !== undefined) writeAtomic(options.svg, toSvg(trace));
-  if (options.html !== undefined) writeAtomic(options.html, toHtml(trace));
+  if (options.svg !== undefined) writeAtomic(options.svg, render.svg());
+  if (options.html !== undefined) writeAtomic(options.html, render.html());
+}
+
+function drawCode(trace: Trace, { event }: Options): string {
+  if (event === undefined) return "";
+
+  const frames = new CodeFrames(trace);
+  const row = event === true ? frames.openingRow : frames.events.indexOf(event);
+  if (row < 0)
+    throw new Error(`this run has no event ${event}; choose one up to ${frames.events.at(-1)}, or 0 for the start`);
+  return `\n${frames.draw(row, readColumns(), paint).join("\n")}\n`;
 }
 
 /** A run in which the code prints, or else one without faults. */
@@ -145,24 +166,15 @@ function findSavedToken(name: string, requirement: string | undefined): string {
   throw new Error(`the last grade of ${id} has no failing run for ${requirement}; choose one of ${failedIds}`);
 }
 
-/**
- * Replays a token, and writes its HTML page.
- *
- * @param knownVerdict the verdict of a grade that has just ended, which saves starting a worker
- */
-export async function writeRunPage(text: string, target: Target | undefined, knownVerdict?: RunVerdict): Promise<void> {
-  const { exercise, trace } = await replayToken(text, target, undefined, knownVerdict);
+/** Replays a token, and writes its HTML page. */
+export async function writeRunPage(text: string): Promise<void> {
+  const { exercise, render } = await replayToken(text, undefined);
   const file = runPagePath(exercise);
-  save(file, () => writeAtomic(file, toHtml(trace)));
+  save(file, () => writeAtomic(file, render.html()));
 }
 
 /** Replays a run and checks its properties. The target defaults to the token's. */
-async function replayToken(
-  text: string,
-  targetOverride: Target | undefined,
-  debug?: number,
-  knownVerdict?: RunVerdict,
-) {
+async function replayToken(text: string, targetOverride: Target | undefined, debug?: number) {
   const token = decodeToken(text);
   const { exercise } = token;
   if (!exerciseIds(root).includes(exercise)) throw new Error(`there is no exercise ${exercise} here`);
@@ -171,12 +183,26 @@ async function replayToken(
   const replayResult = await execute(token, target, debug);
 
   const choices = replayResult.trace.steps.map(({ choice }) => choice);
-  const targets = { [exercise]: [{ target }] };
-  const judge = () => judgeRecordedRun({ root, version, executor: "in-process", targets }, { ...token, choices });
-  const verdict = knownVerdict && replayResult.isSame ? knownVerdict : await judge();
+  const { verdict, repeated } = await judge(exercise, target, { ...token, choices });
+  if (repeated) {
+    const trace = { ...repeated.trace, labels: replayResult.trace.labels };
+    const notes = trace.violation ? [] : [`to try the other inputs: ${gradeCommand(exercise, root, target)}`];
+    const render = trace.violation ? renderRun(trace) : renderCall(repeated);
+    return { exercise, trace, notes, render, replayed: { ...replayResult.trace, violation: trace.violation } };
+  }
 
-  const trace = applyVerdict(replayResult, verdict);
-  return { exercise, trace, notes: [...listNotes(token, target, { ...replayResult, trace }, verdict)] };
+  const trace = markCitedSteps(readExercise(root, exercise), applyVerdict(replayResult, verdict));
+  const notes = [...listNotes(token, target, { ...replayResult, trace }, verdict)];
+  return { exercise, trace, notes, render: renderRun(trace), replayed: trace };
+}
+
+async function judge(exercise: string, target: Target, run: RecordedRun): Promise<JudgedRun> {
+  const worker = await openRunJudge({ root, version, executor: "in-process", targets: { [exercise]: [{ target }] } });
+  return worker.judgeRun(run).finally(() => worker.end());
+}
+
+function renderRun(trace: Trace) {
+  return { text: () => drawRun(trace), svg: () => toSvg(trace), html: () => toHtml(trace) };
 }
 
 async function execute(token: Token, target: Target, debug: number | undefined): Promise<ReplayResult> {
