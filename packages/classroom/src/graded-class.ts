@@ -18,7 +18,7 @@ import {
   roundPoints,
   withFinalPoints,
 } from "./grade/make-gradebook.ts";
-import { Results, resultKey } from "./grade/results.ts";
+import { type Result, Results, resultKey } from "./grade/results.ts";
 import { applyWeights } from "./grade/weights.ts";
 import { readSubmissions } from "./submission-times.ts";
 
@@ -47,6 +47,7 @@ export function readClass(dir: string, unpublished?: Gradebook) {
   const results = new Results(folder.results);
   const resultOf = memoize((key: string) => {
     const result = results.get(key);
+    if (result) shareEqualPaths(result);
     return result && applyWeights(result, gradebook.weights?.[result.task]);
   });
 
@@ -69,6 +70,13 @@ export function readClass(dir: string, unpublished?: Gradebook) {
     /** Whether the collected work is newer than the graded work. */
     isOld,
   };
+}
+
+/** All of a class's results stay in memory, and a submission's runs take the same few paths again and again. */
+function shareEqualPaths({ records }: Result): void {
+  const intern = memoize((json: string) => JSON.parse(json));
+  for (const step of records.flatMap(({ run }) => run?.steps ?? []))
+    if (step.path) Object.assign(step, intern(JSON.stringify({ code: step.code, path: step.path })));
 }
 
 /**

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RequirementRecord } from "@workbook/grading";
 import type { Trace } from "@workbook/harness";
+import { encodeCall } from "@workbook/harness/internal";
 import { writeFiles } from "@workbook/test-kit";
 import { expect, test } from "vitest";
 import { legacySignature } from "../src/compat/names-and-keys.ts";
@@ -123,6 +124,22 @@ test("a bug's signature doesn't depend on the requirement, node names or message
   expect(message('no schedule within the bounds leads to "a commit by every process"')).toBe(first);
   expect(message(`the goal "an abort by every process" is never reached: ${unreached}`)).not.toBe(first);
   expect(message('shop.ts:31: loading "a" threw')).toBe(message('coordinator.ts:7:2: loading "b" threw'));
+});
+
+test("a failing call keeps the signature of the run that released versions showed for it", () => {
+  const protocol = lost("participant1");
+  const startAt = (node: string, data = {}) => {
+    const steps = [{ ...protocol.run!.steps[0]!, node }];
+    return { ...protocol, run: { ...protocol.run!, steps, violation: { ...protocol.run!.violation!, data } } };
+  };
+  const call = startAt(
+    "you",
+    encodeCall({ source: [], expected: [], actual: [], printed: [], figure: [], hasRun: false }),
+  );
+  const illustrated = { ...call, illustration: protocol };
+
+  expect(failureSignature(call)).toBe(failureSignature(startAt("sheet")));
+  expect(failureSignature(illustrated)).toBe(failureSignature(protocol));
 });
 
 test("different exceptions are different bugs, however the message around them is worded", () => {

@@ -25,13 +25,17 @@ export function listCauses(report: Report, records: readonly RequirementRecord[]
   const task = unmet[0]?.exercise;
   if (task === undefined) return [];
 
-  const { lesson } = getMaterials(report, task);
-  const feedback = createFeedback(lesson, records);
+  const { lesson, withDiagnosis } = getMaterials(report, task);
+  const feedback = createFeedback(lesson, records.map(withDiagnosis));
   const opening = feedback.next === "write" ? feedback.todo : feedback.failure?.record;
-  unmet.sort((left, right) => Number(right === opening) - Number(left === opening) || left.steps - right.steps);
+  const rank = ({ id, steps }: RequirementRecord) => (id === opening?.id ? -1 : steps);
+  unmet.sort((left, right) => rank(left) - rank(right));
 
   const loads = describeLoadFailure(records) === "";
-  const named = unmet.map((record) => ({ record, ...(loads ? nameCause(lesson, record) : loadFailure) }));
+  const named = unmet.map((record) => ({
+    record,
+    ...(loads ? nameCause(lesson, withDiagnosis(record)) : loadFailure),
+  }));
   const groups = grouped(named, ({ record, key }) => key ?? `says ${record.message}`);
 
   return [...groups.values()].flatMap(([first, ...others]) => {

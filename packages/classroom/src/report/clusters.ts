@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import type { RequirementRecord } from "@workbook/grading";
 import { rules, type Trace, type TraceStep } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { classFolder, grouped, isTests, namesAt, readData, saveFile } from "@workbook/intake/internal";
 import * as z from "zod";
 import { legacySignature, toOriginalWording } from "../compat/names-and-keys.ts";
@@ -121,7 +122,8 @@ function readComments(dir: string): Record<string, string> {
  * In the last two cases, different exceptions have different signatures.
  */
 export function failureSignature(record: RequirementRecord, isLoadFailure = false): string {
-  const { exercise, id: requirement, run } = record;
+  const { exercise, id: requirement } = record;
+  const run = findKeyedRun(record);
   // Results of earlier versions have the exception only in their message.
   const quoted = String(run?.violation?.data?.["thrown"] ?? record.detail ?? record.message).replace(/\s+/g, " ");
   if (!run)
@@ -132,6 +134,18 @@ export function failureSignature(record: RequirementRecord, isLoadFailure = fals
     ? [...run.steps.slice(-1).map((step) => stepShape(step, run)), ...findThrown(quoted)]
     : run.steps.slice(0, stuckAt + 1).map((step) => stepShape(step, run));
   return [exercise, toOriginalWording(id), ...details].join("\n");
+}
+
+/**
+ * The run from which a failure's key is made. In place of a failing call, released versions showed a protocol's run or
+ * one step of a node called `sheet`, and no run for a call that throws. Comments are stored under those keys.
+ */
+function findKeyedRun(
+  record: RequirementRecord & { illustration?: Pick<RequirementRecord, "run"> },
+): Trace | undefined {
+  const run = record.illustration?.run ?? record.run;
+  if (!run || findFailedCall(run)?.hasRun !== false) return run;
+  return breaksRule(run) ? undefined : { ...run, steps: run.steps.map((step) => ({ ...step, node: "sheet" })) };
 }
 
 /** Finds the exception in a text, without numbers and quoted text. Its wording is the student's or JavaScript's, not ours. */

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readMutants } from "@workbook/grading";
 import { readLesson, readQuestions } from "@workbook/grading/course";
-import type { Lesson } from "@workbook/grading/feedback";
+import { diagnose, type Graded, type Lesson } from "@workbook/grading/feedback";
 import { memoize, starterFolder } from "@workbook/intake/internal";
 import type { Report } from "./page.ts";
 import { readReference, readTexts, renderNotes } from "./sources.ts";
@@ -25,11 +25,18 @@ function readMaterials(root: string, task: string) {
 
   return {
     lesson,
+    withDiagnosis: memoize((record: Graded) => addDiagnosis(lesson, record)),
     starter: readTexts(starterFolder(root, task)),
     reference: readReference(root, task),
     notes: renderNotes(root, task),
     knownBugs: readKnownBugs(root, task),
   };
+}
+
+/** Diagnoses a copy of the run, because its labels are cached for as long as its steps are in memory. */
+function addDiagnosis(lesson: Lesson, record: Graded): Graded {
+  const run = record.run && { ...record.run, steps: [...record.run.steps] };
+  return { ...record, diagnosis: diagnose(lesson, { ...record, run }) };
 }
 
 /** The mutants that have a question for the student. */

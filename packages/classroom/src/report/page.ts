@@ -27,13 +27,14 @@ export type HtmlValue = string | number | Html | undefined | false | readonly Ht
 
 /** Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing. */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
-  return new Html(parts.map((part, index) => part + renderValue(values[index])).join(""));
+  return new Html(parts.reduce((text, part, index) => text + part + renderValue(values[index]), ""));
 }
 
+/** Concatenates with `+`, which V8 does lazily. `join` would copy a page's runs again at each level of nesting. */
 function renderValue(value: HtmlValue): string {
   if (value === undefined || value === false) return "";
   if (value instanceof Html) return value.text;
-  if (typeof value === "object") return value.map(renderValue).join("");
+  if (typeof value === "object") return value.reduce<string>((text, item) => text + renderValue(item), "");
   return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 

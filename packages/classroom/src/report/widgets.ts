@@ -2,6 +2,7 @@
 import { relative, resolve } from "node:path";
 import { runData, toSvg } from "@workbook/diagram";
 import type { Trace } from "@workbook/harness";
+import { type FunctionCall, findFailedCall } from "@workbook/harness/internal";
 import { memoize } from "@workbook/intake/internal";
 import { Html, type HtmlValue, html, maxCachedParts, type Report } from "./page.ts";
 
@@ -46,8 +47,20 @@ const drawRun = memoize((json: string) => {
 /** Renders a counterexample: a picture, and the data from which the script draws a board in its place. */
 export function renderRun(run: Trace | undefined, message: string): Html | undefined {
   if (!run) return undefined;
+  const call = findFailedCall(run);
+  if (call?.hasRun === false) return renderCall(run, call);
+
   const { source, data } = drawRun(JSON.stringify(run));
   return html`<div class="run"><img src="${source}" alt="A failing run: ${message}">${data}</div>`;
+}
+
+/** Where an exercise asks for a function, a failure is one call. Its run only says which lines the call ran. */
+function renderCall(run: Trace, { expected, actual, figure, source, printed }: FunctionCall): Html {
+  const parts = { Expected: expected, Actual: actual, Why: figure, Input: source, Printed: printed };
+  const rows = Object.entries(parts).map(
+    ([label, lines]) => lines.length > 0 && html`<dt>${label}</dt><dd><pre>${lines.join("\n")}</pre></dd>`,
+  );
+  return html`<div class="call text" tabindex="0"><dl>${rows}</dl>${new Html(runData(run))}</div>`;
 }
 
 export function renderCommand(command: string): Html {

@@ -32,7 +32,9 @@ export function markLines(panes: Element, marks: readonly LineMark[]): number {
 
 /** An event can run lines in several files, and a closed file can't be scrolled in advance. */
 export function scrollOnOpening(panel: Element): void {
-  findTab(panel)?.addEventListener("click", () => scrollToLines([...panel.querySelectorAll<HTMLElement>("[data-mark]")]));
+  findTab(panel)?.addEventListener("click", () =>
+    scrollToLines([...panel.querySelectorAll<HTMLElement>("[data-mark]")]),
+  );
 }
 
 export function findLine(panes: Element, place: string): HTMLElement | undefined {

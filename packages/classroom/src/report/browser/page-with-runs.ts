@@ -24,9 +24,18 @@ for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
   update();
 }
 
+for (const call of document.querySelectorAll(".call")) {
+  const panes = call.closest(".panes");
+  if (panes) new ResizeObserver(() => isShown(call) && showEvent(panes, readRun(call), 0)).observe(call);
+}
+
+function readRun(element: Element): NarratedRun {
+  return JSON.parse(element.querySelector("template")?.content.textContent ?? "");
+}
+
 /** Returns a function that shows the selected event in the code, which all runs of a submission share. */
 function drawBoard(frame: HTMLElement): () => void {
-  const run: NarratedRun = JSON.parse(frame.querySelector("template")?.content.textContent ?? "");
+  const run = readRun(frame);
   const panes = frame.closest(".panes");
   const host = frame.appendChild(createElement("div"));
   host.setAttribute("theme", "outer");

@@ -52,7 +52,7 @@ function linkLocations(failure: Element): void {
     link.href = `#${failure.id}`;
     link.addEventListener("click", () => markLines(panes, [{ place: link.text, kind: "entry" }]));
   }
-  if (failure.querySelector(".run")) return;
+  if (failure.querySelector("template")) return;
 
   const marks = links.slice(0, 1).map(({ text }) => ({ place: text, kind: "entry" as const }));
   new ResizeObserver(() => isShown(failure) && markLines(panes, marks)).observe(failure);

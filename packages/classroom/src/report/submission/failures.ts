@@ -62,7 +62,8 @@ function linkLocations(text: string): Html[] {
 function renderAdvice(record: RequirementRecord, { report, reader }: View): Html[] {
   if (record.status === "not-started") return [];
 
-  const lines = listCauseLines(explain(getMaterials(report, record.exercise).lesson, record));
+  const { lesson, withDiagnosis } = getMaterials(report, record.exercise);
+  const lines = listCauseLines(explain(lesson, withDiagnosis(record)));
   return lines.flatMap((line) => {
     if (line.kind === "hint" && reader === "instructor") return [];
 
