@@ -68,7 +68,7 @@ function drawBoard(frame: HTMLElement): () => void {
 function findStep({ key, target, defaultPrevented, altKey, ctrlKey, metaKey, shiftKey }: KeyboardEvent): number {
   if (defaultPrevented || altKey || ctrlKey || metaKey || shiftKey) return 0;
 
-  const scrolls = target instanceof Element && target.matches(".scrolls, .finding, .notices, .run > div, pre");
+  const scrolls = target instanceof Element && target.matches(".scrolls, .finding, .notices, .event, .run > div, pre");
   const steps: Record<string, number> = {
     ArrowLeft: -1,
     ArrowRight: 1,

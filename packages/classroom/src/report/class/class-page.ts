@@ -30,8 +30,6 @@ ${renderTabBar("Tasks", tabs)}${renderPanels(tabs)}${renderRoster(report, summar
 /** Lists what an instructor has to decide, as the command `class` does. Students with the same reasons share a row. */
 function renderDecisions(report: Report, issues: readonly Look[]): Html {
   if (issues.length === 0) return html`<p class="settled">No submissions need your attention.</p>`;
-  const renderLines = (lines: string[]) =>
-    html`${[...new Set(lines)].map((line, index) => html`${index > 0 && html`<br>`}${line}`)}`;
 
   const decisions = groupByGrade(summarizeCopies(issues));
   const groups = grouped(decisions, (reasons) =>
@@ -49,6 +47,11 @@ function renderDecisions(report: Report, issues: readonly Look[]): Html {
   return html`<div class="decisions"><h2>Look at these students <span class="count">${plural(decisions.length, "decision")}</span></h2>
 ${htmlTable("Submissions that need a decision", ["student", "task", "why", "next step"], rows)}
 <p class="muted">Add the options to <code>${formatClassCommand(report, "--student ID")}</code>. If a grade is correct as it is, <code>--accept</code> takes it off this list.</p></div>`;
+}
+
+function renderLines(texts: readonly string[]): Html {
+  const lines = [...new Set(texts)].filter((text) => text !== "");
+  return lines.length > 1 ? html`<ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>` : html`${lines}`;
 }
 
 const maxUnfoldedStudents = 3;

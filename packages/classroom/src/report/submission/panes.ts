@@ -31,7 +31,7 @@ export function renderCountedWork(standing: Standing, view: View): Html {
   if (code.length > 0 && !isTests(task))
     code.push({
       id: `${task}-changes`,
-      label: "Changes to the starter",
+      label: "Changes",
       body: renderChanges(files, starter),
       classes: "text scrolls optional",
     });
@@ -46,7 +46,7 @@ export function renderOtherAttempt(id: string, attempt: ScoredAttempt, grade: Gr
   const { report } = view;
   const body = result?.records.length
     ? renderRequirements(result.records, [], view)
-    : html`<p>This attempt has no result. Only the attempts that can count are graded.</p>`;
+    : html`<p>This attempt has no result. A class grades only those that can count.</p>`;
 
   const commands: Record<string, string> = {};
   if (points !== undefined)
@@ -62,7 +62,7 @@ export function renderOtherAttempt(id: string, attempt: ScoredAttempt, grade: Gr
 function renderPanes(findings: readonly Tab[], code: readonly Tab[], commands: HtmlValue): Html {
   const files = code.length > 0 ? renderPanels(code) : html`<p class="panel text muted">There is no code to show.</p>`;
   return html`<div class="panes"><div class="pane">${renderTabBar("Findings", findings)}${renderPanels(findings)}</div>
-<div class="pane files">${renderTabBar("Files", code)}${files}<div class="event scripted"></div>${commands}</div></div>`;
+<div class="pane files">${renderTabBar("Files", code)}${files}<div class="event scripted" tabindex="0"></div>${commands}</div></div>`;
 }
 
 function renderNoResult(standing: Standing): Html {

@@ -34,8 +34,9 @@ export function renderRequirements(records: readonly RequirementRecord[], causes
   const passesAll = passedCount === records.length;
 
   return html`<h3${passesAll && html` class="verdict passed"`}>${passedCount} of ${records.length} requirements pass</h3>
-${passesAll && renderSummary(readable)}${lists}
-${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}`;
+${passesAll && renderSummary(readable)}
+${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}
+${lists}`;
 }
 
 function classify(record: RequirementRecord): (typeof sections)[number]["kind"] {
