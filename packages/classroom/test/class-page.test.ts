@@ -46,7 +46,7 @@ test.each([/\bcyd\b/, /\bBob\b/, /with this failure/, /index\.html/, /npm run cl
 );
 
 test.runIf(process.platform !== "win32")("a command quotes a path that the shell would interpret (needs Unix)", () => {
-  const course = { root: "/home/prof/course" };
-  expect(formatPath(course, "/home/prof/class")).toBe("../class");
-  expect(formatPath(course, "/home/prof/Ann's $TERM")).toBe(`'../Ann'\\''s $TERM'`);
+  const course = { root: "/teaching/course" };
+  expect(formatPath(course, "/teaching/class")).toBe("../class");
+  expect(formatPath(course, "/teaching/Ann's $TERM")).toBe(`'../Ann'\\''s $TERM'`);
 });

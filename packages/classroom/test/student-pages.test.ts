@@ -14,6 +14,7 @@ const root = join(import.meta.dirname, "../../..");
 const reference = (file: string) => readFileSync(join(root, "solutions", task, "src", file), "utf8");
 
 interface Work {
+  readonly showsHidden?: boolean;
   readonly given?: Partial<Given>;
   readonly submission?: Partial<CollectedSubmission>;
   readonly records?: readonly RequirementRecord[];
@@ -21,7 +22,7 @@ interface Work {
 }
 
 /** Writes the report on Ann's work, and reads the pages about her, without their styles. */
-function pagesFor({ given, submission, records = [record({})], files = {} }: Work) {
+function pagesFor({ given, submission, records = [record({})], files = {}, showsHidden = true }: Work) {
   const grades = [{ student: "ann", task, key: keyFor("ann"), ...given }];
   const dir = classToExport({ students: [{ id: "ann", name: "Ann" }], tasks: { [task]: past }, grades });
   const { collected, results, settings, submission: folderOf } = classFolder(dir);
@@ -30,7 +31,13 @@ function pagesFor({ given, submission, records = [record({})], files = {} }: Wor
     collected,
     JSON.stringify({ ...collection, submissions: [{ ...collection.submissions[0], ...submission }] }),
   );
-  writeFileSync(settings, readFileSync(settings, "utf8").replace("{", '{ "timeZone": "Europe/Paris",'));
+  writeFileSync(
+    settings,
+    readFileSync(settings, "utf8").replace(
+      "{",
+      `{ "timeZone": "Europe/Paris", "showHiddenRequirements": ${showsHidden},`,
+    ),
+  );
   const head = { schema: "workbook.result/1", task, level: "A", attempts: 1, elapsedMs: 1, sentence: "" } as const;
   new Results(results).put({ ...head, key: keyFor("ann"), verdict: "graded", records: [...records] });
   writeFiles(folderOf("ann", task), files);
@@ -139,4 +146,13 @@ test("a page with full marks tells proved requirements from those that were only
   const { instructor } = pagesFor({ records });
   expect(instructor).toMatch(/Proved:<\/b> 1 requirement,.*Only tested:<\/b> 1 requirement\..*Not checked:/s);
   expect(instructor).toMatch(/<h4>Only tested.*<b>heard<.*a counter grows.*<h4>Proved.*<b>once<.*12 states/s);
+});
+
+test("a student's page has neither the run nor the rule of a concealed requirement", () => {
+  const hidden = record({ points: 0, status: "failed", visibility: "hidden", run: runThatViolates("no effect twice") });
+  const { student, instructor } = pagesFor({ records: [hidden], showsHidden: false });
+  for (const part of ["<template>", "<img", "Rule 1"]) {
+    expect(instructor).toContain(part);
+    expect(student).not.toContain(part);
+  }
 });

@@ -41,7 +41,8 @@ function renderValue(value: HtmlValue): string {
 /** Renders a page around its body. Its policy forbids frames, external resources, and every script but its own. */
 export function renderPage(title: string, body: Html): string {
   const script = bundleScript(body.text.includes("<template>") ? "page-with-runs.ts" : "page.ts");
-  const policy = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'; base-uri 'none'; form-action 'none'`;
+  const allowed = `style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'`;
+  const policy = `default-src 'none'; ${allowed}; base-uri 'none'; form-action 'none'`;
   return html`<!doctype html>
 <html lang="en" theme="outer">
 <head>
@@ -90,7 +91,8 @@ export const maxCachedParts = 200;
 /** Links to students' pages by name, because instructors rarely know the ids. */
 export function studentLinks({ students }: ClassData, ids: readonly string[], anchor?: string): Html {
   const displayName = (id: string) => students.find((student) => student.id === id)?.name ?? id;
-  return html`${ids.map((id, index) => html`${index > 0 && "; "}<a href="instructor/${id}.html${anchor && `#${anchor}`}">${displayName(id)}</a>`)}`;
+  const links = ids.map((id) => html`<a href="instructor/${id}.html${anchor && `#${anchor}`}">${displayName(id)}</a>`);
+  return html`${links.map((link, index) => [index > 0 && "; ", link])}`;
 }
 
 /** The folder into which `npm run docs -- --instructor` builds the site. */

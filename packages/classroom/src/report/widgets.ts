@@ -64,7 +64,8 @@ function renderCall(run: Trace, { expected, actual, figure, source, printed }: F
 }
 
 export function renderCommand(command: string): Html {
-  return html`<div class="command"><code>${command}</code><button type="button" class="scripted" aria-live="polite">Copy</button></div>`;
+  return html`<div class="command"><code>${command}</code>
+<button type="button" class="scripted" aria-live="polite">Copy</button></div>`;
 }
 
 /** The `class` command with these options, as it's typed in the course's folder. */

@@ -42,6 +42,7 @@ function renderBars<Group extends StudentGroup>(
     if (count === 0) return html`<div class="muted">${label} <b>0</b></div>`;
 
     const name = `${group.label}: ${plural(count, "student")}`;
-    return html`<a href="#roster" data-filter="${group.id}" title="${name}">${label}<i style="--share:${(count / largest).toFixed(3)}"></i> <b>${count}</b></a>`;
+    return html`<a href="#roster" data-filter="${group.id}" title="${name}">${label}
+<i style="--share:${(count / largest).toFixed(3)}"></i> <b>${count}</b></a>`;
   });
 }

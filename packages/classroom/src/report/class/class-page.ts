@@ -20,7 +20,8 @@ export function classPage(report: Report, summaries: readonly TaskSummary[], iss
 ${renderMisconceptions(summary.misconceptions, report)}${renderHardest(summary, report)}`,
   }));
 
-  const links = html`<span class="muted">${plural(students.length, "student")}, graded at isolation level ${gradebook.level}</span>
+  const links = html`<span class="muted">${plural(students.length, "student")},
+graded at isolation level ${gradebook.level}</span>
 <nav><a href="#roster">Roster</a> <a href="similarity.html">Similar submissions</a></nav>`;
   const body = html`${renderDecisions(report, issues)}
 ${renderTabBar("Tasks", tabs)}${renderPanels(tabs)}${renderRoster(report, summaries, issues)}`;
@@ -44,9 +45,11 @@ function renderDecisions(report: Report, issues: readonly Look[]): Html {
     return [who, task ?? "", renderLines(reasons.map(({ why }) => why)), renderLines(reasons.map(({ next }) => next))];
   });
 
-  return html`<div class="decisions"><h2>Look at these students <span class="count">${plural(decisions.length, "decision")}</span></h2>
+  return html`<div class="decisions"><h2>Look at these students
+<span class="count">${plural(decisions.length, "decision")}</span></h2>
 ${htmlTable("Submissions that need a decision", ["student", "task", "why", "next step"], rows)}
-<p class="muted">Add the options to <code>${formatClassCommand(report, "--student ID")}</code>. If a grade is correct as it is, <code>--accept</code> takes it off this list.</p></div>`;
+<p class="muted">Add the options to <code>${formatClassCommand(report, "--student ID")}</code>.
+If a grade is correct as it is, <code>--accept</code> takes it off this list.</p></div>`;
 }
 
 function renderLines(texts: readonly string[]): Html {

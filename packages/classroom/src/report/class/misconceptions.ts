@@ -10,7 +10,8 @@ import type { Misconception } from "./summary.ts";
 export function renderMisconceptions(misconceptions: readonly Misconception[], report: Report): Html | false {
   return (
     misconceptions.length > 0 &&
-    html`<h3>Misconceptions</h3><p class="muted">One bug can break several rules, so a student can be in several of these.</p>
+    html`<h3>Misconceptions</h3>
+<p class="muted">One bug can break several rules, so a student can be in several of these.</p>
 ${misconceptions.map((misconception) => renderMisconception(misconception, report))}`
   );
 }
@@ -28,7 +29,8 @@ function renderMisconception({ id, label, students, records }: Misconception, re
   return html`<details class="misconception" id="${id}"><summary><b>${plural(students.length, "student")}</b>
 <h4>${renderCodeSpans(label)}</h4>${hasComment && html` <span class="muted">commented</span>`}</summary>
 <p class="names">${studentLinks(report.data, students, id)}</p>
-${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("Runs", tabs)]}${renderPanels(tabs)}</details>`;
+${clusters.length > 1 && [renderCommentCommand(clusters, report), renderTabBar("Runs", tabs)]}
+${renderPanels(tabs)}</details>`;
 }
 
 function renderCluster(cluster: Cluster, listed: readonly string[], report: Report): Html {
@@ -48,5 +50,6 @@ ${renderRun(run, message)}</section>`;
 function renderCommentCommand(clusters: readonly Cluster[], report: Report): Html {
   const students = plural(new Set(clusters.flatMap(({ students }) => students)).size, "student");
   const command = formatClassCommand(report, `--cluster ${clusters.map(({ name }) => name).join(",")} --comment "…"`);
-  return html`<p class="muted">To comment on ${clusters.length === 1 ? "this failure" : "all of these runs"}, for ${students}:</p>${renderCommand(command)}`;
+  return html`<p class="muted">To comment on ${clusters.length === 1 ? "this failure" : "all of these runs"},
+for ${students}:</p>${renderCommand(command)}`;
 }

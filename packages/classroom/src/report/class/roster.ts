@@ -13,7 +13,8 @@ export function renderRoster(report: Report, tasks: readonly TaskSummary[], issu
   const rows = students.map(({ id, name }, index) => {
     const standings = tasks.flatMap(({ standings }) => standings[index] ?? []);
     const cells = standings.map((standing) => [renderPointsCell(standing), renderCauseCell(standing, report)]);
-    return html`<tr data-student="${id}"><th scope="row"><a href="instructor/${id}.html">${name}</a></th>${cells}</tr>\n`;
+    return html`<tr data-student="${id}">
+<th scope="row"><a href="instructor/${id}.html">${name}</a></th>${cells}</tr>\n`;
   });
 
   return html`<div id="roster"><h2>Roster</h2>${renderFilters(tasks, issues)}
@@ -35,8 +36,10 @@ function renderFilters(tasks: readonly TaskSummary[], issues: readonly Look[]): 
       html`<optgroup label="${task}">${[late, ...steps, ...scores, ...misconceptions].map(renderOption)}</optgroup>`,
   );
 
-  return html`<div class="filters scripted"><input type="search" aria-label="Find a student" placeholder="Find a name or an id">
-<select aria-label="Students to show"><option value="">All students</option>${renderOption(undecided)}${optionGroups}</select>
+  return html`<div class="filters scripted">
+<input type="search" aria-label="Find a student" placeholder="Find a name or an id">
+<select aria-label="Students to show"><option value="">All students</option>
+${renderOption(undecided)}${optionGroups}</select>
 <output class="muted"></output></div>`;
 }
 
@@ -53,5 +56,6 @@ function renderPointsCell({ grade, gap, isOld }: Standing): Html {
   const { status, final, worth, attempt, override } = grade;
   const kind = final >= worth ? "number full" : "number";
   const choice = override ? "manual" : attempt?.hash !== attempt?.latest && "an earlier attempt";
-  return html`<td class="${kind}">${joinParts(", ", `${final}`, status !== "graded" && status, latenessText(grade), choice, staleNote)}</td>`;
+  const text = joinParts(", ", `${final}`, status !== "graded" && status, latenessText(grade), choice, staleNote);
+  return html`<td class="${kind}">${text}</td>`;
 }

@@ -22,8 +22,11 @@ export function createCauseTab(cause: Cause, total: number, view: View): Tab {
     if (!shown) return [];
     // A replay runs the code in the reader's own course folder.
     const replay = view.reader === "student" && shown.trace && renderReplay(shown);
-    const body = html`<div class="finding" tabindex="0"><h3 class="verdict ${shown.status}">${linkLocations(shown.message)}</h3>
-${renderAdvice(shown, view)}${comments}<p class="muted">${renderCodeSpans(describeRequirements(shown, others, total))} <span class="remarks"></span></p>${replay}</div>
+    const body = html`<div class="finding" tabindex="0">
+<h3 class="verdict ${shown.status}">${linkLocations(shown.message)}</h3>
+${renderAdvice(shown, view)}${comments}
+<p class="muted">${renderCodeSpans(describeRequirements(shown, others, total))} <span class="remarks"></span></p>
+${replay}</div>
 ${renderRun(shown.run, shown.message)}`;
     return { id: `${cause.id}-${index + 1}`, label: shown.id, body, classes: "failure" };
   });
@@ -79,7 +82,8 @@ function renderAdvice(record: RequirementRecord, { report, reader }: View): Html
 function renderReplay({ exercise, id, trace }: RequirementRecord): Html {
   const file = `run-${shortNameOf(exercise)}-${id}.txt`.replace(/[^\w.-]/g, "-");
   return html`<details class="replay"><summary>Replay this run on your computer</summary>
-<p>Save <a download="${file}" href="data:text/plain,${encodeURIComponent(trace)}">${file}</a> in your course folder, and run:</p>
+<p>Save <a download="${file}" href="data:text/plain,${encodeURIComponent(trace)}">${file}</a>
+in your course folder, and run:</p>
 ${renderCommand(`npm run replay -- ${file}`)}</details>`;
 }
 

@@ -62,7 +62,8 @@ export function renderOtherAttempt(id: string, attempt: ScoredAttempt, grade: Gr
 function renderPanes(findings: readonly Tab[], code: readonly Tab[], commands: HtmlValue): Html {
   const files = code.length > 0 ? renderPanels(code) : html`<p class="panel text muted">There is no code to show.</p>`;
   return html`<div class="panes"><div class="pane">${renderTabBar("Findings", findings)}${renderPanels(findings)}</div>
-<div class="pane files">${renderTabBar("Files", code)}${files}<div class="event scripted" tabindex="0"></div>${commands}</div></div>`;
+<div class="pane files">${renderTabBar("Files", code)}${files}
+<div class="event scripted" tabindex="0"></div>${commands}</div></div>`;
 }
 
 function renderNoResult(standing: Standing): Html {
@@ -83,7 +84,8 @@ function createFileTabs(prefix: string, files: Files, starter: Files): Tab[] {
 function createSolutionTabs(task: string, files: Files, causes: readonly Cause[], report: Report): Tab[] {
   const { reference, notes } = getMaterials(report, task);
   const questions = causes.map((cause) => renderQuestions(task, cause, report));
-  const notesBody = html`${questions}<h3>Notes on the reference</h3>${notes || html`<p>This exercise has no notes.</p>`}`;
+  const notesBody = html`${questions}<h3>Notes on the reference</h3>
+${notes || html`<p>This exercise has no notes.</p>`}`;
 
   return [
     {

@@ -33,7 +33,8 @@ export function renderRequirements(records: readonly RequirementRecord[], causes
   const passedCount = records.filter(({ status }) => status === "passed").length;
   const passesAll = passedCount === records.length;
 
-  return html`<h3${passesAll && html` class="verdict passed"`}>${passedCount} of ${records.length} requirements pass</h3>
+  return html`<h3${passesAll && html` class="verdict passed"`}>
+${passedCount} of ${records.length} requirements pass</h3>
 ${passesAll && renderSummary(readable)}
 ${concealedSum && html`<h4>Hidden</h4><ul class="checks">${renderItem(concealedSum, concealedSum.message)}</ul>`}
 ${lists}`;
@@ -62,11 +63,12 @@ function renderSummary(records: readonly RequirementRecord[]): Html {
     sampledEvents > 0 && `Random simulations ran ${sampledEvents.toLocaleString("en-US")} events.`,
   );
   const gaps = unchecked.map(({ title, reason }) => `${reason} (For “${title}”.)`);
+  gaps.push("more nodes or faults than these checks have, and the code's style.");
 
   const renderLine = (label: string, text: string | false) =>
     text && html`<p class="advice"><b>${label}:</b> ${text}</p>`;
   return html`${renderLine("Proved", proved)}${renderLine("Only tested", tested)}
-${[...gaps, "more nodes or faults than these checks have, and the code's style."].map((gap) => renderLine("Not checked", gap))}`;
+${gaps.map((gap) => renderLine("Not checked", gap))}`;
 }
 
 function describeOutcome(record: RequirementRecord, causes: readonly Cause[]): HtmlValue {
@@ -84,5 +86,6 @@ function describeWithoutScopes(record: RequirementRecord): string {
 }
 
 function renderItem({ id, title, status, points, outOf }: VisibleRecord, outcome: HtmlValue): Html {
-  return html`<li class="${status}"><span class="points">${points} of ${outOf}</span><b>${id}</b> ${renderCodeSpans(title)}<p>${outcome}</p></li>`;
+  return html`<li class="${status}">
+<span class="points">${points} of ${outOf}</span><b>${id}</b> ${renderCodeSpans(title)}<p>${outcome}</p></li>`;
 }

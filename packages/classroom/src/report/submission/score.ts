@@ -36,7 +36,8 @@ export function renderScore(standing: Standing, settings: ClassSettings): Html {
   const staleNote = isOld && `Submitted ${grade?.status === "missing" ? "" : "again "}since; not graded yet.`;
 
   return html`<div class="score"><h2>${task}: ${describeScore(standing)}</h2>
-<div>${grade && renderParagraphs(pointsText(grade, standing), staleNote)}${attempt && renderAttemptDetails(attempt, settings)}</div></div>`;
+<div>${grade && renderParagraphs(pointsText(grade, standing), staleNote)}
+${attempt && renderAttemptDetails(attempt, settings)}</div></div>`;
 }
 
 function renderParagraphs(...texts: readonly (Html | string | false)[]): Html[] {
@@ -84,10 +85,12 @@ export function attemptText({ attempt, status }: Grade, settings: ClassSettings)
 /** Explains a rejection and the next step to the student. */
 export function renderRefusal({ task, grade, refusals }: Standing): Html {
   const next = html`
-<p>Next step: run <code>npm run pack -- ${shortNameOf(task)}</code> in your course folder and submit the archive it creates.
+<p>Next step: run <code>npm run pack -- ${shortNameOf(task)}</code> in your course folder
+and submit the archive it creates.
 If submissions are closed, ask your instructor.</p>`;
   return html`<p>The submitted files could not be graded${refusals.length === 0 ? "." : ":"}</p>
-${refusals.length > 0 && html`<ul>${refusals.map((problem) => html`<li>${describeForStudent(problem)}</li>`)}</ul>`}${!grade?.override && next}`;
+${refusals.length > 0 && html`<ul>${refusals.map((problem) => html`<li>${describeForStudent(problem)}</li>`)}</ul>`}
+${!grade?.override && next}`;
 }
 
 /** Renders the submission time and the student's deadline, if known, and any missing files. */

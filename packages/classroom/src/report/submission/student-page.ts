@@ -69,7 +69,8 @@ function renderNotices({ student, task, records }: Standing, view: View): Html |
 
 function renderDecision(issues: PlaceInClass["issues"]): Html {
   const steps = new Set(issues.flatMap(({ next }) => next || []));
-  return html`<details class="decision"><summary><b>Needs a decision:</b> ${issues.map(({ why }) => why).join(" · ")}</summary>
+  return html`<details class="decision">
+<summary><b>Needs a decision:</b> ${issues.map(({ why }) => why).join(" · ")}</summary>
 ${[...steps].map((step) => html`<p>→ ${step}</p>`)}</details>`;
 }
 
@@ -80,7 +81,8 @@ function renderAttempts(grade: Grade, standing: Standing, view: View): Html | fa
     const id = `${grade.task}-attempt-${index + 1}`;
     const gap = result ? "no verdict" : "not graded";
     const score = points === undefined ? gap : `${points} of ${grade.worth}`;
-    const label = html`${handInText(submission, data.settings)} · <b>${score}${isCounted && !grade.override && ", counts"}</b>`;
+    const mark = isCounted && !grade.override && ", counts";
+    const label = html`${handInText(submission, data.settings)} · <b>${score}${mark}</b>`;
 
     const panes = isCounted ? renderCountedWork(standing, view) : renderOtherAttempt(id, attempt, grade, view);
     return {
@@ -96,6 +98,7 @@ function renderAttempts(grade: Grade, standing: Standing, view: View): Html | fa
   const countedFirst = tabs.toSorted((left, right) => Number(right.isOpen) - Number(left.isOpen));
   return (
     tabs.length > 0 &&
-    html`<div class="attempts">${renderTabBar("Attempts", tabs, "pills")}<p class="muted">${choice}</p></div>${renderPanels(countedFirst)}`
+    html`<div class="attempts">${renderTabBar("Attempts", tabs, "pills")}<p class="muted">${choice}</p></div>
+${renderPanels(countedFirst)}`
   );
 }
