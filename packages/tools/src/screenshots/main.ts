@@ -15,14 +15,16 @@ import { print } from "../cli/terminal.ts";
 import { captureEditor } from "./editor.ts";
 import { writeSampleClass } from "./sample-class.ts";
 import { type Screen, type StyledText, TerminalRecording } from "./terminal-recording.ts";
+import { captureVitestUi } from "./vitest-ui.ts";
 
 const manual = join(root, "docs", "pictures");
 
-async function makePictures(group?: "class" | "editor"): Promise<void> {
+async function makePictures(group?: "class" | "editor" | "vitest"): Promise<void> {
   if (!hasChromium()) throw new Error(noChromium);
 
-  if (group !== "class") await captureEditor(join(manual, "editor.png"));
-  if (group !== "editor") await captureClass();
+  if (!group || group === "editor") await captureEditor(join(manual, "editor.png"));
+  if (!group || group === "vitest") await captureVitestUi(join(manual, "vitest-ui.png"));
+  if (!group || group === "class") await captureClass();
 }
 
 async function captureClass(): Promise<void> {
@@ -107,6 +109,6 @@ function renderRow(pieces: readonly StyledText[], row: number): string {
 await runCommand(
   new Command("npm run pictures --")
     .description("Regenerate the screenshots in the docs by running the real program. Requires Chromium.")
-    .addArgument(new Argument("[OF]", "only this group of screenshots").choices(["class", "editor"]))
+    .addArgument(new Argument("[OF]", "only this group of screenshots").choices(["class", "editor", "vitest"]))
     .action(makePictures),
 );
