@@ -62,7 +62,8 @@ requirement(
   "a failed compensation is retried until it succeeds, before the next one starts",
   { id: "retries", points: 20, concept: "message retries", mutant: "gives-up", hint: "no-way-out" },
   async (tools) => {
-    await checkSlowReplies(tools, failsAt(2, 2), goesBack); // Comes first: the searches only say of a limited time that they do not end.
+    // This comes first, because a time limit in the code would keep the searches from finishing.
+    await checkSlowReplies(tools, failsAt(2, 2), goesBack);
     await checkTrips(tools, [...patternsUpTo(5), stubborn(9)], "says", goesBack);
     await checkEndlessFailures(tools);
   },

@@ -14,8 +14,8 @@ export interface OrderProperties {
 }
 
 /**
- * Checks the properties of `propertiesOf`, plus those that hold under any fault: the saga guarantee, and that the client is told the truth. The
- * outcome expected in this environment must also be reachable.
+ * Checks the properties of `propertiesOf`, plus those that hold under any fault: the saga guarantee, and that the
+ * client is told the truth. The outcome expected in this environment must also be reachable.
  */
 export async function checkOrders(
   { explore }: RequirementTools,
