@@ -33,6 +33,7 @@ const mismatches: Monitor<Mismatches> = {
       return { ...before, come: withField(before.come, message.key, known === what ? what : "several") };
     }
     if (message?.type !== "mismatch" || before.unearned !== undefined) return before;
+
     const { key } = message;
     return fieldOf(before.come, key) === "several" ? before : { ...before, unearned: key };
   },
@@ -78,6 +79,7 @@ const uses: Monitor<Uses> = {
   observe: (before, event) => {
     if (event.node !== "receiver") return before;
     if (event.kind === "crash") return { ...before, owed: noFields };
+
     const message = messageOf(event);
     if (message?.key === undefined) return before; // A reply of the bank.
     const { type, key } = message;
@@ -100,6 +102,7 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       sentence: `a different request with key ${key} got conflict instead of mismatch`,
       subjects: [],
     };
+
   const same = fieldOf(come, begun) ?? 0;
   if (answered > same)
     return {
@@ -107,6 +110,7 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       sentence: `a different request with key ${key} got the original request's response instead of mismatch`,
       subjects: [],
     };
+
   const others = fieldsOf(come).reduce((sum, [, count]) => sum + count, -same);
   return mismatched > others
     ? {
@@ -161,10 +165,10 @@ function describeCharge({ account, cents }: Charge | Debit): string {
  * mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only where different requests come under
  * one key.
  */
-export const eachIsAnsweredHisOwn: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
+export const responsesMatchRequests: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
 
 /** Each request for another charge than the begun one gets its `mismatch`, unless the receiver crashes. */
-export const mismatchesAreTold: Goal = eventually(
+export const reportsEveryMismatch: Goal = eventually(
   "a mismatch for each other request under a known key",
   uses,
   ({ owed }) => owed === noFields,
@@ -190,10 +194,12 @@ const conflicts: Monitor<Conflicts> = {
   observe: (before, event) => {
     const message = event.node === "receiver" ? messageOf(event) : undefined;
     if (message?.key === undefined || before.unearned !== undefined) return before;
+
     const { type, key } = message;
     const work = fieldOf(before.work, key);
     if (type !== "conflict") return { work: withField(before.work, key, workAfter(work, type)) };
     if (work === "charging" || work === "refunding") return before;
+
     const why =
       work === "answered" || work === "refunded" ? "the bank had already replied" : "it had never seen that key";
     return { ...before, unearned: `the receiver responded conflict for ${key}, although ${why}` };
@@ -227,6 +233,7 @@ const atTheBank: Monitor<AtTheBank> = {
   initial: () => ({ debits: 0, entries: 0 }),
   observe: (before, event) => {
     if (event.node !== "bank") return { ...before, entries: before.entries + entriesOf(event).length };
+
     const isDebit = event.kind === "stable" && (event.record as unknown as Movement).type === "debit";
     return isDebit ? { ...before, debits: before.debits + 1 } : before;
   },
@@ -241,12 +248,15 @@ export const twoAreAtTheBank: Goal = sometimes("two charges at the bank at once"
 export function allAreAtTheBank(charges: number): Goal {
   const monitor: Monitor<{ readonly asked: number; readonly hasWaited?: true }> = {
     name: "charges before the first reply",
-    watches: ["send", "deliver", "crash"],
+    watches: ["send", "crash"],
     initial: () => ({ asked: 0 }),
     observe: (before, event) => {
-      if (event.node !== "receiver" || before.hasWaited || before.asked === charges) return before;
+      if (before.hasWaited || before.asked === charges) return before;
+
+      // No monitor sees the reply to a call arrive, so it counts from when the bank sends it.
+      if (event.node === "bank") return { ...before, hasWaited: true };
+      if (event.node !== "receiver") return before;
       if (event.kind === "send") return event.to === "bank" ? { asked: before.asked + 1 } : before;
-      if (event.kind === "deliver") return event.from === "bank" ? { ...before, hasWaited: true } : before;
       return { asked: charges };
     },
   };
@@ -257,3 +267,9 @@ export function allAreAtTheBank(charges: number): Goal {
   });
   return eventually(`${charges} charges at the bank at once`, monitor, ({ asked }) => asked === charges, missing);
 }
+
+/** @deprecated Use `responsesMatchRequests`. @hidden */
+export const eachIsAnsweredHisOwn = responsesMatchRequests;
+
+/** @deprecated Use `reportsEveryMismatch`. @hidden */
+export const mismatchesAreTold = reportsEveryMismatch;

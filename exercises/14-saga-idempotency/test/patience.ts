@@ -13,7 +13,7 @@ interface RequestCounts {
   readonly hasty?: string;
 }
 
-const asked: Monitor<RequestCounts> = {
+const requestCounts: Monitor<RequestCounts> = {
   name: "requests for each charge",
   watches: ["send", "crash"],
   initial: () => ({ charges: noFields, crashes: 0 }),
@@ -21,6 +21,7 @@ const asked: Monitor<RequestCounts> = {
     if (event.node !== "sender" || before.hasty !== undefined) return before;
     if (event.kind === "crash") return { ...before, crashes: before.crashes + 1 };
     if (event.kind !== "send") return before;
+
     const { type, key } = event.message as unknown as Request;
     const count = fieldOf(before.charges, key) ?? 0;
     if (type === "charge") return { ...before, charges: withField(before.charges, key, Math.min(count + 1, patience)) };
@@ -29,7 +30,7 @@ const asked: Monitor<RequestCounts> = {
 };
 
 /** The sender asks for a refund only if it has asked for the charge often enough. */
-export const givesUpAtPatience: Always = always("patience with each payment", asked, ({ hasty }) => {
+export const givesUpAtPatience: Always = always("patience with each payment", requestCounts, ({ hasty }) => {
   return (
     hasty !== undefined && {
       code: "gave-up-early",

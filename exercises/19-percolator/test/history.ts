@@ -60,13 +60,17 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
     const attempts = withField(before.attempts, nameAttempt(client, nth + 1), attempt);
     return { ...before, attempts, begun: withField(before.begun, client, nth + 1) };
   }
+
   const name = nameAttempt(client, nth);
   const attempt = fieldOf(before.attempts, name);
+
   // A shard may emit values of its own.
   if (!attempt) return before;
+
   const update = (change: Partial<Attempt>) => withField(before.attempts, name, { ...attempt, ...change });
   if ("key" in report) return { ...before, attempts: update({ accesses: [...attempt.accesses, report] }) };
   if (report.type === "abort") return { ...before, attempts: update({ decision: "abort" }) };
+
   const attempts = update({ decision: "commit", endedAt: before.commits + 0.5 });
   return { ...before, attempts, commits: before.commits + 1 };
 }
@@ -76,7 +80,7 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
  * Aborted ones come first, so that a value that a retry writes again belongs to the retry.
  */
 export function listTransactions({ attempts }: Seen): Transaction[] {
-  const all = fieldsOf(attempts).sort(([, one], [, other]) => rank(one) - rank(other));
+  const all = fieldsOf(attempts).sort(([, left], [, right]) => rank(left) - rank(right));
   const versionsRead = new Set(all.flatMap(([, { accesses }]) => listForeignReads(accesses).map(nameVersion)));
   return all.map(([id, { accesses, beganAt, decision, endedAt }]): Transaction => {
     const isVisible = accesses.some((access) => access.type === "write" && versionsRead.has(nameVersion(access)));

@@ -1,11 +1,12 @@
 /** Losses and outages that outlast every limit in your code. */
 import type { RequirementTools } from "@workbook/grading";
-import { calm, constant, uniform } from "@workbook/simulator";
+import { calm, constant, uniform, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
 import { assignJobs, workers } from "#given/cluster.ts";
 import { leaseMs } from "#given/messages.ts";
 import { leasesEndOnTime } from "./lease-model.ts";
-import { allFinish } from "./properties.ts";
+import { messageOf } from "./monitors.ts";
+import { allFinish, doneMeansWritten } from "./properties.ts";
 import { sampledSafety } from "./search.ts";
 import { keepsRenewing } from "./worker-model.ts";
 
@@ -14,25 +15,45 @@ const always = [...sampledSafety, leasesEndOnTime];
 /** Every job finishes in the end, however long a fault lasts. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const workload = { jobs: [1, 1], workMs: 2_000 };
-  expect(await outlast(workers(workload), { always, eventually: [allFinish(assignJobs(workload))] })).toHold();
+  expect(
+    await outlast(workers(workload), { always, eventually: [allFinish(assignJobs(workload))], refusals: ["busy"] }),
+  ).toHold();
 }
 
-/** One fault costs a worker only one lease. Here the workers keep pausing in their jobs, so they fence each other again and again. */
+const newLease: Witness = {
+  name: "a new lease for w1",
+  matches: (event) => event.kind === "send" && event.to === "w1" && messageOf(event)?.type === "granted",
+};
+
+const oneRun = { seeds: 1, latency: uniform(1, 100), audits: false, shrinkingEvents: 5_000 };
+const longPauses = { ...calm, outage: constant(1.5 * leaseMs), exact: true };
+
+/** One fault costs a worker only one lease. Here the workers keep pausing, so they're fenced again and again. */
 export async function checkRepeatedFencing({ simulate }: RequirementTools): Promise<void> {
+  // An attempt takes few events here, so there's room for very many. The reader never stops, so there's no goal.
+  const againstReader = await simulate(workers({ jobs: [1], workMs: 10_000, readsEveryMs: 10_000 }), {
+    ...oneRun,
+    faults: { ...longPauses, pause: { w1: 1 } },
+    witness: { ...newLease, times: 8, exceedsCounts: true },
+    faultsMs: 100_000_000,
+    healingMs: 0,
+    always: [...always, doneMeansWritten],
+  });
+  expect(againstReader).toHold();
+
   const workload = { jobs: [1, 1, 1, 1], workMs: 50_000, lastAtMs: 25_000 };
   const faultsMs = 80 * workload.workMs;
-  const result = await simulate(workers(workload), {
-    // Each seed samples its own rate of pauses, and most are too low. The mutant `stops-after-five-fences` guards this one.
-    seeds: [11],
-    latency: uniform(1, 100),
-    faults: { ...calm, pause: { w1: 0.5, w2: 0.5, w3: 0.5, w4: 0.5 }, outage: constant(1.5 * leaseMs) },
+  const amongWorkers = await simulate(workers(workload), {
+    ...oneRun,
+    faults: { ...longPauses, pause: { w1: 0.5, w2: 0.5, w3: 0.5, w4: 0.5 } },
+    witness: { ...newLease, times: 40 },
     faultsMs,
     // A backoff may have grown for as long as the faults lasted.
     healingMs: faultsMs,
     always,
     eventually: [allFinish(assignJobs(workload))],
   });
-  expect(result).toHold();
+  expect(amongWorkers).toHold();
 }
 
 /** A worker keeps its lease through a very long job, in which every other renewal is lost. */

@@ -19,6 +19,7 @@ import {
   describeReplay,
   describeTodo,
   formatDebrief,
+  formatUnchecked,
   locateRule,
   locateVerdict,
   maxReportLines,
@@ -166,7 +167,7 @@ export function closingText(grade: ExerciseGrade): string {
   const remarks =
     next === "write"
       ? [[...positionLines(feedback), describeTodo(root, feedback.todo, target), todoAdvice].join("\n")]
-      : [describeUnproved(records), ...debriefs];
+      : [describeUnproved(records), ...formatUnchecked(records).map((line) => dim(`note: ${line}`)), ...debriefs];
   return opening + summary + remarks.map((remark) => (remark ? `\n${indented(remark, 2)}\n` : "")).join("");
 }
 
@@ -181,7 +182,8 @@ function followUpLines(failure: ShownFailure, { records, target, typeErrors }: E
     // A long run has pushed the note off the screen.
     ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
     ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),
-    ...(trace ? [labelled("replay", describeReplay(root, record, target)), labelled("page", page)] : []),
+    ...(trace ? [labelled("replay", describeReplay(root, record, target))] : []),
+    ...(run ? [labelled("page", page)] : []),
     ...sameCauseLines(failure),
     ...(failureCount > 1 && !failedToLoad(record) ? [dim("To see every run, add --all.")] : []),
   ];

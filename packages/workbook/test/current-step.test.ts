@@ -53,7 +53,7 @@ function show(...records: RequirementRecord[]) {
   return { grade, standing: exercises.find(({ id }) => id === exercise)! };
 }
 
-it("both show a failure of the earliest step, even if a later step has a plainer run", () => {
+it("the grade and the dashboard show the earliest step's failure, even if a later step has a plainer run", () => {
   const { grade, standing } = show(
     fail("one-crash", "constant vote"),
     fail("recovers", "commit point", {}, "forgetless"),
@@ -63,14 +63,14 @@ it("both show a failure of the earliest step, even if a later step has a plainer
   expect(grade).toContain(`${standing.step} (recovers)`);
 });
 
-it("both name a step that isn't started, and the grade still shows a later failure", () => {
+it("the grade and the dashboard name an unstarted step, and the grade still shows a later failure", () => {
   const todo = fail("AC4", "", { status: "not-started", message: "What now?", run: undefined });
   const { grade, standing } = show(todo, fail("one-crash", "constant vote"));
   expect(grade).toContain(`${standing.step} What now?`);
   expect(grade).toContain("✗ one-crash: it broke");
 });
 
-it("neither names a step for a hidden requirement", () => {
+it("neither the grade nor the dashboard names a step for a hidden requirement", () => {
   const { grade, standing } = show(fail("two-crashes", "forced writes", { visibility: "hidden" }));
   expect(standing.step).toBeUndefined();
   expect(grade).toMatch(/^ Rule 8 is broken \(two-crashes\)/);
@@ -87,12 +87,12 @@ it("heading, rules and hint follow the violated property", () => {
 
 it("a run that doesn't show its cause states the guarantee alone, without the step's title", () => {
   const { grade } = show(fail("forgets", "AC1 agreement"));
-  expect(grade).toMatch(/Step 6 of \d \(forgets\) .* broken: All nodes that decide reach the same decision\./);
-  expect(grade).not.toMatch(/rule:|hint:/);
+  expect(grade).toMatch(/Step 6 of \d \(forgets\) .* Broken: All nodes that decide reach the same decision\./);
+  expect(grade).not.toMatch(/Rule \d|hint:/);
 });
 
 it("code that throws cites nothing", () => {
-  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/rule:|hint:|broken:/);
+  expect(show(fail("forgets", "handler-threw")).grade).not.toMatch(/Rule \d|hint:|Broken:/);
 });
 
 it("the grade names the step when nothing fails and only a todo is left", () => {

@@ -2,12 +2,15 @@
  * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its importance, and the
  * lines that are left go round the events that have more to say. Of the lanes and the list, the form that leaves out less is shown.
  */
+
 import type { Trace } from "@workbook/harness";
+import { type FunctionCall, findFailedCall, firstOf, itemAt } from "@workbook/harness/internal";
 import { type RankedRow, rankRows } from "../analysis/slice.ts";
+import { drawCall, drawPrinted } from "../call/call-text.ts";
 import { type Layout, layOutForReader } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
 import { describeHiddenRows, describeWaits } from "../text/slice-text.ts";
-import { describeLoop, listRowChanges, sortLossesFirst } from "../text/step-text.ts";
+import { describeLoop, formatRowNumber, listRowChanges, sortLossesFirst } from "../text/step-text.ts";
 import { type Painter, TextLine } from "../text/text-chart.ts";
 import { type Canvas, createLanesForm, createListForm, type DrawnEvent, type Form } from "./forms.ts";
 import { listPhrases, type Phrase, Weight } from "./phrases.ts";
@@ -25,7 +28,6 @@ export interface FittedRun {
 /** The events that got lines. */
 type Allocation = ReadonlyMap<RankedRow, DrawnEvent>;
 
-const numberColumns = 5;
 /** When events are left out anyway, a marked one may take this many lines before an unmarked one gets any. */
 const markedLines = 2;
 /** Lanes are easier to read than a list, unless their notes make them this much taller. */
@@ -40,28 +42,35 @@ export class CompactRun {
   private ranked: readonly RankedRow[];
   private selectedRow: number | undefined;
   private readonly loopFrom: number;
-  /** The columns for a mark and a number, the sign of a loop, and a time. */
+  /** The columns for a mark and a number. */
+  private readonly numberColumns: number;
+  /** Those, and the columns for the sign of a loop and for a time. */
   private readonly gutter: number;
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
+  private readonly call: FunctionCall | undefined;
 
   constructor(trace: Trace) {
+    this.call = findFailedCall(trace);
     this.layout = layOutForReader(trace);
     const { rows } = this.layout;
-    const isEmptyStart = ({ row }: RankedRow) =>
-      rows.length > 1 && rows[row]!.number === undefined && rows[row]!.marks.length === 0;
+    const isEmptyStart = ({ row }: RankedRow) => {
+      const { number, marks } = itemAt(rows, row);
+      return rows.length > 1 && number === undefined && marks.length === 0;
+    };
     this.byImportance = rankRows(trace, rows).filter((row) => !isEmptyStart(row));
     this.ranked = this.byImportance;
     this.loopFrom = describeLoop(trace, this.layout)?.fromRow ?? Infinity;
     this.changes = listRowChanges(trace, this.layout);
 
     const timeColumns = rows.reduce((max, { time }) => Math.max(max, time ? displayWidth(time) + 1 : 0), 0);
-    this.gutter = numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
+    this.numberColumns = Math.max("start".length, `✗${rows.at(-1)?.number ?? ""}`.length);
+    this.gutter = this.numberColumns + 1 + (this.loopFrom < Infinity ? 2 : 0) + timeColumns;
   }
 
-  /** The numbers of the events that matter most, which a reader must see. */
+  /** The numbers of the events that a reader must see: the marked ones, and those that a fold keeps. */
   listMarkedEvents(): number[] {
-    return this.ranked.flatMap(({ row, isKey }) => (isKey ? (this.layout.rows[row]!.number ?? []) : []));
+    return this.ranked.filter(({ isKey }) => isKey).flatMap(({ row }) => itemAt(this.layout.rows, row).number ?? []);
   }
 
   /** Points at a row in the drawings that follow, and keeps it in them. */
@@ -74,6 +83,17 @@ export class CompactRun {
 
   /** Draws at most `height` lines, or a single event if there's no room for more. */
   draw(width: number, height: number, paint?: Painter): FittedRun {
+    if (this.call?.hasRun === false) {
+      const { lines, isWhole } = drawCall(this.call, { width, height, paint });
+      return { lines, isWhole, hasEveryEvent: isWhole, hasLanes: false };
+    }
+
+    const printed = this.call ? drawPrinted(this.call, { width, paint }) : [];
+    const run = this.drawEvents(width, height - printed.length, paint);
+    return { ...run, lines: [...printed, ...run.lines] };
+  }
+
+  private drawEvents(width: number, height: number, paint?: Painter): FittedRun {
     const waits = this.layout.waits.length > 0 ? [this.drawRemark(width, describeWaits(this.layout), "wait")] : [];
     const { form, events } = this.chooseForm(this.createCanvas(width, height), height - waits.length);
 
@@ -82,12 +102,10 @@ export class CompactRun {
       this.ranked.filter((row) => !events.has(row)),
     );
     const inOrder = [...events].sort(([left], [right]) => left.row - right.row);
-    const lines = [
-      ...(form.names ? [form.names] : []),
-      ...inOrder.flatMap(([row, event]) => this.addGutter(row, event.lines)),
-      ...waits,
-      ...(hiddenNote ? [this.drawRemark(width, hiddenNote, "muted")] : []),
-    ];
+    const lines = [...inOrder.flatMap(([row, event]) => this.addGutter(row, event.lines)), ...waits];
+    if (form.names) lines.unshift(form.names);
+    if (hiddenNote) lines.push(this.drawRemark(width, hiddenNote, "muted"));
+
     const isWhole = this.measureLoss(events) === 0;
     const hasEveryEvent = hiddenNote === undefined;
     const hasLanes = form.names !== undefined;
@@ -97,8 +115,9 @@ export class CompactRun {
   private createCanvas(width: number, height: number): Canvas {
     const { layout, phrases, changes } = this;
     const phrasesOf = (row: number) => {
-      if (!phrases.has(row)) phrases.set(row, listPhrases(layout, row, sortLossesFirst(changes[row]!)));
-      return phrases.get(row)!;
+      const rowPhrases = phrases.get(row) ?? listPhrases(layout, row, sortLossesFirst(itemAt(changes, row)));
+      phrases.set(row, rowPhrases);
+      return rowPhrases;
     };
     const rows = this.ranked.slice(0, Math.max(1, height)).map(({ row }) => row);
     return { layout, width, gutter: this.gutter, rows, phrasesOf };
@@ -166,21 +185,20 @@ export class CompactRun {
   }
 
   private addGutter({ row }: RankedRow, lines: readonly TextLine[]): readonly TextLine[] {
-    const { rows, violation, keyRows } = this.layout;
-    const { number, time = "" } = rows[row]!;
-    const isViolating = violation?.row === row;
-    const mark = isViolating ? "✗" : keyRows?.has(row) ? "•" : "";
-    const label = number === undefined ? "start" : `${mark}${number}`;
+    const { rows, violation } = this.layout;
+    const { time = "" } = itemAt(rows, row);
+    const label = formatRowNumber(this.layout, row);
+    const firstLine = firstOf(lines);
 
-    lines[0]!.write(0, label.padStart(numberColumns), isViolating ? "violation" : "muted");
-    lines[0]!.write(this.gutter - 1 - displayWidth(time), time, "muted");
-    if (row === this.selectedRow) lines[0]!.write(numberColumns, "▶", "timer");
-    if (row >= this.loopFrom) for (const line of lines) line.write(numberColumns + 1, "↻", "wait");
+    firstLine.write(0, label.padStart(this.numberColumns), violation?.row === row ? "violation" : "muted");
+    firstLine.write(this.gutter - 1 - displayWidth(time), time, "muted");
+    if (row === this.selectedRow) firstLine.write(this.numberColumns, "▶", "timer");
+    if (row >= this.loopFrom) for (const line of lines) line.write(this.numberColumns + 1, "↻", "wait");
     return lines;
   }
 
   private drawRemark(width: number, text: string, style: "muted" | "wait"): TextLine {
-    return new TextLine(width).write(numberColumns + 1, clip(text, width - numberColumns - 1), style);
+    return new TextLine(width).write(this.numberColumns + 1, clip(text, width - this.numberColumns - 1), style);
   }
 }
 

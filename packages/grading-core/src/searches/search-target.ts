@@ -77,7 +77,7 @@ async function exploreOrTest(
 
   if (result.outcome === "bounded") budget.wasted += budget.searched - startWork;
   const history = widening.history ?? result.longest;
-  const growth = history && findGrowth(history, code);
+  const growth = history && findGrowth(history, code, widening.isEndless ? "pumped" : "searched");
   if (growth) platform().reportSlowness?.(testCase, growth.text);
 
   showProgress("the search can't finish, so the checker is trying long random runs");
@@ -145,12 +145,21 @@ export async function simulateTarget(
   return depth === "sampled" ? { ...result, unreached: [] } : result;
 }
 
+/** A larger number, such as 2 ** 32, is meant as "never". */
+const maxRetryCount = 1_000_000;
+
+/** The numbers in a target's code that may limit its retries. */
+export async function listRetryCounts(testCase: TestCase): Promise<number[]> {
+  const { capacities = [] } = await platform().load(testCase);
+  return capacities.filter((count) => count <= maxRetryCount);
+}
+
 /** A limit should be passed by more than one, since code may not count its first attempt. */
 async function scaleWitness(testCase: TestCase, { witness }: SimulationOptions): Promise<SimulationOptions["witness"]> {
   if (!witness?.exceedsCounts) return witness;
 
-  const { capacities = [] } = await platform().load(testCase);
-  return { ...witness, times: Math.max(witness.times ?? 1, ...capacities.map((count) => count + 3)) };
+  const counts = await listRetryCounts(testCase);
+  return { ...witness, times: Math.max(witness.times ?? 1, ...counts.map((count) => count + 3)) };
 }
 
 function sampleSeeds(seeds: SimulationOptions["seeds"], depth: Depth): SimulationOptions["seeds"] {
