@@ -1,7 +1,7 @@
 /** The lines that an event ran, each with the note for its margin. Every view of a path draws these. */
 import type { Trace } from "@workbook/harness";
 import { formatDuration, type PathLine } from "@workbook/harness/internal";
-import { labelRun, type TracedEffect } from "./run-labels.ts";
+import { labelRun, type RunLabels, type TracedEffect } from "./run-labels.ts";
 
 /** A line of the learner's code in one event. */
 export interface NotedLine {
@@ -57,7 +57,9 @@ function describeEffects(trace: Trace, step: number, indexes: readonly number[])
     const isPlumbing = "name" in effect && trace.labels?.plumbing?.includes(effect.name);
     if (isPlumbing) continue;
 
-    const action = describeAction(effect, labelRun(trace).effect(effect, node, step)?.label ?? "");
+    const action = describeAction(effect, labelRun(trace), node, step);
+    if (action === "") continue;
+
     const receivers = receiversByAction.get(action) ?? [];
     receiversByAction.set(action, "to" in effect ? [...receivers, effect.to] : receivers);
   }
@@ -65,22 +67,21 @@ function describeEffects(trace: Trace, step: number, indexes: readonly number[])
   return [...receiversByAction].map(([action, to]) => (to.length > 0 ? `${action} to ${to.join(", ")}` : action));
 }
 
-function describeAction(effect: TracedEffect, label: string): string {
+/** It's empty for an effect that the diagram hides. */
+function describeAction(effect: TracedEffect, labels: RunLabels, node: string, step: number): string {
   switch (effect.kind) {
     case "send":
     case "call":
     case "reply":
-      return `sends ${label}`;
+      return `sends ${labels.effect(effect, node, step)?.label}`;
     case "write":
-      return `writes ${label} (not forced)`;
+      return `${labels.describeLocalEffect(effect, node, step)} (not forced)`;
     case "force":
-      return `forces ${label || "its log"}`;
-    case "compact":
-      return "replaces its log";
     case "decide":
-      return `decides ${effect.decision}`;
     case "emit":
-      return `emits ${label}`.trimEnd();
+      return labels.describeLocalEffect(effect, node, step);
+    case "compact":
+      return "compacts its log";
     case "setTimer":
       return `sets timer ${effect.name}, ${formatDuration(effect.ms)}`;
     case "cancelTimer":

@@ -25,6 +25,27 @@ export const firstComment: Rule = {
       .map((path) => ({ path, line: 1, message: "start it with /** what it is */" })),
 };
 
+const maxColumns = 120;
+
+/**
+ * Biome wraps only code. Starters are exempt, because learners are told of each change to one, and so are the
+ * references, which share their comments. A directive has to stay on one line.
+ */
+export const commentWidth: Rule = {
+  title: `a comment fits ${maxColumns} columns`,
+  isStyle: true,
+  findings: (project) =>
+    project
+      .matching(/\.([cm]?[jt]s|vue|css)$/)
+      .filter((path) => !/^(exercises|solutions)\/[^/]+\/(starter|src)/.test(path))
+      .flatMap((path) =>
+        project.lines(path).flatMap((text, index) => {
+          const isComment = /^\s*(\/\/|\/?\*)/.test(text) && !text.includes("biome-ignore");
+          return isComment && [...text].length > maxColumns ? { path, line: index + 1, message: "wrap it" } : [];
+        }),
+      ),
+};
+
 /** grading-core runs in browsers, and these two need Node.js. Biome's restricted imports can't exempt types. */
 export const typeOnlyImports: Rule = {
   title: "grading-core imports only types from the compiler and the sandbox",
@@ -55,4 +76,4 @@ export const groupedExports: Rule = {
     }),
 };
 
-export const sourceRules: readonly Rule[] = [folderNames, firstComment, typeOnlyImports, groupedExports];
+export const sourceRules: readonly Rule[] = [folderNames, firstComment, commentWidth, typeOnlyImports, groupedExports];
