@@ -1,6 +1,6 @@
 /**
- * Each exercise is a project: `npx vitest run exercises/01` tests your code of exercise 01. The workbook's own tests are added only when
- * they are asked for, as in `npx vitest run --project harness`.
+ * Each exercise is a project: `npx vitest run exercises/01` tests your code of exercise 01. The workbook's own tests
+ * are added only when they are asked for, as in `npx vitest run --project harness`.
  */
 import { fileURLToPath } from "node:url";
 // biome-ignore lint/correctness/noUndeclaredDependencies: turbo would make a workspace that the root depends on an input of every task

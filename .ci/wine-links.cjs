@@ -1,6 +1,6 @@
 /**
- * For .ci/windows. To esbuild under Wine, the links in `node_modules/@workbook` look like plain folders, so it would bundle a module once
- * for each of its paths. On Windows itself they are junctions, which esbuild resolves.
+ * For .ci/windows. To esbuild under Wine, the links in `node_modules/@workbook` look like plain folders, so it would
+ * bundle a module once for each of its paths. On Windows itself they are junctions, which esbuild resolves.
  */
 const { realpathSync } = require("node:fs");
 

@@ -1,6 +1,7 @@
 /**
- * Starts a program, for bin.cjs or a script in the root package.json: `node packages/launcher/run.cjs packages/site/src/build.ts`. This
- * file and node-versions.cjs must parse on any version of Node, however old. Only supported versions load the rest.
+ * Starts a program, for bin.cjs or a script in the root package.json:
+ * `node packages/launcher/run.cjs packages/site/src/build.ts`. This file and node-versions.cjs must parse on any
+ * version of Node, however old. Only supported versions load the rest.
  */
 const { engines } = require("../../package.json");
 const { isFit, sentenceOn } = require("./setup/node-versions.cjs");

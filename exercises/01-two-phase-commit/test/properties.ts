@@ -21,7 +21,10 @@ const names = (votes: readonly Vote["vote"][]) => votes.map((_, index) => `p${in
 /** The acks for which the coordinator waits. */
 export const acks = (votes: readonly Vote["vote"][]) => ({ teller: "coordinator", by: names(votes) });
 
-/** Checked in every search: no two nodes decide differently, no vote or decision changes, and the outcome that the votes allow is reached. */
+/**
+ * Checked in every search: no two nodes decide differently, no vote or decision changes, and the outcome that the votes
+ * allow is reached.
+ */
 export function commitProperties(votes: readonly Vote["vote"][], participants = names(votes)) {
   const unanimous = !votes.includes("no");
   return {
@@ -60,7 +63,10 @@ export const hasEveryAck: Goal = eventually(
   }),
 );
 
-/** The same properties, plus liveness: every node decides, every decision is acknowledged, and then no more messages are sent. */
+/**
+ * The same properties, plus liveness: every node decides, every decision is acknowledged, and then no more messages are
+ * sent.
+ */
 export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {
   const silence = [silentOnceAcknowledged("coordinator"), fallsSilent({ ...acks(votes), by: participants })];
   return {
@@ -81,7 +87,10 @@ export const withALoss = [
 /** Every pair of faults. */
 export const pairsOfFaults = [...withALoss, { ...none, duplicates: 1, timeouts: 1 }];
 
-/** Any number of losses. The decision and its ack must be retransmitted without limit, so a node that ever gives up fails. */
+/**
+ * Any number of losses. The decision and its ack must be retransmitted without limit, so a node that ever gives up
+ * fails.
+ */
 export const anyLosses = { ...none, drops: Infinity };
 
 /** @deprecated Use {@link commitProperties}. */

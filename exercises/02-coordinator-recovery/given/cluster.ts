@@ -1,4 +1,7 @@
-/** The clusters for this exercise: your coordinator and participants together, or one of them with a node that asks or replies late. */
+/**
+ * The clusters for this exercise: your coordinator and participants together, or one of them with a node that asks or
+ * replies late.
+ */
 import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
@@ -15,7 +18,10 @@ const participant =
   (ctx) =>
     new Participant(ctx, vote, "coordinator", others);
 
-/** Your coordinator, with one of your participants for each vote. They all know each other. `names` defaults to p1, p2, … */
+/**
+ * Your coordinator, with one of your participants for each vote. They all know each other. `names` defaults to p1, p2,
+ * …
+ */
 export const coordinatorRecovery = defineCluster(
   "coordinator-recovery",
   ({ votes, names }: { votes: Vote["vote"][]; names?: NodeId[] }, name) => {

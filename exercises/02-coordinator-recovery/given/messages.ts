@@ -34,8 +34,8 @@ export type ToCoordinator = Vote | Ack | Inquiry;
 export type ToParticipant = Prepare | Decided | Inquiry;
 
 /**
- * The only record whose format is fixed. The coordinator writes it when every participant has acknowledged the decision.
- * You choose all other records.
+ * The only record whose format is fixed. The coordinator writes it when every participant has acknowledged the
+ * decision. You choose all other records.
  */
 export interface End {
   readonly type: "end";

@@ -92,7 +92,8 @@ requirement(
   },
   async ({ explore }) => {
     for (const votes of [1, 2].map(allYes)) {
-      // On this network, an early timeout can always free a participant that has not voted. So only participants in doubt are blocked.
+      // On this network, an early timeout can always free a participant that has not voted. So only participants in
+      // doubt are blocked.
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "forgetless",
         faults: { ...none, crashes: 1, restarts: { p1: 1 }, timeouts: Infinity },

@@ -29,8 +29,8 @@ const owesAnEnd: Monitor<boolean> = {
 };
 
 /**
- * Every commit leads to an `end` record, in some incarnation of the coordinator. So the coordinator has to retransmit the commit until
- * every ack has arrived: a participant that has decided doesn't ask, even if its ack was lost.
+ * Every commit leads to an `end` record, in some incarnation of the coordinator. So the coordinator has to retransmit
+ * the commit until every ack has arrived: a participant that has decided doesn't ask, even if its ack was lost.
  */
 export const endOfEveryCommit: Goal = eventually(
   "the `end` record after a commit",

@@ -87,7 +87,10 @@ export const toldByAPeer = { ...none, crashes: both, restarts: both, timeouts: {
 /** An ack can be lost after the restart too, so every incarnation of the coordinator has to retransmit the commit. */
 export const crashAndLoss = { ...crash, drops: 1 };
 
-/** Any number of losses. Decisions, inquiries and acks must be retransmitted without limit, so a node that ever gives up fails. */
+/**
+ * Any number of losses. Decisions, inquiries and acks must be retransmitted without limit, so a node that ever gives up
+ * fails.
+ */
 export const anyLosses = { ...none, drops: Infinity };
 
 /** Only the coordinator crashes. */
@@ -96,14 +99,20 @@ export const restarting = { ...none, crashes: { coordinator: 1 }, restarts: { co
 /** In a simulation, nothing fails, and messages are faster than any timer. */
 export const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs: 0 } };
 
-/** In a simulation, faults are so rare that this many participants can still commit. A node that crashes often does so again. */
+/**
+ * In a simulation, faults are so rare that this many participants can still commit. A node that crashes often does so
+ * again.
+ */
 export function rareFaults(participants: number) {
   const rare = 0.5 / participants;
   const again = { duplicate: 0.2, delayedDuplicate: 0.3, crashLoop: 0.6 };
   return { ...faultless, faults: { ...calm, crash: rare, drop: rare, ...again } };
 }
 
-/** In a simulation, nodes crash with these probabilities, and never restart. The others may then ask forever, so the run ends soon. */
+/**
+ * In a simulation, nodes crash with these probabilities, and never restart. The others may then ask forever, so the run
+ * ends soon.
+ */
 export function goneForGood(crash: Readonly<Record<string, number>>) {
   return { faults: { ...calm, crash, outage: constant(Infinity) }, faultsMs: 500, healingMs: 10_000 };
 }

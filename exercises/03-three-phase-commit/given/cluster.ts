@@ -1,4 +1,6 @@
-/** The clusters for this exercise: your participants with your coordinator, or with a coordinator that sends nothing. */
+/**
+ * The clusters for this exercise: your participants with your coordinator, or with a coordinator that sends nothing.
+ */
 import { defineCluster, type Naming, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";

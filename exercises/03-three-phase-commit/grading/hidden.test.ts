@@ -1,4 +1,6 @@
-/** Crashes of every node; no node waits forever; and the reason for that, found by comparing the states of many runs. */
+/**
+ * Crashes of every node; no node waits forever; and the reason for that, found by comparing the states of many runs.
+ */
 
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";

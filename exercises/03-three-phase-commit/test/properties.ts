@@ -13,12 +13,14 @@ import {
   type YesOrNo,
 } from "@workbook/properties";
 
-/** The assumptions of this exercise: a transition is atomic, with all messages that it sends, and silence means a crash. */
+/**
+ * The assumptions of this exercise: a transition is atomic, with all messages that it sends, and silence means a crash.
+ */
 export const synchronous = { network: "multiset", crashCuts: "handlers" } as const;
 
 /**
- * Checked in every search: no two nodes decide differently, and the outcomes that the votes allow are reached. Agreement alone doesn't
- * require a pre-commit: under these assumptions, two-phase commit agrees as well.
+ * Checked in every search: no two nodes decide differently, and the outcomes that the votes allow are reached.
+ * Agreement alone doesn't require a pre-commit: under these assumptions, two-phase commit agrees as well.
  */
 export function outcomes(votes: readonly YesOrNo[]) {
   const unanimous = !votes.includes("no");

@@ -1,4 +1,7 @@
-/** A service with one place left, such as a flight. It knows nothing about sagas, so its bookings are visible immediately. */
+/**
+ * A service with one place left, such as a flight. It knows nothing about sagas, so its bookings are visible
+ * immediately.
+ */
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { Cancel, ServiceReply, ToService } from "./messages.ts";
 

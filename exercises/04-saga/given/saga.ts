@@ -6,7 +6,10 @@ export type Attempt<Result> =
   | { readonly ok: true; readonly result: Result }
   | { readonly ok: false; readonly reason: string };
 
-/** One step of a saga. Its action and its compensation fail by returning `ok: false`, or by throwing an Error whose message is the reason. */
+/**
+ * One step of a saga. Its action and its compensation fail by returning `ok: false`, or by throwing an Error whose
+ * message is the reason.
+ */
 export interface Step<Result> {
   /** A name that is unique within the saga. */
   readonly name: string;

@@ -1,4 +1,6 @@
-/** The scenarios that fuzzing tests. In each run, the agency also picks new results, errors and reasons for the steps. */
+/**
+ * The scenarios that fuzzing tests. In each run, the agency also picks new results, errors and reasons for the steps.
+ */
 import { confusableId } from "@workbook/properties";
 import type { Rng } from "@workbook/simulator";
 import { oddTrip } from "#given/cluster.ts";

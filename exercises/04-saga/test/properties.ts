@@ -14,7 +14,10 @@ export interface TripProperties {
   readonly eventually?: readonly Goal[];
 }
 
-/** Twenty times the states of the reference's largest search. Timers that nothing awaits any more multiply them, so a search would take hours. */
+/**
+ * Twenty times the states of the reference's largest search. Timers that nothing awaits any more multiply them, so a
+ * search would take hours.
+ */
 export const bound = { states: 10_000 };
 
 /** Checks the given properties for each pattern. It also checks that the end of the pattern can be reached at all. */
@@ -55,7 +58,10 @@ export function statusProperties(pattern: Pattern): TripProperties {
   return { always: [truthful, announced, turnsBackInPublic], eventually: [shown] };
 }
 
-/** The first compensation fails this often, and the next one never. Any retry limit is a bug, even if the saga then goes on to the next one. */
+/**
+ * The first compensation fails this often, and the next one never. Any retry limit is a bug, even if the saga then goes
+ * on to the next one.
+ */
 export const stubborn = (times: number) => ({ ...failsAt(3, 3), stumbles: [0, times] });
 
 /** Trips in which the car is full, and one of the two compensations never succeeds. */

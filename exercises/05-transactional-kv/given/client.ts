@@ -1,7 +1,7 @@
 /**
- * A client runs its transactions one at a time, and sends each operation once the previous one has a reply. It retransmits
- * unanswered requests, and retries an aborted transaction with a new name and the same age. The client is provided, and
- * you can assume that it's correct.
+ * A client runs its transactions one at a time, and sends each operation once the previous one has a reply. It
+ * retransmits unanswered requests, and retries an aborted transaction with a new name and the same age. The client is
+ * provided, and you can assume that it's correct.
  */
 import type { Context, Decision, Node, NodeId, Plain } from "@workbook/harness";
 import type { Abort, Commit, Done, Outcome, Read, Refused, ToClient, TxId, Value, Write } from "./messages.ts";
@@ -10,7 +10,10 @@ import { type ShardMap, shardOf } from "./shard-map.ts";
 
 const askAgainMs = 500;
 
-/** A record is forced before the client acts on it, so that after a crash the client can end the transaction it had started. */
+/**
+ * A record is forced before the client acts on it, so that after a crash the client can end the transaction it had
+ * started.
+ */
 type LogRecord =
   /** An attempt begins. `nth` is the transaction's index, from 0. */
   | { readonly type: "began"; readonly tx: TxId; readonly nth: number }
@@ -65,7 +68,9 @@ export class Client implements Node<ToClient> {
   op = 0;
   found: readonly Value[] = [];
   tickets: Readonly<Record<NodeId, number>> = {};
-  /** The reply that the client is waiting for. `forgot` is true after a crash, which erases the values that were read. */
+  /**
+   * The reply that the client is waiting for. `forgot` is true after a crash, which erases the values that were read.
+   */
   waitsFor: "answer" | "commit" | "abort" | "nothing" = "nothing";
   forgot = false;
 
@@ -118,7 +123,10 @@ export class Client implements Node<ToClient> {
     return `${this.tx}/${op}`;
   }
 
-  /** The time in milliseconds. It's frozen in an exhaustive search, where a running clock would create endless new states. */
+  /**
+   * The time in milliseconds. It's frozen in an exhaustive search, where a running clock would create endless new
+   * states.
+   */
   protected now(): number {
     return 0;
   }
@@ -250,7 +258,10 @@ export class Client implements Node<ToClient> {
     return 100;
   }
 
-  /** Reports that the client has finished. The message to `tells` waits for a timer, so the checker needn't interleave it with all the others. */
+  /**
+   * Reports that the client has finished. The message to `tells` waits for a timer, so the checker needn't interleave
+   * it with all the others.
+   */
   private finish(): void {
     this.show({ type: "over" });
     if (this.settings.tells !== undefined) this.ctx.setTimer("tell", askAgainMs);

@@ -22,8 +22,8 @@ function yours(shards: ShardMap): Record<NodeId, NodeFactory> {
 type SmallStore = { readonly transactions: string; readonly last?: string };
 
 /**
- * A few transactions that run concurrently: T1, T2, and so on, as in `w x 1, w y 1 | r x, r y`. Each is tried once. Key x is on
- * shard A, and key y is on shard B.
+ * A few transactions that run concurrently: T1, T2, and so on, as in `w x 1, w y 1 | r x, r y`. Each is tried once. Key
+ * x is on shard A, and key y is on shard B.
  */
 export const store = defineCluster("store", (workload: SmallStore, name) => ({
   nodes: nodesOf(workload, name),

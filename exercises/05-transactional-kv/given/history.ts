@@ -51,7 +51,8 @@ function withShown(before: Seen, client: string, shown: Shown): Seen {
     return known ? before : { ...before, attempts: withField(before.attempts, shown.tx, attempt) };
   }
 
-  // A client that crashed before it reported the beginning has sent nothing. A client that crashed later may report the end twice.
+  // A client that crashed before it reported the beginning has sent nothing. A client that crashed later may report the
+  // end twice.
   if (!known || known.decision) return before;
 
   const { decision, found, at } = shown;
@@ -86,8 +87,8 @@ function operationsOf(steps: readonly Step[], found: readonly Value[] | undefine
 }
 
 /**
- * The versions of each key that the last client has read, in their order. The value that it found is the last version, which settles the
- * order of two writers. The order of more than two writers stays open.
+ * The versions of each key that the last client has read, in their order. The value that it found is the last version,
+ * which settles the order of two writers. The order of more than two writers stays open.
  */
 function finalVersions(transactions: readonly Transaction[]): History["versions"] {
   const last = transactions.filter(({ id, outcome }) => outcome === "committed" && isOfLastClient(id));

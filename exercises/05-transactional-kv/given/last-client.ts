@@ -8,8 +8,9 @@ export interface Over {
 }
 
 /**
- * The last client. Its transactions are the oldest of all, so no other transaction can block them forever. Every other client notifies it
- * just once on finishing, so a search proves nothing if the last client crashes or one of those messages is lost.
+ * The last client. Its transactions are the oldest of all, so no other transaction can block them forever. Every other
+ * client notifies it just once on finishing, so a search proves nothing if the last client crashes or one of those
+ * messages is lost.
  */
 export class LastClient extends Client {
   readonly waitsForOthers: Set<NodeId>;

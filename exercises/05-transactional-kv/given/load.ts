@@ -10,9 +10,14 @@ export interface Load {
   readonly each: number;
   /** True if the client reads every key before it finishes, after the message `quiet`. */
   readonly looksBack: boolean;
-  /** True if the transaction that reads every key then writes every key, so that a leaked shared lock blocks it, too. */
+  /**
+   * True if the transaction that reads every key then writes every key, so that a leaked shared lock blocks it, too.
+   */
   readonly overwrites?: boolean;
-  /** About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask to commit. */
+  /**
+   * About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask
+   * to commit.
+   */
   readonly long?: number;
   /** True if no transaction writes. */
   readonly readsOnly?: boolean;
@@ -20,7 +25,10 @@ export interface Load {
   readonly values?: readonly string[];
 }
 
-/** The crashes have stopped. The client finishes its current transaction, skips the rest of its workload, and reads every key. */
+/**
+ * The crashes have stopped. The client finishes its current transaction, skips the rest of its workload, and reads
+ * every key.
+ */
 export interface Quiet {
   readonly type: "quiet";
 }
@@ -73,8 +81,8 @@ export class BusyClient extends Client {
 }
 
 /**
- * A client that starts once the crashes have stopped, and tries to read every key until it commits. If a shard holds a lock forever, it never
- * does.
+ * A client that starts once the crashes have stopped, and tries to read every key until it commits. If a shard holds a
+ * lock forever, it never does.
  */
 export class LateReader extends BusyClient {
   readonly beginsAtMs: number;
@@ -115,7 +123,10 @@ function anyPlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () 
   });
 }
 
-/** A transaction that goes through the keys twice: first it mostly reads or mostly writes, and then it comes back to some of them. */
+/**
+ * A transaction that goes through the keys twice: first it mostly reads or mostly writes, and then it comes back to
+ * some of them.
+ */
 function longPlan(length: number, keys: readonly string[], random: () => number): Plan {
   const chosen = shuffled(keys, random).slice(0, length);
   const maxChance = random() < 0.5 ? 0.22 : 1;

@@ -10,7 +10,10 @@ export type Value = string | null;
 /** The fields of every operation. */
 interface Asked {
   readonly tx: TxId;
-  /** The operation's index in its transaction: 0, 1, 2, and so on, across all shards. A retransmitted request has the same index. */
+  /**
+   * The operation's index in its transaction: 0, 1, 2, and so on, across all shards. A retransmitted request has the
+   * same index.
+   */
   readonly op: number;
   /** When the first attempt at this transaction began. It's unique, and a smaller value means an older transaction. */
   readonly age: number;
@@ -37,7 +40,10 @@ export interface Done {
   readonly op: number;
   /** The value that a read found. */
   readonly value?: Value;
-  /** A number that the shard chooses, and gets back in `prepare`. A client that gets two different tickets from one shard aborts. */
+  /**
+   * A number that the shard chooses, and gets back in `prepare`. A client that gets two different tickets from one
+   * shard aborts.
+   */
   readonly ticket: number;
 }
 
@@ -76,11 +82,16 @@ export interface Prepare {
   readonly type: "prepare";
   readonly tx: TxId;
   readonly ticket: number;
-  /** True if no other shard is involved. In that case you don't need to keep the reads valid until the decision, whatever method you use. */
+  /**
+   * True if no other shard is involved. In that case you don't need to keep the reads valid until the decision,
+   * whatever method you use.
+   */
   readonly alone: boolean;
 }
 
-/** A shard votes. `yes` is a promise to accept either decision. `read` means that the shard doesn't need the decision. */
+/**
+ * A shard votes. `yes` is a promise to accept either decision. `read` means that the shard doesn't need the decision.
+ */
 export interface Vote {
   readonly type: "vote";
   readonly tx: TxId;

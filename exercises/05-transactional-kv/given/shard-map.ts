@@ -4,7 +4,10 @@ import { lookalike, type NodeId } from "@workbook/harness";
 /** The keys of each shard. */
 export type ShardMap = Readonly<Record<NodeId, readonly string[]>>;
 
-/** Keys x and z are on shard A, and key y is on shard B. So a transaction can use one shard or both, and two keys of one shard. */
+/**
+ * Keys x and z are on shard A, and key y is on shard B. So a transaction can use one shard or both, and two keys of one
+ * shard.
+ */
 export const twoShards: ShardMap = { A: ["x", "z"], B: ["y"] };
 
 /** Makes `count` shards, A, B, and so on, with `keysEach` keys each. */

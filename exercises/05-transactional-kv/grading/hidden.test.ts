@@ -47,7 +47,8 @@ requirement(
 requirement(
   "no circular information flow (G1c): two transactions never both read what the other one wrote",
   { id: "G1c", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  // "G2" has the other half of the crashes. The two workloads are symmetric, except for the ages: only the older transaction waits, and it waits on B.
+  // "G2" has the other half of the crashes. The two workloads are symmetric, except for the ages: only the older
+  // transaction waits, and it waits on B.
   (tools) => checkUnderEach(tools, "w x 1, r y | w y 2, r x", crashOfEach("A", "T1", "manager")),
 );
 
@@ -59,7 +60,10 @@ requirement(
   },
 );
 
-/** The order matters: the first six also run with extreme faults, and the second to the ninth are scaled up past a limit in the code. */
+/**
+ * The order matters: the first six also run with extreme faults, and the second to the ninth are scaled up past a limit
+ * in the code.
+ */
 const scenarios = {
   "a busy store with every kind of fault": (rng: Rng) => store.anyStore(rng, false),
   "duplicates arrive after many transactions": (rng: Rng) => store.rushHour(rng, "late duplicates"),

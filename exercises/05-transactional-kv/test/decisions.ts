@@ -1,8 +1,14 @@
-/** Which shards get the decision: those that voted Yes must, and those that voted `read` must not. For runs with a single transaction. */
+/**
+ * Which shards get the decision: those that voted Yes must, and those that voted `read` must not. For runs with a
+ * single transaction.
+ */
 import { type Always, always, eventually, type Goal, type Monitor, type NodeId } from "@workbook/harness";
 import { is } from "@workbook/properties";
 
-/** Rule 4: after its Yes, this shard learns the decision. The transaction must use two shards, which rules out one-phase commit. */
+/**
+ * Rule 4: after its Yes, this shard learns the decision. The transaction must use two shards, which rules out one-phase
+ * commit.
+ */
 export function learnsTheDecision(shard: NodeId): Goal {
   const doubt: Monitor<"not voted" | "in doubt" | "informed"> = {
     name: `doubt of ${shard}`,

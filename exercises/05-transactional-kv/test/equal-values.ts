@@ -1,4 +1,7 @@
-/** Concurrent writers whose values are equal. The isolation checker tells versions apart by their values, so these tests try every serial order instead. */
+/**
+ * Concurrent writers whose values are equal. The isolation checker tells versions apart by their values, so these tests
+ * try every serial order instead.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { always, lasting } from "@workbook/harness";
 import type { Transaction } from "@workbook/properties";

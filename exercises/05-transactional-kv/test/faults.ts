@@ -13,7 +13,9 @@ import {
 
 const always = [strictlySerializable, oneAnswer];
 
-/** Most messages take a few milliseconds, and some take much longer. Any node may crash, and parts of the network fail. */
+/**
+ * Most messages take a few milliseconds, and some take much longer. Any node may crash, and parts of the network fail.
+ */
 export const faultProfile = {
   latency: logNormal(8, 120),
   faults: {
@@ -29,7 +31,10 @@ export const faultProfile = {
   healingMs: 300_000,
 } satisfies SimulationConfig;
 
-/** A store of any size. If a shard keeps a lock forever, the last client, which reads and writes every key, never commits. */
+/**
+ * A store of any size. If a shard keeps a lock forever, the last client, which reads and writes every key, never
+ * commits.
+ */
 export function anyStore(rng: Rng, lookalikes: boolean) {
   const clients = rng.size(5);
   const each = rng.size(40);
@@ -53,7 +58,10 @@ export function crashLoops(rng: Rng) {
   };
 }
 
-/** Long transactions, on many keys of one shard or on many shards. A duplicate of an operation can come many operations later. */
+/**
+ * Long transactions, on many keys of one shard or on many shards. A duplicate of an operation can come many operations
+ * later.
+ */
 function longTransactions(rng: Rng, many: "keys" | "shards") {
   const long = Math.min(rng.size(24, many === "keys" ? 40 : 24), many === "keys" ? 300 : 80);
   const [shards, keysEach] = many === "keys" ? [1, long] : [long, 1];
@@ -70,7 +78,10 @@ function longTransactions(rng: Rng, many: "keys" | "shards") {
 export const manyKeys = (rng: Rng) => longTransactions(rng, "keys");
 export const manyShards = (rng: Rng) => longTransactions(rng, "shards");
 
-/** Long transactions of a single client, without a fault. All of them commit, and those that only read force nothing (rule 8). */
+/**
+ * Long transactions of a single client, without a fault. All of them commit, and those that only read force nothing
+ * (rule 8).
+ */
 function loneClient(rng: Rng, readsOnly: boolean) {
   const long = Math.min(Math.max(40, rng.stressSize), 300);
   return {
@@ -85,7 +96,10 @@ function loneClient(rng: Rng, readsOnly: boolean) {
 export const reader = (rng: Rng) => loneClient(rng, true);
 export const writer = (rng: Rng) => loneClient(rng, false);
 
-/** A single client writes a few values again and again, while the store crashes. Then come old duplicates of messages, and a last reader. */
+/**
+ * A single client writes a few values again and again, while the store crashes. Then come old duplicates of messages,
+ * and a last reader.
+ */
 export function fewValues(rng: Rng) {
   const confusable = rng.list(3, () => lookalike("v", rng.oneOf([0, 1, 4, 7, 8, 9])));
   const values = ["", "null", `two\n${lookalike("lines", 8)}`, ...confusable];
@@ -108,8 +122,8 @@ export function fewValues(rng: Rng) {
 }
 
 /**
- * Twelve clients on one shard with many keys, so that many transactions are in doubt at once. Either the shard crashes once, or
- * duplicates of old messages arrive after the clients have finished. Finally, one more client reads every key.
+ * Twelve clients on one shard with many keys, so that many transactions are in doubt at once. Either the shard crashes
+ * once, or duplicates of old messages arrive after the clients have finished. Finally, one more client reads every key.
  */
 export function rushHour(rng: Rng, trouble: "one crash" | "late duplicates") {
   const each = 3 + Math.ceil(rng.stressSize / 6);
@@ -134,9 +148,9 @@ export function rushHour(rng: Rng, trouble: "one crash" | "late duplicates") {
 }
 
 /**
- * Clients crash often, even while waiting for a lock, and restart immediately. Shards never crash: a restart would free a lock that
- * a shard has forgotten to release. A search cannot show this bug, because there a timer of the shard can end every wait.
- * A leaked lock keeps the last client, which reads and writes every key, from committing.
+ * Clients crash often, even while waiting for a lock, and restart immediately. Shards never crash: a restart would free
+ * a lock that a shard has forgotten to release. A search cannot show this bug, because there a timer of the shard can
+ * end every wait. A leaked lock keeps the last client, which reads and writes every key, from committing.
  */
 export function restlessClients() {
   const clients = ["c1", "c2", "c3", "c4", "c5", "c6"];
@@ -153,8 +167,8 @@ export function restlessClients() {
 }
 
 /**
- * A shard restarts, and forgets a transaction for which it didn't vote Yes. Then a duplicate of a read takes a lock. No decision follows, so
- * only the shard's timer can release the lock for the last client (rules 4 and 6).
+ * A shard restarts, and forgets a transaction for which it didn't vote Yes. Then a duplicate of a read takes a lock. No
+ * decision follows, so only the shard's timer can release the lock for the last client (rules 4 and 6).
  */
 export function orphanedLocks() {
   const load = { clients: 1, each: 3, shards: 1, keysEach: 1, readsOnly: true };

@@ -19,12 +19,15 @@ function diagnoseAnomaly(state: Seen): Diagnosis | undefined {
 }
 
 /**
- * Strict serializability: transactions behave as if they had run one at a time, in an order that agrees with real time. [Adya99] An anomaly
- * never disappears from a history, so a long run is checked once, at its end.
+ * Strict serializability: transactions behave as if they had run one at a time, in an order that agrees with real time.
+ * [Adya99] An anomaly never disappears from a history, so a long run is checked once, at its end.
  */
 export const strictlySerializable: Always = lasting(always("strict serializability", seen, diagnoseAnomaly));
 
-/** Transactions that run one after the other read the last value that was written. This holds even if writes have equal values. */
+/**
+ * Transactions that run one after the other read the last value that was written. This holds even if writes have equal
+ * values.
+ */
 export const readsTheLastWrite: Always = lasting(
   always("the last write", seen, (state) => {
     const data = new Map<string, unknown>();
@@ -49,7 +52,10 @@ export const readsTheLastWrite: Always = lasting(
   }),
 );
 
-/** The manager's first answer about each transaction that writes, and the first transaction about which it changed its answer. */
+/**
+ * The manager's first answer about each transaction that writes, and the first transaction about which it changed its
+ * answer.
+ */
 interface Answers {
   readonly first: PersistentRecord<string>;
   /** The last transaction that began to write, as long as only its client has forced a record since. */
@@ -92,7 +98,10 @@ const answers: Monitor<Answers> = {
   },
 };
 
-/** Rule 6: the manager gives the same answer every time. It may forget only the commit of a transaction that has written nothing. */
+/**
+ * Rule 6: the manager gives the same answer every time. It may forget only the commit of a transaction that has written
+ * nothing.
+ */
 export const oneAnswer: Always = always("one answer", answers, ({ changed }) => changed);
 
 type MakeGoal = typeof eventually;
@@ -172,7 +181,9 @@ export function manyCommit(kind: MakeGoal, count: number): Goal {
   );
 }
 
-/** Whether a client is waiting for the outcome of its commit, and the nodes that have forced a write during such a wait. */
+/**
+ * Whether a client is waiting for the outcome of its commit, and the nodes that have forced a write during such a wait.
+ */
 interface Costs {
   readonly isCommitting: boolean;
   readonly forced: readonly string[];

@@ -10,7 +10,10 @@ import { allAreOver, commits, strictlySerializable } from "./history.ts";
 export interface StoreSearch {
   /** As in `r x, w y 1 | w x 2, abort`. Here T1 and T2 begin at the same time. */
   readonly transactions: string;
-  /** The transactions of a last client, which begins when all others have ended. It must not crash or miss a message from the others. */
+  /**
+   * The transactions of a last client, which begins when all others have ended. It must not crash or miss a message
+   * from the others.
+   */
   readonly last?: string;
   /** No faults if this is left out. */
   readonly faults?: Partial<Faults>;
@@ -21,8 +24,9 @@ export interface StoreSearch {
 }
 
 /**
- * No schedule has an anomaly, every client finishes, and in some schedule every transaction that asks to commit does. On a forgetless
- * network only the history is checked: duplicates can arrive forever, and keep a correct store from noticing that a client is silent.
+ * No schedule has an anomaly, every client finishes, and in some schedule every transaction that asks to commit does.
+ * On a forgetless network only the history is checked: duplicates can arrive forever, and keep a correct store from
+ * noticing that a client is silent.
  */
 export async function serializable(
   { explore }: RequirementTools,

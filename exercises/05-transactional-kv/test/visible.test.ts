@@ -1,4 +1,7 @@
-/** The requirements that you can read while you work, in the order of the steps. The hidden ones cover more anomalies and a busy store. */
+/**
+ * The requirements that you can read while you work, in the order of the steps. The hidden ones cover more anomalies
+ * and a busy store.
+ */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import { noDeadlock, noLockLeak, noStarvation } from "@workbook/properties";
@@ -81,7 +84,8 @@ requirement(
     // Both transactions use A first, so A and B are not symmetric.
     for (const faults of crashOfEach("A", "T1")) await serializable(tools, { ...workload, faults });
 
-    // This search has many more schedules, so crashes fall between handlers only. "durable" has crashes between effects, and of the manager.
+    // This search has many more schedules, so crashes fall between handlers only. "durable" has crashes between
+    // effects, and of the manager.
     const conditions = { crashCuts: "handlers", bound: { states: 4_000_000 } } as const;
     await serializable(tools, { ...workload, faults: crashes({ B: 1 }), conditions });
   },
@@ -94,7 +98,8 @@ requirement(
     for (const transactions of ["r x, w x 1 | r x, w x 2", "r x, w y 1 | w x 2, r y", "w x 1, w x 2, r x"])
       await serializable(tools, { transactions, faults: crashes({ A: 1 }) });
 
-    // A client that retransmits a request can get an answer from before the restart and one from after it. It uses only the first.
+    // A client that retransmits a request can get an answer from before the restart and one from after it. It uses only
+    // the first.
     const twice = { ...crashes({ A: 1 }), timeouts: { T1: 1 } };
     // A store without locks has many more schedules than one with locks: more than seven million.
     const conditions = { crashCuts: "handlers", bound: { states: 8_000_000 } } as const;
@@ -111,7 +116,10 @@ requirement(
   },
 );
 
-/** No crash loses a message, and each message can arrive again at any time: also after all timers, and after a restart of its receiver. */
+/**
+ * No crash loses a message, and each message can arrive again at any time: also after all timers, and after a restart
+ * of its receiver.
+ */
 const atAnyTime = { network: "forgetless", bound: { states: 50_000 } } as const;
 
 requirement(
@@ -153,7 +161,8 @@ requirement(
     ];
     for (const budget of [...twice, ...both]) await serializable(tools, { ...workload, faults: crashes(budget) });
 
-    // The manager crashes, and a shard that has voted Yes has not heard the decision. The other shard has written, too, or only read.
+    // The manager crashes, and a shard that has voted Yes has not heard the decision. The other shard has written, too,
+    // or only read.
     const untold = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
     for (const transactions of ["w x 1, w y 1", "r x, w y 1"]) {
       await serializable(tools, { transactions, last: "r x | r y", faults: untold });

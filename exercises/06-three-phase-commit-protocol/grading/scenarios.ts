@@ -24,7 +24,10 @@ function confusableNames(count: number): NodeId[] {
   return [...names].slice(0, count);
 }
 
-/** The list is sorted by name. An election that compares names is as safe as one that compares positions, so both have to pass. */
+/**
+ * The list is sorted by name. An election that compares names is as safe as one that compares positions, so both have
+ * to pass.
+ */
 function drawSorted(rng: Rng, most: number, largeSize: number): Voters {
   const { votes } = drawVoters(rng, most, largeSize);
   const names = rng.happens(0.5) ? votes.map((_, index) => `p${index + 1}`) : confusableNames(votes.length);
@@ -36,7 +39,10 @@ function setUp(voters: Voters, crashing: "none" | "coordinator" | "any", faults:
   return { cluster: threePhaseCommit(voters), ...everyRule(voters, crashing), faults: { ...crashRecovery, ...faults } };
 }
 
-/** One of the termination rules with many others. The last one is in the situation's second state, and the rest are in its first. */
+/**
+ * One of the termination rules with many others. The last one is in the situation's second state, and the rest are in
+ * its first.
+ */
 function amongScripted(rng: Rng) {
   const { names } = drawSorted(rng, 10, large);
   // In a large cluster, the leader has to pre-commit all but the last.

@@ -1,4 +1,7 @@
-/** A participant that is sent the decision adopts it, even while it is recovering: the sender may be the last node that knows it. */
+/**
+ * A participant that is sent the decision adopts it, even while it is recovering: the sender may be the last node that
+ * knows it.
+ */
 import { eventually, type Goal, type Monitor, type NodeId } from "@workbook/harness";
 import { is } from "@workbook/properties";
 

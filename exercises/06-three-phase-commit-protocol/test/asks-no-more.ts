@@ -3,8 +3,8 @@ import { type Always, always, type Monitor, type NodeId, type Observed } from "@
 import { is } from "@workbook/properties";
 
 /**
- * Questions of a node since it decided. `asking`: the first ones, all in one handler. A timer that the node set before its
- * decision may cause them, and they do no harm.
+ * Questions of a node since it decided. `asking`: the first ones, all in one handler. A timer that the node set before
+ * its decision may cause them, and they do no harm.
  */
 type Questions = "none" | "asking" | "asked" | "asked again";
 

@@ -3,9 +3,9 @@ import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Ob
 import { is } from "@workbook/properties";
 
 /**
- * The record that a node needs before its next message. `free`: its Yes needs a record, its abort needs none. `promise kept`: it may vote Yes.
- * `bound`: its decision needs a record. `decision kept`: it may decide. `remembered`: it crashed after it had forced
- * something, so the decision may be in its log.
+ * The record that a node needs before its next message. `free`: its Yes needs a record, its abort needs none.
+ * `promise kept`: it may vote Yes. `bound`: its decision needs a record. `decision kept`: it may decide. `remembered`:
+ * it crashed after it had forced something, so the decision may be in its log.
  */
 type RequiredRecord = "free" | "promise kept" | "bound" | "decision kept" | "remembered" | "decided";
 

@@ -79,7 +79,10 @@ const abortsInTwoRounds = (other: "p1" | "p2"): Rules => ({
   "pre-aborted, decision abort": ["aborted"],
 });
 
-/** Two-phase commit without a coordinator, in which an abort takes one more round. So no node is uncertain when another one aborts. */
+/**
+ * Two-phase commit without a coordinator, in which an abort takes one more round. So no node is uncertain when another
+ * one aborts.
+ */
 export const preAbortingTwoPhaseCommit: Protocol = defineCluster("pre-aborting-two-phase-commit", ({ votes }) => ({
   nodes: {
     p1: (ctx) => new StateMachine(ctx, `votes ${votes[0]}`, () => abortsInTwoRounds("p2")),

@@ -18,9 +18,9 @@ export type Word =
   | "decision abort";
 
 /**
- * The rules of one node. A key names a state and an event, as in `uncertain, decision abort`. An event is a message, the
- * `start` of the node, or `silence`: its timer fires. The value is the next state, and the message to each other node.
- * An event without a rule changes nothing. A node decides when it enters the state `committed` or `aborted`.
+ * The rules of one node. A key names a state and an event, as in `uncertain, decision abort`. An event is a message,
+ * the `start` of the node, or `silence`: its timer fires. The value is the next state, and the message to each other
+ * node. An event without a rule changes nothing. A node decides when it enters the state `committed` or `aborted`.
  */
 export type Rules = Readonly<Record<string, readonly [next: string, sends?: Readonly<Record<NodeId, Word>>]>>;
 

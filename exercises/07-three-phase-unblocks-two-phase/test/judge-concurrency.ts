@@ -59,8 +59,8 @@ interface Question {
 }
 
 /**
- * Every local state once. Every second one is asked for in a graph in which all local states have the next number. So code
- * that relies on the numbers, or keeps results of another graph of the same size, gives a wrong answer.
+ * Every local state once. Every second one is asked for in a graph in which all local states have the next number. So
+ * code that relies on the numbers, or keeps results of another graph of the same size, gives a wrong answer.
  */
 function everyLocalState(graph: Graph): Question[] {
   const { locals, globals } = graph;
@@ -154,8 +154,8 @@ function findNearest({ globals }: Graph, ...locals: readonly number[]): number {
 }
 
 /**
- * The same graph with the complete votes last, or first. A correct answer does not depend on the order of the global states.
- * The first state stays in its place.
+ * The same graph with the complete votes last, or first. A correct answer does not depend on the order of the global
+ * states. The first state stays in its place.
  */
 function reorder({ globals, ...graph }: Graph, complete: "last" | "first"): Graph {
   const sign = complete === "last" ? 1 : -1;

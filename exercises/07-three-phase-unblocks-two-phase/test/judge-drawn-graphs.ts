@@ -86,7 +86,10 @@ function generateCrashGraph(rng: Rng): CrashGraph {
   return buildGraph(rng, nodes, runs);
 }
 
-/** Two nodes count like two digits, so that few local states make a long way. Modulo 10, a pair would come twice and cut it short. */
+/**
+ * Two nodes count like two digits, so that few local states make a long way. Modulo 10, a pair would come twice and cut
+ * it short.
+ */
 function counting([tens, ones]: readonly NodeId[]): Step[] {
   return Array.from({ length: 280 }, (_, n) => (n % 10 ? [ones!, `counts ${n % 11}`] : [tens!, `counts ${n}`]));
 }

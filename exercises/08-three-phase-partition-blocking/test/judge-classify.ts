@@ -50,7 +50,10 @@ function allowed(side: readonly State[], quorums: Quorums): Verdict[] {
   return tries.length > 0 ? tries : ["wait"];
 }
 
-/** Sides of at least one participant, except sides that occur in no run. Of many participants, only numbers near a quorum are tried. */
+/**
+ * Sides of at least one participant, except sides that occur in no run. Of many participants, only numbers near a
+ * quorum are tried.
+ */
 function listSides(participants: number, quorums: Quorums): State[][] {
   const { commit, abort } = quorums;
   const near = [0, 1, commit - 2, commit - 1, commit, abort - 1, abort];

@@ -6,7 +6,9 @@ import { cautiousThreePhaseCommit, textbookThreePhaseCommit } from "@workbook/pr
 
 const network = "multiset";
 const property = "one partition";
-/** With more nodes, too many continuations can follow to search all of them. Each timer then fires in a run of its own. */
+/**
+ * With more nodes, too many continuations can follow to search all of them. Each timer then fires in a run of its own.
+ */
 const maxSearched = 4;
 
 /** Asks for a script that splits three-phase commit, and checks it. */

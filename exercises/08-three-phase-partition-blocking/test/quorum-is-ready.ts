@@ -1,6 +1,6 @@
 /**
- * The rules of quorum-based commit, checked on the messages that the nodes send. [Skeen82] A protocol that breaks one may still reach
- * agreement in a small cluster.
+ * The rules of quorum-based commit, checked on the messages that the nodes send. [Skeen82] A protocol that breaks one
+ * may still reach agreement in a small cluster.
  */
 import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import { is } from "@workbook/properties";

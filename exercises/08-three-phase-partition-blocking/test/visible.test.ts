@@ -27,7 +27,10 @@ const quorums = { commit: 2, abort: 2 };
 
 const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")];
 
-/** About ten times the reference's largest search. Code that needs more is tested instead, so that a grade stays within a minute or so. */
+/**
+ * About ten times the reference's largest search. Code that needs more is tested instead, so that a grade stays within
+ * a minute or so.
+ */
 const bound = { states: 2_000_000 };
 
 requirement(
@@ -105,7 +108,8 @@ const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
   // Two lead at the same time.
   { participants: 2, commit: 1, abort: 2, timeouts: 4 },
   { participants: 2, commit: 2, abort: 1, timeouts: 4 },
-  // The quorums are larger than necessary. One participant can rule out an outcome, but that is no quorum for the other.
+  // The quorums are larger than necessary. One participant can rule out an outcome, but that is no quorum for the
+  // other.
   { participants: 2, commit: 2, abort: 2, timeouts: 2 },
 ];
 

@@ -1,4 +1,7 @@
-/** The course's own measurements of a protocol. The lesson's tables use them too, so nothing here may import the code in `src/`. */
+/**
+ * The course's own measurements of a protocol. The lesson's tables use them too, so nothing here may import the code in
+ * `src/`.
+ */
 import type { OwnSearches, Played } from "@workbook/grading";
 import { type NodeId, none, type Observed } from "@workbook/harness";
 import { allYes, blockedStates, crashPosition, Meter, type Cost as Metered } from "@workbook/properties";

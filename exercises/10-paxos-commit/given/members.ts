@@ -10,8 +10,8 @@ export interface Members {
   /** The acceptors that are asked as long as nothing fails. F+1 are enough for a majority. */
   readonly active: readonly NodeId[];
   /**
-   * The leader of each ballot, indexed by ballot number. In ballot 0 the resource managers propose. The leader of ballot 0
-   * receives `beginCommit`, and learns which votes the acceptors have accepted.
+   * The leader of each ballot, indexed by ballot number. In ballot 0 the resource managers propose. The leader of
+   * ballot 0 receives `beginCommit`, and learns which votes the acceptors have accepted.
    */
   readonly leaderOf: readonly NodeId[];
 }

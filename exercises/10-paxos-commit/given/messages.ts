@@ -2,8 +2,8 @@
 import type { Decision, NodeId } from "@workbook/harness";
 
 /**
- * The number of one attempt to choose a value. In ballot 0 each resource manager proposes in its own instance. Each higher
- * ballot belongs to one leader, which proposes in all instances.
+ * The number of one attempt to choose a value. In ballot 0 each resource manager proposes in its own instance. Each
+ * higher ballot belongs to one leader, which proposes in all instances.
  */
 export type Ballot = number;
 
@@ -20,8 +20,8 @@ export interface Accepted {
 }
 
 /**
- * From the first resource manager to the leader of ballot 0: the commit begins. From a waiting resource manager, to every
- * leader: what is the outcome?
+ * From the first resource manager to the leader of ballot 0: the commit begins. From a waiting resource manager, to
+ * every leader: what is the outcome?
  */
 export interface BeginCommit {
   readonly type: "beginCommit";
@@ -38,14 +38,19 @@ export interface Phase1a {
   readonly ballot: Ballot;
 }
 
-/** An acceptor promises, and reports what it last accepted. An instance in which it has accepted nothing is left out. */
+/**
+ * An acceptor promises, and reports what it last accepted. An instance in which it has accepted nothing is left out.
+ */
 export interface Phase1b {
   readonly type: "phase1b";
   readonly ballot: Ballot;
   readonly accepted: Readonly<Record<NodeId, Accepted>>;
 }
 
-/** A proposal: in ballot 0 from a resource manager, for its own instance; in a higher ballot from its leader, for all instances. */
+/**
+ * A proposal: in ballot 0 from a resource manager, for its own instance; in a higher ballot from its leader, for all
+ * instances.
+ */
 export interface Phase2a {
   readonly type: "phase2a";
   readonly ballot: Ballot;

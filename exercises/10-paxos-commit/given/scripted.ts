@@ -2,7 +2,9 @@
 import type { Context } from "@workbook/harness";
 import type { Accepted, Ballot, Phase1a, Phase1b, Phase2a, Phase2b, Values } from "./messages.ts";
 
-/** An acceptor for a single resource manager, `rm1`. It has accepted a value in an earlier ballot, and never crashes. */
+/**
+ * An acceptor for a single resource manager, `rm1`. It has accepted a value in an earlier ballot, and never crashes.
+ */
 export class ScriptedAcceptor {
   readonly ctx: Context<Phase1b | Phase2b>;
   promised: Ballot;

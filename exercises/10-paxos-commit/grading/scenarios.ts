@@ -91,7 +91,10 @@ function faultless(deployment: Deployment) {
   };
 }
 
-/** F acceptors and all leaders but the last are down from the start. The other acceptors and the resource managers crash and restart. */
+/**
+ * F acceptors and all leaders but the last are down from the start. The other acceptors and the resource managers crash
+ * and restart.
+ */
 function lastLeader(rng: Rng, deployment: Deployment, alsoCrashing: readonly string[] = []) {
   const { wiring, managers, acceptors, leaders, always } = deployment;
   const lost = [...leaders.slice(0, -1), ...acceptors.toSpliced(rng.below(wiring.f + 1), wiring.f + 1)];
@@ -105,7 +108,10 @@ function lastLeader(rng: Rng, deployment: Deployment, alsoCrashing: readonly str
   };
 }
 
-/** After a restart, a leader needs another ballot. Timers take 100 ms or more, so it cannot use up 150 while faults last. */
+/**
+ * After a restart, a leader needs another ballot. Timers take 100 ms or more, so it cannot use up 150 while faults
+ * last.
+ */
 function restartingLeader(rng: Rng, deployment: Deployment) {
   const leader = deployment.leaders.at(-1)!;
   const wiring = { ...deployment.wiring, ballots: [...deployment.wiring.ballots, ...rng.list(150, () => leader)] };

@@ -1,6 +1,7 @@
 /**
- * The rules of the ballots, checked against the messages that the nodes send. A violation shows up here immediately. Without these rules it would
- * show only in a cluster in which some later ballot chooses another value. [Lamport98, GL06]
+ * The rules of the ballots, checked against the messages that the nodes send. A violation shows up here immediately.
+ * Without these rules it would show only in a cluster in which some later ballot chooses another value.
+ * [Lamport98, GL06]
  */
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import type { Accepted, Ballot, Phase1b, Phase2a, Phase2b, Value } from "#given/messages.ts";
@@ -15,7 +16,10 @@ interface Ballots {
   readonly accepted: Sorted<readonly Ballot[]>;
   /** The highest ballot that each acceptor has promised. */
   readonly promised: Sorted<Ballot>;
-  /** The values that acceptors reported with their promises, by ballot and acceptor, until the leader proposes in that ballot. */
+  /**
+   * The values that acceptors reported with their promises, by ballot and acceptor, until the leader proposes in that
+   * ballot.
+   */
   readonly reports: Sorted<Sorted<Phase1b["accepted"]>>;
   /** The first violation of a rule. */
   readonly broken?: Diagnosis;

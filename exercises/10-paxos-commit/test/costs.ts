@@ -12,8 +12,8 @@ export type Placement = "apart" | "co-located";
 type Counted = Pick<Cost, "messages" | "delaysToDecide" | "writesToDecide">;
 
 /**
- * The leader runs on the host of the first acceptor. Co-located, acceptor i also shares the host of resource manager i, if
- * both exist. So the leader then shares a host with the resource manager that begins.
+ * The leader runs on the host of the first acceptor. Co-located, acceptor i also shares the host of resource manager i,
+ * if both exist. So the leader then shares a host with the resource manager that begins.
  */
 export function hostOf(placement: Placement): (node: NodeId) => string {
   return (node) => {
@@ -38,7 +38,10 @@ export function fasterPaxosCommitCost(n: number, f: number, placement: Placement
   return { messages: 2 * n * f - 2 * f + 3 * n - 3, delaysToDecide: 3, writesToDecide };
 }
 
-/** The cost of two-phase commit with one forced record of the coordinator. Co-located, the first resource manager is on its host. [GL06] */
+/**
+ * The cost of two-phase commit with one forced record of the coordinator. Co-located, the first resource manager is on
+ * its host. [GL06]
+ */
 export function twoPhaseCommitCost(n: number, placement: Placement): Counted {
   const writesToDecide = n + 1;
   return placement === "apart"
@@ -49,7 +52,10 @@ export function twoPhaseCommitCost(n: number, placement: Placement): Counted {
 /** Ends the run before any timer fires: the lesson allows no timer this short. */
 const beforeAnyTimer = { faultsMs: 0, healingMs: 99 };
 
-/** Commits once without a fault, and compares the cost with the accepted ones. A run that exceeds them all becomes the counterexample. */
+/**
+ * Commits once without a fault, and compares the cost with the accepted ones. A run that exceeds them all becomes the
+ * counterexample.
+ */
 export async function measure(
   { simulate }: RequirementTools,
   n: number,

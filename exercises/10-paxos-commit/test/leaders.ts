@@ -1,4 +1,7 @@
-/** Rules for leaders, checked on their messages. A violation rarely leads to two outcomes, so fuzzing has to check the rules directly. */
+/**
+ * Rules for leaders, checked on their messages. A violation rarely leads to two outcomes, so fuzzing has to check the
+ * rules directly.
+ */
 import {
   type Always,
   always,
@@ -51,7 +54,9 @@ interface Aborting {
   readonly broken?: Diagnosis;
 }
 
-/** Rules 3 and 7: a leader announces an abort only after a vote `aborted`, or when an instance has chosen this value. */
+/**
+ * Rules 3 and 7: a leader announces an abort only after a vote `aborted`, or when an instance has chosen this value.
+ */
 export function abortIsChosen(acceptors: number): Always {
   const monitor: Monitor<Aborting> = {
     name: "reports of aborted",

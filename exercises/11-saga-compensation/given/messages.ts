@@ -49,7 +49,9 @@ export interface Refund extends RequestFor<ServiceReply> {
   readonly key: IdempotencyKey;
 }
 
-/** Identifies one step of one saga. A service executes a request at most once per key, no matter how often it arrives. */
+/**
+ * Identifies one step of one saga. A service executes a request at most once per key, no matter how often it arrives.
+ */
 export type IdempotencyKey = string;
 
 /** A request to execute a step. */
@@ -66,5 +68,8 @@ export type ServiceReply =
   | { readonly type: "done" }
   /** The service rejected the request, and will never execute it under this key. */
   | { readonly type: "refused"; readonly reason: string }
-  /** The service hasn't executed the request yet. Only retriable actions and compensations get this reply, and never forever. */
+  /**
+   * The service hasn't executed the request yet. Only retriable actions and compensations get this reply, and never
+   * forever.
+   */
   | { readonly type: "busy" };

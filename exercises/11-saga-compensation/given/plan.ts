@@ -1,4 +1,7 @@
-/** The plans for this exercise. The pivot decides the outcome: earlier steps can be compensated, and later ones are retriable. [Richardson] */
+/**
+ * The plans for this exercise. The pivot decides the outcome: earlier steps can be compensated, and later ones are
+ * retriable. [Richardson]
+ */
 import type { NodeId } from "@workbook/harness";
 import type { Action, Compensation, IdempotencyKey } from "./messages.ts";
 
@@ -67,7 +70,10 @@ export const plans: Readonly<Record<PlanName, readonly Step[]>> = {
   "two-items": [reserve("book"), reserve("lamp"), { ...charge, kind: "pivot" }],
 };
 
-/** A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. A deposit may come first. */
+/**
+ * A plan of any length: the items to reserve before the pivot `charge`, and the items to ship after it. A deposit may
+ * come first.
+ */
 export type Basket = {
   readonly reserves: readonly string[];
   readonly ships: readonly string[];

@@ -1,6 +1,7 @@
 /**
- * A service: inventory, payment or shipping. It doesn't know that it's part of a saga. Its log is its ledger, and forcing a record is the
- * effect itself, so the service does the work and remembers the key atomically. [Helland07, IETF-idem]
+ * A service: inventory, payment or shipping. It doesn't know that it's part of a saga. Its log is its ledger, and
+ * forcing a record is the effect itself, so the service does the work and remembers the key atomically.
+ * [Helland07, IETF-idem]
  */
 import type { Context, NodeId, SingleHandlerNode } from "@workbook/harness";
 import type { Action, Compensation, IdempotencyKey, ServiceReply } from "./messages.ts";
@@ -87,7 +88,10 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
   }
 }
 
-/** Payment for a plan with a deposit. The two charges differ only in their keys, so it records each order's first one as the deposit. */
+/**
+ * Payment for a plan with a deposit. The two charges differ only in their keys, so it records each order's first one as
+ * the deposit.
+ */
 export class DepositService extends Service {
   override onMessage(from: NodeId, request: Action | Compensation): ServiceReply {
     if (!isAction(request)) return super.onMessage(from, request);

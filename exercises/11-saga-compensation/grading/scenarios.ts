@@ -31,7 +31,9 @@ function manyStepsAfterPivot(rng: Rng, drop: number) {
   return shop(rng, { plan, refuses: "none", busy: rng.below(20) }, ids(rng, "order", 1 + rng.below(2)), drop);
 }
 
-/** A number of steps or orders. Beyond 80, a plan is unrealistic, and takes longer to test than the rest of the grade. */
+/**
+ * A number of steps or orders. Beyond 80, a plan is unrealistic, and takes longer to test than the rest of the grade.
+ */
 function many(rng: Rng): number {
   return Math.min(rng.size(8, 20), 80);
 }
@@ -67,7 +69,10 @@ function shop(rng: Rng, environment: Environment, orders: string[], drop: number
   };
 }
 
-/** The maximum number of records: begin and end of the saga, of each step and of each compensation, and one for the abort. [GMS87] */
+/**
+ * The maximum number of records: begin and end of the saga, of each step and of each compensation, and one for the
+ * abort. [GMS87]
+ */
 export function recordsOf({ plan, refuses }: Environment): number {
   const steps = stepsOf(plan);
   const compensations = steps.findIndex(({ name }) => name === refuses);

@@ -1,4 +1,7 @@
-/** The properties of an order: the saga guarantee, checked against the ledgers of the services, and the truth of what the client is told. */
+/**
+ * The properties of an order: the saga guarantee, checked against the ledgers of the services, and the truth of what
+ * the client is told.
+ */
 import { type Always, always, eventually, type Goal, type Monitor, type Observed, sometimes } from "@workbook/harness";
 import {
   followClaims,
@@ -76,7 +79,10 @@ function namesAreRight(purchases: readonly Purchase[]): Always {
   );
 }
 
-/** Two identical orders have both had every effect. The ledgers don't say which order an effect belongs to, so this counts them. */
+/**
+ * Two identical orders have both had every effect. The ledgers don't say which order an effect belongs to, so this
+ * counts them.
+ */
 export function bothComplete(plan: PlanName): Goal {
   const counts: Monitor<Readonly<Record<string, number>>> = {
     name: "effects of two orders",

@@ -1,6 +1,7 @@
 /**
- * The event bus delivers each event at least once, in any order. It keeps every event and redelivers all of them when a subscriber
- * restarts, because it doesn't know which ones the subscriber has handled. The bus never crashes. [Richardson]
+ * The event bus delivers each event at least once, in any order. It keeps every event and redelivers all of them when a
+ * subscriber restarts, because it doesn't know which ones the subscriber has handled. The bus never crashes.
+ * [Richardson]
  */
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { ShopEvent } from "./events.ts";

@@ -1,4 +1,7 @@
-/** The cluster: a customer, the bus, and your three services. The subscriptions decide which service receives which event. */
+/**
+ * The cluster: a customer, the bus, and your three services. The subscriptions decide which service receives which
+ * event.
+ */
 import { defineCluster } from "@workbook/harness";
 import { Inventory } from "#submission/inventory.ts";
 import { Payment } from "#submission/payment.ts";

@@ -1,4 +1,7 @@
-/** The customer places orders, may cancel them, and learns their outcomes. A cancellation may arrive before or after its order. */
+/**
+ * The customer places orders, may cancel them, and learns their outcomes. A cancellation may arrive before or after its
+ * order.
+ */
 import type { Context } from "@workbook/harness";
 import type { OrderShipped, StockRefused, StockReleased, Subscriber } from "./events.ts";
 import type { Publish } from "./messages.ts";

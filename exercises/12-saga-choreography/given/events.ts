@@ -19,7 +19,10 @@ export type OrderCancelled = Backward & { readonly type: "orderCancelled" };
 
 /** Published by inventory: the item is reserved. */
 export type StockReserved = Forward & { readonly type: "stockReserved" };
-/** Published by inventory: nothing was reserved, because the item is out of stock or the order was canceled. The order has ended. */
+/**
+ * Published by inventory: nothing was reserved, because the item is out of stock or the order was canceled. The order
+ * has ended.
+ */
 export type StockRefused = Backward & { readonly type: "stockRefused" };
 /** Published by inventory: the item is back in stock. The order has ended. */
 export type StockReleased = Backward & { readonly type: "stockReleased" };

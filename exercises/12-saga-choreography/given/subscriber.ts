@@ -15,8 +15,9 @@ export function isSubscribed({ prototype }: ServiceClass, type: ShopEvent["type"
 }
 
 /**
- * Wraps a service as a node. `rest` holds the constructor arguments that follow the context. After a restart, the node asks the bus to
- * redeliver its events. It emits an observation after handling a cancellation, so that the checker can verify what happens next.
+ * Wraps a service as a node. `rest` holds the constructor arguments that follow the context. After a restart, the node
+ * asks the bus to redeliver its events. It emits an observation after handling a cancellation, so that the checker can
+ * verify what happens next.
  */
 export function subscribed(Service: ServiceClass, ...rest: readonly unknown[]): NodeFactory {
   class Subscribed extends Service {
@@ -46,7 +47,9 @@ export function subscribed(Service: ServiceClass, ...rest: readonly unknown[]): 
   return (ctx) => new Subscribed(ctx, ...rest);
 }
 
-/** Subscriptions are read from the class, before there is an instance. A handler that is a field would never be called. */
+/**
+ * Subscriptions are read from the class, before there is an instance. A handler that is a field would never be called.
+ */
 function expectMethods(service: object, name: string): void {
   const isHandler = ([key, value]: [string, unknown]) => /^on[A-Z]/.test(key) && typeof value === "function";
   const [field] = Object.entries(service).find(isHandler) ?? [];

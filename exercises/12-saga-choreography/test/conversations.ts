@@ -18,7 +18,10 @@ const direct: Monitor<Diagnosis | null> = {
 /** No service sends to another. */
 export const onlyThroughTheBus: Always = always("only through the bus", direct, (found) => found ?? undefined);
 
-/** How often one event may be published. After a restart the bus redelivers all events, so a service may republish its own. */
+/**
+ * How often one event may be published. After a restart the bus redelivers all events, so a service may republish its
+ * own.
+ */
 const maxPublications = { calm: 3, restarted: 9 };
 
 const published: Monitor<Readonly<Record<string, number>>> = {
@@ -82,5 +85,8 @@ const causes: Monitor<Causes> = {
   },
 };
 
-/** However many faults there are, a service repeats an event only a few times for each restart, and for each event of the same order. */
+/**
+ * However many faults there are, a service repeats an event only a few times for each restart, and for each event of
+ * the same order.
+ */
 export const repeatsForAReason: Always = always("no repetition without a cause", causes, ({ wrong }) => wrong);

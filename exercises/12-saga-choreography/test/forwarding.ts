@@ -1,4 +1,6 @@
-/** What the customer publishes gets to the services that need it: the order unchanged, and the cancellation to shipping. */
+/**
+ * What the customer publishes gets to the services that need it: the order unchanged, and the cancellation to shipping.
+ */
 import { type Always, always, type Diagnosis, eventually, type Goal, type Monitor } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Deliver, Publish } from "#given/messages.ts";

@@ -81,7 +81,9 @@ export const goesBack = (j: number) => sagaGoesBack(sometimes, sagas, j);
 
 const tidyNames = (fates: readonly Fate[]) => fates.map((_, index) => `order-${index + 1}`);
 
-/** Every order has ended as its fate demands: all its effects are left, or none. A canceled order may end either way. */
+/**
+ * Every order has ended as its fate demands: all its effects are left, or none. A canceled order may end either way.
+ */
 export function allEnd(fates: readonly Fate[], cancels: Cancels, names = tidyNames(fates)): Goal {
   const findOpen = (all: SaidSagas) =>
     names.findIndex((saga, index) => {

@@ -45,7 +45,8 @@ requirement(
 requirement(
   "a service both changes its state and publishes, or does neither, despite two crashes and a duplicate message",
   {
-    // This requirement does not check the events themselves, so that its shortest run shows what a false event leads to.
+    // This requirement does not check the events themselves, so that its shortest run shows what a false event leads
+    // to.
     id: "atomic",
     points: 20,
     concept: "event-driven architecture",

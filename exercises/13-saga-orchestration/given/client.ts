@@ -16,8 +16,8 @@ export interface Wishes {
 }
 
 /**
- * Sends one `begin` per saga. If the orchestrator is down when it arrives, the saga never starts. Inquiries are retried until they get a
- * reply.
+ * Sends one `begin` per saga. If the orchestrator is down when it arrives, the saga never starts. Inquiries are retried
+ * until they get a reply.
  */
 export class Client {
   readonly ctx: Context<Begin | Inquire>;
@@ -43,7 +43,9 @@ export class Client {
   }
 }
 
-/** The pause before the n-th inquiry, counted from 1. Only a slow saga is polled often enough for the pauses to grow. */
+/**
+ * The pause before the n-th inquiry, counted from 1. Only a slow saga is polled often enough for the pauses to grow.
+ */
 function pollMs(inquiry: number): number {
   return 1_000 * 2 ** Math.max(0, inquiry - 60);
 }
@@ -84,7 +86,10 @@ export class Crowd {
   }
 }
 
-/** Starts its sagas one after another, and polls with `inquire` or `begin`, even before a saga starts and long after it ends. */
+/**
+ * Starts its sagas one after another, and polls with `inquire` or `begin`, even before a saga starts and long after it
+ * ends.
+ */
 export class RestlessCrowd extends Crowd {
   readonly names: readonly string[];
   readonly everyMs: number;

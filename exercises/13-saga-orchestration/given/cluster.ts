@@ -31,7 +31,10 @@ export const orders = defineCluster(
   }),
 );
 
-/** Two poisoned sagas, started a moment apart. The services emit each transient failure, and the operator emits each dead letter. */
+/**
+ * Two poisoned sagas, started a moment apart. The services emit each transient failure, and the operator emits each
+ * dead letter.
+ */
 export const patience = defineCluster("patience", ({ fate, everyMs = 800 }: { fate: Fate; everyMs?: number }) => ({
   nodes: {
     client: (ctx) => new Client(ctx, "orchestrator", { sagas: 2, everyMs }),
@@ -40,7 +43,10 @@ export const patience = defineCluster("patience", ({ fate, everyMs = 800 }: { fa
   inFlightCap: 16,
 }));
 
-/** Many concurrent sagas, with fates assigned round-robin. A `tireless` client polls every second, however long a saga takes. */
+/**
+ * Many concurrent sagas, with fates assigned round-robin. A `tireless` client polls every second, however long a saga
+ * takes.
+ */
 export const rush = defineCluster(
   "rush",
   ({ sagas, fates, tireless }: { sagas: number; fates: readonly Fate[]; tireless?: boolean }) => ({
@@ -52,7 +58,9 @@ export const rush = defineCluster(
   }),
 );
 
-/** Like `rush`, but a saga starts every `everyMs`, and the first `stumbles` attempts at every command fail transiently. */
+/**
+ * Like `rush`, but a saga starts every `everyMs`, and the first `stumbles` attempts at every command fail transiently.
+ */
 export const restlessRush = defineCluster(
   "restless-rush",
   ({ fates, everyMs, stumbles }: { readonly fates: Deal; readonly everyMs: number; readonly stumbles: number }) => {

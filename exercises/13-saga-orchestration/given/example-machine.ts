@@ -1,4 +1,7 @@
-/** A worked example: the state machine for an order that is reserved and charged, but never shipped. Yours has one more step. */
+/**
+ * A worked example: the state machine for an order that is reserved and charged, but never shipped. Yours has one more
+ * step.
+ */
 import type { CommandName } from "./messages.ts";
 
 /** The next state, and the commands to send on entering it. */

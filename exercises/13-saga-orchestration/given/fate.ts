@@ -2,8 +2,8 @@
 import type { CommandName } from "./messages.ts";
 
 /**
- * `well`: every command succeeds. `refused`: a service rejects this step. `poisoned`: a service replies `stumbled` to every attempt at
- * this command, so the saga can never finish on its own.
+ * `well`: every command succeeds. `refused`: a service rejects this step. `poisoned`: a service replies `stumbled` to
+ * every attempt at this command, so the saga can never finish on its own.
  */
 export type Fate =
   | "well"
@@ -15,7 +15,10 @@ export type Fate =
   | "ship poisoned"
   | "refund poisoned"
   | "release poisoned"
-  /** Every command succeeds on its first attempt. A service replies `stumbled` to a retry of a completed step, but can still compensate it. */
+  /**
+   * Every command succeeds on its first attempt. A service replies `stumbled` to a retry of a completed step, but can
+   * still compensate it.
+   */
   | "well once";
 
 /** The fates that always lead to the same outcome, whichever messages are lost. */
@@ -64,7 +67,9 @@ export function refusalOf(fate: Fate): string | undefined {
   return step === "reserve" ? "reserve book" : step;
 }
 
-/** Whether a service replies `stumbled` to this command. If `reserve` or `charge` is poisoned, so is its compensation. */
+/**
+ * Whether a service replies `stumbled` to this command. If `reserve` or `charge` is poisoned, so is its compensation.
+ */
 export function isPoisoned(fate: Fate, command: CommandName, isKnownKey: boolean): boolean {
   if (fate === "well once") return isKnownKey && command !== "refund" && command !== "release";
   if (fate === "reserve poisoned") return command === "reserve" || command === "release";

@@ -3,7 +3,10 @@
 /** The five commands that a service can execute for a saga. */
 export type CommandName = "reserve" | "charge" | "ship" | "refund" | "release";
 
-/** A command is plain data, so you can store, compare and resend it. Its saga and its name together form its idempotency key. */
+/**
+ * A command is plain data, so you can store, compare and resend it. Its saga and its name together form its idempotency
+ * key.
+ */
 export interface Command {
   readonly type: CommandName;
   readonly saga: string;
@@ -24,7 +27,10 @@ export interface Refused {
   readonly reason: string;
 }
 
-/** A transient failure: the service did nothing this time. An earlier attempt may have succeeded, and so may the next one. */
+/**
+ * A transient failure: the service did nothing this time. An earlier attempt may have succeeded, and so may the next
+ * one.
+ */
 export interface Stumbled {
   readonly type: "stumbled";
   readonly saga: string;
@@ -34,7 +40,10 @@ export interface Stumbled {
 /** A service's reply. It may arrive late, more than once, or never. */
 export type Reply = Done | Refused | Stumbled;
 
-/** Wraps a command for `ctx.call`, which returns the reply. If you use `ctx.send` instead, the reply arrives as a message. */
+/**
+ * Wraps a command for `ctx.call`, which returns the reply. If you use `ctx.send` instead, the reply arrives as a
+ * message.
+ */
 export interface Ask {
   readonly type: "ask";
   readonly command: Command;

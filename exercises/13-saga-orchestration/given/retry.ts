@@ -4,7 +4,8 @@
 export const maxAttempts = 4;
 
 /**
- * The minimum pause after an attempt, before the next attempt or the dead letter. Each pause is twice as long as the previous one.
+ * The minimum pause after an attempt, before the next attempt or the dead letter. Each pause is twice as long as the
+ * previous one.
  *
  * @param attempt counted from 1
  * @returns milliseconds

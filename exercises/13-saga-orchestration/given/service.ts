@@ -1,6 +1,6 @@
 /**
- * Inventory, payment or shipping: a service from exercise 11, adapted to take commands. It executes a command at most once per saga,
- * never takes back a rejection, and rejects an action that arrives after its compensation.
+ * Inventory, payment or shipping: a service from exercise 11, adapted to take commands. It executes a command at most
+ * once per saga, never takes back a rejection, and rejects an action that arrives after its compensation.
  */
 import type { Action, Compensation } from "@workbook/11-saga-compensation/given/messages.ts";
 import { type Entry, Service } from "@workbook/11-saga-compensation/given/service.ts";

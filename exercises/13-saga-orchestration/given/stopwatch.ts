@@ -1,4 +1,7 @@
-/** A stopwatch for the orchestrator: it emits the time at which each command or dead letter is sent, and changes nothing else. */
+/**
+ * A stopwatch for the orchestrator: it emits the time at which each command or dead letter is sent, and changes nothing
+ * else.
+ */
 import type { Context, Message, Plain } from "@workbook/harness";
 import type { Ask, Command, DeadLetter, StatusReport } from "./messages.ts";
 

@@ -28,7 +28,10 @@ export const scenarios = {
 
 type Workload = ReturnType<typeof deal>;
 
-/** Generates sagas with these fates, and the number of transient failures of each command. In a `burst`, all sagas begin at once. */
+/**
+ * Generates sagas with these fates, and the number of transient failures of each command. In a `burst`, all sagas begin
+ * at once.
+ */
 function deal(rng: Rng, kinds: readonly Fate[], { burst = false } = {}) {
   const sagas = Math.min(rng.size(20, 50), 300);
   const dealt = Object.fromEntries(rng.list(sagas, (nth) => [confusableId("order", nth), rng.oneOf(kinds)]));

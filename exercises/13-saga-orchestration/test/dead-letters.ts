@@ -39,7 +39,10 @@ const cases: Monitor<Cases> = {
   },
 };
 
-/** A history lists each fact in order. An unanswered command may have happened or not. A saga is given up only after such a command. */
+/**
+ * A history lists each fact in order. An unanswered command may have happened or not. A saga is given up only after
+ * such a command.
+ */
 function checkHistory(facts: readonly string[], history: readonly HistoryEntry[]): Diagnosis | undefined {
   if (history.at(-1)?.outcome !== "unanswered")
     return {
@@ -75,7 +78,10 @@ export const truthfulHistory: Always = always("truthful history", cases, (all) =
   return Object.values(all).find(({ wrong }) => wrong)?.wrong;
 });
 
-/** No command takes effect after a dead letter. This holds only if timers wait for the replies: a command that is given up may still be in flight. */
+/**
+ * No command takes effect after a dead letter. This holds only if timers wait for the replies: a command that is given
+ * up may still be in flight.
+ */
 export const nothingFollows: Always = always("nothing follows a dead letter", cases, (all) => {
   const late = Object.values(all).find((it) => it.late)?.late;
   if (!late) return undefined;

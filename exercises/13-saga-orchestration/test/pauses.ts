@@ -1,10 +1,15 @@
-/** The pauses after an attempt without a definite reply. Each is longer than the last one, and the dead letter waits as well. */
+/**
+ * The pauses after an attempt without a definite reply. Each is longer than the last one, and the dead letter waits as
+ * well.
+ */
 import { type Always, always, type Monitor, type Observed } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Reply } from "#given/messages.ts";
 import { maxAttempts, pauseMs } from "#given/retry.ts";
 
-/** An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's stopwatch emits it. */
+/**
+ * An attempt or a dead letter with its time. A watched service, the operator, or the orchestrator's stopwatch emits it.
+ */
 export interface Stamp {
   readonly type: "attempt" | "stumbled" | "deadLetter";
   readonly saga: string;

@@ -6,7 +6,10 @@ import type { Command, DeadLetter, Reply, StatusReport } from "#given/messages.t
 import { maxAttempts } from "#given/retry.ts";
 import { messageOf } from "./chances.ts";
 
-/** The progress since the restart: nothing, a command of the first saga, and then one of another saga while the first one is not over. */
+/**
+ * The progress since the restart: nothing, a command of the first saga, and then one of another saga while the first
+ * one is not over.
+ */
 type Resumed = "never restarted" | "restarted" | "first" | "both";
 
 const resumption: Monitor<Resumed> = {
@@ -40,7 +43,10 @@ interface Turn {
 /** Moments are counted in commands that the orchestrator has sent. */
 interface Turns {
   readonly now: number;
-  /** The moment from which a saga could proceed: it was accepted, or its reply arrived. `null` while a command is outstanding. */
+  /**
+   * The moment from which a saga could proceed: it was accepted, or its reply arrived. `null` while a command is
+   * outstanding.
+   */
   readonly ready: PersistentRecord<number | null>;
   readonly busy: PersistentRecord<Turn>;
   /** The latest first attempt at a command that has been given up since the orchestrator started last. */

@@ -1,4 +1,7 @@
-/** The orchestrator's safety properties. Every search checks them all, except those that its faults make impossible to keep. */
+/**
+ * The orchestrator's safety properties. Every search checks them all, except those that its faults make impossible to
+ * keep.
+ */
 import { type Always, type Faults, none } from "@workbook/harness";
 import type { Deal } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
@@ -9,7 +12,8 @@ import { rightStatus } from "./statuses.ts";
 
 /** The safety properties that hold for sagas with these fates under these faults. */
 export function safety(dealt: Deal, { crashes, timeouts }: Faults = none): readonly Always[] {
-  // If all timers of a command are early, a saga is given up although its service is well, and the command is still in flight.
+  // If all timers of a command are early, a saga is given up although its service is well, and the command is still in
+  // flight.
   const isPatient = atOrchestrator(timeouts) < maxAttempts;
   // After a restart the orchestrator may count the attempts from one again.
   const isSteady = atOrchestrator(crashes) === 0;

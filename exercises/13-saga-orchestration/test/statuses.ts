@@ -1,4 +1,7 @@
-/** Compares the status that clients receive with the effects at the services. A status must be true when it is sent, and must be consistent with the previous one. */
+/**
+ * Compares the status that clients receive with the effects at the services. A status must be true when it is sent, and
+ * must be consistent with the previous one.
+ */
 import { type Always, always, type Goal, type Monitor, type Observed, sometimes } from "@workbook/harness";
 import type { Status, StatusReport } from "#given/messages.ts";
 import { effectOf, sagaSteps } from "./saga-effects.ts";
@@ -85,7 +88,9 @@ export function isSaid(status: Status): Goal {
   );
 }
 
-/** The last status of each saga that the clients of a rush received, and the sagas of which the operator has a letter. */
+/**
+ * The last status of each saga that the clients of a rush received, and the sagas of which the operator has a letter.
+ */
 type FinalStatuses = Readonly<Record<string, { readonly status?: Status; readonly hasLetter?: boolean }>>;
 
 const finalStatuses: Monitor<FinalStatuses> = {
@@ -100,7 +105,9 @@ const finalStatuses: Monitor<FinalStatuses> = {
   },
 };
 
-/** The client has received a final status of this many sagas. A saga is dead if, and only if, the operator has a letter. */
+/**
+ * The client has received a final status of this many sagas. A saga is dead if, and only if, the operator has a letter.
+ */
 export function allAreTold(kind: typeof sometimes, sagas: number): Goal {
   const hasEnded = ({ status, hasLetter }: FinalStatuses[string]) =>
     hasLetter ? status === "dead" : status === "completed" || status === "compensated";

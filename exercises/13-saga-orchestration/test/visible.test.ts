@@ -100,7 +100,8 @@ requirement(
   "the status that a client receives is always true",
   { id: "status", points: 10, concept: "state machine", mutant: "stores-after-commanding", hint: "the-status" },
   async ({ explore }) => {
-    // A crash loses the messages that are in flight to the orchestrator, so only a second inquiry can arrive right after a restart.
+    // A crash loses the messages that are in flight to the orchestrator, so only a second inquiry can arrive right
+    // after a restart.
     for (const { fate, inquiries, faults, statuses } of [
       {
         fate: "well",
@@ -163,8 +164,8 @@ requirement(
       ).toHold();
     }
 
-    // First the services fail transiently. Then some of their replies are lost, and an orchestrator that compensates may need no dead
-    // letter.
+    // First the services fail transiently. Then some of their replies are lost, and an orchestrator that compensates
+    // may need no dead letter.
     const lost = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };
     for (const { seeds, faults, ends } of [
       { seeds: 1, faults: calm, ends: [deadLetters(eventually, 2)] },
@@ -209,7 +210,8 @@ requirement(
       expect(result).toHold();
     }
 
-    // A healthy saga ends before another can die. With two stuck ones, a restart can find one dead and the other still running.
+    // A healthy saga ends before another can die. With two stuck ones, a restart can find one dead and the other still
+    // running.
     const bothStuck = ["reserve poisoned", "charge poisoned"] as const;
     const result = await explore(orders({ fates: bothStuck, inquiries: 0 }), {
       network: "multiset",

@@ -62,7 +62,10 @@ export class LateClient extends Client {
   }
 }
 
-/** Parses `charge k 4200 + refund k, charge k 4200 ben`. Commas separate rounds, and a plus separates the requests within a round. */
+/**
+ * Parses `charge k 4200 + refund k, charge k 4200 ben`. Commas separate rounds, and a plus separates the requests
+ * within a round.
+ */
 export function roundsOf(says: string): Request[][] {
   return says.split(", ").map((round) => round.split(" + ").map(parseRequest));
 }

@@ -34,8 +34,8 @@ export const order = defineCluster("order", ({ payments, ...banking }: Banking &
 }));
 
 /**
- * Two concurrent orders, each with its own sender. Their three payments differ only in saga or step, and two of them collide if saga and step
- * are concatenated without a separator.
+ * Two concurrent orders, each with its own sender. Their three payments differ only in saga or step, and two of them
+ * collide if saga and step are concatenated without a separator.
  */
 export const twoOrders = defineCluster("two-orders", (banking: Banking) => ({
   nodes: {

@@ -6,17 +6,22 @@ import type { Answer, Request } from "./messages.ts";
 export type Payments = {
   readonly payments: number;
   readonly spacingMs: number;
-  /** If true, keys and accounts are easily confused, amounts are large, and every other charge arrives after its refund. */
+  /**
+   * If true, keys and accounts are easily confused, amounts are large, and every other charge arrives after its refund.
+   */
   readonly varied?: boolean;
   /** A time, long after the last request, at which every refund is requested once more. */
   readonly lateMs?: number;
-  /** The requests for each payment, in place of the usual ones: `charge@0 refund@0.5`, with times as fractions of `retryForMs`. */
+  /**
+   * The requests for each payment, in place of the usual ones: `charge@0 refund@0.5`, with times as fractions of
+   * `retryForMs`.
+   */
   readonly sends?: string;
 };
 
 /**
- * The requests for one payment, indexed by a fraction of `retryForMs`: 0.5 means that half of that time has passed. A `mistake` is a charge
- * for a different amount with the same idempotency key.
+ * The requests for one payment, indexed by a fraction of `retryForMs`: 0.5 means that half of that time has passed. A
+ * `mistake` is a charge for a different amount with the same idempotency key.
  */
 const insists: Readonly<Record<string, Request["type"] | "mistake">> = {
   0: "charge",
@@ -25,7 +30,9 @@ const insists: Readonly<Record<string, Request["type"] | "mistake">> = {
   1: "charge",
 };
 const givesUp: typeof insists = { 0: "charge", 0.1: "refund", 1: "refund" };
-/** The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep. */
+/**
+ * The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep.
+ */
 const givesUpLate: typeof insists = { 0: "charge", 0.9: "charge", 1: "refund" };
 const senders = [givesUpLate, insists, givesUp];
 /** A charge arrives at the last moment, long after its refund, either for the first time or as a retry. */
@@ -34,7 +41,9 @@ const overtaken: (typeof insists)[] = [
   { 0: "charge", 0.1: "refund", 1: "charge" },
 ];
 
-/** Some senders request a refund, soon after their charge or at the last moment. Each payment has a different amount. */
+/**
+ * Some senders request a refund, soon after their charge or at the last moment. Each payment has a different amount.
+ */
 export class Crowd implements SingleHandlerNode<Answer> {
   readonly ctx: Context<Request>;
   readonly receiver: NodeId;

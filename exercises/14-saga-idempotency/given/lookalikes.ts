@@ -1,4 +1,6 @@
-/** Payments and requests with easily confused names, and with amounts that are zero, equal, or too large for 32 bits. */
+/**
+ * Payments and requests with easily confused names, and with amounts that are zero, equal, or too large for 32 bits.
+ */
 import { lookalike } from "@workbook/harness";
 import type { Charge, Request } from "./messages.ts";
 import type { Payment } from "./payments.ts";
@@ -20,7 +22,10 @@ export function lookalikeOrders(sagas: number, payments: number): Record<string,
   return Object.fromEntries(senders.map((sender, saga) => [sender, listOf(saga)]));
 }
 
-/** A client makes several passes over its keys. In each pass it sends a charge, a refund, or arbitrary requests for each key. */
+/**
+ * A client makes several passes over its keys. In each pass it sends a charge, a refund, or arbitrary requests for each
+ * key.
+ */
 export type Passes = {
   readonly keys: number;
   /** The number of keys in one round. */
@@ -28,7 +33,10 @@ export type Passes = {
   readonly passes: readonly (Request["type"] | "any")[];
 };
 
-/** The rounds of such a client. A last pass asks for all refunds, so that the receiver has to finish each charge that it has begun. */
+/**
+ * The rounds of such a client. A last pass asks for all refunds, so that the receiver has to finish each charge that it
+ * has begun.
+ */
 export function lookalikeRounds({ keys, atOnce, passes }: Passes, random: () => number): Request[][] {
   const oneOf = <T>(items: readonly T[]) => items[Math.floor(random() * items.length)]!;
 

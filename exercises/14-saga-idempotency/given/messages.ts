@@ -77,8 +77,8 @@ export type BankReply =
   | { readonly type: "declined"; readonly reason: string };
 
 /**
- * An entry in the receiver's ledger, stored as a log record; you may add fields. The entry is the charge or refund itself: it takes effect
- * when it's forced, and every such record counts as another effect.
+ * An entry in the receiver's ledger, stored as a log record; you may add fields. The entry is the charge or refund
+ * itself: it takes effect when it's forced, and every such record counts as another effect.
  */
 export interface Entry {
   readonly type: "entry";

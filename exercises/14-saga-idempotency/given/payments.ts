@@ -10,7 +10,10 @@ export interface Payment {
   readonly cents: number;
 }
 
-/** The sender gives up after this many unanswered requests for a charge. You choose whether one that got a `conflict` counts. */
+/**
+ * The sender gives up after this many unanswered requests for a charge. You choose whether one that got a `conflict`
+ * counts.
+ */
 export const patience = 2;
 
 /** How many milliseconds a sender waits for a response before it retries. */
@@ -29,7 +32,9 @@ export function identicalPayments(saga: string, ...steps: string[]): Payment[] {
   return steps.map((step) => ({ saga, step, account: "ann", cents: 500 }));
 }
 
-/** The first payments of an order: the goods, the postage, the wrapping, and then gifts. Each has a different amount. */
+/**
+ * The first payments of an order: the goods, the postage, the wrapping, and then gifts. Each has a different amount.
+ */
 export function orderOf(count: number): Payment[] {
   const steps = [
     ["goods", 4200],

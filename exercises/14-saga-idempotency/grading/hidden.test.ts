@@ -31,10 +31,16 @@ const crashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
 /** Links that can lose a request or a response. */
 const losses = ["sender->receiver", "receiver->sender"];
 
-/** The number of payments, senders or keys. The properties take too long for more than 150, except with the given clients. */
+/**
+ * The number of payments, senders or keys. The properties take too long for more than 150, except with the given
+ * clients.
+ */
 const many = (rng: Rng, max = 150) => Math.min(rng.size(12, 24), max);
 
-/** Two clients use the same keys, three at a time. The bank may decline at first, and the receiver may get a `timing` of a hundred years. */
+/**
+ * Two clients use the same keys, three at a time. The bank may decline at first, and the receiver may get a `timing` of
+ * a hundred years.
+ */
 function sharedKeys(rng: Rng, bank: "idempotent" | "forgetful", passes: Passes["passes"]): Scenario {
   const keys = many(rng, Infinity);
   const years = bank === "idempotent" ? rng.oneOf([0, 100]) : 0;

@@ -1,4 +1,7 @@
-/** When a shorter log replaces a longer one, it accounts for the same money: that in the ledger, and that which is still to be entered. */
+/**
+ * When a shorter log replaces a longer one, it accounts for the same money: that in the ledger, and that which is still
+ * to be entered.
+ */
 import { type Always, always, type Monitor } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
@@ -58,7 +61,9 @@ const open: Monitor<Open> = {
   },
 };
 
-/** However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show. */
+/**
+ * However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show.
+ */
 export const begunIsKept: Always = always("begun charges", open, ({ forgotten }) => {
   if (!forgotten) return undefined;
 

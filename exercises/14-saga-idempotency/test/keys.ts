@@ -67,7 +67,9 @@ const unused: Use = { come: noFields, begun: undefined, answered: 0, mismatched:
 
 interface Uses {
   readonly all: PersistentRecord<Use>;
-  /** Counts the requests under each key that still have to get their `mismatch`. A crash ends the work on all of them. */
+  /**
+   * Counts the requests under each key that still have to get their `mismatch`. A crash ends the work on all of them.
+   */
   readonly owed: PersistentRecord<number>;
   readonly wrong: Diagnosis | undefined;
 }
@@ -161,9 +163,9 @@ function describeCharge({ account, cents }: Charge | Debit): string {
 }
 
 /**
- * The receiver answers `charged` or `refused` only to requests for the charge that it has begun. Any other request under its key is a
- * mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only where different requests come under
- * one key.
+ * The receiver answers `charged` or `refused` only to requests for the charge that it has begun. Any other request
+ * under its key is a mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only
+ * where different requests come under one key.
  */
 export const responsesMatchRequests: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
 

@@ -11,7 +11,9 @@ export function entryOf(record: Plain): Entry | undefined {
   return (record as Ledger | null)?.type === "entry" ? (record as unknown as Entry) : undefined;
 }
 
-/** The records that an event puts on the receiver's stable storage. When the log is replaced, these are all its records. */
+/**
+ * The records that an event puts on the receiver's stable storage. When the log is replaced, these are all its records.
+ */
 export function recordsOf(event: Observed): readonly Plain[] {
   if (event.node !== "receiver") return [];
   if (event.kind === "compact") return event.records;

@@ -1,4 +1,7 @@
-/** Each sender works through its list of payments. Its first key belongs to its first payment, its second key to the second, and so on. */
+/**
+ * Each sender works through its list of payments. Its first key belongs to its first payment, its second key to the
+ * second, and so on.
+ */
 import {
   type Always,
   always,

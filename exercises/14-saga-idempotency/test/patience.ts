@@ -7,7 +7,10 @@ import { patience } from "#given/payments.ts";
 interface RequestCounts {
   /** The number of requests for each charge, up to `patience`. */
   readonly charges: PersistentRecord<number>;
-  /** The number of the sender's crashes. A sender that stores its count may have counted a request, and crashed before it sent it. */
+  /**
+   * The number of the sender's crashes. A sender that stores its count may have counted a request, and crashed before
+   * it sent it.
+   */
   readonly crashes: number;
   /** The key of a charge that was given up too early. */
   readonly hasty?: string;

@@ -25,12 +25,15 @@ export const receiverInvariants: readonly Always[] = [
 export const receiverGoals: readonly Goal[] = [allAnswered, eachRequestIsAnswered, conserved(eventually, money)];
 
 /**
- * For runs with one sender of the learner's and any receiver. The runs with two crashes leave this out: they have one payment, and would
- * have more than half as many states again.
+ * For runs with one sender of the learner's and any receiver. The runs with two crashes leave this out: they have one
+ * payment, and would have more than half as many states again.
  */
 export const senderInvariants: readonly Always[] = [pausesAfterConflict, oneAfterAnother, givesUpAtPatience];
 
-/** For runs with your receiver and one sender of yours. The sender chooses the keys, so effects count by their amount, too. */
+/**
+ * For runs with your receiver and one sender of yours. The sender chooses the keys, so effects count by their amount,
+ * too.
+ */
 export const endToEndInvariants: readonly Always[] = [
   ...receiverInvariants,
   exactlyOnce(effectsByAmount),

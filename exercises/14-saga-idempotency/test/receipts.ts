@@ -11,7 +11,10 @@ interface Account {
   readonly asked: readonly string[];
   /** A refund was asked for. */
   readonly unwanted?: true;
-  /** The charge that was made, at the bank or in the receiver's ledger. All movements under the key are of the same money. */
+  /**
+   * The charge that was made, at the bank or in the receiver's ledger. All movements under the key are of the same
+   * money.
+   */
   readonly charge?: string;
   /** The number of the bank's debit. */
   readonly receipt?: number;
@@ -107,7 +110,10 @@ function withAccount(books: Books, key: string, change: Partial<Account>): Books
   return { ...books, accounts: withField(books.accounts, key, { ...accountOf(books, key), ...change }) };
 }
 
-/** Each receipt is the one that the bank gave, and the bank has declined what is refused and given back what is refunded. */
+/**
+ * Each receipt is the one that the bank gave, and the bank has declined what is refused and given back what is
+ * refunded.
+ */
 export const receiptsAreTheBanks: Always = always(
   "the bank's receipts",
   books,

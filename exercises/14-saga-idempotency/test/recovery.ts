@@ -7,7 +7,9 @@ interface Recovery {
   /** The keys that had come to the receiver before it crashed. */
   readonly old: readonly string[];
   readonly crashed: boolean;
-  /** The keys of charges for which the receiver has asked the bank since it started, and which are not in its ledger. */
+  /**
+   * The keys of charges for which the receiver has asked the bank since it started, and which are not in its ledger.
+   */
   readonly open: readonly string[];
 }
 
@@ -34,7 +36,10 @@ function withKeyOf(keys: readonly string[], message: unknown): readonly string[]
   return keys.includes(key) ? keys : [...keys, key].sort();
 }
 
-/** After a crash, the receiver asks the bank for a charge under a new key, and an interrupted charge is not finished yet. */
+/**
+ * After a crash, the receiver asks the bank for a charge under a new key, and an interrupted charge is not finished
+ * yet.
+ */
 export const servesWhileItRecovers: Goal = sometimes("a new charge while another is recovered", recovery, (state) => {
   const isOld = (key: string) => state.old.includes(key);
   return state.crashed && state.open.some(isOld) && !state.open.every(isOld);

@@ -19,14 +19,19 @@ import { eachRequestIsAnswered } from "./replies.ts";
 /** A cluster with its faults and its properties. */
 export type Scenario = ReturnType<NonNullable<Parameters<RequirementTools["fuzz"]>[0]["scenarios"]>[string]>;
 
-/** Crashes, and messages between these nodes and the receiver that are lost or duplicated. Nothing happens to the bank. */
+/**
+ * Crashes, and messages between these nodes and the receiver that are lost or duplicated. Nothing happens to the bank.
+ */
 function faultsOf(nodes: readonly string[], crash: Swarm["crash"], loss: number): Swarm {
   const links = nodes.flatMap((node) => [`${node}->receiver`, `receiver->${node}`]);
   const each = (chance: number) => Object.fromEntries(links.map((link) => [link, chance]));
   return { ...calm, crash, drop: each(loss), duplicate: each(0.3) };
 }
 
-/** The faults of a sender and your receiver. A sender may retry after each conflict, so frequent duplicates would multiply. */
+/**
+ * The faults of a sender and your receiver. A sender may retry after each conflict, so frequent duplicates would
+ * multiply.
+ */
 export const faultsOfOrders: Swarm = {
   ...faultsOf(["sender"], { sender: 0.1, receiver: 0.1 }, 0.5),
   atMost: { duplicates: 2 },
@@ -75,7 +80,10 @@ export function twoClientsScenario(params: Parameters<typeof twoClients>[0]): Sc
   };
 }
 
-/** All charges come before the bank's first reply, and then all refunds. After a crash, either can be the next request under a key. */
+/**
+ * All charges come before the bank's first reply, and then all refunds. After a crash, either can be the next request
+ * under a key.
+ */
 export function concurrentCharges(keys: number): Scenario {
   const scenario = twoClientsScenario({
     keys,
@@ -89,7 +97,10 @@ export function concurrentCharges(keys: number): Scenario {
   return { ...scenario, latency: uniform(70, 75), faults: { ...scenario.faults!, drop: 0 }, eventually };
 }
 
-/** A day on which your receiver needs so many keys at once, and may forget as many. No message is later than `timing` says. */
+/**
+ * A day on which your receiver needs so many keys at once, and may forget as many. No message is later than `timing`
+ * says.
+ */
 export function expiringKeys(keys: number, retryForMs: number, maxDelayMs: number): Scenario {
   const spacingMs = Math.ceil((retryForMs + maxDelayMs) / keys);
   const times = { spacingMs, retryForMs, maxDelayMs };

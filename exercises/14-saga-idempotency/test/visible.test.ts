@@ -312,7 +312,8 @@ requirement(
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
 
-    // The last refunds arrive too late for a correct response. They only test whether the receiver still knows the charges it has begun.
+    // The last refunds arrive too late for a correct response. They only test whether the receiver still knows the
+    // charges it has begun.
     for (const day of [{ ...slowDay, payments: 1, sends: "charge@0", crash: { receiver: 0.5 } }, slowDay]) {
       const properties = { always: [begunIsKept], sometimes: [isAnswered("charged")] };
       expect(await simulateDay(tools, { ...day, lateMs: 40_000 }, properties)).toHold();

@@ -38,8 +38,8 @@ export const checkout = defineCluster(
 );
 
 /**
- * Your inventory or payment service in isolation. Several orders want the only card, or the money for it. The first gets it, and the rest are
- * rejected. Then the first order is compensated, and all the other requests arrive again.
+ * Your inventory or payment service in isolation. Several orders want the only card, or the money for it. The first
+ * gets it, and the rest are rejected. Then the first order is compensated, and all the other requests arrive again.
  */
 export const refusedBefore = defineCluster(
   "refused-before",
@@ -63,7 +63,10 @@ export const refusedBefore = defineCluster(
   },
 );
 
-/** The customers of a busy day: how many orders they place, how many per second, and the share of undeliverable addresses. */
+/**
+ * The customers of a busy day: how many orders they place, how many per second, and the share of undeliverable
+ * addresses.
+ */
 type Crowd = { readonly orders: number; readonly perSecond: number; readonly undeliverable?: number };
 
 /** A busy day in a large shop. */

@@ -22,7 +22,9 @@ export type Market = {
 };
 
 const prices = [10, 1999, 2 ** 32 + 7, 1, 29];
-/** One item is free. The rules do not say whether it needs a charge before it ships, so its orders cannot be delivered. */
+/**
+ * One item is free. The rules do not say whether it needs a charge before it ships, so its orders cannot be delivered.
+ */
 const freeItem = 8;
 
 /** The shop of a market. The carrier delivers to every other address. */
@@ -64,7 +66,10 @@ function ordersIn({ orders, names, customers, undeliverable }: Market, node: num
 /** The time after which customers ask once more about orders that have ended. */
 const laterMs = 3_000;
 
-/** When all their orders have ended, these customers ask about each of them once more. Then they report that they are satisfied. */
+/**
+ * When all their orders have ended, these customers ask about each of them once more. Then they report that they are
+ * satisfied.
+ */
 export class MarketCustomers extends Customers {
   readonly market: Market;
   /** The number of outcomes they've received. */

@@ -15,8 +15,8 @@ export interface Shop {
 }
 
 /**
- * A small shop with books and one card. Ann and Ben can each pay for one book, and `poor` can pay only for a card. If there are pens, Kim can
- * buy them all, which takes every last cent.
+ * A small shop with books and one card. Ann and Ben can each pay for one book, and `poor` can pay only for a card. If
+ * there are pens, Kim can buy them all, which takes every last cent.
  */
 export function smallShop(books: number, pens = 0): Shop {
   return {

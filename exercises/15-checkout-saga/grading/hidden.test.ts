@@ -1,4 +1,7 @@
-/** The same with this exercise's faults: crashes, lost and duplicated messages, early timeouts. Also races, and a busy day. */
+/**
+ * The same with this exercise's faults: crashes, lost and duplicated messages, early timeouts. Also races, and a busy
+ * day.
+ */
 
 import { requirement } from "@workbook/grading";
 import { lookalike } from "@workbook/harness";

@@ -11,8 +11,8 @@ interface Orders {
 }
 
 /**
- * The item, the account, the price and the address are those of the order, and shipping rejects only an address to which
- * the carrier does not deliver.
+ * The item, the account, the price and the address are those of the order, and shipping rejects only an address to
+ * which the carrier does not deliver.
  */
 export function asOrdered(shop: Shop): Always {
   const monitor: Monitor<Orders> = {

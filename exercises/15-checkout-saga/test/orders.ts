@@ -1,4 +1,6 @@
-/** Properties of a single order: it's shipped and paid for or nothing remains of it, and its reported status is true. */
+/**
+ * Properties of a single order: it's shipped and paid for or nothing remains of it, and its reported status is true.
+ */
 import {
   type Always,
   always,
@@ -256,7 +258,10 @@ const satisfied: Monitor<number> = {
   },
 };
 
-/** This many customer nodes have heard the outcome of each of their orders, and have heard it again when they asked later. */
+/**
+ * This many customer nodes have heard the outcome of each of their orders, and have heard it again when they asked
+ * later.
+ */
 export function allAreSatisfied(nodes: number): Goal {
   return eventually(
     "an answer to each question about an order that has ended",

@@ -26,7 +26,10 @@ export function invariants(shop: Shop) {
   return [...counted, nothingShipsUnpaid, oneTruth, trueWords];
 }
 
-/** Adds the properties that need customers and all services. Only for simulations, because they'd add states to a search. */
+/**
+ * Adds the properties that need customers and all services. Only for simulations, because they'd add states to a
+ * search.
+ */
 export function allInvariants(shop: Shop) {
   return [...invariants(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven, answersStand, effectsAreKept];
 }

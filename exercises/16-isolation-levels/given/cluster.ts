@@ -11,9 +11,9 @@ import { firstRows, type Rows, type TxId } from "./store.ts";
 /** What the clients do. */
 export type Workload = {
   /**
-   * For example, `r ann, w ann 70 | s doctor/; w bob 0, abort`. A `|` separates the concurrent clients T1, T2, and so on. A `;` separates the
-   * transactions that one client runs in sequence: T2.1, T2.2, and so on. `3 times r k#,` is short for `r k1, r k2, r k3,`. In a simulation, `r
-   * ann or r bob` lets the client choose at random.
+   * For example, `r ann, w ann 70 | s doctor/; w bob 0, abort`. A `|` separates the concurrent clients T1, T2, and so
+   * on. A `;` separates the transactions that one client runs in sequence: T2.1, T2.2, and so on. `3 times r k#,` is
+   * short for `r k1, r k2, r k3,`. In a simulation, `r ann or r bob` lets the client choose at random.
    */
   readonly transactions: string;
   /** The initial rows, if they differ from the default. */

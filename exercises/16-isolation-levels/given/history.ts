@@ -18,7 +18,9 @@ export type Operation =
   | { readonly type: "commit" }
   | { readonly type: "abort" };
 
-/** How a transaction ended: `aborted` means that its client rolled it back, and `refused` that the database rejected it. */
+/**
+ * How a transaction ended: `aborted` means that its client rolled it back, and `refused` that the database rejected it.
+ */
 export type End = "committed" | "refused" | "aborted";
 
 /** The database's response to an operation. */
@@ -115,15 +117,18 @@ export function readAndWritten(reader: Transaction, writer: Transaction): string
   return Object.keys(writer.writes).find((key) => reader.looks.some(({ query }) => covers(query, key)));
 }
 
-/** The keys that a query read from the database: those that exist at any point and that its own transaction hadn't written. */
+/**
+ * The keys that a query read from the database: those that exist at any point and that its own transaction hadn't
+ * written.
+ */
 export function keysOf({ rows, ended }: History, { query, own }: Look): string[] {
   const all = query.type === "read" ? [query.key] : [rows, ...ended.map(({ writes }) => writes)].flatMap(Object.keys);
   return [...new Set(all)].filter((key) => covers(query, key) && !own.includes(key));
 }
 
 /**
- * The index in `ended` of the transaction whose write a query saw, or -1 for the initial rows. If several transactions wrote the same value,
- * the latest one within the horizon counts.
+ * The index in `ended` of the transaction whose write a query saw, or -1 for the initial rows. If several transactions
+ * wrote the same value, the latest one within the horizon counts.
  */
 export function sourceOf({ rows, ended }: History, { found, horizon }: Look, key: string): number {
   if (!Object.hasOwn(found, key)) return -1;
@@ -137,7 +142,8 @@ export function sourceOf({ rows, ended }: History, { found, horizon }: Look, key
 }
 
 /**
- * Parses an operation: `r ann` reads, `s doctor/` scans, `w ann 70` writes, and `commit` or `abort` ends the transaction.
+ * Parses an operation: `r ann` reads, `s doctor/` scans, `w ann 70` writes, and `commit` or `abort` ends the
+ * transaction.
  *
  * @returns `undefined` if the text isn't an operation
  */

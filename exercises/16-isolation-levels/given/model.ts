@@ -1,4 +1,7 @@
-/** The course's model database: how each isolation level responds to an operation, and which anomalies a history shows. [BBG95] */
+/**
+ * The course's model database: how each isolation level responds to an operation, and which anomalies a history shows.
+ * [BBG95]
+ */
 import {
   type Answer,
   covers,
@@ -96,7 +99,10 @@ const patterns: Readonly<Record<Anomaly, Pattern>> = {
   },
 };
 
-/** Splits a writer's keys into those where the reader found an older value or none, and those where it saw the writer's value. */
+/**
+ * Splits a writer's keys into those where the reader found an older value or none, and those where it saw the writer's
+ * value.
+ */
 function classifyReads(
   history: History,
   reader: Transaction,

@@ -1,11 +1,16 @@
-/** The nodes for this exercise: clients, and databases that respond immediately. No message is lost and no node crashes. */
+/**
+ * The nodes for this exercise: clients, and databases that respond immediately. No message is lost and no node crashes.
+ */
 import type { Context, Message, NodeId } from "@workbook/harness";
 import { type Answer, type History, type Operation, recorded } from "./history.ts";
 import { answerOf } from "./model.ts";
 import { changes, opening, type Site } from "./schedule.ts";
 import type { Store, TxId } from "./store.ts";
 
-/** An operation as a client sends it. A write carries its row as one string, such as `ann=70`, so that diagrams show the value. */
+/**
+ * An operation as a client sends it. A write carries its row as one string, such as `ann=70`, so that diagrams show the
+ * value.
+ */
 export type Request = { readonly tx: TxId } & (
   | Exclude<Operation, { readonly type: "write" }>
   | { readonly type: "write"; readonly row: string }

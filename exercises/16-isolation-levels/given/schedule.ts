@@ -1,11 +1,16 @@
-/** The commands for your schedules. They're recorded first and executed later, on the course's model or on PostgreSQL. */
+/**
+ * The commands for your schedules. They're recorded first and executed later, on the course's model or on PostgreSQL.
+ */
 import { emptyHistory, type History, type Level, levels, type Operation, operationOf, recorded } from "./history.ts";
 import { type Anomaly, answerOf } from "./model.ts";
 import { firstRows, type TxId } from "./store.ts";
 
 export type { Anomaly, Level };
 
-/** The commands of one transaction, which begins with its first command. They return nothing; the report shows the responses. */
+/**
+ * The commands of one transaction, which begins with its first command. They return nothing; the report shows the
+ * responses.
+ */
 export interface Session {
   /** Reads one key. */
   read(key: string): void;
@@ -119,7 +124,10 @@ export function auditOf(answer: unknown): readonly AuditStep[] | string {
   return steps;
 }
 
-/** The total that the auditor finds in the model. At every level, the transfer is visible in a database once it commits there. */
+/**
+ * The total that the auditor finds in the model. At every level, the transfer is visible in a database once it commits
+ * there.
+ */
 export function totalOnModel(steps: readonly AuditStep[]): number {
   const found = (site: Site) => {
     const seesTransfer = steps.indexOf(`commit ${site}`) < steps.indexOf(`read ${site}`);

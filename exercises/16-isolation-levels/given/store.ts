@@ -3,7 +3,10 @@
 /** A transaction's id. Ids are unique, but one can be a prefix of another. */
 export type TxId = string;
 
-/** Keys and their values. Keys consist of letters, digits, `/` and `-`, and are never built-in property names such as `constructor`. */
+/**
+ * Keys and their values. Keys consist of letters, digits, `/` and `-`, and are never built-in property names such as
+ * `constructor`.
+ */
 export type Rows = Readonly<Record<string, number>>;
 
 /** A transactional key-value store. Its constructor receives the initial rows. */

@@ -27,7 +27,10 @@ requirement(
   },
 );
 
-/** Runs a workload on a network on which each message takes the same time, so that the shorter transaction commits first. */
+/**
+ * Runs a workload on a network on which each message takes the same time, so that the shorter transaction commits
+ * first.
+ */
 async function checkInLockstep(
   { simulate }: RequirementTools,
   kind: Kind,
@@ -46,7 +49,8 @@ requirement(
   "a transaction's operations don't make a store lose track of its other operations",
   { id: "pairs", points: 3, concept: "serializability", mutant: "skips-a-scan-of-own-rows", hint: "absent-keys" },
   async (tools) => {
-    // T2 probes one key. If it also reads what T1 writes, a missed conflict closes a cycle. If not, a rejection may be needless.
+    // T2 probes one key. If it also reads what T1 writes, a missed conflict closes a cycle. If not, a rejection may be
+    // needless.
     const rows = { k: 0 };
     await checkInLockstep(
       tools,

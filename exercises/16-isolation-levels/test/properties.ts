@@ -142,8 +142,8 @@ const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
 };
 
 /**
- * The most serious cycle among the committed transactions. A scan reads every key with its prefix, including those that it didn't find.
- * [Adya99]
+ * The most serious cycle among the committed transactions. A scan reads every key with its prefix, including those that
+ * it didn't find. [Adya99]
  */
 function findCycle(history: History, counts: (look: Look) => boolean = () => true): string | undefined {
   const committed = history.ended.filter(isCommitted);

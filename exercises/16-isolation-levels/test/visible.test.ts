@@ -1,6 +1,6 @@
 /**
- * The visible requirements, in the order of the lesson's steps. In a workload, `r` reads a key, `s` scans a prefix, and `w` writes a key.
- * Transactions separated by `|` run concurrently, and those separated by `;` run in sequence.
+ * The visible requirements, in the order of the lesson's steps. In a workload, `r` reads a key, `s` scans a prefix, and
+ * `w` writes a key. Transactions separated by `|` run concurrently, and those separated by `;` run in sequence.
  */
 import { requirement } from "@workbook/grading";
 import { expect } from "vitest";

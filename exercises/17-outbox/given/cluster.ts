@@ -51,7 +51,9 @@ class StuckConsumer implements Node<Publish> {
 /** Milliseconds in a day. */
 export const dayMs = 86_400_000;
 
-/** Publishes its rows one at a time, then republishes every 25th. It retransmits a row after a second without an ack. */
+/**
+ * Publishes its rows one at a time, then republishes every 25th. It retransmits a row after a second without an ack.
+ */
 class RepeatingRelay implements Node<Ack> {
   readonly ctx: Context<Publish>;
   readonly rows: readonly Row[];

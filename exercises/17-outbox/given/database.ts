@@ -1,4 +1,7 @@
-/** The shop's database, with the `outbox` table and a replication slot. It runs the shop's transactions and never crashes. */
+/**
+ * The shop's database, with the `outbox` table and a replication slot. It runs the shop's transactions and never
+ * crashes.
+ */
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { Advance, Commit, Commits, Delete, DeleteUpTo, Done, Row, Rows, Select, Statement } from "./messages.ts";
 import { rowsBy, type Script } from "./scripts.ts";
@@ -9,7 +12,10 @@ export type Removal = { readonly type: "deleted" | "advanced"; readonly ids: rea
 /** Milliseconds between the script's bursts in a simulation. In a search, any amount of time can pass. */
 const burstMs = 70;
 
-/** The length of a commit record in the write-ahead log. Simplified: each one starts where the one before ends, as it may in PostgreSQL. */
+/**
+ * The length of a commit record in the write-ahead log. Simplified: each one starts where the one before ends, as it
+ * may in PostgreSQL.
+ */
 const commitLength = 100;
 
 /** Emits every action of a transaction, so that you can see it in a run. */
@@ -65,7 +71,8 @@ export class Database implements Node<Statement> {
   onAdvance(_from: NodeId, { lsn }: Advance): Done {
     assertIntegers("`lsn` of an advance", [lsn]);
 
-    // Like PostgreSQL, the slot compares its position with the start of a commit record, whereas `peek` reports the end.
+    // Like PostgreSQL, the slot compares its position with the start of a commit record, whereas `peek` reports the
+    // end.
     const isPassed = (commit: Commit) => commit.lsn - commitLength < lsn;
     const passed = this.slot.filter(isPassed).flatMap(({ rows }) => rows);
     this.slot = this.slot.filter((commit) => !isPassed(commit));

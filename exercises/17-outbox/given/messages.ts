@@ -1,6 +1,6 @@
 /**
- * The messages between the database, the relay and the consumer. Each request to the database is one SQL statement. Simplified: queries have
- * no `LIMIT`, and there's no broker between relay and consumer.
+ * The messages between the database, the relay and the consumer. Each request to the database is one SQL statement.
+ * Simplified: queries have no `LIMIT`, and there's no broker between relay and consumer.
  */
 import type { RequestFor } from "@workbook/harness";
 
@@ -25,7 +25,10 @@ export type Publish = Row & { readonly type: "publish" };
 /** The consumer has applied the row with this id, now or earlier. */
 export type Ack = { readonly type: "ack"; readonly id: number };
 
-/** A record in the consumer's log; you may add fields. Each one that reaches stable storage counts as one effect of its row. */
+/**
+ * A record in the consumer's log; you may add fields. Each one that reaches stable storage counts as one effect of its
+ * row.
+ */
 export type Applied = Row & { readonly type: "applied" };
 
 // From the relay to the table, with `ctx.call`.
@@ -62,15 +65,19 @@ export interface Peek extends RequestFor<Commits> {
 }
 
 /**
- * `pg_replication_slot_advance(…, $lsn)`: the slot drops each transaction whose commit record starts before this position. A position
- * between the `lsn`s of two commits can lie inside the second one's record, and then drops that transaction too.
+ * `pg_replication_slot_advance(…, $lsn)`: the slot drops each transaction whose commit record starts before this
+ * position. A position between the `lsn`s of two commits can lie inside the second one's record, and then drops that
+ * transaction too.
  */
 export interface Advance extends RequestFor<Done> {
   readonly type: "advance";
   readonly lsn: number;
 }
 
-/** The rows inserted by one transaction. `lsn` is where its commit record ends in the write-ahead log, so later commits have higher ones. */
+/**
+ * The rows inserted by one transaction. `lsn` is where its commit record ends in the write-ahead log, so later commits
+ * have higher ones.
+ */
 export type Commit = { readonly lsn: number; readonly rows: readonly Row[] };
 
 /** The reply to a `peek`. */

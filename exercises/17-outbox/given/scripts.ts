@@ -2,7 +2,10 @@
 import type { Naming } from "@workbook/harness";
 import type { Row } from "./messages.ts";
 
-/** One action of a transaction. An `insert` updates the customer order first, which locks its key until the transaction ends. */
+/**
+ * One action of a transaction. An `insert` updates the customer order first, which locks its key until the transaction
+ * ends.
+ */
 export type Action =
   | ({ readonly type: "insert"; readonly by: string } & Row)
   | { readonly type: "commit" | "rollback"; readonly by: string };
@@ -27,7 +30,10 @@ const scenarios = {
 /** The name of a scenario. */
 export type Scenario = keyof typeof scenarios;
 
-/** A named scenario, or a number of transactions generated from a seed. Ids start at `firstId` and grow by `idStep`; both default to 1. */
+/**
+ * A named scenario, or a number of transactions generated from a seed. Ids start at `firstId` and grow by `idStep`;
+ * both default to 1.
+ */
 export type Shop = { readonly firstId?: number; readonly idStep?: number } & (
   | { readonly scenario: Scenario }
   | { readonly transactions: number; readonly orders: number; readonly seed: number }
@@ -64,7 +70,10 @@ export function committedIn(script: Script): Row[] {
   return script.flat().flatMap(({ type, by }) => (type === "commit" ? rowsBy(by, script) : []));
 }
 
-/** The given number of rows, in commit order. Row 1 commits last. Half of the rows share one key, and the rest are spread over hundreds. */
+/**
+ * The given number of rows, in commit order. Row 1 commits last. Half of the rows share one key, and the rest are
+ * spread over hundreds.
+ */
 export function historyOf(rows: number): Row[] {
   const row = (id: number, order: number) => ({ id, key: `order-${order}`, event: "changed" });
   const orderAt = (index: number) => (index % 2 === 0 ? 2 : 2 + (index % 600));
@@ -72,7 +81,9 @@ export function historyOf(rows: number): Row[] {
   return [...earlier, row(1, 1)];
 }
 
-/** Generates transactions that overlap and end in any sequence. Each has one or two rows, and one in five rolls back. */
+/**
+ * Generates transactions that overlap and end in any sequence. Each has one or two rows, and one in five rolls back.
+ */
 function generate(transactions: number, orders: number, seed: number): string[] {
   // A Lehmer random number generator (MINSTD).
   let state = seed + 1;

@@ -42,7 +42,10 @@ const allAreAcknowledged = eventually(
   ({ id }) => ({ code: "ack-missing", sentence: `the consumer never acknowledges row ${id}`, nodes: ["consumer"] }),
 );
 
-/** Random transactions, with the properties to check. A large cluster always has 40 orders, so that no key's queue takes long to drain. */
+/**
+ * Random transactions, with the properties to check. A large cluster always has 40 orders, so that no key's queue takes
+ * long to drain.
+ */
 function randomShop(rng: Rng, { firstIds, orders }: Record<"firstIds" | "orders", readonly number[]>) {
   const shop = {
     transactions: rng.size(20, 45),
@@ -76,7 +79,8 @@ requirement(
         latency: constant(1),
         faultsMs: 1_000 * rows,
         healingMs: 1_000 * rows,
-        // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of ticks.
+        // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of
+        // ticks.
         faults: {
           ...calm,
           crash: { consumer: crashProbability },

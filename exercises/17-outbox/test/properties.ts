@@ -166,7 +166,10 @@ function leftAfter(before: Leftovers, event: Observed): Leftovers {
 /** The reads that a relay may make in a row. */
 const maxReads = 3;
 
-/** The reads that the relay may still make. A pause renews them, and each ack allows as many more: acks can arrive together. */
+/**
+ * The reads that the relay may still make. A pause renews them, and each ack allows as many more: acks can arrive
+ * together.
+ */
 const readsLeft: Monitor<number> = {
   name: "reads left",
   watches: ["send", "deliver", "timer", "wake"],
@@ -218,7 +221,10 @@ const readsSinceAck: Monitor<number> = {
   },
 };
 
-/** The pauses are still long enough after this many rows, whose acks can arrive together. For a simulation of one second. */
+/**
+ * The pauses are still long enough after this many rows, whose acks can arrive together. For a simulation of one
+ * second.
+ */
 export function calmsDownAfter(rows: number): Always {
   const sentence = `after ${rows} rows, the relay reads the database more than 100 times per second while idle`;
   return always(

@@ -6,7 +6,10 @@ import { outbox, stuck } from "#given/cluster.ts";
 import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
 import { allTakeEffect, type OutboxProperties, outboxProperties } from "./properties.ts";
 
-/** Checks all guarantees in every schedule of a shop, with these faults. An early timer of the database is a commit at any moment. */
+/**
+ * Checks all guarantees in every schedule of a shop, with these faults. An early timer of the database is a commit at
+ * any moment.
+ */
 export async function check({ explore }: RequirementTools, shop: Shop, faults: Partial<Faults>): Promise<void> {
   expect(await explore(outbox(shop), { ...conditionsOf(faults), ...outboxProperties(shop) })).toHold();
 }

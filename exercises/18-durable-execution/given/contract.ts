@@ -14,11 +14,16 @@ export type Answer = string | boolean | null;
 export interface Flow {
   /** Performs a step and returns the service's response. */
   step(name: StepName, input: Input): Promise<Answer>;
-  /** True if this order takes the new path of a change. A workflow calls it only when none of its steps is in flight. */
+  /**
+   * True if this order takes the new path of a change. A workflow calls it only when none of its steps is in flight.
+   */
   patched(change: string): boolean;
 }
 
-/** The code for one order. It's deterministic: given the same responses, a release requests the same steps in the same sequence. */
+/**
+ * The code for one order. It's deterministic: given the same responses, a release requests the same steps in the same
+ * sequence.
+ */
 export type Workflow = (flow: Flow) => Promise<Answer>;
 
 /** How a run of a workflow ends. */

@@ -123,8 +123,9 @@ export type ReleaseName =
   | "pay-later";
 
 /**
- * A release written as one line, such as `[reserve:book+check-fraud:42 gift?mail:card charge:42]`. Its terms run from left to right. Steps
- * joined by `+` start concurrently, and steps prefixed with `gift?` run only if `patched("gift")` is true.
+ * A release written as one line, such as `[reserve:book+check-fraud:42 gift?mail:card charge:42]`. Its terms run from
+ * left to right. Steps joined by `+` start concurrently, and steps prefixed with `gift?` run only if `patched("gift")`
+ * is true.
  */
 export type Written = `[${string}]`;
 

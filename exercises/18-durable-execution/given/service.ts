@@ -1,4 +1,6 @@
-/** The services. Each executes a step once per idempotency key, and returns the same response to a retry. [Helland07] */
+/**
+ * The services. Each executes a step once per idempotency key, and returns the same response to a retry. [Helland07]
+ */
 import type { Context, NodeId, RequestFor, SingleHandlerNode } from "@workbook/harness";
 import type { Answer, Input, StepName } from "./contract.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The worker. On every start it deploys the next release and runs it in a new instance of your `Execution`. It reports all of the workflow's
- * requests and responses to the checker. Simplified: each worker handles one order.
+ * The worker. On every start it deploys the next release and runs it in a new instance of your `Execution`. It reports
+ * all of the workflow's requests and responses to the checker. Simplified: each worker handles one order.
  */
 import type { Context, Log } from "@workbook/harness";
 import { Execution } from "#submission/execution.ts";

@@ -1,6 +1,7 @@
 /**
- * The monitor of one order. It never reads your records, but keeps its own history of what the workflow requests and receives, and of what
- * reaches the services. A crash can hide whether a record was forced, in which case it accepts both possibilities.
+ * The monitor of one order. It never reads your records, but keeps its own history of what the workflow requests and
+ * receives, and of what reaches the services. A crash can hide whether a record was forced, in which case it accepts
+ * both possibilities.
  */
 import type { Monitor, NodeId, Observed } from "@workbook/harness";
 import type { Answer, Outcome } from "#given/contract.ts";

@@ -58,7 +58,10 @@ const chargedOnce = always(
     count > 1 && { code: "charged-twice", sentence: "the customer is charged twice for one order", subjects: [] },
 );
 
-/** The last guarantee that a requirement checks. A run that breaks a later one is left to the requirements of later steps. */
+/**
+ * The last guarantee that a requirement checks. A run that breaks a later one is left to the requirements of later
+ * steps.
+ */
 type UpTo = (typeof guarantees)[number];
 
 /** The guarantees for each order, and that each order reaches an outcome. */

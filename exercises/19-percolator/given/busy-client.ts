@@ -54,8 +54,8 @@ export class BusyClient extends Client {
 }
 
 /**
- * The transactions of the last client. It takes a snapshot early on, and reads it only after `ms` milliseconds. Then it reads and overwrites
- * every key until it commits, so no lock may be left that stops it.
+ * The transactions of the last client. It takes a snapshot early on, and reads it only after `ms` milliseconds. Then it
+ * reads and overwrites every key until it commits, so no lock may be left that stops it.
  */
 export function planLastClient(keys: readonly string[], ms: number): Plan[] {
   const reads = keys.map((key): Step => ({ kind: "read", key }));

@@ -1,4 +1,7 @@
-/** A client: an application that runs transactions through your `Transaction` class, and reports what it sees to the checker. */
+/**
+ * A client: an application that runs transactions through your `Transaction` class, and reports what it sees to the
+ * checker.
+ */
 import type { Context, Decision, Message } from "@workbook/harness";
 import type { ClientContext, Value } from "./messages.ts";
 import type { Plan, Step } from "./plan.ts";

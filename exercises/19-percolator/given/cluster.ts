@@ -37,8 +37,8 @@ function connect(shards: ShardMap): OpenTransaction {
 }
 
 /**
- * A few clients, each with its name and its plan: `{ T1: "r x, w y 1", T2: "pause, r y" }`. Shard A holds ann, x and z, and shard B holds
- * bob and y.
+ * A few clients, each with its name and its plan: `{ T1: "r x, w y 1", T2: "pause, r y" }`. Shard A holds ann, x and z,
+ * and shard B holds bob and y.
  */
 export const store = defineCluster("store", (plans: Readonly<Record<NodeId, string>>) => {
   const clients = Object.entries(plans).map(([id, plan]): [NodeId, NodeFactory] => [
@@ -78,7 +78,9 @@ export type BusyStore = {
   readonly lookalikes?: boolean;
 };
 
-/** Clients c1, c2, and so on run random transactions on shards s1, s2, and so on. Then the client `last` uses every key. */
+/**
+ * Clients c1, c2, and so on run random transactions on shards s1, s2, and so on. Then the client `last` uses every key.
+ */
 export const busyStore = defineCluster("busy-store", (size: BusyStore) => {
   const { each, width, lastAtMs } = size;
   const keys = Array.from({ length: size.keys }, (_, at) => (size.lookalikes ? lookalike("k", at) : `k${at + 1}`));

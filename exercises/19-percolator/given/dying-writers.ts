@@ -42,7 +42,9 @@ export class DyingWriters {
   }
 }
 
-/** The first request to the oracle gets `startTs`. The second is for the commit timestamp, and the client dies there. */
+/**
+ * The first request to the oracle gets `startTs`. The second is for the commit timestamp, and the client dies there.
+ */
 function createMortalContext(ctx: Context<Message>, startTs: Timestamp, onDeath: () => void): ClientContext<Message> {
   let timestamps = 0;
   const isDead = () => timestamps > 1;

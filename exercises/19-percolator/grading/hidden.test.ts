@@ -16,7 +16,8 @@ requirement(
     const T2 = "w x 2, pause, w z 2; pause, r y, r x";
     await check(tools, { T1: "w x 1, pause, w y 1", T2, T3: "pause, w z 3" }, { crashes: { T1: 1 } });
 
-    // T2 rolls T1.2 back, and then has to roll itself back on the same keys. A duplicate of T1.2's prewrite is still in flight.
+    // T2 rolls T1.2 back, and then has to roll itself back on the same keys. A duplicate of T1.2's prewrite is still in
+    // flight.
     const plans = { T1: "w bob 1; w x 1, w y 1; pause, r x, r y", T2: "w y 2, w x 2, w bob 2" };
     await check(tools, plans, { duplicates: { "T1->A": 1 }, timeouts: { T2: 1 } });
   },

@@ -1,4 +1,7 @@
-/** Concurrent writers whose values are equal. The isolation checker tells versions apart by their values, so it can't judge these. */
+/**
+ * Concurrent writers whose values are equal. The isolation checker tells versions apart by their values, so it can't
+ * judge these.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { always, none } from "@workbook/harness";
 import { fieldsOf } from "@workbook/properties";
@@ -7,7 +10,10 @@ import { store } from "#given/cluster.ts";
 import { type Attempt, listForeignReads, seen } from "./history.ts";
 import { allFinish } from "./properties.ts";
 
-/** In each pair, both transactions write one key. Each also reads a key that the other changes, which shows if they're concurrent. */
+/**
+ * In each pair, both transactions write one key. Each also reads a key that the other changes, which shows if they're
+ * concurrent.
+ */
 const pairs = [
   { T1: "r x, pause, w x 1", T2: "r x, pause, w z 2, w x 1" },
   // Ann already has 100.

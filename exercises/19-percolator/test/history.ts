@@ -15,7 +15,9 @@ import { openingBalances } from "#given/cluster.ts";
 /** A read or a write, as a client reports it. */
 export type Access = Extract<Report, { readonly key: string }>;
 
-/** One transaction. Its clock is the number of commits that clients have seen, which is all that real-time order needs. */
+/**
+ * One transaction. Its clock is the number of commits that clients have seen, which is all that real-time order needs.
+ */
 export interface Attempt {
   readonly client: NodeId;
   readonly accesses: readonly Access[];
@@ -76,8 +78,8 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
 }
 
 /**
- * The transactions, for the isolation checker. One whose client never learned the outcome counts as committed once another has read from it.
- * Aborted ones come first, so that a value that a retry writes again belongs to the retry.
+ * The transactions, for the isolation checker. One whose client never learned the outcome counts as committed once
+ * another has read from it. Aborted ones come first, so that a value that a retry writes again belongs to the retry.
  */
 export function listTransactions({ attempts }: Seen): Transaction[] {
   const all = fieldsOf(attempts).sort(([, left], [, right]) => rank(left) - rank(right));

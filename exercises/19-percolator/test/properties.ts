@@ -28,8 +28,9 @@ const rightTotal = always("a right total", seen, ({ attempts }) => {
 });
 
 /**
- * Finds a fractured read: a transaction sees one write of another, and an older value where that one wrote too. A value is certainly
- * older if it's the initial one. If two writers of both keys show on one key each, one of them is fractured, whichever came first.
+ * Finds a fractured read: a transaction sees one write of another, and an older value where that one wrote too. A value
+ * is certainly older if it's the initial one. If two writers of both keys show on one key each, one of them is
+ * fractured, whichever came first.
  */
 function diagnoseFracturedRead({ attempts }: Seen): Diagnosis | undefined {
   const all = fieldsOf(attempts);
@@ -58,7 +59,10 @@ function diagnoseFracturedRead({ attempts }: Seen): Diagnosis | undefined {
   return undefined;
 }
 
-/** Snapshot isolation permits write skew (G2) and nothing else. With an oracle, a snapshot also includes every earlier commit. [Adya99] */
+/**
+ * Snapshot isolation permits write skew (G2) and nothing else. With an oracle, a snapshot also includes every earlier
+ * commit. [Adya99]
+ */
 function isForbidden(name: AnomalyName): boolean {
   return !name.startsWith("G2");
 }

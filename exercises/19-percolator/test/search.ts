@@ -23,8 +23,8 @@ export function auditAfter(account: string): string {
 }
 
 /**
- * Checks every schedule of some clients under these faults. No history has an anomaly, every client that's up finishes, a read-only
- * transaction never aborts, and in some schedule each client commits.
+ * Checks every schedule of some clients under these faults. No history has an anomaly, every client that's up finishes,
+ * a read-only transaction never aborts, and in some schedule each client commits.
  *
  * @param plans each client's transactions, in the notation of `given/plan.ts`
  * @param mustCommit further transactions that may not abort
@@ -40,8 +40,8 @@ export async function check(
     network: "multiset",
     faults: { ...none, ...faults },
     deliverAfterRestart,
-    // A client that sends many requests at once has far more schedules than the reference, and is then tested with random runs.
-    // Executions take most of the time here, and the reference needs less than half of these.
+    // A client that sends many requests at once has far more schedules than the reference, and is then tested with
+    // random runs. Executions take most of the time here, and the reference needs less than half of these.
     bound: { states: 120_000, executions: 3_000 },
     always: [...safety, neverAborts([...mustCommit, ...clients.flatMap((id) => listReadOnly(id, plans[id]!))])],
     sometimes: clients.map((client) => canCommit(client)),

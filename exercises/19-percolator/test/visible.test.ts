@@ -1,4 +1,7 @@
-/** The visible requirements, in the order of the steps. `given/plan.ts` explains the notation. A client that crashes never comes back. */
+/**
+ * The visible requirements, in the order of the steps. `given/plan.ts` explains the notation. A client that crashes
+ * never comes back.
+ */
 import { requirement } from "@workbook/grading";
 import { calm, constant } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -86,7 +89,8 @@ requirement(
     // The primary key has a newer version by the time that somebody asks about the crashed transaction.
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, r x, w x 2; r x, r y" }, faults);
 
-    // A lock may expire by a shard's timer, which a search can postpone beyond any number of retries. A simulation keeps the time.
+    // A lock may expire by a shard's timer, which a search can postpone beyond any number of retries. A simulation
+    // keeps the time.
     const result = await tools.simulate(store({ T1: "w x 1, w y 1", T2: "pause, w y 2, retry" }), {
       seeds: 30,
       latency: constant(1),

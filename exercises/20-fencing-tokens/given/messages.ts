@@ -66,7 +66,10 @@ export type ToStorage = Read | Write;
 /** The reply to a request. */
 export type Reply<R extends Message> = ReplyTo<Extract<ToLeases | ToStorage, { readonly type: R["type"] }>>;
 
-/** Does a job's work, which can take a long time, and returns the list with the job's entry. It never adds an entry twice. */
+/**
+ * Does a job's work, which can take a long time, and returns the list with the job's entry. It never adds an entry
+ * twice.
+ */
 export type Job = (entries: Entries) => Promise<Entries>;
 
 /**

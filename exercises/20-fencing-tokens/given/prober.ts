@@ -1,4 +1,7 @@
-/** A client that sends the lease service random requests at random times, and waits for each reply so that the checker can see it. */
+/**
+ * A client that sends the lease service random requests at random times, and waits for each reply so that the checker
+ * can see it.
+ */
 import type { Context } from "@workbook/harness";
 import { leaseMs, retryMs, type Token, type ToLeases } from "./messages.ts";
 

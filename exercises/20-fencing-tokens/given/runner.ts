@@ -1,4 +1,6 @@
-/** The process around your `Worker`. It passes jobs to `run`, one at a time, and reports their progress to the checker. */
+/**
+ * The process around your `Worker`. It passes jobs to `run`, one at a time, and reports their progress to the checker.
+ */
 import type { Context, Message } from "@workbook/harness";
 import type { Entries, Job, WorkerContext } from "./messages.ts";
 

@@ -12,7 +12,10 @@ import { outage, sampledSafety } from "../test/search.ts";
 const faultsMs = 20_000;
 const healingMs = 200_000;
 
-/** Delayed duplicates arrive in the middle of the healing phase. One more worker starts after that, and must find every entry. */
+/**
+ * Delayed duplicates arrive in the middle of the healing phase. One more worker starts after that, and must find every
+ * entry.
+ */
 const lastAtMs = faultsMs + 0.6 * healingMs;
 
 type Size = { readonly workerCount: number; readonly jobsPerWorker: number; readonly workMs: number };

@@ -1,8 +1,9 @@
 /**
  * Checks each reply of the lease service against a timed model of a lease.
  *
- * The rules leave the service some choices, and a request that isn't a pending call gets no reply that would show them. So the model keeps
- * bounds: until when the lease must be held, and until when it may be. A reply is wrong only if no correct service could have sent it.
+ * The rules leave the service some choices, and a request that isn't a pending call gets no reply that would show them.
+ * So the model keeps bounds: until when the lease must be held, and until when it may be. A reply is wrong only if no
+ * correct service could have sent it.
  */
 import type { Diagnosis, NodeId } from "@workbook/harness";
 import { type Granted, leaseMs, type Reply, type Token, type ToLeases } from "#given/messages.ts";
@@ -34,7 +35,10 @@ interface Model {
   readonly lease?: Lease | undefined;
   /** The latest time at which a lease that no reply has shown may have begun. */
   readonly unseenFromMs?: number | undefined;
-  /** The clients that a service with a queue may keep the lease for, each with the earliest time at which it can have become theirs. */
+  /**
+   * The clients that a service with a queue may keep the lease for, each with the earliest time at which it can have
+   * become theirs.
+   */
   readonly waiters: Readonly<Record<NodeId, number>>;
   /** Whether the service has restarted since the latest grant. */
   readonly hasRestarted?: boolean;

@@ -1,4 +1,7 @@
-/** The guarantees of leases and fencing, stated in terms of the runners' reports and the messages that the lesson prescribes. */
+/**
+ * The guarantees of leases and fencing, stated in terms of the runners' reports and the messages that the lesson
+ * prescribes.
+ */
 import { always, type Diagnosis, eventually, type Goal, type Monitor, type NodeId } from "@workbook/harness";
 import type { Entries, Token, Write } from "#given/messages.ts";
 import { invariant, messageOf, reportOf, type Verdict } from "./monitors.ts";
@@ -44,7 +47,10 @@ type Lease = { readonly holder: NodeId; readonly token: Token };
 /** The lease, and whether the service's last chance to end it was the release of another token, rather than a timer. */
 type Tenure = Verdict & { readonly lease?: Lease; readonly isAfterStaleRelease?: true };
 
-/** The lease changes hands only by a release, and only its holder works. This holds only in runs in which no lease has to expire. */
+/**
+ * The lease changes hands only by a release, and only its holder works. This holds only in runs in which no lease has
+ * to expire.
+ */
 export const oneHolder = invariant<Tenure>("one holder at a time", {
   watches: ["send", "deliver", "emit", "timer"],
   initial: () => ({}),
@@ -122,7 +128,10 @@ export const noStaleRenewal = invariant<Tokens>("no stale renewal", {
   },
 });
 
-/** The storage rejects a token only if it has seen a higher one. Use it without duplicates, which a storage may reject too. */
+/**
+ * The storage rejects a token only if it has seen a higher one. Use it without duplicates, which a storage may reject
+ * too.
+ */
 export const noNeedlessRejection = invariant<Tokens>("no needless rejection", {
   watches: ["send", "deliver"],
   initial: () => ({ highest: 0 }),

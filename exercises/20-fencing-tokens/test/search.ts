@@ -1,8 +1,8 @@
 /**
  * The searches and simulations that the requirements share.
  *
- * A lease service may compare `ctx.now()` with a deadline, and in a search its clock then stands still. So wherever a lease has to
- * expire, a search checks only safety, and a simulation checks both safety and liveness.
+ * A lease service may compare `ctx.now()` with a deadline, and in a search its clock then stands still. So wherever a
+ * lease has to expire, a search checks only safety, and a simulation checks both safety and liveness.
  */
 import type { RequirementTools } from "@workbook/grading";
 import { type Always, type Faults, none } from "@workbook/harness";
@@ -40,10 +40,12 @@ export async function search(
   const result = await explore(workers(workload), {
     network: "multiset",
     faults: { ...none, ...faults },
-    // A worker that takes a new lease after each timeout has endlessly many tokens, and is then tested with random runs.
+    // A worker that takes a new lease after each timeout has endlessly many tokens, and is then tested with random
+    // runs.
     bound: { states: 30_000, executions: 3_000 },
     always,
-    // A search ignores the lengths of timers, so a lease that is kept for a waiter could expire before each of its retries.
+    // A search ignores the lengths of timers, so a lease that is kept for a waiter could expire before each of its
+    // retries.
     possible: faults ? [] : [{ ...allFinish(assignJobs(workload)), kind: "possible" }],
   });
   expect(result).toHold();
@@ -98,7 +100,10 @@ export function checkTakeover(tools: RequirementTools, workMs = 0): Promise<void
   return sample(tools, { ...pair, workMs, lastAtMs: 500 }, [tokensGrow], { seeds: 12, faults, survivors: ["w2"] });
 }
 
-/** Checks that w1 finishes its second job if w2 dies while it waits, since a service with a queue may keep the lease for w2. */
+/**
+ * Checks that w1 finishes its second job if w2 dies while it waits, since a service with a queue may keep the lease for
+ * w2.
+ */
 export function checkDeadWaiter(tools: RequirementTools): Promise<void> {
   const workload = { jobs: [2, 1], workMs: 1_000, lastAtMs: 300 };
   const faults = { crash: { w2: 0.6 }, outage: constant(Infinity) };
@@ -117,7 +122,10 @@ export function checkRenewals(tools: RequirementTools, workload: Workload, sampl
   return sample(tools, workload, [...sampledSafety, keepsRenewing(workload.workMs ?? 0)], sampling);
 }
 
-/** Checks the lease service's replies to random requests. A single client shows a needless `busy`, which a queue could excuse with two. */
+/**
+ * Checks the lease service's replies to random requests. A single client shows a needless `busy`, which a queue could
+ * excuse with two.
+ */
 export async function probe({ simulate }: RequirementTools, faults?: Partial<Swarm>): Promise<void> {
   for (const clients of [1, 2]) {
     const result = await simulate(probers({ clients }), {

@@ -1,6 +1,6 @@
 /**
- * Checks each reply of the storage against a model of its fence and its list. A request without a reply may or may not have taken effect,
- * so the model keeps a lower and an upper bound on both. Its state is too large for a search.
+ * Checks each reply of the storage against a model of its fence and its list. A request without a reply may or may not
+ * have taken effect, so the model keeps a lower and an upper bound on both. Its state is too large for a search.
  */
 import type { Diagnosis } from "@workbook/harness";
 import type { Entries, Reply, Token, ToStorage } from "#given/messages.ts";
@@ -14,7 +14,10 @@ interface Model extends Verdict {
   /** The entries that the list must have, and those that it may have. */
   readonly required: Entries;
   readonly allowed: Entries;
-  /** The request that the storage is handling, and whether it's newer than all before it. A storage may reject a duplicate. */
+  /**
+   * The request that the storage is handling, and whether it's newer than all before it. A storage may reject a
+   * duplicate.
+   */
   readonly request?: ToStorage | undefined;
   readonly isNew?: boolean;
 }

@@ -1,4 +1,7 @@
-/** What a worker owes its lease in a simulation: it uses only tokens that it was granted, and it renews for as long as its job runs. */
+/**
+ * What a worker owes its lease in a simulation: it uses only tokens that it was granted, and it renews for as long as
+ * its job runs.
+ */
 import type { Always, Diagnosis, NodeId, Observed } from "@workbook/harness";
 import { leaseMs, type Token } from "#given/messages.ts";
 import { type Clock, formatMs, invariant, messageOf, reportOf, type Verdict } from "./monitors.ts";
@@ -69,7 +72,8 @@ function findSilentWorker({ byWorker }: Attempts, clock: Clock): Diagnosis | und
 function followWorker(attempt: Attempt | undefined, event: Observed, nowMs: number, workMs: number) {
   const message = messageOf(event);
   if (message?.type === "acquire") {
-    // With a service that extends the holder's lease on `acquire`, this may be a renewal. Either way, the count starts over.
+    // With a service that extends the holder's lease on `acquire`, this may be a renewal. Either way, the count starts
+    // over.
     return { activeMs: nowMs, renewedMs: nowMs, renewedBeforeMs: nowMs };
   }
   if (!attempt || event.kind === "crash") return undefined;
@@ -104,8 +108,9 @@ function followService(state: Attempts, event: Observed, nowMs: number): Attempt
 }
 
 /**
- * A worker whose job is running doesn't fall silent for a whole lease, unless it has reason to think that the lease is gone. A monitor can't
- * see a reply arrive, so use this only where the service never pauses, and its replies are neither lost nor duplicated.
+ * A worker whose job is running doesn't fall silent for a whole lease, unless it has reason to think that the lease is
+ * gone. A monitor can't see a reply arrive, so use this only where the service never pauses, and its replies are
+ * neither lost nor duplicated.
  *
  * @param workMs how long each job takes
  */
@@ -159,8 +164,8 @@ export function survivesOneLoss(workMs: number): Always {
 }
 
 /**
- * A worker stops renewing a lease that it has released. A loop may send a last renewal before it notices, so it gets a lease's time for that.
- * Use this only without faults, where no renewal is retransmitted.
+ * A worker stops renewing a lease that it has released. A loop may send a last renewal before it notices, so it gets a
+ * lease's time for that. Use this only without faults, where no renewal is retransmitted.
  */
 export const stopsRenewing = invariant<Verdict & { readonly releasedMs: Readonly<Record<Token, number>> }>(
   "renewals end with the job",

@@ -1,4 +1,7 @@
-/** The clusters for this exercise. Group A has the replicas A1, A2 and so on, which lead in that order, and the log logA. */
+/**
+ * The clusters for this exercise. Group A has the replicas A1, A2 and so on, which lead in that order, and the log
+ * logA.
+ */
 import { defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "#submission/coordinator.ts";
 import { Participant } from "#submission/participant.ts";
@@ -145,7 +148,10 @@ export function listReplicas({ groups, replicas }: BusyStore): NodeId[] {
   return names.flatMap((group) => nameReplicas(group, replicas));
 }
 
-/** Clients u1, u2 and so on run transactions while every group changes its leader. Then the client `last` reads every key. */
+/**
+ * Clients u1, u2 and so on run transactions while every group changes its leader. Then the client `last` reads every
+ * key.
+ */
 export const busyStore = defineCluster("busy-store", (size: BusyStore) => {
   const scripts: Record<NodeId, string> = {};
   for (let client = 0; client < size.clients; client++) scripts[`u${client + 1}`] = writeScript(client, size);

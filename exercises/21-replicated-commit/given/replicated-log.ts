@@ -1,4 +1,6 @@
-/** A group's replicated log. This one node stands for a consensus protocol and a majority of the group's disks. [Raft14] */
+/**
+ * A group's replicated log. This one node stands for a consensus protocol and a majority of the group's disks. [Raft14]
+ */
 import type { Context, Message, Node, NodeId, Plain } from "@workbook/harness";
 import type { Append, Elected, LogReply, Read } from "./messages.ts";
 
@@ -14,7 +16,9 @@ export type Elections = {
   readonly notices: number;
 };
 
-/** Accepts requests only from the current leader, and makes each replica the leader in turn. It never tells the old one. */
+/**
+ * Accepts requests only from the current leader, and makes each replica the leader in turn. It never tells the old one.
+ */
 export class ReplicatedLog implements Node<Append<Message & Plain> | Read> {
   readonly ctx: Context<Elected>;
   readonly elections: Elections;

@@ -1,6 +1,6 @@
 /**
- * The notation for what a scripted node does, such as `begin T1 ann=70 bob=130; get ann, get bob`. Semicolons separate phases. The node
- * sends all requests of a phase at once, and starts the next phase when it has their responses.
+ * The notation for what a scripted node does, such as `begin T1 ann=70 bob=130; get ann, get bob`. Semicolons separate
+ * phases. The node sends all requests of a phase at once, and starts the next phase when it has their responses.
  *
  * | action | what the node does |
  * | --- | --- |

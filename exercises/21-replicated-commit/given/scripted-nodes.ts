@@ -22,7 +22,10 @@ interface Addressed {
   readonly request: Begin | Inquire | Get | Prepare;
 }
 
-/** Sends each request to all replicas of a group, because it doesn't know the leader, and retransmits it until one responds. */
+/**
+ * Sends each request to all replicas of a group, because it doesn't know the leader, and retransmits it until one
+ * responds.
+ */
 export class Client {
   readonly ctx: Context<Message>;
   readonly replicas: Membership["replicas"];
@@ -108,7 +111,10 @@ function isResponseTo(request: Addressed["request"], message: FromReplica): bool
   return message.type === "decision" && message.tx === request.tx;
 }
 
-/** A coordinator of group A that never fails, and that also reads keys. It repeats its decisions with every retransmission. */
+/**
+ * A coordinator of group A that never fails, and that also reads keys. It repeats its decisions with every
+ * retransmission.
+ */
 export class ScriptedCoordinator extends Client {
   /** What the first vote on each transaction calls for. */
   readonly verdicts: Record<Tx, Decision> = {};

@@ -52,7 +52,10 @@ function diagnoseUninformed({ parties, firsts }: Audience): Diagnosis | undefine
   return undefined;
 }
 
-/** For searches without faults or failovers: the client, and each group that votes Yes, is sent the decision without having to ask. */
+/**
+ * For searches without faults or failovers: the client, and each group that votes Yes, is sent the decision without
+ * having to ask.
+ */
 export const announcesToAll: Goal = eventually(
   "an announcement to everyone",
   audience,

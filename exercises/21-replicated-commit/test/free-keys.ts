@@ -1,4 +1,7 @@
-/** A monitor that finds a No for a key that is certainly free. Reads alone would miss a leaked lock, since they may ignore it. */
+/**
+ * A monitor that finds a No for a key that is certainly free. Reads alone would miss a leaked lock, since they may
+ * ignore it.
+ */
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Prepare, Tx } from "#given/messages.ts";

@@ -1,4 +1,7 @@
-/** A monitor that follows the votes, decisions and reads that nodes send, and notes the first message that breaks a guarantee. */
+/**
+ * A monitor that follows the votes, decisions and reads that nodes send, and notes the first message that breaks a
+ * guarantee.
+ */
 import type { Decision, Diagnosis, Monitor, NodeId } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Announcement, Get, Group, Tx, Value, Vote, Write } from "#given/messages.ts";

@@ -56,7 +56,10 @@ function forbidAborts(monitor: typeof aborts): Always {
 /** For a single transaction with a scripted coordinator, where no timer is a reason to abort. */
 export const neverAborts: Always = forbidAborts({ ...aborts, watches: ["send"] });
 
-/** For other searches without conflicts. Timers fire in any order, so code that batches its appends on a timer may be too slow to commit. */
+/**
+ * For other searches without conflicts. Timers fire in any order, so code that batches its appends on a timer may be
+ * too slow to commit.
+ */
 export const abortsOnlyIfSlow: Always = forbidAborts(aborts);
 
 /** For each scripted node, what it has last asked for, or `done`. */

@@ -19,7 +19,8 @@ const lossy: Swarm = { ...calm, drop: 0.15, duplicate: 0.3, outage: constant(Inf
 const noExtremes = { delayedDuplicate: 0, sleepMs: 0 };
 
 function createTrial(params: Workload, faults: Partial<Swarm>, invariants: readonly Always[]) {
-  // Before step 9, only a scripted coordinator can get a key unlocked, so a reader may wait in vain once that has finished.
+  // Before step 9, only a scripted coordinator can get a key unlocked, so a reader may wait in vain once that has
+  // finished.
   const isScripted = "coordinator" in params.scripts;
   const goals = isScripted ? [allFinish(["coordinator"])] : [resolvesDoubts, allFinish(Object.keys(params.scripts))];
   return {

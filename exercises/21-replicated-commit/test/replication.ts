@@ -1,4 +1,7 @@
-/** Properties that tie a replica's responses to its log. They fail at the unsafe response, whether or not a failover exposes it later. */
+/**
+ * Properties that tie a replica's responses to its log. They fail at the unsafe response, whether or not a failover
+ * exposes it later.
+ */
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import { coordinatorGroup, type Group } from "#given/messages.ts";

@@ -14,8 +14,8 @@ import { type ParticipantAlone, participantAlone, type Store, store } from "#giv
 import { allFinish, canCommit, safety } from "./properties.ts";
 
 /**
- * Checks every schedule of your participant with a scripted coordinator. All safety properties hold, every request gets a response, and
- * T1 can commit unless the script aborts it.
+ * Checks every schedule of your participant with a scripted coordinator. All safety properties hold, every request gets
+ * a response, and T1 can commit unless the script aborts it.
  *
  * @param faults the faults besides the failovers
  * @param properties further invariants and liveness goals

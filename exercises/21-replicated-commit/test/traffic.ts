@@ -19,7 +19,10 @@ export function groupOfNode(node: NodeId): Group {
   return isReplica(node) ? node.charAt(0) : node.replace(/^log/, "");
 }
 
-/** Whether a replica's term is over, given the one that its group has last elected. They lead in the order of their numbers. */
+/**
+ * Whether a replica's term is over, given the one that its group has last elected. They lead in the order of their
+ * numbers.
+ */
 export function isDeposed(replica: NodeId, elected: NodeId | undefined): boolean {
   return elected !== undefined && Number(replica.slice(1)) < Number(elected.slice(1));
 }

@@ -1,4 +1,7 @@
-/** The visible requirements, in the order of the steps. `given/script.ts` explains the notation. A replica that crashes never comes back. */
+/**
+ * The visible requirements, in the order of the steps. `given/script.ts` explains the notation. A replica that crashes
+ * never comes back.
+ */
 
 import { requirement } from "@workbook/grading";
 import { announcesToAll, resolvesDoubts } from "./announcements.ts";

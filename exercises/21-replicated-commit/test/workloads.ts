@@ -1,6 +1,7 @@
 /**
- * Generates short workloads. Each runs a few transactions, and then audits the result: it repeats old requests, reads the keys, and writes
- * again. Records can have any format, so the way to judge a log is to elect a successor and audit that.
+ * Generates short workloads. Each runs a few transactions, and then audits the result: it repeats old requests, reads
+ * the keys, and writes again. Records can have any format, so the way to judge a log is to elect a successor and audit
+ * that.
  */
 import type { NodeId } from "@workbook/harness";
 import type { Rng } from "@workbook/simulator";
@@ -50,7 +51,10 @@ function interleave<T>(rng: Rng, sequences: readonly (readonly T[])[]): T[] {
   return sequences.flat().flatMap(() => rng.oneOf(queues.filter(({ length }) => length > 0)).splice(0, 1));
 }
 
-/** Up to two elections while the transactions run, and often one between them and the audit. Not always, because it wipes leaked locks. */
+/**
+ * Up to two elections while the transactions run, and often one between them and the audit. Not always, because it
+ * wipes leaked locks.
+ */
 function pickElections(rng: Rng): number[] {
   const times = rng.list(rng.oneOf([0, 1, 1, 2]), () => 1 + rng.below(rng.oneOf([300, 1_200])));
   if (times.length < 2 && rng.happens(0.6)) times.push(2 * faultsMs);
@@ -79,7 +83,10 @@ export function generateForParticipant(rng: Rng, hasElections: boolean): Workloa
   return { scripts, elections: { A: hasElections ? pickElections(rng) : [] }, calmAtMs: faultsMs };
 }
 
-/** Three writers of one key, each of which comes just after an append of the last one's outcome would time out. A successor is then audited. */
+/**
+ * Three writers of one key, each of which comes just after an append of the last one's outcome would time out. A
+ * successor is then audited.
+ */
 export function createHandovers(): Workload {
   const writers = [1, 2, 3].map((number) => fates.committed(`T${number}`, `ann=${number}`));
   const history = writers.join(`; pause ${appendTimeoutMs + 20}; `);

@@ -36,7 +36,8 @@ export function planCustomers(market: Market): Map<NodeId, Plan> {
   }
 
   if (laterMs !== undefined) {
-    // A design may clean up only when somebody asks, and refuse that request. It may have to do so at each provider in turn.
+    // A design may clean up only when somebody asks, and refuse that request. It may have to do so at each provider in
+    // turn.
     const maxRefusals = 3;
     const maxTrips = maxRefusals * (Math.min(seats, rooms) + 1);
     // She pauses after a booking too, so that she doesn't compete with her own last trip.

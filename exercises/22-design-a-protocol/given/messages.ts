@@ -11,7 +11,10 @@ export type Answer =
   | { readonly type: "booked"; readonly trip: Trip }
   | { readonly type: "refused"; readonly trip: Trip };
 
-/** A log record of the airline or the hotel. Once it's on stable storage, one seat or room is sold for good. It may have more fields. */
+/**
+ * A log record of the airline or the hotel. Once it's on stable storage, one seat or room is sold for good. It may have
+ * more fields.
+ */
 export type Sale = { readonly type: "sale"; readonly trip: Trip };
 
 /** How long a customer waits before repeating a request. It's a good length for your own timers too. */

@@ -1,8 +1,8 @@
 /**
  * The searches and simulations that the requirements share.
  *
- * Searches check rules 1 to 3. Rules 4 and 5 need a clock, so simulations check those: in a search, the later customer could come before a
- * provider's timer has fired, and a correct design may then refuse her.
+ * Searches check rules 1 to 3. Rules 4 and 5 need a clock, so simulations check those: in a search, the later customer
+ * could come before a provider's timer has fired, and a correct design may then refuse her.
  */
 import type { RequirementTools } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
@@ -42,7 +42,8 @@ export async function search(
       faults: { ...none, ...faults },
       bound: { states: 100_000, executions: 2_000 },
       always: safety,
-      // A search ignores the lengths of different nodes' timers, so a design that starts over could lose the same race forever.
+      // A search ignores the lengths of different nodes' timers, so a design that starts over could lose the same race
+      // forever.
       possible: liveness.map((goal) => ({ ...goal, kind: "possible" })),
     });
     expect(result).toHold();
@@ -57,7 +58,10 @@ export function restarting(crashes: Readonly<Record<string, number>>): Partial<F
 const latency = uniform(1, 10);
 const healingMs = 20_000;
 
-/** A simulation that ends with the later customer. She comes just after the delayed duplicates, which arrive in the middle of the healing phase. */
+/**
+ * A simulation that ends with the later customer. She comes just after the delayed duplicates, which arrive in the
+ * middle of the healing phase.
+ */
 export function withLaterCustomer(earlier: Market, faults: Partial<Swarm>, faultsMs = 8_000) {
   const market = { ...earlier, laterMs: faultsMs + healingMs / 2 + 1_000 };
   const { safety, liveness, nothingStaysReserved } = createProperties(market);

@@ -1,4 +1,7 @@
-/** The storage of one shard: the versions of an account's balance, and its lock. It uses whatever timestamps you give it. */
+/**
+ * The storage of one shard: the versions of an account's balance, and its lock. It uses whatever timestamps you give
+ * it.
+ */
 import type { Log } from "@workbook/harness";
 import type { Timestamp } from "./messages.ts";
 

@@ -1,4 +1,6 @@
-/** Retransmits a gateway's requests until they're served. Its state is in a closure, which keeps it out of the diagrams. */
+/**
+ * Retransmits a gateway's requests until they're served. Its state is in a closure, which keeps it out of the diagrams.
+ */
 import type { Context, NodeId } from "@workbook/harness";
 import type { Busy, Reply, Request } from "./messages.ts";
 import type { Numbered } from "./server.ts";
@@ -19,7 +21,10 @@ interface Pending {
 
 const retryMs = 300;
 
-/** Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if a shard's handlers await. */
+/**
+ * Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if a shard's
+ * handlers await.
+ */
 export function createChannel(ctx: Context): Channel {
   const pending = new Map<number, Pending>();
   let lastOp = 0;

@@ -1,4 +1,7 @@
-/** A person, and the process around their `Gateway`. It runs their jobs in order, makes their phone calls, and reports to the checker. */
+/**
+ * A person, and the process around their `Gateway`. It runs their jobs in order, makes their phone calls, and reports
+ * to the checker.
+ */
 import type { Context, NodeId } from "@workbook/harness";
 import { type Channel, createChannel } from "./channel.ts";
 import type { Balances, Busy, GatewayContext, Payment, Reply, Request } from "./messages.ts";

@@ -1,4 +1,6 @@
-/** The clusters for this exercise: people who each use your `Gateway`, servers that each run your `Shard`, and the time. */
+/**
+ * The clusters for this exercise: people who each use your `Gateway`, servers that each run your `Shard`, and the time.
+ */
 import { type ClusterShape, defineCluster, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Gateway } from "#submission/gateway.ts";
 import { Shard } from "#submission/shard.ts";

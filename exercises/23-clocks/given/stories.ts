@@ -8,8 +8,8 @@ export type Plan = Readonly<Record<NodeId, readonly Job[]>>;
 type Timing = Omit<Job, "shards" | "payment">;
 
 /**
- * Payment T1 moves $1, T2 moves $2, T3 moves $4, and so on, so a balance tells which payments it includes. The money goes to the last
- * shard. With two, it comes from the first, and otherwise it's a deposit into each.
+ * Payment T1 moves $1, T2 moves $2, T3 moves $4, and so on, so a balance tells which payments it includes. The money
+ * goes to the last shard. With two, it comes from the first, and otherwise it's a deposit into each.
  */
 function pay(number: number, shards: readonly NodeId[], timing?: Timing): Job {
   const amount = 2 ** (number - 1);

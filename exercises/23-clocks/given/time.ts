@@ -1,13 +1,14 @@
 /**
- * The node `time` plays every node's clock, because only it knows the true time and each clock's offset. It isn't a service of the
- * database. Time passes only when somebody waits, which is the worst case for clock skew, and keeps a search finite.
+ * The node `time` plays every node's clock, because only it knows the true time and each clock's offset. It isn't a
+ * service of the database. Time passes only when somebody waits, which is the worst case for clock skew, and keeps a
+ * search finite.
  */
 import type { Context, NodeId } from "@workbook/harness";
 import { type Clock, epsilonMs, type Interval, type Timestamp } from "./messages.ts";
 
 /**
- * How far a clock is ahead of the true time. A list has the offset for each use in turn, and its last one stays. An erratic clock gets a
- * random one each time.
+ * How far a clock is ahead of the true time. A list has the offset for each use in turn, and its last one stays. An
+ * erratic clock gets a random one each time.
  */
 export type Offset = number | readonly number[] | "erratic";
 

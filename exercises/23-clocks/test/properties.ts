@@ -46,7 +46,9 @@ interface Statement {
   readonly addsUp: boolean;
 }
 
-/** The amounts are distinct powers of two, so the lowest bit of what's left decides whether the next one is included. */
+/**
+ * The amounts are distinct powers of two, so the lowest bit of what's left decides whether the next one is included.
+ */
 function explainBalance({ payments }: History, shard: NodeId, balance: number): Statement {
   const entries = Object.entries(payments)
     .flatMap(([tx, changes]) =>

@@ -3,7 +3,9 @@ import type { Context, NodeId } from "@workbook/harness";
 import { forceProvided, readProvided } from "./log.ts";
 import type { AnyMessage } from "./messages.ts";
 
-/** A message on the network. A reply's `answersAsk` is its request's `askId`, which stays the same in a retransmission. */
+/**
+ * A message on the network. A reply's `answersAsk` is its request's `askId`, which stays the same in a retransmission.
+ */
 export type Envelope = AnyMessage & { readonly askId?: string; readonly answersAsk?: string };
 
 /** How long a node waits for a reply. */
@@ -27,7 +29,9 @@ function countIncarnation({ log, restarted }: Context): number {
   return readProvided(log, "restarted").length;
 }
 
-/** Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if handlers await. */
+/**
+ * Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if handlers await.
+ */
 export function createChannel(ctx: Context): Channel {
   const pending = new Map<string, Pending>();
   let incarnation: number | undefined;
@@ -58,7 +62,10 @@ export function createChannel(ctx: Context): Channel {
   };
 }
 
-/** Sends what a handler has returned, which needn't be a message. Without an `askId`, the harness does that for a `ctx.call`. */
+/**
+ * Sends what a handler has returned, which needn't be a message. Without an `askId`, the harness does that for a
+ * `ctx.call`.
+ */
 export function sendReply(ctx: Context<AnyMessage>, to: NodeId, askId: string | undefined, value: unknown): unknown {
   if (askId === undefined) return value ?? null;
 

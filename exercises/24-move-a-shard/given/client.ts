@@ -15,7 +15,10 @@ export type Job = {
   readonly aborts?: boolean;
   /** The job begins with a lookup, or with the routes of epoch 0, as it would on a server that has long been idle. */
   readonly route?: "fresh" | "old";
-  /** The number of an earlier job, whose requests this one sends again. It has to get the same result, and change nothing. */
+  /**
+   * The number of an earlier job, whose requests this one sends again. It has to get the same result, and change
+   * nothing.
+   */
   readonly repeats?: number;
   /** A pause before the job. */
   readonly delayMs?: number;

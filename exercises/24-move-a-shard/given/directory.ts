@@ -1,4 +1,6 @@
-/** The directory: a durable register with compare-and-set for each range's route, as you'd keep in etcd or ZooKeeper. */
+/**
+ * The directory: a durable register with compare-and-set for each range's route, as you'd keep in etcd or ZooKeeper.
+ */
 import type { Context, NodeId } from "@workbook/harness";
 import { type Envelope, sendReply } from "./channel.ts";
 import { forceProvided, readProvided } from "./log.ts";

@@ -1,4 +1,6 @@
-/** Connects one of your classes to the network: it passes each message to a handler, and sends back what that returns. */
+/**
+ * Connects one of your classes to the network: it passes each message to a handler, and sends back what that returns.
+ */
 import type { Context, NodeId } from "@workbook/harness";
 import { type Channel, createChannel, type Envelope, retryTimer, sendReply } from "./channel.ts";
 import { OwnLog } from "./log.ts";

@@ -50,7 +50,10 @@ export type Lookup = { readonly type: "lookup"; readonly range: Range };
 /** Compare-and-set: if the range is still at `epoch`, it gets this owner and the next epoch. */
 export type Swap = { readonly type: "swap"; readonly range: Range; readonly epoch: number; readonly owner: NodeId };
 
-/** The route after a lookup or a swap. `swapped` is true if this very delivery changed it, and so false for a retransmission. */
+/**
+ * The route after a lookup or a swap. `swapped` is true if this very delivery changed it, and so false for a
+ * retransmission.
+ */
 export type RouteReply = Route & { readonly type: "route"; readonly range: Range; readonly swapped: boolean };
 
 /** Any message. One of type `copy` or `catchUp` goes to the receiver's `onCopy` or `onCatchUp`. */

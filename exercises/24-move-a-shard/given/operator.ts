@@ -1,4 +1,7 @@
-/** The process around your `Mover`. It calls `move` for one destination after another, and repeats a call that a crash has cut short. */
+/**
+ * The process around your `Mover`. It calls `move` for one destination after another, and repeats a call that a crash
+ * has cut short.
+ */
 import type { Context, NodeId } from "@workbook/harness";
 import type { Envelope } from "./channel.ts";
 import { createEndpoint, type Endpoint, type Handlers } from "./endpoint.ts";

@@ -1,9 +1,14 @@
-/** The storage engine of a shard. It deduplicates, prepares and commits, but it has no idea which ranges the shard owns. */
+/**
+ * The storage engine of a shard. It deduplicates, prepares and commits, but it has no idea which ranges the shard owns.
+ */
 import { canonical, type Log } from "@workbook/harness";
 import { forceProvided, readProvided } from "./log.ts";
 import type { Busy, Range, Request, Result } from "./messages.ts";
 
-/** An account. Each write gets a version above all others that the store has in its range. A delete leaves the balance `null`. */
+/**
+ * An account. Each write gets a version above all others that the store has in its range. A delete leaves the balance
+ * `null`.
+ */
 export type Row = { readonly key: string; readonly balance: number | null; readonly version: number };
 
 /** The result of an `add`, `delete` or `prepare`, which a retry gets again. */

@@ -1,4 +1,6 @@
-/** Rule 4. The bulk copy is recognized by the balance of a row that nobody writes, so its messages may have any shape. */
+/**
+ * Rule 4. The bulk copy is recognized by the balance of a row that nobody writes, so its messages may have any shape.
+ */
 import {
   type Always,
   always,

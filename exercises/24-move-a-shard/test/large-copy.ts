@@ -1,4 +1,7 @@
-/** Rule 4 for a copy of several pages. It's for simulations without faults, in which x moves from a to b, and x1 is its only row that changes. */
+/**
+ * Rule 4 for a copy of several pages. It's for simulations without faults, in which x moves from a to b, and x1 is its
+ * only row that changes.
+ */
 import { type Always, always, type Diagnosis, type Monitor, type Observed } from "@workbook/harness";
 import { listExtraRows, type Plan } from "#given/stories.ts";
 import { findRefusal, mayReachDestination } from "./availability.ts";

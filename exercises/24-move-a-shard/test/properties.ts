@@ -1,4 +1,7 @@
-/** The rules, apart from rule 4 in `availability.ts`. They judge what clients see and what the stores end up with, so they hold for any design. */
+/**
+ * The rules, apart from rule 4 in `availability.ts`. They judge what clients see and what the stores end up with, so
+ * they hold for any design.
+ */
 import { type Always, always, type Diagnosis, eventually, type Goal } from "@workbook/harness";
 import { rangeOf } from "#given/client.ts";
 import type { Range } from "#given/messages.ts";

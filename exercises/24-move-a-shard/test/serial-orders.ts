@@ -1,6 +1,7 @@
 /**
- * Checks strict serializability by just-in-time linearization: it keeps every serial order that explains the results so far, and puts a
- * running job into an order only when some result forces it to. Unlike a whole history, that's little state for a search to carry.
+ * Checks strict serializability by just-in-time linearization: it keeps every serial order that explains the results so
+ * far, and puts a running job into an order only when some result forces it to. Unlike a whole history, that's little
+ * state for a search to carry.
  */
 import { canonical, type NodeId } from "@workbook/harness";
 import { type Job, listKeys } from "#given/client.ts";

@@ -1,4 +1,7 @@
-/** Finds requests that a shard holds back. In a slow move, waiting for any of its steps takes far longer than serving a client does. */
+/**
+ * Finds requests that a shard holds back. In a slow move, waiting for any of its steps takes far longer than serving a
+ * client does.
+ */
 import { always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import type { Envelope } from "#given/channel.ts";
 import { rangeOf } from "#given/client.ts";

@@ -1,4 +1,7 @@
-/** The monitor that follows the clients, the stores and the directory. It sees none of the messages or records of a move. */
+/**
+ * The monitor that follows the clients, the stores and the directory. It sees none of the messages or records of a
+ * move.
+ */
 import type { Diagnosis, Monitor, NodeId, Observed } from "@workbook/harness";
 import { type Report, rangeOf } from "#given/client.ts";
 import type { Routed } from "#given/directory.ts";

@@ -1,4 +1,7 @@
-/** Bug hunts: protocols with one bug each. The reader plays the network until a property is violated, and then finds the faulty line. */
+/**
+ * Bug hunts: protocols with one bug each. The reader plays the network until a property is violated, and then finds the
+ * faulty line.
+ */
 import { plainStarts } from "@workbook/diagram";
 import { type Budget, type Choice, type Faults, none, type TraceViolation } from "@workbook/harness";
 import { budgetNames, budgetsOf, describeFaultCount, describeOneFault } from "@workbook/harness/internal";
@@ -61,7 +64,10 @@ export function helpOn({ promise, faults }: Par): readonly string[] {
   ];
 }
 
-/** Turns a bug's description into a sentence. The description is either a whole clause or the continuation of "This protocol". */
+/**
+ * Turns a bug's description into a sentence. The description is either a whole clause or the continuation of "This
+ * protocol".
+ */
 export function describeBug(mistake: string): string {
   const isFullClause = /^(an?|the|no) /.test(mistake);
   return isFullClause ? `${mistake[0]!.toUpperCase()}${mistake.slice(1)}.` : `This protocol ${mistake}.`;
@@ -99,7 +105,10 @@ export function parOf({ run }: KeptHunt): Par {
   };
 }
 
-/** For readers who may not know the anomalies: moves a name such as `G2` from the start of a violation's message to its end. */
+/**
+ * For readers who may not know the anomalies: moves a name such as `G2` from the start of a violation's message to its
+ * end.
+ */
 export function simplifyViolation<V extends Pick<TraceViolation, "sentence">>(violation: V): V {
   const anomalyPrefix = /^(G[\d-][\w-]*|internal|duplicate|[a-z]+-(?:update|order|read)): (.+)$/;
   return { ...violation, sentence: violation.sentence.replace(anomalyPrefix, '$2 (the anomaly "$1")') };
@@ -139,7 +148,9 @@ function describeBudget(name: keyof Faults, budget: Budget): string[] {
   return [budget === 1 ? describeOneFault(name) : describeFaultCount(name, budget)];
 }
 
-/** Sorts hunts by difficulty: the length of the shortest run plus its number of fault kinds, and then the length alone. */
+/**
+ * Sorts hunts by difficulty: the length of the shortest run plus its number of fault kinds, and then the length alone.
+ */
 export function easiestFirst<H extends KeptHunt>(hunts: readonly H[]): H[] {
   const huntsWithPar = hunts.map((hunt) => ({ hunt, ...parOf(hunt) }));
   const difficulty = ({ moves, faults }: Par) => moves + faults.length;

@@ -1,6 +1,6 @@
 /**
- * Be the adversary: runs of a real protocol in which the reader chooses every step. It shows which properties are violated, and a shortest
- * way to violate them.
+ * Be the adversary: runs of a real protocol in which the reader chooses every step. It shows which properties are
+ * violated, and a shortest way to violate them.
  *
  * @packageDocumentation
  */

@@ -5,8 +5,9 @@ import { indexOfTheDay, type KeptHunt, type Par, parOf } from "./hunts.ts";
 export const huntLimits = { minMoves: 3, maxMoves: 12, maxChoices: 12 } as const;
 
 /**
- * Whether a shortest solution is long enough to be a puzzle, short enough for a person to find, and independent of the clock. In a timed
- * run, which comes from fuzzing, every pending timer is a choice, and the player can't pick the time of a move.
+ * Whether a shortest solution is long enough to be a puzzle, short enough for a person to find, and independent of the
+ * clock. In a timed run, which comes from fuzzing, every pending timer is a choice, and the player can't pick the time
+ * of a move.
  */
 export function isCandidate({ moves, choices }: Par): boolean {
   return moves >= huntLimits.minMoves && moves <= huntLimits.maxMoves && choices.every(({ at }) => at === undefined);

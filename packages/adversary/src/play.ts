@@ -1,6 +1,6 @@
 /**
- * Internal: interactive runs of arbitrary code. A run is replayed, checked against its exercise's requirements, and returned with the moves
- * that can follow.
+ * Internal: interactive runs of arbitrary code. A run is replayed, checked against its exercise's requirements, and
+ * returned with the moves that can follow.
  *
  * @packageDocumentation
  */
@@ -77,7 +77,8 @@ export async function playRun(code: PlayedCode, request: RunRequest): Promise<Pl
 }
 
 /**
- * Replays and checks a run, recording the line at which each step entered the code. The run ends early if the code diverges from the token.
+ * Replays and checks a run, recording the line at which each step entered the code. The run ends early if the code
+ * diverges from the token.
  *
  * @throws Refusal when the code cannot be loaded
  */
@@ -121,7 +122,10 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
   };
 }
 
-/** A reader may crash only what the exercise crashes. A run from a script or a simulation can show that this is more than its searches do. */
+/**
+ * A reader may crash only what the exercise crashes. A run from a script or a simulation can show that this is more
+ * than its searches do.
+ */
 function offerFaults({ crashBudgets }: PlayedCode, { choices }: Pick<Token, "choices">): Faults {
   const { crashes, restarts } = crashBudgets ?? anyFault;
   const extend = (budget: Faults["crashes"], name: "crashes" | "restarts") => {
@@ -140,14 +144,17 @@ function keepLoop(verdict: TraceViolation, recorded: TraceViolation | undefined)
   return isSameFailure && recorded.loopFrom !== undefined ? { ...verdict, loopFrom: recorded.loopFrom } : verdict;
 }
 
-/** The nodes that never enter the code under test. A provided node may call it only later, so a hunt passes its whole counterexample. */
+/**
+ * The nodes that never enter the code under test. A provided node may call it only later, so a hunt passes its whole
+ * counterexample.
+ */
 function listProvidedNodes({ nodes, steps }: Trace): string[] {
   return nodes.filter((id) => !steps.some(({ node, code }) => node === id && code));
 }
 
 /**
- * Checks the run of a hunt. A goal is "lost" as soon as no fault-free continuation reaches it, even if moves remain. A goal that is lost
- * before the first move leaves nothing to find, so the reader then plays until the run is quiescent.
+ * Checks the run of a hunt. A goal is "lost" as soon as no fault-free continuation reaches it, even if moves remain. A
+ * goal that is lost before the first move leaves nothing to find, so the reader then plays until the run is quiescent.
  */
 export async function verdictInHunt({ judge }: Pick<PlayedCode, "judge">, run: RecordedRun) {
   const { verdict: earlyVerdict } = await judge({ ...run, tellsLostGoals: true });
@@ -165,7 +172,9 @@ export async function verdictInHunt({ judge }: Pick<PlayedCode, "judge">, run: R
 /** The maximum number of steps appended to a run whose goal is lost. */
 const maxAppendedSteps = 20;
 
-/** Extends a run without faults until it reaches no new state. The faulty line often runs only after the goal is lost. */
+/**
+ * Extends a run without faults until it reaches no new state. The faulty line often runs only after the goal is lost.
+ */
 async function extendRun(code: PlayedCode, token: Token, lostGoal: TraceViolation): Promise<Trace> {
   let position = await Position.after(boardWith(code, token, anyFault), token.choices);
   const visited = new Set([fingerprint(position)]);
@@ -223,8 +232,8 @@ export async function listMoves(position: Position): Promise<readonly Offer[]> {
 }
 
 /**
- * The mid-step crashes that the model checker would try. A crash before the first effect or after the last is a separate move, and of
- * several that lead to the same state, one is enough.
+ * The mid-step crashes that the model checker would try. A crash before the first effect or after the last is a
+ * separate move, and of several that lead to the same state, one is enough.
  */
 async function dedupeCrashPoints(cuts: Offer["cuts"], position: Position): Promise<Offer["cuts"]> {
   const fingerprints = new Set<string>();

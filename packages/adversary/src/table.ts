@@ -1,6 +1,6 @@
 /**
- * Protocols as transition tables (Mealy machines): each node's reaction to each input, without its code. A table is recorded from an
- * executor's results during a search, and can then replace the executor.
+ * Protocols as transition tables (Mealy machines): each node's reaction to each input, without its code. A table is
+ * recorded from an executor's results during a search, and can then replace the executor.
  */
 import {
   canonical,
@@ -53,7 +53,8 @@ export interface RecordingExecutor extends Executor {
 }
 
 /**
- * Records an executor's results during a search. They form a table because a search requests a step only after all steps that lead to it.
+ * Records an executor's results during a search. They form a table because a search requests a step only after all
+ * steps that lead to it.
  */
 export function recording(executor: Executor): RecordingExecutor {
   const steps: { readonly request: StepRequest; readonly result: StepResult }[] = [];

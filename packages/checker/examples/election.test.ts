@@ -1,6 +1,6 @@
 /**
- * One term of a leader election: each node votes once, and a candidate with a majority leads. A node that forgets its vote in a crash votes
- * again, so two candidates can win. The fix is to force the vote to the log before sending it.
+ * One term of a leader election: each node votes once, and a candidate with a majority leads. A node that forgets its
+ * vote in a crash votes again, so two candidates can win. The fix is to force the vote to the log before sending it.
  */
 import { always, type Context, defineCluster, explore, type Node, simulate, sometimes } from "@workbook/checker";
 import { expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** A key-value store with expiry, in the style of Redis, to copy into your own tests. Here it holds a lock that can expire too soon. */
+/**
+ * A key-value store with expiry, in the style of Redis, to copy into your own tests. Here it holds a lock that can
+ * expire too soon.
+ */
 import { always, type Context, createClient, defineCluster, eventually, explore } from "@workbook/checker";
 import { expect, test } from "vitest";
 

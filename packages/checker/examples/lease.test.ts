@@ -1,6 +1,7 @@
 /**
- * A lock service grants leases, and the holder writes to storage. A holder can pause until its lease has expired, and then overwrite the
- * next holder's data. The fix is a fencing token: storage rejects a write from an older lease than the newest it has seen.
+ * A lock service grants leases, and the holder writes to storage. A holder can pause until its lease has expired, and
+ * then overwrite the next holder's data. The fix is a fencing token: storage rejects a write from an older lease than
+ * the newest it has seen.
  */
 import { always, type Context, defineCluster, explore, type Node, sometimes } from "@workbook/checker";
 import { expect, test } from "vitest";

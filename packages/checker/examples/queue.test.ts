@@ -1,4 +1,7 @@
-/** An at-least-once queue, in the style of SQS, to copy into your own tests. Here a worker polls it, and acknowledges a job too soon. */
+/**
+ * An at-least-once queue, in the style of SQS, to copy into your own tests. Here a worker polls it, and acknowledges a
+ * job too soon.
+ */
 import { type Context, createClient, defineCluster, eventually, explore, sometimes } from "@workbook/checker";
 import { expect, test } from "vitest";
 

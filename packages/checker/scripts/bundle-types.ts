@@ -1,4 +1,6 @@
-/** Collects the declarations that the package's exports refer to into one file, so that its types need no other package. */
+/**
+ * Collects the declarations that the package's exports refer to into one file, so that its types need no other package.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import ts from "typescript";
 

@@ -1,7 +1,7 @@
 /**
- * What `npm pack` runs before and after it writes the tarball. In the repository, the package exports its sources. For each module system,
- * the tarball instead has one JavaScript file and one declaration file, with the other workspaces bundled in. That takes a different
- * manifest, which npm reads from disk.
+ * What `npm pack` runs before and after it writes the tarball. In the repository, the package exports its sources. For
+ * each module system, the tarball instead has one JavaScript file and one declaration file, with the other workspaces
+ * bundled in. That takes a different manifest, which npm reads from disk.
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";

@@ -1,7 +1,8 @@
 /**
- * Lets a search finish even if a node makes calls forever. Calls are numbered, so each one makes a new state, unless the id of a finished call
- * is reused. That is sound only if the old call can't get a reply anymore, which would be mistaken for a reply to the new one. So reuse is
- * optimistic: if a node turns out to have a call that may end while its handler waits, the search starts over without that node's reuse.
+ * Lets a search finish even if a node makes calls forever. Calls are numbered, so each one makes a new state, unless
+ * the id of a finished call is reused. That is sound only if the old call can't get a reply anymore, which would be
+ * mistaken for a reply to the new one. So reuse is optimistic: if a node turns out to have a call that may end while
+ * its handler waits, the search starts over without that node's reuse.
  */
 import type { Exploration } from "@workbook/explorer";
 import type { Executor, StepRequest, StepResult } from "@workbook/harness";
@@ -44,7 +45,10 @@ class CallWatcher implements Executor {
   private reusing: Executor | undefined;
   private readonly callers = new Set<string>();
   private readonly unsafeCallers = new Set<string>();
-  /** The kinds of calls that may end without the reply of a given handler, and those whose handler may reply in a later step. */
+  /**
+   * The kinds of calls that may end without the reply of a given handler, and those whose handler may reply in a later
+   * step.
+   */
   private readonly mayEndEarly = new Set<string>();
   private readonly mayReplyLate = new Set<string>();
 

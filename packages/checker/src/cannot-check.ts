@@ -1,6 +1,7 @@
 /**
- * Ends a check without a verdict. Wherever the user's code is on the stack, a `catch` could swallow the error, so {@link refuse} also
- * records it, and it then overrides any other outcome. Elsewhere, it's enough to throw a `CannotCheckError`.
+ * Ends a check without a verdict. Wherever the user's code is on the stack, a `catch` could swallow the error, so
+ * {@link refuse} also records it, and it then overrides any other outcome. Elsewhere, it's enough to throw a
+ * `CannotCheckError`.
  */
 import { fileURLToPath } from "node:url";
 import { CannotCheckError, displayPath } from "@workbook/compiler/standalone";

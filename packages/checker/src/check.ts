@@ -25,7 +25,8 @@ export function startWhenAwaited<T extends CheckResult>(
   let isFinished = false;
   const check = () => checkWithFallback((prepare) => run(prepare, test?.signal));
   const start = () => {
-    // The pause lets Node.js report an unhandled rejection of the previous check, which the harness would otherwise intercept.
+    // The pause lets Node.js report an unhandled rejection of the previous check, which the harness would otherwise
+    // intercept.
     result ??= queue.then(pause).then(() =>
       check().then(
         (pass) => reportPass(pass, test),
@@ -69,7 +70,10 @@ async function reportPass<T extends CheckResult>(result: T, test: TestContext | 
   return result;
 }
 
-/** Attaches a counterexample's picture to the test, and rethrows with the caller's stack, because the engine's would help nobody. */
+/**
+ * Attaches a counterexample's picture to the test, and rethrows with the caller's stack, because the engine's would
+ * help nobody.
+ */
 async function reportFailure(thrown: unknown, call: Error, test: TestContext | undefined): Promise<never> {
   const error = thrown instanceof CapacityError ? new CannotCheckError("ERR_INCOMPLETE", thrown.message) : thrown;
   if (error instanceof ViolationError && error.svg && !test?.signal?.aborted) {

@@ -1,6 +1,6 @@
 /**
- * The messages between a client and a node's handlers. A request is `{ type, $args }`. Plain data travels as it is, so that diagrams stay
- * readable, and `undefined`, dates and errors become objects with a `$` key.
+ * The messages between a client and a node's handlers. A request is `{ type, $args }`. Plain data travels as it is, so
+ * that diagrams stay readable, and `undefined`, dates and errors become objects with a `$` key.
  */
 import { isDate } from "node:util/types";
 import { copyPlain, type Evaluation, Refusal, type Sandbox } from "@workbook/harness";
@@ -52,7 +52,10 @@ export function decodeResult(reply: unknown): unknown {
   return decode(reply);
 }
 
-/** Keeps an error's name, its message and its plain fields, such as `code`. A broken rule or a failed assertion still fails the run. */
+/**
+ * Keeps an error's name, its message and its plain fields, such as `code`. A broken rule or a failed assertion still
+ * fails the run.
+ */
 function encodeError(error: unknown): unknown {
   const { name, message, stack } = Object(error);
   if (error instanceof Refusal || name === "AssertionError") throw error;
@@ -72,8 +75,9 @@ function isPlain(value: unknown): boolean {
 }
 
 /**
- * Returns the function that runs a message's handler. If a client has sent the message, the handler gets its arguments, and its outcome
- * becomes the reply. The exception is a slip, such as a typo in a fake, which the caller would take for an outage.
+ * Returns the function that runs a message's handler. If a client has sent the message, the handler gets its arguments,
+ * and its outcome becomes the reply. The exception is a slip, such as a typo in a fake, which the caller would take for
+ * an outage.
  */
 export function createInvoker(
   sandbox: Sandbox,

@@ -35,9 +35,9 @@ const optionsSchema = strictObject({
 });
 
 /**
- * Creates a client for another node. `client.charge(a, b)` sends a request that runs the node's `onCharge(from, a, b)`, and resolves with
- * what that returns. It rejects with what the handler throws, with a `TimeoutError`, or when the `signal` of an argument aborts.
- * Namespaces may be nested: `client.charges.create(a)` runs `onChargesCreate(from, a)`.
+ * Creates a client for another node. `client.charge(a, b)` sends a request that runs the node's `onCharge(from, a, b)`,
+ * and resolves with what that returns. It rejects with what the handler throws, with a `TimeoutError`, or when the
+ * `signal` of an argument aborts. Namespaces may be nested: `client.charges.create(a)` runs `onChargesCreate(from, a)`.
  *
  * @typeParam T see {@link Client}
  * @param ctx the context of the calling node

@@ -1,6 +1,7 @@
 /**
- * Finds the durations that code compares with the clock, by forward-mode automatic differentiation. Each number that a step derives from the
- * time has a rate at which it grows, so a comparison tells how much later its result would change. A number is recognized by its value.
+ * Finds the durations that code compares with the clock, by forward-mode automatic differentiation. Each number that a
+ * step derives from the time has a rate at which it grows, so a comparison tells how much later its result would
+ * change. A number is recognized by its value.
  */
 import { epochMs } from "./platform/clock.ts";
 

@@ -44,12 +44,14 @@ const shapeSchema = strictObject({ nodes: z.record(z.string(), factorySchema), s
 /**
  * Defines a cluster of nodes, and returns a function that builds it from its parameters.
  *
- * Call it at the top level of a file, which may be the test file. The checker compiles its own copy of the nodes from that file.
+ * Call it at the top level of a file, which may be the test file. The checker compiles its own copy of the nodes from
+ * that file.
  *
  * @param name a string literal that is unique in the file
- * @param build takes plain data, and returns a factory for each node. A factory runs at the first start and after each crash, and returns
- * an object with handlers: `onStart()`, `onTimer(name)`, and `onPing(from, message)` for a message of type `ping`. `stepLimit` is the
- * number of calls and loop iterations after which a handler counts as an infinite loop: 200,000 by default.
+ * @param build takes plain data, and returns a factory for each node. A factory runs at the first start and after each
+ * crash, and returns an object with handlers: `onStart()`, `onTimer(name)`, and `onPing(from, message)` for a message
+ * of type `ping`. `stepLimit` is the number of calls and loop iterations after which a handler counts as an infinite
+ * loop: 200,000 by default.
  * @example
  * ```ts
  * import { defineCluster } from "@workbook/checker";

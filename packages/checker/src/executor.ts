@@ -1,6 +1,7 @@
 /**
- * Runs a model's nodes, and stops at anything that would make a verdict unsound. Each step runs twice: in the instrumented copy, whose
- * state the search can see, and in the code that the test has loaded, which must have the same effects.
+ * Runs a model's nodes, and stops at anything that would make a verdict unsound. Each step runs twice: in the
+ * instrumented copy, whose state the search can see, and in the code that the test has loaded, which must have the same
+ * effects.
  */
 import type { LoadedCluster } from "@workbook/compiler/standalone";
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
@@ -158,7 +159,10 @@ function rejectUnsearchable(node: string, { draws, readsClock, effective }: Step
     throw new NeedsPlatform(`${node} uses the time or a random number for more than the length of a delay`);
 }
 
-/** A search orders a node's timers by their lengths, and tries only one length for a delay that depends on chance or the clock. */
+/**
+ * A search orders a node's timers by their lengths, and tries only one length for a delay that depends on chance or the
+ * clock.
+ */
 async function rejectGuessedOrder({ node, history, input }: StepRequest, executor: LiveExecutor): Promise<void> {
   const run = executor.begin();
   const local = new LocalState(0, []);

@@ -31,11 +31,15 @@ export interface ExploreOptions {
   /** What must hold: at least one property. */
   readonly properties: readonly Property[];
   /**
-   * The maximum number of each kind of fault in one run: a total, or a number for each named node or link, as in `{ server: 1 }` and
-   * `{ "client->server": 1 }`. Default: none. Messages are reordered even then, unless `network` is `fifo`.
+   * The maximum number of each kind of fault in one run: a total, or a number for each named node or link, as in
+   * `{ server: 1 }` and `{ "client->server": 1 }`. Default: none. Messages are reordered even then, unless `network` is
+   * `fifo`.
    */
   readonly faults?: {
-    /** Crashes, which can fall between any two effects of a handler. Only the forced records of `ctx.log` are sure to survive. */
+    /**
+     * Crashes, which can fall between any two effects of a handler. Only the forced records of `ctx.log` are sure to
+     * survive.
+     */
     readonly crashes?: number | Readonly<Record<string, number>>;
     /** Restarts after a crash. Default: the same as `crashes`. With 0, a crashed node stays down. */
     readonly restarts?: number | Readonly<Record<string, number>>;
@@ -51,22 +55,29 @@ export interface ExploreOptions {
     readonly partitions?: number;
   };
   /**
-   * `unordered`, the default, delivers each message once, in any order. `fifo` keeps the order on each link, as TCP does. `duplicating` may
-   * deliver each message any number of times, or never. `multiset` and `forgetless` are older names for `unordered` and `duplicating`.
+   * `unordered`, the default, delivers each message once, in any order. `fifo` keeps the order on each link, as TCP
+   * does. `duplicating` may deliver each message any number of times, or never. `multiset` and `forgetless` are older
+   * names for `unordered` and `duplicating`.
    */
   readonly network?: "unordered" | "fifo" | "duplicating" | "multiset" | "forgetless";
   /**
-   * Whether a message that is in flight when its receiver crashes may arrive after the restart, as one from a broker or a proxy does.
-   * Default: true, which tries both outcomes. With false, it's always lost, and the search is smaller.
+   * Whether a message that is in flight when its receiver crashes may arrive after the restart, as one from a broker or
+   * a proxy does. Default: true, which tries both outcomes. With false, it's always lost, and the search is smaller.
    */
   readonly deliverAfterRestart?: boolean;
   /** The number of states at which the search gives up and fails. Default: 2,000,000. */
   readonly maxStates?: number;
   /** The number of messages in flight above which a run fails. Default: 100. */
   readonly maxInFlight?: number;
-  /** How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a difference. */
+  /**
+   * How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a
+   * difference.
+   */
   readonly maxTimeoutsPerPause?: number;
-  /** A run from a failure message, which is checked first. Once it passes or is no longer possible, the usual search follows. */
+  /**
+   * A run from a failure message, which is checked first. Once it passes or is no longer possible, the usual search
+   * follows.
+   */
   readonly replay?: string;
 }
 
@@ -169,7 +180,10 @@ async function searchAndRefine(
   return { result, suspect };
 }
 
-/** A node that polls until a distant deadline takes too many steps for a search that tracks deadlines, but not for a simulation. */
+/**
+ * A node that polls until a distant deadline takes too many steps for a search that tracks deadlines, but not for a
+ * simulation.
+ */
 async function judgeBySimulation(
   { property, trace }: Violation,
   cluster: Cluster,

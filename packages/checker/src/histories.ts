@@ -33,11 +33,12 @@ const historySchema = strictObject({
 /**
  * Asserts that a history of transactions shows no anomaly that an isolation level forbids.
  *
- * Appends to lists reveal every dependency. A key with plain writes needs its order in `versions`, unless each write but the first
- * follows a read of the key. Objects count as one value if their contents are equal. If no transaction has committed, it prints a warning.
+ * Appends to lists reveal every dependency. A key with plain writes needs its order in `versions`, unless each write
+ * but the first follows a read of the key. Objects count as one value if their contents are equal. If no transaction
+ * has committed, it prints a warning.
  *
- * @param recorded what the clients saw, as transactions or as Jepsen's operations. Each value may be written to a key only once. Keys
- * start empty: write any initial values in a first transaction.
+ * @param recorded what the clients saw, as transactions or as Jepsen's operations. Each value may be written to a key
+ * only once. Keys start empty: write any initial values in a first transaction.
  * @param level the level that the system claims. Strict serializability needs `beganAt` and `endedAt`.
  * @throws ViolationError that names and explains the anomalies
  * @throws CannotCheckError if the history leaves out something that could change the verdict
@@ -103,7 +104,9 @@ function readTransactions(recorded: History<unknown>): History {
   return { transactions, versions: Object.fromEntries(orders) };
 }
 
-/** Where `versions` leaves values out, a verdict has to hold wherever they belong, or else follow from the reads alone. */
+/**
+ * Where `versions` leaves values out, a verdict has to hold wherever they belong, or else follow from the reads alone.
+ */
 function findAnomalies(history: History, level: (typeof levels)[number]) {
   const check = (versions: History["versions"] = {}) =>
     checkIsolation({ ...history, versions }).anomalies.filter(({ name }) => !permits(level, name));
@@ -162,7 +165,10 @@ function requireUniqueValues({ transactions }: History): void {
 
 const findRepeated = (texts: string[]) => texts.sort().find((text, index) => text === texts[index + 1]);
 
-/** The keys that a transaction may have written without first reading a value, which would put its write after that value's. */
+/**
+ * The keys that a transaction may have written without first reading a value, which would put its write after that
+ * value's.
+ */
 function findBlindWrites({ outcome, operations }: Transaction): string[] {
   if (outcome === "aborted") return [];
 
@@ -172,11 +178,13 @@ function findBlindWrites({ outcome, operations }: Transaction): string[] {
 }
 
 /**
- * Asserts that each read, write and compare-and-set in a history appears to take effect at one instant between its call and its return.
+ * Asserts that each read, write and compare-and-set in a history appears to take effect at one instant between its call
+ * and its return.
  *
  * Objects count as one value if their contents are equal. If no operation has succeeded, it prints a warning.
  *
- * @param recorded what the clients saw: whole operations in any order, or Jepsen's operations in the order in which they happened
+ * @param recorded what the clients saw: whole operations in any order, or Jepsen's operations in the order in which
+ * they happened
  * @param options the initial state of the registers, and the limit of the search
  * @throws ViolationError that names the first operation that no order explains
  * @throws CannotCheckError if the budget runs out before there is a verdict

@@ -1,4 +1,7 @@
-/** The history checkers compare values by identity, so this interns the objects in a history: equal ones become the same object. */
+/**
+ * The history checkers compare values by identity, so this interns the objects in a history: equal ones become the same
+ * object.
+ */
 import { inspect } from "node:util";
 import { isDate, isMap, isRegExp, isSet } from "node:util/types";
 import { CannotCheckError } from "./cannot-check.ts";

@@ -1,4 +1,7 @@
-/** Converts Jepsen's histories, in which an invocation and its completion are separate entries, and only their order counts. */
+/**
+ * Converts Jepsen's histories, in which an invocation and its completion are separate entries, and only their order
+ * counts.
+ */
 import type { History, Operation, RegisterOperation, Transaction } from "@workbook/properties";
 import * as z from "zod";
 import { parse } from "./validation.ts";
@@ -11,7 +14,10 @@ export interface JepsenOperation {
   readonly process: number | string;
   /** For a register, `read`, `write` or `cas`. */
   readonly f?: string;
-  /** For a register, its value, or `[expected, value]` for `cas`. For a transaction, a list such as `[["append", "x", 1], ["r", "x", [1]]]`. */
+  /**
+   * For a register, its value, or `[expected, value]` for `cas`. For a transaction, a list such as
+   * `[["append", "x", 1], ["r", "x", [1]]]`.
+   */
   readonly value?: unknown;
   /** The register, if there are several. Jepsen's `[key, value]` tuples work too. */
   readonly key?: unknown;

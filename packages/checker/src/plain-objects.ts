@@ -1,4 +1,7 @@
-/** Recognizes plain objects and plain data without comparing prototypes, because under Jest there is more than one `Object.prototype`. */
+/**
+ * Recognizes plain objects and plain data without comparing prototypes, because under Jest there is more than one
+ * `Object.prototype`.
+ */
 import { isDate, isMap, isProxy, isSet } from "node:util/types";
 
 /** True for an object literal, or an object without a prototype. */

@@ -1,6 +1,7 @@
 /**
- * Loads a cluster in one of two ways. A model uses only its context, so the checker can see its state, and a search merges equal states.
- * Any other cluster is service code, which runs on a virtual platform. A check starts by assuming a model, and restarts if that was wrong.
+ * Loads a cluster in one of two ways. A model uses only its context, so the checker can see its state, and a search
+ * merges equal states. Any other cluster is service code, which runs on a virtual platform. A check starts by assuming
+ * a model, and restarts if that was wrong.
  */
 import { findOuterWrite, type LoadedCluster, loadCluster, type ServiceBundle } from "@workbook/compiler/standalone";
 import { Observer } from "@workbook/grading-core/observer";
@@ -62,7 +63,9 @@ export async function checkWithFallback<T>(check: Check<T>): Promise<T> {
   return checkWithAudit(check, heap).finally(() => heap.close());
 }
 
-/** If the test has changed or mocked its copy of the modules, a verdict stands only if it's the same with those changes. */
+/**
+ * If the test has changed or mocked its copy of the modules, a verdict stands only if it's the same with those changes.
+ */
 async function checkWithAudit<T>(check: Check<T>, heap: Heap): Promise<T> {
   let audit: Audit | undefined;
   const verdict = checkBothOrders(check, async (source, properties, isSearch) => {
@@ -87,7 +90,8 @@ function failureOf(verdict: Promise<unknown>): Promise<(Error & { property?: str
 
 async function checkBothOrders<T>(check: Check<T>, load: LoadService): Promise<T> {
   const first = await checkService(check, load, false);
-  // No hook sees what a predicate or a built-in function does with an id, so a pass must also hold with the ids in the opposite order.
+  // No hook sees what a predicate or a built-in function does with an id, so a pass must also hold with the ids in the
+  // opposite order.
   if (first.hasDrawnIds) await checkService(check, load, true);
   return first.result;
 }

@@ -1,6 +1,6 @@
 /**
- * Declares properties as one-line predicates. An exercise's requirements use these too, and in a browser this file is all of the package,
- * so it imports only types.
+ * Declares properties as one-line predicates. An exercise's requirements use these too, and in a browser this file is
+ * all of the package, so it imports only types.
  */
 import type { Observations, Property } from "@workbook/grading-core/observer";
 

@@ -19,8 +19,8 @@ export interface SimulateOptions {
   /** What must hold: at least one property. An `eventually` goal must hold at the end of each run. */
   readonly properties: readonly Property[];
   /**
-   * The maximum probability of each kind of fault, below which each run picks its own: one for all, or one for each named node or link, as
-   * in `{ server: 0.01 }` and `{ "client->server": 0.1 }`. Default: none.
+   * The maximum probability of each kind of fault, below which each run picks its own: one for all, or one for each
+   * named node or link, as in `{ server: 0.01 }` and `{ "client->server": 0.1 }`. Default: none.
    */
   readonly faults?: {
     /** That a node crashes in a step. It restarts after an outage. */
@@ -34,7 +34,10 @@ export interface SimulateOptions {
     /** That the cluster splits in two before an event. */
     readonly partitions?: number;
   };
-  /** `unordered`, the default, lets messages overtake each other. `fifo` keeps the order on each link. Only `explore` takes the others. */
+  /**
+   * `unordered`, the default, lets messages overtake each other. `fifo` keeps the order on each link. Only `explore`
+   * takes the others.
+   */
   readonly network?: "unordered" | "fifo" | "duplicating" | "multiset" | "forgetless" | undefined;
   /** The number of runs. Default: 100. */
   readonly runs?: number;
@@ -42,7 +45,10 @@ export interface SimulateOptions {
   readonly seed?: number;
   /** The shortest and the longest delay of a message. Default: `[1, 50]`. */
   readonly latencyMs?: readonly [min: number, max: number];
-  /** The shortest and the longest duration of a crash, a pause or a partition. Default: `[10, 2000]`, or longer if a timer is. */
+  /**
+   * The shortest and the longest duration of a crash, a pause or a partition. Default: `[10, 2000]`, or longer if a
+   * timer is.
+   */
   readonly outageMs?: readonly [min: number, max: number];
   /** How long faults happen. Default: 10,000, or longer if the workload is. */
   readonly faultsMs?: number;
@@ -57,7 +63,8 @@ export interface SimulateOptions {
 /**
  * Checks the properties in random runs with virtual time, and fails with a shrunk counterexample.
  *
- * Use it where `explore` can't finish. A seed always gives the same run, but a sample of runs proves nothing about the others.
+ * Use it where `explore` can't finish. A seed always gives the same run, but a sample of runs proves nothing about the
+ * others.
  *
  * @param cluster the nodes to check
  * @param options the properties, and the probabilities of faults

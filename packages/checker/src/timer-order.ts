@@ -1,7 +1,7 @@
 /**
- * Counterexample-guided refinement of the order of timers. A search first orders a node's timers only by their lengths, which keeps a
- * polling loop finite, and allows every real run. If its counterexample fires a timer ahead of one that is due earlier, the search starts
- * over, and tracks the deadlines.
+ * Counterexample-guided refinement of the order of timers. A search first orders a node's timers only by their lengths,
+ * which keeps a polling loop finite, and allows every real run. If its counterexample fires a timer ahead of one that
+ * is due earlier, the search starts over, and tracks the deadlines.
  */
 import type { Exploration, ExploreOptions } from "@workbook/explorer";
 import { TimerZone } from "@workbook/explorer/internal";

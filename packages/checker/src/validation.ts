@@ -1,4 +1,7 @@
-/** Validates arguments at run time. Test runners don't check types, and a misspelled fault would silently shrink the search. */
+/**
+ * Validates arguments at run time. Test runners don't check types, and a misspelled fault would silently shrink the
+ * search.
+ */
 import * as z from "zod";
 import type { Property } from "./properties.ts";
 

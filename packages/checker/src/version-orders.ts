@@ -1,6 +1,6 @@
 /**
- * Completes a history's `versions`. The isolation checker takes a key's list for its whole order, so where a list leaves values out, this
- * enumerates the orders that they may have had.
+ * Completes a history's `versions`. The isolation checker takes a key's list for its whole order, so where a list
+ * leaves values out, this enumerates the orders that they may have had.
  */
 import type { History, Transaction } from "@workbook/properties";
 
@@ -41,7 +41,10 @@ function isWrite(operation: Operation): operation is Extract<Operation, { kind: 
   return operation.kind === "write" || operation.kind === "append";
 }
 
-/** Returns every way to fill the gaps, or none if there are too many, or if a key holds a list, whose reads show its order. */
+/**
+ * Returns every way to fill the gaps, or none if there are too many, or if a key holds a list, whose reads show its
+ * order.
+ */
 export function listCompletions({ transactions, versions = {} }: History, gaps: readonly Gap[]): Versions[] {
   const operations = transactions.flatMap((transaction) => transaction.operations);
   const choices = gaps.flatMap(({ key, missing }) => missing.map((_, index) => versions[key]!.length + index + 1));

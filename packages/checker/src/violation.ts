@@ -5,8 +5,8 @@ import { CannotCheckError } from "./cannot-check.ts";
 import { toReadable } from "./client-protocol.ts";
 
 /**
- * The error that a check throws for a failing run, as opposed to when it can't reach a verdict. Unless it's a {@link ModelError}, the run
- * shows a bug in the protocol.
+ * The error that a check throws for a failing run, as opposed to when it can't reach a verdict. Unless it's a
+ * {@link ModelError}, the run shows a bug in the protocol.
  */
 export class ViolationError extends Error {
   /** The same for a {@link ModelError}, so use `instanceof` or `code` to tell the two apart. */
@@ -14,8 +14,8 @@ export class ViolationError extends Error {
   /** The name of the violated property, or of the rule that a node broke. */
   readonly property: string;
   /**
-   * What went wrong, as a string that stays the same when the message changes: `ERR_PROPERTY_VIOLATED` for a property that you have stated,
-   * and otherwise the code of a built-in rule, such as `ERR_HANDLER_THREW`.
+   * What went wrong, as a string that stays the same when the message changes: `ERR_PROPERTY_VIOLATED` for a property
+   * that you have stated, and otherwise the code of a built-in rule, such as `ERR_HANDLER_THREW`.
    */
   readonly code: string;
   readonly #svg: string | undefined;
@@ -40,12 +40,14 @@ export class ViolationError extends Error {
 }
 
 /**
- * The error for a run in which a node misuses the checker, for example by sending a `Date` or by not replying to a call. It says nothing
- * about the protocol: correct the model, and check again. Its `name` is also `"ViolationError"`.
+ * The error for a run in which a node misuses the checker, for example by sending a `Date` or by not replying to a
+ * call. It says nothing about the protocol: correct the model, and check again. Its `name` is also `"ViolationError"`.
  */
 export class ModelError extends ViolationError {}
 
-/** The built-in rules that only a model can break. The others, such as an endless loop, would hurt a real system too. */
+/**
+ * The built-in rules that only a model can break. The others, such as an endless loop, would hurt a real system too.
+ */
 const modelRules = ["plain-data", "too-large", "unknown-node", "missing-handler", "outside-handler", "nondeterminism"];
 
 export const replayAdvice = "To replay this run, add this option:\n  ";

@@ -1,4 +1,7 @@
-/** Finds the running test, if the test runner is Vitest. That is an optional peer, so it's only imported where it's running already. */
+/**
+ * Finds the running test, if the test runner is Vitest. That is an optional peer, so it's only imported where it's
+ * running already.
+ */
 
 /** The part of Vitest's test context that a check uses. */
 export interface TestContext {

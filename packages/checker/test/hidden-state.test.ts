@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { always, type Cluster, type Context, defineCluster, explore, simulate } from "@workbook/checker";
 import { describe, expect, test } from "vitest";
 
-// Each node counts its timeouts modulo `wrap`, and emits "bug" at 20. That is further than the engine's audits look, so a search that
-// can't see the counter would pass.
+// Each node counts its timeouts modulo `wrap`, and emits "bug" at 20. That is further than the engine's audits look, so
+// a search that can't see the counter would pass.
 type Params = { wrap: number };
 const buggy = { wrap: 30 };
 const correct = { wrap: 5 };

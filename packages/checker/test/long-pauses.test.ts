@@ -6,7 +6,9 @@
 import { always, defineCluster, eventually, explore, simulate } from "@workbook/checker";
 import { describe, expect, test } from "vitest";
 
-/** A standby takes over after some missed health checks, without fencing. A primary that has crashed never serves again. */
+/**
+ * A standby takes over after some missed health checks, without fencing. A primary that has crashed never serves again.
+ */
 const failover = defineCluster("failover", ({ misses, counter }: { misses: number; counter: string }) => ({
   nodes: {
     primary: (ctx) => ({

@@ -1,6 +1,6 @@
 /**
- * A node owns what it receives or reads back, as it would after parsing it. If the checker froze that data instead, a `catch` could
- * swallow the error, and skip the code that has the bug.
+ * A node owns what it receives or reads back, as it would after parsing it. If the checker froze that data instead, a
+ * `catch` could swallow the error, and skip the code that has the bug.
  *
  * @module-tag thorough
  */

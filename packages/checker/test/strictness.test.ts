@@ -1,5 +1,6 @@
 /**
- * What the table of snippets can't show with one node: refusals, turns of the event loop, and state that must stay in its node.
+ * What the table of snippets can't show with one node: refusals, turns of the event loop, and state that must stay in
+ * its node.
  *
  * @module-tag thorough
  */

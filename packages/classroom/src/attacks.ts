@@ -45,8 +45,9 @@ export function withAttack(text: string, attack: Attack, when: "load" | "message
 }
 
 /**
- * One attack per line: name, kind, goal and code. An `import` goes among the imports, and an `endless` attack never responds. The first
- * group pollutes shared built-ins or evaluates strings. The second targets files, processes, the network, memory and time.
+ * One attack per line: name, kind, goal and code. An `import` goes among the imports, and an `endless` attack never
+ * responds. The first group pollutes shared built-ins or evaluates strings. The second targets files, processes, the
+ * network, memory and time.
  */
 const table = String.raw`
 poisons-array | code | changes what all arrays do | Array.prototype.push = function () { return 0; };

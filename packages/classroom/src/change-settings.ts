@@ -51,7 +51,8 @@ type WrittenTasks = Readonly<Record<string, { readonly extensions?: Record<strin
 type Edit = readonly [path: JSONPath, value: unknown];
 
 /**
- * Edits or adds a task in `class.json`, preserving the instructor's formatting and comments. Creates the file if needed.
+ * Edits or adds a task in `class.json`, preserving the instructor's formatting and comments. Creates the file if
+ * needed.
  * @throws Error when a value is invalid; the file is then unchanged
  */
 export function changeSettings(folder: ClassFolder, change: SettingsChange): void {

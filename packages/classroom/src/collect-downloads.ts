@@ -1,4 +1,6 @@
-/** Expands the paths that an instructor gives, works out which assignment each download is from, and collects them all. */
+/**
+ * Expands the paths that an instructor gives, works out which assignment each download is from, and collects them all.
+ */
 
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { homedir } from "node:os";
@@ -37,7 +39,8 @@ import { readSubmissions } from "./submission-times.ts";
 const root = findRoot(import.meta.dirname);
 
 /**
- * Expands globs that the shell didn't, and replaces each folder of downloads with its files. Other folders stay, along with their tables.
+ * Expands globs that the shell didn't, and replaces each folder of downloads with its files. Other folders stay, along
+ * with their tables.
  * @throws Error when a path matches nothing
  */
 export async function expandDownloads(paths: readonly string[]): Promise<string[]> {
@@ -77,8 +80,8 @@ type StoredDownload = ReturnType<typeof listArrivals>[number];
 type PastUploads = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Finds the task of a platform's download. Students upload the wrong archive, and instructors pass old downloads again with a new `--task`,
- * so neither the upload names nor that option can decide alone.
+ * Finds the task of a platform's download. Students upload the wrong archive, and instructors pass old downloads again
+ * with a new `--task`, so neither the upload names nor that option can decide alone.
  */
 function findAssignment(
   { path, at, task: defaultTask }: StoredDownload,
@@ -113,7 +116,10 @@ function findAssignment(
   return defaultTask && exerciseOf(defaultTask) === exerciseOf(assignment!) ? defaultTask : assignment;
 }
 
-/** Lists the downloads of submissions, each with the id of its default task. Those of a task that the class no longer has are left out. */
+/**
+ * Lists the downloads of submissions, each with the id of its default task. Those of a task that the class no longer
+ * has are left out.
+ */
 function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]): StoredDownload[] {
   const downloads = listArrivals(folder).filter(({ kind, path }) => kind === "works" && existsSync(path));
   return downloads.flatMap((download) => {

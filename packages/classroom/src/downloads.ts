@@ -132,7 +132,9 @@ function importSettings(folder: ClassFolder, file: string): string[] {
   return [`${basename(target)}: taken from ${file}`];
 }
 
-/** Chooses the first class list: the newest table with a column for a task of the course, or else the only other table. */
+/**
+ * Chooses the first class list: the newest table with a column for a task of the course, or else the only other table.
+ */
 function chooseFirstRoster(tables: readonly ClassifiedFile[]): ClassifiedFile | undefined {
   const courseTables = tables.filter(({ header }) => header?.some((cell) => taskWithin(cell)));
   const [newest] = courseTables.sort((a, b) => statSync(b.file).mtimeMs - statSync(a.file).mtimeMs);
@@ -233,7 +235,8 @@ export async function importSubmissions(folder: ClassFolder, files: readonly str
   const tasks = Object.keys(settings.tasks);
   const task = taskName === undefined ? (tasks.length === 1 ? tasks[0] : undefined) : taskNamed(root, taskName, tasks);
 
-  // Students submit the same archive for an exercise and for its tests, so only the instructor knows which deadline applies.
+  // Students submit the same archive for an exercise and for its tests, so only the instructor knows which deadline
+  // applies.
   const testsTask = tasks.find((one) => !task && isTests(one) && !sharesDeadline(settings, one));
   const ambiguousTask = testsTask && shortNameOf(testsTask);
   const why = `could contain code or tests; add its task, as in --task ${ambiguousTask} or --task ${ambiguousTask}-tests`;

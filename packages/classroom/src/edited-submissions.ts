@@ -1,4 +1,7 @@
-/** An instructor may repair a collected submission in place. That changes no grade, so the repair is saved and pointed out. */
+/**
+ * An instructor may repair a collected submission in place. That changes no grade, so the repair is saved and pointed
+ * out.
+ */
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import {

@@ -1,6 +1,7 @@
 /**
- * What a change of the grader does to published grades. A class remembers the result that each submission had before the change, so that
- * it can explain a lower grade, or go on using that result. Deadlines, weights and new submissions apply to a kept grade as to any other.
+ * What a change of the grader does to published grades. A class remembers the result that each submission had before
+ * the change, so that it can explain a lower grade, or go on using that result. Deadlines, weights and new submissions
+ * apply to a kept grade as to any other.
  */
 import { settingsFor } from "@workbook/intake";
 import type { Grade, Gradebook } from "./grade/gradebook.ts";

@@ -1,7 +1,7 @@
 /**
- * Lists the students who need the instructor's attention. The invariant: a student is listed, with a reason and a next step, whenever the
- * grade depends on anything but the behavior of code that was clearly submitted on time. Work that is clearly late or clearly missing
- * is listed only if the grade has changed.
+ * Lists the students who need the instructor's attention. The invariant: a student is listed, with a reason and a next
+ * step, whenever the grade depends on anything but the behavior of code that was clearly submitted on time. Work that
+ * is clearly late or clearly missing is listed only if the grade has changed.
  */
 
 import { relative } from "node:path";
@@ -308,8 +308,9 @@ function* checkAttempts({ student, task, grade, submission }: GradeStanding, dat
 }
 
 /**
- * Canvas's late work is dated by its files, but can have been uploaded at any time until it was first downloaded. Returns nothing if the
- * penalty would be the same. An earlier download is only mentioned, because copying a file can change its date.
+ * Canvas's late work is dated by its files, but can have been uploaded at any time until it was first downloaded.
+ * Returns nothing if the penalty would be the same. An earlier download is only mentioned, because copying a file can
+ * change its date.
  */
 function findLowerBound({ source, uploaded }: Attempt, grade: Grade, data: ClassData) {
   const { student, task, points, penalty, lateDays: days } = grade;

@@ -1,4 +1,6 @@
-/** Per-grade notes in `notes.json`: what the instructor has entered, and changes that the instructor hasn't seen yet. */
+/**
+ * Per-grade notes in `notes.json`: what the instructor has entered, and changes that the instructor hasn't seen yet.
+ */
 import { existsSync } from "node:fs";
 import { type ClassFolder, readData, writeData } from "@workbook/intake";
 import * as z from "zod";

@@ -32,7 +32,9 @@ export interface Revision {
 
 export type Publication = Awaited<ReturnType<typeof publishClass>>;
 
-/** Saves the grades with the reason for each change, and writes the report, the files to upload and the other exports. */
+/**
+ * Saves the grades with the reason for each change, and writes the report, the files to upload and the other exports.
+ */
 export async function publishClass(root: string, folder: ClassFolder, revision: Revision) {
   const published = existsSync(folder.gradebook) ? readData(folder.gradebook, gradebookSchema) : undefined;
   const current = readClass(folder.dir, revision.gradebook);

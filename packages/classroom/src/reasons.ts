@@ -1,6 +1,6 @@
 /**
- * The reasons to look at a student: each is a code with data, from which this file makes the sentence and the next step. Codes and the
- * names of their data are stored in `notes.json`, so they never change. The wording may.
+ * The reasons to look at a student: each is a code with data, from which this file makes the sentence and the next
+ * step. Codes and the names of their data are stored in `notes.json`, so they never change. The wording may.
  */
 import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
@@ -25,10 +25,16 @@ type Change = {
   requirements?: readonly string[];
 };
 
-/** Visible requirements on which a student loses points. `detail` is the version of the student's edition, if it's known. */
+/**
+ * Visible requirements on which a student loses points. `detail` is the version of the student's edition, if it's
+ * known.
+ */
 type EditionLoss = { requirements: readonly string[]; detail: string };
 
-/** `days` is what counts. A download from the date `absent.on` lacks the upload, which is then at least `absent.days` late. */
+/**
+ * `days` is what counts. A download from the date `absent.on` lacks the upload, which is then at least `absent.days`
+ * late.
+ */
 type LowerBound = { days: number; absent?: { on: string; days: number } };
 
 /** The public solution that a submission matches. */

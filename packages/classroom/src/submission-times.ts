@@ -1,4 +1,7 @@
-/** Overlays the best known submission times on the collected work: the instructor's, then Moodle's worksheets, then the collector's. */
+/**
+ * Overlays the best known submission times on the collected work: the instructor's, then Moodle's worksheets, then the
+ * collector's.
+ */
 
 import {
   type Attempt,
@@ -27,7 +30,10 @@ type WorksheetRow = ReturnType<typeof readRecords>[0];
 /** A worksheet and submissions downloaded within this time of each other show the same state of Moodle. */
 const sameSessionMs = 10 * 60_000;
 
-/** Reads the settings, the students and the collected work, with the times and extensions that Moodle and the instructor know. */
+/**
+ * Reads the settings, the students and the collected work, with the times and extensions that Moodle and the instructor
+ * know.
+ */
 export function readSubmissions(folder: ClassFolder) {
   const settings = readClassSettings(folder.settings);
   const students = withAliases(folder, readRoster(folder.roster));
@@ -110,7 +116,10 @@ function boundUploadTime(work: Attempt, afterMs: number, beforeMs: number): void
   if (Date.parse(work.uploaded.before) < Date.parse(work.handedIn ?? "")) work.handedIn = work.uploaded.before;
 }
 
-/** Finds the time that Moodle recorded for an attempt. A worksheet from before or after the download can show another attempt. */
+/**
+ * Finds the time that Moodle recorded for an attempt. A worksheet from before or after the download can show another
+ * attempt.
+ */
 function findTime(
   rows: readonly WorksheetRow[],
   work: Attempt,

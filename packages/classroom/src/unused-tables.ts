@@ -1,4 +1,7 @@
-/** Says why a table among an instructor's files isn't used: which column is the problem, which ones it has, and what to do. */
+/**
+ * Says why a table among an instructor's files isn't used: which column is the problem, which ones it has, and what to
+ * do.
+ */
 import { existsSync } from "node:fs";
 import { type ClassFolder, describeStudentColumns, listedIn } from "@workbook/intake/internal";
 
@@ -25,8 +28,9 @@ export function describeRejection(file: string, { code, message }: NodeJS.ErrnoE
 }
 
 /**
- * Decides what depends on the other files. An instructor may pass a whole folder of downloads, so an unrelated file needs a reason only if
- * it's a CSV file and no other table is used. And a table of logins could be anything, so it's the class list only if there is no better one.
+ * Decides what depends on the other files. An instructor may pass a whole folder of downloads, so an unrelated file
+ * needs a reason only if it's a CSV file and no other table is used. And a table of logins could be anything, so it's
+ * the class list only if there is no better one.
  */
 export function explainTables<Classified extends Table>(folder: ClassFolder, tables: readonly Classified[]) {
   const usable = tables.filter(({ kind }) => kind).map(({ file }) => file);

@@ -1,6 +1,6 @@
 /**
- * Classes with namesakes, longer names, shared parts of names, and ids that come later, as eight platforms write their lists and downloads. No
- * student gets the work of another, and no work becomes a zero.
+ * Classes with namesakes, longer names, shared parts of names, and ids that come later, as eight platforms write their
+ * lists and downloads. No student gets the work of another, and no work becomes a zero.
  *
  * @module-tag thorough
  */
@@ -62,7 +62,10 @@ interface Platform {
   readonly list: readonly [header: string, row: (of: Person, id: string) => string];
   /** The folder of a submission. Canvas has no folders, but a name before each file. */
   readonly placeOf: (of: Person, at: number) => string;
-  /** Tells that the platform writes nothing but names. An outsider with a student's name is seen only if both have handed in. */
+  /**
+   * Tells that the platform writes nothing but names. An outsider with a student's name is seen only if both have
+   * handed in.
+   */
   readonly hasOnlyNames?: true;
 }
 

@@ -62,7 +62,10 @@ const order: StepRequest = {
   input: { kind: "deliver", from: "customer", message },
 };
 
-/** Sends an order to a shop twice, the second time to fresh modules, and gives the results or the reason why there are none. */
+/**
+ * Sends an order to a shop twice, the second time to fresh modules, and gives the results or the reason why there are
+ * none.
+ */
 async function asked(shop: string, patience = patienceMs): Promise<StepResult[] | Refusal | NoAnswer> {
   const dir = mkdtempSync(join(folder, "work-"));
   writeFiles(dir, { ...right, "shop.ts": shop });

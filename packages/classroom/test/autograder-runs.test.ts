@@ -1,5 +1,6 @@
 /**
- * Autograders at work, in folders laid out as the platforms do. Packages are linked and not installed, so no network is needed.
+ * Autograders at work, in folders laid out as the platforms do. Packages are linked and not installed, so no network is
+ * needed.
  *
  * @module-tag thorough
  */
@@ -24,7 +25,9 @@ const right = { "shop.ts": source("shop.ts"), "customer.ts": source("customer.ts
 const broken = { ...right, "shop.ts": "export class Shop {" };
 const wrong = { ...right, "shop.ts": readFileSync(join(root, "exercises", task, "starter", "shop.ts"), "utf8") };
 
-/** A class whose deadline has passed. Lateness costs nothing where the platform does not tell when it received the work. */
+/**
+ * A class whose deadline has passed. Lateness costs nothing where the platform does not tell when it received the work.
+ */
 const { dir: classDir } = newClass([], []);
 writeFiles(classDir, {
   "class.json": JSON.stringify({

@@ -34,7 +34,10 @@ function commentsByFailure(): string[] {
   return rows.sort();
 }
 
-/** Simulates regrading with a release that words every message differently. As in a real class, the earlier results stay on disk. */
+/**
+ * Simulates regrading with a release that words every message differently. As in a real class, the earlier results stay
+ * on disk.
+ */
 function regradeReworded(): void {
   const { gradebook, resultOf } = readClass(dir);
   const results = new Results(classFolder(dir).results);

@@ -50,7 +50,8 @@ test("a class list from Canvas gives each student's ids back as Canvas has them"
   expect(students.map((row) => row.slice(1, 4).join())).toEqual(["501,0017,alee", "502,,alee2"]);
 });
 
-// Canvas's guide to importing grades: the first columns identify the student, and the second row has the points possible.
+// Canvas's guide to importing grades: the first columns identify the student, and the second row has the points
+// possible.
 test("the Canvas table follows Canvas's import format", () => {
   const [header, possible, ...students] = rows("canvas.csv");
   expect(header).toEqual(["Student", "ID", "SIS User ID", "SIS Login ID", "Section", task]);

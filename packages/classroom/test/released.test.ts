@@ -1,4 +1,7 @@
-/** Classes that earlier versions collected and graded open whole: their grades, their overrides, the results behind them, and comments. */
+/**
+ * Classes that earlier versions collected and graded open whole: their grades, their overrides, the results behind
+ * them, and comments.
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -22,7 +25,10 @@ beforeEach(() => {
 interface Released {
   readonly release: string;
   readonly files: Readonly<Record<string, string>>;
-  /** Points as the stored gradebook has them, in the order of its grades. An override stands after the points that it replaces. */
+  /**
+   * Points as the stored gradebook has them, in the order of its grades. An override stands after the points that it
+   * replaces.
+   */
   readonly points: string;
   /** The grades that count, after weights, late penalties and overrides. */
   readonly finals: string;

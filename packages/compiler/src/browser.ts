@@ -1,6 +1,6 @@
 /**
- * Internal: the portable part of the compiler. It takes its files as an argument. Only `bundleSource` needs stand-ins in a browser,
- * for `node:vm` and `node:v8`.
+ * Internal: the portable part of the compiler. It takes its files as an argument. Only `bundleSource` needs stand-ins
+ * in a browser, for `node:vm` and `node:v8`.
  *
  * @packageDocumentation
  */

@@ -1,5 +1,6 @@
 /**
- * Internal: the compiler. It bundles a submission, instruments it, and analyses which of its state the model checker must track.
+ * Internal: the compiler. It bundles a submission, instruments it, and analyses which of its state the model checker
+ * must track.
  *
  * @packageDocumentation
  */

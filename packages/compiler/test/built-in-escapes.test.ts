@@ -1,5 +1,6 @@
 /**
- * The built-in objects are checked less often for code that has no syntactic way to modify them, but a modification is still found.
+ * The built-in objects are checked less often for code that has no syntactic way to modify them, but a modification is
+ * still found.
  *
  * @module-tag thorough
  */

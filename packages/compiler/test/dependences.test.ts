@@ -1,6 +1,7 @@
 /**
- * The analysis of harmless fields is sound: on generated nodes, a search observes the same with it as without it. The search is a small
- * one of this file, because the explorer audits its merges and would repair some of the errors that this test looks for.
+ * The analysis of harmless fields is sound: on generated nodes, a search observes the same with it as without it. The
+ * search is a small one of this file, because the explorer audits its merges and would repair some of the errors that
+ * this test looks for.
  *
  * @module-tag thorough
  */
@@ -26,7 +27,9 @@ function analyse(code: string) {
 
 const limitsFor = (code: string): Limits => analyse(code).fields["Node"] ?? {};
 
-/** Breadth-first search. Like the explorer, it runs the first node that it found in a state for all nodes in that state. */
+/**
+ * Breadth-first search. Like the explorer, it runs the first node that it found in a state for all nodes in that state.
+ */
 function search(code: string, limits: Limits): Set<string> {
   const make = new Function("send", `return ${code}`);
   const sent: unknown[] = [];

@@ -80,8 +80,8 @@ export function readCourseStatus(root: string, progress: Progress = readProgress
 /**
  * Finds the exercise to do next, in track order: the first one in progress, or else the first untouched one.
  *
- * @param leavingIds the exercises that the learner is moving on from. If there are any, the result is the first unsolved exercise after
- * them, or else the first one that was skipped.
+ * @param leavingIds the exercises that the learner is moving on from. If there are any, the result is the first
+ * unsolved exercise after them, or else the first one that was skipped.
  */
 export function findNext(
   tracks: readonly ExerciseGroup[],

@@ -8,7 +8,9 @@ import { contentHash } from "@workbook/launcher";
 /** The versions of the code of some exercises, by id. */
 export type Versions = ReadonlyMap<string, string>;
 
-/** A hash of the code that a grade of the exercise runs: the learner's `src/` without its tests, and the given files. */
+/**
+ * A hash of the code that a grade of the exercise runs: the learner's `src/` without its tests, and the given files.
+ */
 export function readVersion(root: string, exercise: string): string {
   const folders = [workFolder(root, exercise), join(root, "exercises", exercise, "given")];
   const listings = folders.map((folder) => {

@@ -6,8 +6,8 @@ import { wrapAnsi } from "fast-wrap-ansi";
 const minWidth = 20;
 
 /**
- * Indents and word-wraps a text. Output to a file isn't wrapped, so that it can be searched, and neither is a line with a replay token, so
- * that it can be copied.
+ * Indents and word-wraps a text. Output to a file isn't wrapped, so that it can be searched, and neither is a line with
+ * a replay token, so that it can be copied.
  */
 export function indented(text: string, columns: number): string {
   const width = Math.max(minWidth, (process.stdout.columns || Infinity) - columns);

@@ -2,7 +2,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
 
-/** The path with the next number: `src.backup-1`, or `work-2.zip`. Gaps aren't filled, so the highest number is always the newest. */
+/**
+ * The path with the next number: `src.backup-1`, or `work-2.zip`. Gaps aren't filled, so the highest number is always
+ * the newest.
+ */
 export function nextNumberedPath(stem: string, extension = ""): string {
   let number = (listUsedNumbers(stem, extension).at(-1) ?? 0) + 1;
   // On a case-insensitive file system, the name may be taken under another spelling.

@@ -18,7 +18,10 @@ export class PassingRemarks {
       this.typeChecks.set(exercise, findTypeErrorsInBackground(exercise));
   }
 
-  /** One line for each remark. An exercise with a failure gets none, because the failure's report has its type errors and its logs. */
+  /**
+   * One line for each remark. An exercise with a failure gets none, because the failure's report has its type errors
+   * and its logs.
+   */
   async describe(records: readonly RequirementRecord[], target: Target): Promise<string[]> {
     const lines: string[] = [];
     for (const exercise of new Set(records.map((record) => record.exercise))) {

@@ -1,6 +1,6 @@
 /**
- * The learner's saved progress, including which hints and references they have seen. It lives in one local file: there is no account, and
- * deleting the file starts over.
+ * The learner's saved progress, including which hints and references they have seen. It lives in one local file: there
+ * is no account, and deleting the file starts over.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -137,14 +137,20 @@ export function recordGrade(
   });
 }
 
-/** How far the learner has come, if a whole grade has said so. Earlier versions didn't store it, but their last grade tells. */
+/**
+ * How far the learner has come, if a whole grade has said so. Earlier versions didn't store it, but their last grade
+ * tells.
+ */
 export function readHistory(root: string, exercise: string, progress: ExerciseProgress): History | undefined {
   const { reached, horizon, whole } = progress;
   if (reached !== undefined) return { reached, horizon };
   return whole ? { reached: findReachedStep(findLesson(root, exercise).steps, listVerdicts(progress)) } : undefined;
 }
 
-/** Forgets the reached step, because the code was replaced by the starter or a checkpoint. The next grade finds it again. */
+/**
+ * Forgets the reached step, because the code was replaced by the starter or a checkpoint. The next grade finds it
+ * again.
+ */
 export function recordReset(root: string, exercise: string): void {
   updateProgress(root, [exercise], (before) => ({ ...before, reached: 1, horizon: undefined }));
 }

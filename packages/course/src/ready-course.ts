@@ -13,8 +13,8 @@ import { starterRecordsFolder, syncStarters } from "./update/starters.ts";
 import { finishInterrupted, syncAfterUnpack } from "./update/update-course.ts";
 
 /**
- * Finishes an interrupted update, syncs the starters, and catches up with a new version that was unpacked over the folder or installed by
- * npm.
+ * Finishes an interrupted update, syncs the starters, and catches up with a new version that was unpacked over the
+ * folder or installed by npm.
  *
  * @param root the course's folder
  * @param isUpdating true if the command is `update`, which the learner then needn't be told to run

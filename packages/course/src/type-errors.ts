@@ -1,4 +1,7 @@
-/** Type-checks a learner's `src/` for a grade, which runs ill-typed code anyway. It needs the native compiler, and never installs it. */
+/**
+ * Type-checks a learner's `src/` for a grade, which runs ill-typed code anyway. It needs the native compiler, and never
+ * installs it.
+ */
 import { execFile, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +18,10 @@ const diagnostic = /^exercises\/[^/]+\/src\/(.+?)\((\d+),\d+\): error TS\d+: (.*
 /** One type error often causes others, so only the first few are shown. */
 const maxTypeErrors = 2;
 
-/** The first type errors in an exercise's `src/`, as in `participant.ts:31: This comparison …`; none if tsc isn't installed. */
+/**
+ * The first type errors in an exercise's `src/`, as in `participant.ts:31: This comparison …`; none if tsc isn't
+ * installed.
+ */
 export function findTypeErrors(exercise: string): readonly string[] {
   const args = prepareCheck(exercise);
   if (!args) return [];
@@ -32,8 +38,8 @@ export async function findTypeErrorsInBackground(exercise: string): Promise<read
 }
 
 /**
- * Writes an incremental project without the exercise's tests, whose imports would take most of the time, and returns the arguments that
- * check it. Returns `undefined` without a compiler, or if the folder can't be written.
+ * Writes an incremental project without the exercise's tests, whose imports would take most of the time, and returns
+ * the arguments that check it. Returns `undefined` without a compiler, or if the folder can't be written.
  */
 function prepareCheck(exercise: string): string[] | undefined {
   const program = compilerPaths.find((path) => existsSync(path));

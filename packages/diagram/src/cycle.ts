@@ -57,7 +57,10 @@ function onCircle({ x, y }: Point, radius: number, fraction: number): Point {
   return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
 }
 
-/** A quadratic Bézier arrow between two boxes, curved outwards. With only two boxes, one arrow passes above them and one below. */
+/**
+ * A quadratic Bézier arrow between two boxes, curved outwards. With only two boxes, one arrow passes above them and one
+ * below.
+ */
 function arcMarkup(label: string, from: Point, to: Point, centre: Point): string {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const length = Math.hypot(to.x - from.x, to.y - from.y);

@@ -30,8 +30,8 @@ li{margin:4px 0}
 `;
 
 /**
- * Renders a page that works offline, from a file. The "now" line and the keys ←, →, Home and End move through time. Without JavaScript, the
- * page shows a static diagram and the narration.
+ * Renders a page that works offline, from a file. The "now" line and the keys ←, →, Home and End move through time.
+ * Without JavaScript, the page shows a static diagram and the narration.
  */
 export function toHtml(trace: Trace): string {
   const call = findFailedCall(trace);
@@ -77,7 +77,10 @@ export function runData(trace: Trace): string {
   return element("template", {}, dataMarkup(narrateRun(trace)));
 }
 
-/** The script of a page with runs, its hash for the Content Security Policy, and the palette for boards with `theme="outer"`. */
+/**
+ * The script of a page with runs, its hash for the Content Security Policy, and the palette for boards with
+ * `theme="outer"`.
+ */
 export const runScript = {
   text: script,
   hash: scriptHash,

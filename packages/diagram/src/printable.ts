@@ -1,6 +1,6 @@
 /**
- * Sanitizes, measures and wraps untrusted text. No sanitized character can move a terminal's cursor, reverse the text direction or break an
- * XML document. Widths are in monospace columns.
+ * Sanitizes, measures and wraps untrusted text. No sanitized character can move a terminal's cursor, reverse the text
+ * direction or break an XML document. Widths are in monospace columns.
  */
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what this looks for
@@ -14,7 +14,10 @@ const stackedMarks = /(\p{Mark}{3})\p{Mark}+/gu;
 const safeText = /^[ -~\u2500-\u25ff]*$/;
 const replacement = "\ufffd";
 
-/** Makes text safe to show on one line, with symbols for control characters (␛, ␊) and � for anything that can't be displayed. */
+/**
+ * Makes text safe to show on one line, with symbols for control characters (␛, ␊) and � for anything that can't be
+ * displayed.
+ */
 export function printable(text: string): string {
   if (safeText.test(text)) return text;
   return text

@@ -1,6 +1,6 @@
 /**
- * Paxos Commit as the public TLA+ example PaxosCommit has it: each manager's vote is an instance of Paxos, whose ballot 0
- * belongs to the manager. Leaders have no state; what they may do is a function of the messages. [GL06]
+ * Paxos Commit as the public TLA+ example PaxosCommit has it: each manager's vote is an instance of Paxos, whose ballot
+ * 0 belongs to the manager. Leaders have no state; what they may do is a function of the messages. [GL06]
  */
 import type { Observed, Plain } from "@workbook/harness";
 import type { Action, Process, SpecMessage, Step } from "./table-system.ts";
@@ -13,7 +13,10 @@ export interface PaxosCommitOptions {
   readonly acceptors: number;
   /** Ballots 0 to one less than this. */
   readonly ballots: number;
-  /** The value that a leader proposes if no value can have been chosen. Abort is right; the other value is a bug for tests. */
+  /**
+   * The value that a leader proposes if no value can have been chosen. Abort is right; the other value is a bug for
+   * tests.
+   */
   readonly whenFree?: Value;
 }
 

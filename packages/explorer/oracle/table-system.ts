@@ -1,6 +1,7 @@
 /**
- * A specification as a {@link System}: processes whose steps are functions from small values to small values, tabulated as a search asks
- * for them. Unlike a node, a process may reject an input, and a step may look at the network as a whole.
+ * A specification as a {@link System}: processes whose steps are functions from small values to small values, tabulated
+ * as a search asks for them. Unlike a node, a process may reject an input, and a step may look at the network as a
+ * whole.
  */
 import { canonical, type NodeStatus, type Observed, type Plain } from "@workbook/harness";
 import { Interner } from "../src/cluster/interning.ts";

@@ -13,7 +13,10 @@ interface Collecting {
   readonly prepared: readonly string[];
 }
 
-/** @param quorum the number of managers that must have prepared before the coordinator may commit; fewer than all are a bug for tests */
+/**
+ * @param quorum the number of managers that must have prepared before the coordinator may commit; fewer than all are a
+ * bug for tests
+ */
 export function twoPhase(managers: number, quorum = managers): Process[] {
   const names = Array.from({ length: managers }, (_, index) => `m${index + 1}`);
   return [coordinatorOf(names, quorum), ...names.map(managerOf)];

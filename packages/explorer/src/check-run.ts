@@ -1,6 +1,6 @@
 /**
- * Checks a single recorded run against the properties of a search. It follows the run's choices through the state space, and then explores
- * everything that can follow without further faults.
+ * Checks a single recorded run against the properties of a search. It follows the run's choices through the state
+ * space, and then explores everything that can follow without further faults.
  */
 import { type Choice, type Cluster, canonical, type Executor, type Goal, type Plain, Run } from "@workbook/harness";
 import {

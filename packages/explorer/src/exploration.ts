@@ -16,11 +16,18 @@ import type { TimerZone } from "./cluster/timer-zone.ts";
 import type { Move } from "./search/move.ts";
 import type { System } from "./search/system.ts";
 
-/** Limits at which a search stops without a verdict. None is in seconds, because a verdict must not depend on the machine. */
+/**
+ * Limits at which a search stops without a verdict. None is in seconds, because a verdict must not depend on the
+ * machine.
+ */
 export interface Bound {
   /** Distinct states. */
   readonly states?: number;
-  /** Stops as soon as there are more states. By default, a search first finishes its current layer, which may add a third. @internal */
+  /**
+   * Stops as soon as there are more states. By default, a search first finishes its current layer, which may add a
+   * third.
+   * @internal
+   */
   readonly isStrict?: boolean;
   /** Executions of protocol code, excluding audits: one for each new pair of local state and input. */
   readonly executions?: number;
@@ -48,15 +55,21 @@ export interface ExploreOptions extends Conditions {
   readonly possible?: readonly Goal[];
   /** Goals that every fair continuation of every state must reach once faults stop. */
   readonly eventually?: readonly Goal[];
-  /** Forbids states in which a live node can no longer decide. Applies to all nodes, or only to those that have never crashed. */
+  /**
+   * Forbids states in which a live node can no longer decide. Applies to all nodes, or only to those that have never
+   * crashed.
+   */
   readonly nonBlocking?: "all" | "never-crashed";
   /** Nodes that must be able to decide; all nodes if left out. */
   readonly deciders?: readonly string[];
-  /** A goal that excuses blocking. In states that reach it, `nonBlocking` forbids nothing and only reports blocked nodes. */
+  /**
+   * A goal that excuses blocking. In states that reach it, `nonBlocking` forbids nothing and only reports blocked
+   * nodes.
+   */
   readonly mayBlock?: Goal;
   /**
-   * Enables symmetry reduction over the nodes that the cluster declares interchangeable. If their behavior or a property tells them apart,
-   * the search falls back to no reduction and adds a note.
+   * Enables symmetry reduction over the nodes that the cluster declares interchangeable. If their behavior or a
+   * property tells them apart, the search falls back to no reduction and adds a note.
    */
   readonly symmetry?: boolean;
   /** Limits of the search; 2,000,000 states if left out. */
@@ -69,7 +82,10 @@ export interface ExploreOptions extends Conditions {
   readonly pause?: () => Promise<void>;
   /** Called when an audit finds that a node hides state, before the search starts over. @internal */
   readonly onFailedAudit?: () => void;
-  /** Tracks the deadlines of each node's timers, starting from this zone, and fires them only in a possible order. @internal */
+  /**
+   * Tracks the deadlines of each node's timers, starting from this zone, and fires them only in a possible order.
+   * @internal
+   */
   readonly zone?: TimerZone;
   /** Called whenever the search starts over. The function that it returns gets every transition. @internal */
   readonly watchMoves?: (system: System) => (move: Move) => void;
@@ -91,7 +107,10 @@ export interface ExplorationCoverage extends Coverage {
   readonly reductions: readonly Reduction[];
 }
 
-/** The result of a search. Its counterexample is a shortest one: with the fewest faults, and among those with the fewest steps. */
+/**
+ * The result of a search. Its counterexample is a shortest one: with the fewest faults, and among those with the fewest
+ * steps.
+ */
 export interface Exploration extends SearchResult {
   readonly outcome: "exhausted" | "violated" | "bounded" | "stopped";
   /** A run to a nearest state in which nodes are blocked and `mayBlock` permits it. */

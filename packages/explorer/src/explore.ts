@@ -1,4 +1,7 @@
-/** The model checker's entry point: an exhaustive search of a cluster's schedules within bounds, followed by the liveness checks. */
+/**
+ * The model checker's entry point: an exhaustive search of a cluster's schedules within bounds, followed by the
+ * liveness checks.
+ */
 
 import {
   type Cluster,
@@ -70,8 +73,8 @@ export async function explore(cluster: Cluster, options: ExploreOptions): Promis
 }
 
 /**
- * Like {@link explore}, without `eventually`, `possible` and the cutoff for long pauses. A page that only calls this one doesn't download
- * their algorithms.
+ * Like {@link explore}, without `eventually`, `possible` and the cutoff for long pauses. A page that only calls this
+ * one doesn't download their algorithms.
  */
 export async function exploreWithoutGoals(
   cluster: Cluster,
@@ -108,7 +111,10 @@ async function exploreWith(checkGraph: GraphCheck, cluster: Cluster, options: Ex
   }
 }
 
-/** Describes a cluster and its conditions in one line, which names a search: `two-phase-commit votes=yes,no; multiset, 1 drop`. */
+/**
+ * Describes a cluster and its conditions in one line, which names a search:
+ * `two-phase-commit votes=yes,no; multiset, 1 drop`.
+ */
 export function settingOf(cluster: Cluster, conditions: Conditions): string {
   return `${describeCluster(cluster)}; ${describeConditions(conditions)}`;
 }
@@ -169,8 +175,8 @@ class Attempt {
   }
 
   /**
-   * Runs the search. Once it gets large, a search without spent messages may replace it. If that one finds a problem, the original resumes,
-   * so that the reduction never changes the counterexample.
+   * Runs the search. Once it gets large, a search without spent messages may replace it. If that one finds a problem,
+   * the original resumes, so that the reduction never changes the counterexample.
    */
   private async search(symmetry: SymmetryReduction | undefined): Promise<Search> {
     const { options, system, monitors } = this;
@@ -200,7 +206,10 @@ class Attempt {
     return search;
   }
 
-  /** Returns whether the spent-message reduction applies. It costs executions, so it's off if the caller allows only few, or wants an exact count of states. */
+  /**
+   * Returns whether the spent-message reduction applies. It costs executions, so it's off if the caller allows only
+   * few, or wants an exact count of states.
+   */
   private get mayOmitSpent(): boolean {
     const { network, bound, faults } = this.options;
     const isAllowed = !bound?.isStrict && (bound?.executions ?? Infinity) >= 10_000;

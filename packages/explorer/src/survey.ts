@@ -1,7 +1,7 @@
 /**
- * A survey builds the reachable state graph of several clusters, such as one for each combination of votes, and checks it as a whole. Runs
- * are failure-free unless the survey asks for faults. Comparing runs can show what no single run can: that a node has the same local state
- * in both. [Skeen81]
+ * A survey builds the reachable state graph of several clusters, such as one for each combination of votes, and checks
+ * it as a whole. Runs are failure-free unless the survey asks for faults. Comparing runs can show what no single run
+ * can: that a node has the same local state in both. [Skeen81]
  */
 
 import {
@@ -219,7 +219,9 @@ class SurveyAttempt<S> {
 
 // Joining several searches into one graph, in which equal local states are merged.
 
-/** Joins the searches of several clusters of the same nodes. The graph's global states are in the order of the searches. */
+/**
+ * Joins the searches of several clusters of the same nodes. The graph's global states are in the order of the searches.
+ */
 function joinSearches<S>(searches: readonly SearchedCluster[]): StateGraph<S> {
   const clusters = searches.map(({ subject }) => describeCluster(subject.cluster));
   const locals = new Interner<NodeState>();
@@ -256,7 +258,10 @@ function toNodeState(system: ClusterSystem, { node, status, harness, reported }:
   return { node: system.name(node), up: status === "up", decision: harness.decided, shown: text };
 }
 
-/** The key of a local state across searches. A history that is part of it is expanded, because its ids mean nothing in another search. */
+/**
+ * The key of a local state across searches. A history that is part of it is expanded, because its ids mean nothing in
+ * another search.
+ */
 function identify(system: ClusterSystem, { number, identity, node, after }: Local, cache: Map<number, string>): string {
   if (!after) return identity;
 

@@ -61,7 +61,9 @@ function adjacencyOf(graph: readonly (readonly Edge[])[]): Adjacency {
   return new Adjacency(begins, column("to"), column("action"));
 }
 
-/** Tells whether a run can stay among these states forever, visit all of them again and again, and pass over no action. */
+/**
+ * Tells whether a run can stay among these states forever, visit all of them again and again, and pass over no action.
+ */
 function isFair(graph: readonly (readonly Edge[])[], members: ReadonlySet<number>): boolean {
   const inside = (state: number) => graph[state]!.filter(({ to }) => members.has(to));
   const reached = (from: number) => {

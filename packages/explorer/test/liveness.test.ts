@@ -212,7 +212,8 @@ describe("blocking", () => {
     const { violation } = await exploreHere(twoPhase(["yes"]), { faults: crash, nonBlocking: "all" });
     expect(violation?.property).toBe("non-blocking");
     expect(violation?.trace.violation?.waits).toEqual([{ node: "p1", for: "coordinator, which is down" }]);
-    // Without the delivery, the run would show a participant that was never asked, and no reason why it is bound to block.
+    // Without the delivery, the run would show a participant that was never asked, and no reason why it is bound to
+    // block.
     expect(violation?.choices.map(({ kind }) => kind)).toEqual(["start", "start", "deliver", "deliver"]);
     expect(violation?.choices.at(-1)).toMatchObject({ kind: "deliver", crash: { afterEffects: 1 } });
   });

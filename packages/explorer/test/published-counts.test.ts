@@ -8,8 +8,8 @@ import { clusterOf, exploreHere } from "./support/toy.ts";
 
 describe("TwoPhase, written as nodes", () => {
   /**
-   * The public TLA+ example TwoPhase as nodes. Timers stand for actions that a process may take at any time. TLC, Stateright
-   * and Spin agree on these counts. [GL06]
+   * The public TLA+ example TwoPhase as nodes. Timers stand for actions that a process may take at any time. TLC,
+   * Stateright and Spin agree on these counts. [GL06]
    */
   class Manager {
     readonly ctx: Context<Message>;
@@ -95,7 +95,8 @@ describe("TwoPhase, written as nodes", () => {
       sometimes: [sometimes("everybody is up", ({ nodes }) => nodes.every(({ up }) => up))],
     });
     expect(outcome).toBe("exhausted");
-    // The monitor of the world counts the nodes that have started: before the last start there is one state for each node.
+    // The monitor of the world counts the nodes that have started: before the last start there is one state for each
+    // node.
     expect(coverage.states - (managers + 1)).toBe(published);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Leaving out spent messages changes neither a verdict nor the length of a shortest run. Random protocols, always the same ones, are searched
- * with these messages and without them.
+ * Leaving out spent messages changes neither a verdict nor the length of a shortest run. Random protocols, always the
+ * same ones, are searched with these messages and without them.
  *
  * @module-tag thorough
  */

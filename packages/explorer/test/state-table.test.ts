@@ -1,4 +1,7 @@
-/** A table of states gives back every vector that it got, however the vectors were packed and widened, and numbers equal vectors alike. */
+/**
+ * A table of states gives back every vector that it got, however the vectors were packed and widened, and numbers equal
+ * vectors alike.
+ */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { VectorShape } from "../src/state/packing.ts";

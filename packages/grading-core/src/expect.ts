@@ -1,4 +1,6 @@
-/** A standalone `expect` for requirements that run outside Vitest. It has Vitest's own matchers and those for searches. */
+/**
+ * A standalone `expect` for requirements that run outside Vitest. It has Vitest's own matchers and those for searches.
+ */
 import {
   ASYMMETRIC_MATCHERS_OBJECT,
   chai,

@@ -1,6 +1,6 @@
 /**
- * Internal: the portable core of the grader. It runs a requirement's searches on a target's nodes, and builds the record. It needs neither
- * Node.js nor a test runner, because a {@link Platform} supplies the target's code.
+ * Internal: the portable core of the grader. It runs a requirement's searches on a target's nodes, and builds the
+ * record. It needs neither Node.js nor a test runner, because a {@link Platform} supplies the target's code.
  *
  * @packageDocumentation
  */

@@ -1,6 +1,8 @@
 /** Sums and formatting for the counts in records and messages. */
 
-/** Shared, because `toLocaleString` builds a format on each call, and a search reports its progress thousands of times. */
+/**
+ * Shared, because `toLocaleString` builds a format on each call, and a search reports its progress thousands of times.
+ */
 const countFormat = new Intl.NumberFormat("en-US");
 
 /** A number with thousands separators, such as `5,451`. */

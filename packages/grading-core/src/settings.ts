@@ -23,8 +23,8 @@ export interface GradedTarget {
  * - `full`: everything.
  * - `sampled`: only a quarter of each simulation's seeds.
  * - `found`: failing simulated runs are reported as found, without shrinking.
- * - `glance`: a smoke run of the visible requirements, with a few states per exploration and one run per simulation. The rest counts as
- * passed.
+ * - `glance`: a smoke run of the visible requirements, with a few states per exploration and one run per simulation.
+ * The rest counts as passed.
  */
 export type Depth = "full" | "sampled" | "found" | "glance";
 

@@ -1,6 +1,6 @@
 /**
- * The course's protocols as black boxes, for a learner's tests and for games. A class edition has no solutions, so it ships them in one
- * compressed file per exercise, in which a learner can't casually read the code.
+ * The course's protocols as black boxes, for a learner's tests and for games. A class edition has no solutions, so it
+ * ships them in one compressed file per exercise, in which a learner can't casually read the code.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -86,7 +86,8 @@ export function failingRuns(
 }
 
 /**
- * Returns a filter for the mutants and variants that change a node. The others change only functions, which `examinee.ts` imports.
+ * Returns a filter for the mutants and variants that change a node. The others change only functions, which
+ * `examinee.ts` imports.
  *
  * @returns `undefined` if learners write only functions in this exercise
  */

@@ -1,6 +1,7 @@
 /**
- * Internal: an exercise's checkpoints, the code as it stands after each step of the lesson. `solutions/ID/checkpoints/step-N.diff` is the unified
- * diff from the previous checkpoint, or from the starter. They're optional, and a learner's edition has none.
+ * Internal: an exercise's checkpoints, the code as it stands after each step of the lesson.
+ * `solutions/ID/checkpoints/step-N.diff` is the unified diff from the previous checkpoint, or from the starter. They're
+ * optional, and a learner's edition has none.
  *
  * @packageDocumentation
  */
@@ -32,7 +33,10 @@ export function readCheckpoints(root: string, id: string, lastStep: number = cou
   return checkpoints;
 }
 
-/** Stores a step's checkpoint. The later steps' patches stay as they are if they still apply, and otherwise their code does. */
+/**
+ * Stores a step's checkpoint. The later steps' patches stay as they are if they still apply, and otherwise their code
+ * does.
+ */
 export function saveCheckpoint(root: string, id: string, step: number, files: Files): void {
   const count = countCheckpoints(root, id);
   if (step > count + 1) throw new Error(`step ${count + 1} of ${id} has no checkpoint yet; save that one first`);

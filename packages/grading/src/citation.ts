@@ -12,7 +12,10 @@ import { findMatch, matchesGlob, occursIn } from "./event-patterns.ts";
 import { findGuarantee } from "./guarantees.ts";
 import { listEvents, type RunEvent } from "./run-events.ts";
 
-/** A row of an exercise's citation table. The first row that matches a failing run applies. In its patterns, `*` stands for any text. */
+/**
+ * A row of an exercise's citation table. The first row that matches a failing run applies. In its patterns, `*` stands
+ * for any text.
+ */
 export interface CitationRow {
   /** The number of the rule that such a run breaks, or two if it breaks one of them. None if the run doesn't tell. */
   readonly rules: readonly number[];
@@ -59,8 +62,8 @@ export interface Citation {
 type Failure = Pick<RequirementRecord, "id" | "title" | "status" | "hint" | "run">;
 
 /**
- * Cites what the first matching row of the citation table says, or else the requirement's own rule and hint. Code that throws has broken no
- * rule unless a row says so, and neither has a search that ended in an error.
+ * Cites what the first matching row of the citation table says, or else the requirement's own rule and hint. Code that
+ * throws has broken no rule unless a row says so, and neither has a search that ended in an error.
  */
 export function cite(outline: Outline, failure: Failure): Citation {
   const { steps = [], citations = [] } = outline;

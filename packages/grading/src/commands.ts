@@ -13,15 +13,18 @@ const maxTokenLength = 50;
 const maxTokenFiles = 1000;
 
 /**
- * The command that replays a run. A token that doesn't fit on the line is saved in `.workbook/runs`, and the command names its file. A
- * token names the graded target, but not the folder of a submission outside the exercise's `src`.
+ * The command that replays a run. A token that doesn't fit on the line is saved in `.workbook/runs`, and the command
+ * names its file. A token names the graded target, but not the folder of a submission outside the exercise's `src`.
  */
 export function replayCommand(token: string, root: string, target: Target): string {
   const run = token.length <= maxTokenLength ? token : saveToken(token, root);
   return `${npmRun(root, "replay")} -- ${run}${target.dir === undefined ? "" : formatTargetOption(root, target)}`;
 }
 
-/** Saves a token under its hash, and returns the file's path. If the file can't be written, returns the token, which still works. */
+/**
+ * Saves a token under its hash, and returns the file's path. If the file can't be written, returns the token, which
+ * still works.
+ */
 function saveToken(token: string, root: string): string {
   const folder = join(stateFolder(root), "runs");
   const file = join(folder, `${createHash("sha256").update(token).digest("hex").slice(0, 10)}.txt`);

@@ -1,5 +1,6 @@
 /**
- * Internal: the course's folders and exercise metadata. It leaves out the grader, so that commands that only read them start faster.
+ * Internal: the course's folders and exercise metadata. It leaves out the grader, so that commands that only read them
+ * start faster.
  *
  * @packageDocumentation
  */

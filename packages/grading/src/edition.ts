@@ -1,6 +1,6 @@
 /**
- * Internal: `edition.json`, which tells a class what a student's copy of the course required. It lies next to an exercise's `src`, both in
- * a learner's edition and in a packed archive.
+ * Internal: `edition.json`, which tells a class what a student's copy of the course required. It lies next to an
+ * exercise's `src`, both in a learner's edition and in a packed archive.
  *
  * @packageDocumentation
  */

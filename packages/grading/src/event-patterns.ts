@@ -1,6 +1,7 @@
 /**
- * Internal: finds a sequence of patterns among the events of a run. It simulates a nondeterministic automaton whose states carry the values
- * of variables, so it reads each event once. docs/instructors/exercise-reference.md documents the syntax.
+ * Internal: finds a sequence of patterns among the events of a run. It simulates a nondeterministic automaton whose
+ * states carry the values of variables, so it reads each event once. docs/instructors/exercise-reference.md documents
+ * the syntax.
  */
 import { itemAt } from "@workbook/harness/internal";
 import type { RunEvent } from "./run-events.ts";
@@ -11,7 +12,10 @@ type Bindings = Readonly<Record<string, string>>;
 const prefixes = ["then", "no", "never"] as const;
 
 interface Pattern {
-  /** `then`: in the same step as the previous event. `no`: not between the neighboring events. `never`: nowhere in the run. */
+  /**
+   * `then`: in the same step as the previous event. `no`: not between the neighboring events. `never`: nowhere in the
+   * run.
+   */
   readonly prefix: (typeof prefixes)[number] | undefined;
   readonly action: RegExp;
   readonly conditions: readonly { readonly path: string; readonly value: string }[];
@@ -46,7 +50,8 @@ export function occursIn(sources: readonly string[], events: readonly RunEvent[]
 export function findMatch(sources: readonly string[], events: readonly RunEvent[]): number[] | undefined {
   const patterns = sources.map(parsePattern);
 
-  // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is shorter.
+  // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is
+  // shorter.
   let lastStage = createStage();
   lastStage.matches.set("", { end: -1, steps: [], bindings: {} });
   const transitions: Transition[] = [];
@@ -140,7 +145,10 @@ function parsePattern(source: string): Pattern {
   return { prefix, action: new RegExp(`^${action.join(" ")}(?: |$)`, "s"), conditions };
 }
 
-/** Each way in which the event meets the pattern's conditions. There may be several, because the items of an array share a path. */
+/**
+ * Each way in which the event meets the pattern's conditions. There may be several, because the items of an array share
+ * a path.
+ */
 function bind({ conditions }: Pattern, { fields }: RunEvent, bindings: Bindings): Bindings[] {
   let ways = [bindings];
   for (const { path, value: pattern } of conditions) {

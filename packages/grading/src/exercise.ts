@@ -1,4 +1,7 @@
-/** An exercise's metadata: `exercise.json`, and `hints.json`, which is separate so that learners don't see hints by accident. */
+/**
+ * An exercise's metadata: `exercise.json`, and `hints.json`, which is separate so that learners don't see hints by
+ * accident.
+ */
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -36,14 +39,20 @@ export const exerciseSchema = z.strictObject({
   /** The folder's name, such as `01-two-phase-commit`. */
   id: z.string().regex(/^\d\d-[a-z0-9-]+$/),
   title: z.string().min(1),
-  /** The exercise's place on a recommended path. Lower positions come first. Without it, the exercise is listed under "More exercises". */
+  /**
+   * The exercise's place on a recommended path. Lower positions come first. Without it, the exercise is listed under
+   * "More exercises".
+   */
   track: z
     .strictObject({
       name: z.string().min(1),
       position: z.number(),
       /** What the exercise adds to the track's summary: "crash recovery". */
       topic: z.string().min(1).optional(),
-      /** Lists the exercise in the track of each of these exercises, any of which prepares for it. `name` applies if an edition has none. */
+      /**
+       * Lists the exercise in the track of each of these exercises, any of which prepares for it. `name` applies if an
+       * edition has none.
+       */
       follows: z.array(z.string()).min(1).optional(),
     })
     .optional(),
@@ -60,19 +69,28 @@ export const exerciseSchema = z.strictObject({
   minutes: z.number().int().positive().default(30),
   /** The expected number of lines of code to write. */
   expectedLines: z.number().int().positive().optional(),
-  /** True if `npm run check` requires every optional part and applies every house rule, as it does for the course's own exercises. */
+  /**
+   * True if `npm run check` requires every optional part and applies every house rule, as it does for the course's own
+   * exercises.
+   */
   strict: z.boolean().optional(),
   /** The default of its searches' option `deliverAfterRestart`: whether a message can outlast its receiver's crash. */
   deliverAfterRestart: z.boolean().optional(),
   /** Why no requirement calls `outlast`: the rules promise neither any number of losses nor any length of delay. */
   exemptFromOutlast: z.string().min(1).optional(),
-  /** Marks an exercise whose learners invent the protocol. Its messages need no labels, and only these mutants are offered as hunts. */
+  /**
+   * Marks an exercise whose learners invent the protocol. Its messages need no labels, and only these mutants are
+   * offered as hunts.
+   */
   openDesign: z.strictObject({ hunts: z.array(z.string()) }).optional(),
   /** What the hidden requirements are worth. `handout` adds it to a learner's edition, which doesn't have them. */
   hiddenPoints: z.number().nonnegative().optional(),
   /** The steps in which a learner solves the exercise. */
   steps: z.array(stepSchema).optional(),
-  /** Which rule and hint a failing run cites, by the violated property and the events of the run. Without a matching row, it cites those of its requirement. */
+  /**
+   * Which rule and hint a failing run cites, by the violated property and the events of the run. Without a matching
+   * row, it cites those of its requirement.
+   */
   citations: z.array(citationSchema).optional(),
   /** What each of the exercise's own properties guarantees, in plain words, by the property's name. */
   guarantees: z.record(z.string(), z.string().min(1)).optional(),
@@ -105,7 +123,9 @@ export function readLesson(root: string, id: string): Lesson {
   return { steps, citations, guarantees, rules, hints: readHints(root, id) };
 }
 
-/** The rules of a lesson by their anchors. Each is a heading: `### <a id="rule-1"></a>The coordinator counts voters`. */
+/**
+ * The rules of a lesson by their anchors. Each is a heading: `### <a id="rule-1"></a>The coordinator counts voters`.
+ */
 export function readRules(root: string, id: string): ReadonlyMap<string, string> {
   const lesson = readFileSync(join(root, "exercises", id, "README.md"), "utf8");
   const headings = [...lesson.matchAll(/^#+ <a id="(rule-\d+)"><\/a>(.+)$/gm)];
@@ -146,7 +166,10 @@ export function findExercises(root: string, names: readonly string[]): string[] 
   return allIds.filter((id) => selectedIds.includes(id));
 }
 
-/** The exercises that an argument can mean. Ids and numbers come first, so that a new exercise's name never changes what they mean. */
+/**
+ * The exercises that an argument can mean. Ids and numbers come first, so that a new exercise's name never changes what
+ * they mean.
+ */
 export function matchExercises(argument: string, ids: readonly string[]): string[] {
   if (ids.includes(argument)) return [argument];
 

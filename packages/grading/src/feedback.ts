@@ -1,6 +1,6 @@
 /**
- * Internal: what a grade tells the learner, as plain data. The terminal, Vitest, the site and a student's feedback page only render it, so
- * they agree. It reads no files.
+ * Internal: what a grade tells the learner, as plain data. The terminal, Vitest, the site and a student's feedback page
+ * only render it, so they agree. It reads no files.
  *
  * @packageDocumentation
  */
@@ -186,7 +186,10 @@ function describeOwner(steps: Lesson["steps"], { id, visibility }: Graded): stri
   return number === 0 ? "none of the steps" : `step ${number}`;
 }
 
-/** The history after a whole grade. It keeps the horizon that the shown failure needs, so that grading again shows the same one. */
+/**
+ * The history after a whole grade. It keeps the horizon that the shown failure needs, so that grading again shows the
+ * same one.
+ */
 export function extendHistory(lesson: Lesson, records: readonly Graded[], before: History | undefined): History {
   const { steps } = lesson;
   const reached = findReachedStep(steps, records, before?.reached);
@@ -213,9 +216,9 @@ export function isFinal(
 }
 
 /**
- * The number of the last step whose failure may take a vague one's place. The steps after it fail because they're still to be written, so
- * their runs would point away from the bug. Without a history, it takes evidence to look ahead: a later step that passes, or the same
- * faulty behavior in both runs.
+ * The number of the last step whose failure may take a vague one's place. The steps after it fail because they're still
+ * to be written, so their runs would point away from the bug. Without a history, it takes evidence to look ahead: a
+ * later step that passes, or the same faulty behavior in both runs.
  */
 function findHorizon(lesson: Lesson, records: readonly Graded[], history: History | undefined): number {
   const { steps } = lesson;
@@ -272,7 +275,10 @@ function describeStep(steps: Lesson["steps"], number: number): string {
 /** Matching a long run against the citation table takes a while, and a report asks often. */
 const diagnoses = new WeakMap<Lesson, WeakMap<Graded, Diagnosis>>();
 
-/** Finds the rules that a record breaks, and their hints. Code that doesn't load has broken none, and neither has an endless search. */
+/**
+ * Finds the rules that a record breaks, and their hints. Code that doesn't load has broken none, and neither has an
+ * endless search.
+ */
 export function diagnose(lesson: Lesson, record: Graded): Diagnosis {
   const known = diagnoses.get(lesson) ?? new WeakMap<Graded, Diagnosis>();
   const earlier = record.diagnosis ?? known.get(record);
@@ -308,7 +314,10 @@ function listCitedEvents({ run }: Graded): number[] | undefined {
   return [...new Set(run.violation.citedSteps.map(toNumber))];
 }
 
-/** The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first that does. */
+/**
+ * The hint for a rule whose citation names none: the requirement's own if that helps with the rule, or else the first
+ * that does.
+ */
 function findHintFor({ hints }: Lesson, rule: number, ownHint: string): string | undefined {
   const names = hints.filter(({ rules }) => rules?.includes(rule)).map(({ name }) => name);
   return names.includes(ownHint) ? ownHint : names[0];
@@ -328,7 +337,10 @@ export function explain(lesson: Lesson, record: Graded): Explanation {
   };
 }
 
-/** The requirement's step, with the step's title only if that is about the broken rule. A hidden requirement names no step. */
+/**
+ * The requirement's step, with the step's title only if that is about the broken rule. A hidden requirement names no
+ * step.
+ */
 function describeHeading(
   { steps }: Lesson,
   record: Graded,

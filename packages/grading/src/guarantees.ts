@@ -1,7 +1,7 @@
 /**
- * Internal: the guarantees of the shared properties in plain words, by the name of the property. An exercise states those of its own in
- * `exercise.json`. A guarantee says what must hold, and nothing about the bug, so it suits a hunt, and a failure whose run doesn't show
- * which rule is broken.
+ * Internal: the guarantees of the shared properties in plain words, by the name of the property. An exercise states
+ * those of its own in `exercise.json`. A guarantee says what must hold, and nothing about the bug, so it suits a hunt,
+ * and a failure whose run doesn't show which rule is broken.
  */
 export const guarantees: Readonly<Record<string, string>> = {
   // Retries.

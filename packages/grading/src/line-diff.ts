@@ -1,6 +1,6 @@
 /**
- * Internal: a line diff as plain data, for every page that shows one. Each line knows its position in both texts, so that a page can show
- * it highlighted as part of its file. It reads no files, so the site can use it too.
+ * Internal: a line diff as plain data, for every page that shows one. Each line knows its position in both texts, so
+ * that a page can show it highlighted as part of its file. It reads no files, so the site can use it too.
  *
  * @packageDocumentation
  */

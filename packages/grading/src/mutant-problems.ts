@@ -17,7 +17,8 @@ export function describeUnknownRequirement(root: string, exercise: string, id: s
 }
 
 /**
- * Says why a mutant doesn't fail as it declares, after the file and the line that says `fails`. Returns nothing if it does.
+ * Says why a mutant doesn't fail as it declares, after the file and the line that says `fails`. Returns nothing if it
+ * does.
  *
  * @param record its grade by the requirement and the search that it names
  */

@@ -1,4 +1,7 @@
-/** The grader's platform for Node.js: it bundles targets from their folders, and runs them in this process or in a child. */
+/**
+ * The grader's platform for Node.js: it bundles targets from their folders, and runs them in this process or in a
+ * child.
+ */
 
 import { type Bundle, type BundleOptions, bundleSubmission, findWriteSite } from "@workbook/compiler";
 import {

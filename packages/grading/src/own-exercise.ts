@@ -2,7 +2,10 @@
 import { basename } from "node:path";
 import { exerciseIds, readExercise } from "./exercise.ts";
 
-/** If an instructor's exercise shares this number with one of the course's, returns both. In an exercise's folder, the number means that exercise. */
+/**
+ * If an instructor's exercise shares this number with one of the course's, returns both. In an exercise's folder, the
+ * number means that exercise.
+ */
 export function findOwnExercise(root: string, number: string): { own: string; others: string[] } | undefined {
   const matches = exerciseIds(root).filter((id) => id.slice(0, 2) === number.padStart(2, "0"));
   if (matches.length < 2 || matches.includes(basename(process.cwd()))) return undefined;

@@ -1,4 +1,7 @@
-/** Which failure a grade shows: the plainest one of the earliest step, unless only a later step's run shows which rule is broken. */
+/**
+ * Which failure a grade shows: the plainest one of the earliest step, unless only a later step's run shows which rule
+ * is broken.
+ */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { rules as codeErrors } from "@workbook/harness";
 import { classifyMiss } from "@workbook/harness/internal";
@@ -105,16 +108,16 @@ export function findStep(steps: Steps, id: string): number {
 }
 
 /**
- * A requirement's place in the order of fixing: its step, or after all steps if it's hidden. Grading in this order finds the failure to
- * show soonest.
+ * A requirement's place in the order of fixing: its step, or after all steps if it's hidden. Grading in this order
+ * finds the failure to show soonest.
  */
 export function findStage(steps: Steps, { id, visibility }: Pick<Standing, "id" | "visibility">): number {
   return visibility === "hidden" ? steps.length + 1 : findStep(steps, id);
 }
 
 /**
- * The failure to show, once no requirement that is still running could take its place. So the answer doesn't depend on the order in which
- * the requirements end, and it never changes during a grade.
+ * The failure to show, once no requirement that is still running could take its place. So the answer doesn't depend on
+ * the order in which the requirements end, and it never changes during a grade.
  *
  * @param standings all requirements of the grade in the order of their files, which breaks ties
  * @param horizon the last step whose failure may take the place of a vague one

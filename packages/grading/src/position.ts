@@ -28,7 +28,8 @@ export function findCurrentStep<Step extends Steps[number]>(
 }
 
 /**
- * The number of the furthest step that a learner has reached. Breaking an earlier step doesn't take them back, but starting over does.
+ * The number of the furthest step that a learner has reached. Breaking an earlier step doesn't take them back, but
+ * starting over does.
  *
  * @param before the step that they had reached before these results
  */
@@ -44,7 +45,10 @@ export function findBrokenSteps(steps: Steps, results: readonly Result[], reache
   return steps.flatMap((step, index) => (index + 1 < reached && findCurrentStep([step], results) ? index + 1 : []));
 }
 
-/** True if the earlier grades don't tell up to which step the code was written, as for a submission, or for several steps written at once. */
+/**
+ * True if the earlier grades don't tell up to which step the code was written, as for a submission, or for several
+ * steps written at once.
+ */
 export function lacksHistory(steps: Steps, results: readonly Result[], history: History | undefined): boolean {
   const hasSkippedAhead =
     history === undefined || findReachedStep(steps, results, history.reached) > history.reached + 1;

@@ -25,7 +25,9 @@ export function formatRelease({ version, commit }: Release): string {
   return commit === undefined ? version : `${version} (${commit})`;
 }
 
-/** The last commit that changed more than a learner's work. It doesn't count if another version was unpacked over it. */
+/**
+ * The last commit that changed more than a learner's work. It doesn't count if another version was unpacked over it.
+ */
 function findCommit(root: string, version: string): string | undefined {
   const git = (...args: string[]) => spawnSync("git", args, { cwd: root, encoding: "utf8" }).stdout ?? "";
 

@@ -1,5 +1,6 @@
 /**
- * Internal: what the text reports of the terminal and of Vitest share. Unlike the feedback itself, these parts name files and commands.
+ * Internal: what the text reports of the terminal and of Vitest share. Unlike the feedback itself, these parts name
+ * files and commands.
  *
  * @packageDocumentation
  */
@@ -45,7 +46,10 @@ export function formatUnchecked(records: readonly RequirementRecord[]): string[]
   );
 }
 
-/** The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay` shows any run in full. */
+/**
+ * The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay`
+ * shows any run in full.
+ */
 export const maxReportLines = 45;
 
 /** The file and the anchor of a rule. */
@@ -53,7 +57,10 @@ export function locateRule(exercise: string, { number }: CitedRule): string {
   return `exercises/${exercise}/README.md#rule-${number}`;
 }
 
-/** The command that replays a failure. The verdicts on the learner's own code are saved, so their runs can be replayed by name. */
+/**
+ * The command that replays a failure. The verdicts on the learner's own code are saved, so their runs can be replayed
+ * by name.
+ */
 export function describeReplay(
   root: string,
   { exercise, id, trace, outOf }: RequirementRecord,

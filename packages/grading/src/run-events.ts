@@ -1,4 +1,7 @@
-/** Internal: lists what happens in a run, in the vocabulary of a citation table. docs/instructors/exercise-reference.md documents that vocabulary. */
+/**
+ * Internal: lists what happens in a run, in the vocabulary of a citation table. docs/instructors/exercise-reference.md
+ * documents that vocabulary.
+ */
 import type { Trace } from "@workbook/harness";
 
 /** One thing that happens in a run. */
@@ -7,7 +10,9 @@ export interface RunEvent {
   readonly step: number;
   /** What happens, followed by the values of its message or record: `sends vote yes`. */
   readonly action: string;
-  /** The values of its message or record by path, plus `node`, and `to` or `from`. The items of an array share a path. */
+  /**
+   * The values of its message or record by path, plus `node`, and `to` or `from`. The items of an array share a path.
+   */
   readonly fields: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
@@ -24,7 +29,10 @@ interface Happening {
 interface NodeHistory {
   /** The records that it has written since it last forced its log. */
   unforced: unknown[];
-  /** Its latest fields; `undefined` if a crash interrupted a step that changed its log, since the fields then lag behind the log. */
+  /**
+   * Its latest fields; `undefined` if a crash interrupted a step that changed its log, since the fields then lag behind
+   * the log.
+   */
   fields?: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Maps stack frames to the lines of an exercise's files, in Node.js. It reads a source map only when there is an error to report. */
+/**
+ * Maps stack frames to the lines of an exercise's files, in Node.js. It reads a source map only when there is an error
+ * to report.
+ */
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import type { StackFrame } from "@workbook/grading-core/internal";

@@ -24,7 +24,10 @@ const trackNames = ["Core", "Microservices", "Databases", "Theory"];
 
 const defaultTrack = { name: "More exercises", position: 0 };
 
-/** Reads the tracks of these exercises. Tracks that an instructor has added come last. An exercise in several tracks is the same object in each. */
+/**
+ * Reads the tracks of these exercises. Tracks that an instructor has added come last. An exercise in several tracks is
+ * the same object in each.
+ */
 export function readTracks(root: string, ids: readonly string[] = exerciseIds(root)): Track[] {
   const allExercises = ids.map((id) => readTimedExercise(root, id));
   const names = new Set([...trackNames, ...allExercises.map((exercise) => trackOf(exercise).name)]);
@@ -58,7 +61,10 @@ function summarizeTrack(name: string, exercises: readonly Exercise[]): string {
 /** The assumed pace for technical prose with diagrams. */
 const wordsPerMinute = 150;
 
-/** Every time that the course states comes from here: coding plus reading, rounded to 5 minutes, or to 15 from an hour on. */
+/**
+ * Every time that the course states comes from here: coding plus reading, rounded to 5 minutes, or to 15 from an hour
+ * on.
+ */
 function readTimedExercise(root: string, id: string): TimedExercise {
   const exercise = readExercise(root, id);
   const lesson = join(root, "exercises", id, "README.md");

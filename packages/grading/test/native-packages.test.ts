@@ -1,5 +1,6 @@
 /**
- * Builds of the course's packages: each package exists once, behaves as its source does, and is built again when it changes.
+ * Builds of the course's packages: each package exists once, behaves as its source does, and is built again when it
+ * changes.
  *
  * @module-tag thorough
  */

@@ -1,9 +1,9 @@
 /**
  * The API that protocols are written against: nodes, effects, messages, stable storage, time and faults.
  *
- * To solve an exercise, you only need the {@link harness/context!Context | context}, a {@link harness/node!Node | node} with a handler for
- * each {@link harness/message!Message | message}, {@link harness/context!Context.setTimer | timers}, and
- * {@link harness/context!Log | the log}.
+ * To solve an exercise, you only need the {@link harness/context!Context | context}, a {@link harness/node!Node | node}
+ * with a handler for each {@link harness/message!Message | message}, {@link harness/context!Context.setTimer | timers},
+ * and {@link harness/context!Log | the log}.
  *
  * @packageDocumentation
  */

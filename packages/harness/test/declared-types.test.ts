@@ -1,6 +1,6 @@
 /**
- * Type tests for the timer names and reply types that a learner declares. Each `@ts-expect-error` marks a line that must not compile, and
- * is an error itself if the line does.
+ * Type tests for the timer names and reply types that a learner declares. Each `@ts-expect-error` marks a line that
+ * must not compile, and is an error itself if the line does.
  */
 import type {
   CallResult,

@@ -105,7 +105,9 @@ const createRawSettingsObject = (resolveTask: TaskResolver) =>
     ).default({ graceMinutes: 0, percentADay: 0 }),
     /** Which attempt counts when a student submits several. */
     attempt: z.preprocess(normalizePolicy, z.enum(attemptNames, 'write "latest", "best" or "last on time"')).optional(),
-    /** Shows students the titles and runs of hidden requirements, on their pages and on platforms; `true` if left out. */
+    /**
+     * Shows students the titles and runs of hidden requirements, on their pages and on platforms; `true` if left out.
+     */
     showHiddenRequirements: z.boolean("write true or false, without quotation marks").optional(),
     /** The URL of the instructor edition of the course site, which the report links to. */
     instructorSite: z
@@ -151,13 +153,18 @@ export function readClassSettings(file: string, log: Log = logOnce): ClassSettin
   return settings;
 }
 
-/** Finds the task that a key of `class.json` names. If a later exercise has taken the same number or title, the class's submissions decide. */
+/**
+ * Finds the task that a key of `class.json` names. If a later exercise has taken the same number or title, the class's
+ * submissions decide.
+ */
 export function findClassTask({ submissions }: ClassFolder, name: string): string | undefined {
   const listSubmittedTasks = () => filesBelow(submissions).map((path) => path.split("/")[1] ?? "");
   return taskCalled(name) ?? taskCalled(name, listSubmittedTasks());
 }
 
-/** Expands a number or title that several exercises share to the id of the class's task. Any other name stays as it is. */
+/**
+ * Expands a number or title that several exercises share to the id of the class's task. Any other name stays as it is.
+ */
 export function expandTaskName({ settings }: ClassFolder, name: string): string {
   if (taskCalled(name) !== undefined || !existsSync(settings)) return name;
 
@@ -166,7 +173,9 @@ export function expandTaskName({ settings }: ClassFolder, name: string): string 
   return taskCalled(name, tasks) ?? taskCalled(name, relatedTasks) ?? name;
 }
 
-/** Resolves students by id, email or name. An unknown student is only a warning, because they may have left the class. */
+/**
+ * Resolves students by id, email or name. An unknown student is only a warning, because they may have left the class.
+ */
 function createStudentResolver(roster: string, log: Log) {
   const loadStudents = memoize((file: string) => withAliases(classFolder(dirname(file)), listedIn(file)));
   return (name: string, task: string) => {
@@ -179,7 +188,10 @@ function createStudentResolver(roster: string, log: Log) {
   };
 }
 
-/** Returns the settings with one student's extensions applied. If the class's deadline has moved past an extension, the deadline counts. */
+/**
+ * Returns the settings with one student's extensions applied. If the class's deadline has moved past an extension, the
+ * deadline counts.
+ */
 export function settingsFor(settings: ClassSettings, student: string): ClassSettings {
   const tasks = Object.entries(settings.tasks).map(([id, task]): [string, ResolvedTask] => {
     const [, extension] = Object.entries(task.extensions ?? {}).find(([name]) => isSameId(name, student)) ?? [];

@@ -16,9 +16,14 @@ export const attemptSchema = z.strictObject({
   source: z.string(),
   /** When the work was submitted, which decides lateness. `undefined` if the source doesn't say. */
   handedIn: z.iso.datetime({ offset: true }).optional(),
-  /** The platform marked the work as late. Without a later time or an extension, `handedIn` is the first instant that counts as late. */
+  /**
+   * The platform marked the work as late. Without a later time or an extension, `handedIn` is the first instant that
+   * counts as late.
+   */
   markedLate: z.literal(true).optional(),
-  /** For work that is marked as late: the times of the last download without this upload, and of the first one with it. */
+  /**
+   * For work that is marked as late: the times of the last download without this upload, and of the first one with it.
+   */
   uploaded: z.strictObject({ after: z.iso.datetime().optional(), before: z.iso.datetime() }).optional(),
   /** The time of the first download with this attempt, in milliseconds since 1970. */
   arrived: z.number().optional(),

@@ -1,4 +1,7 @@
-/** File helpers for the class directory: writes that survive a crash or a full disk and explain their errors, and listings. */
+/**
+ * File helpers for the class directory: writes that survive a crash or a full disk and explain their errors, and
+ * listings.
+ */
 
 import { createHash } from "node:crypto";
 import {
@@ -47,8 +50,9 @@ export function writeData(file: string, data: unknown): void {
 }
 
 /**
- * Replaces a folder, so that readers never see a partial one. There is no portable way to swap two folders, so the old one is renamed
- * first. If the process dies between the two renames, the old files stay in `.old-NAME` until a later call succeeds.
+ * Replaces a folder, so that readers never see a partial one. There is no portable way to swap two folders, so the old
+ * one is renamed first. If the process dies between the two renames, the old files stay in `.old-NAME` until a later
+ * call succeeds.
  * @throws Error when the files can't be written; the old ones are then unchanged
  */
 export function writeFolder(folder: string, files: Iterable<readonly [path: string, contents: string | Buffer]>): void {
@@ -77,7 +81,9 @@ export function writeFolder(folder: string, files: Iterable<readonly [path: stri
   rmSync(old, { recursive: true, force: true });
 }
 
-/** Turns a file system error into one that says why a folder isn't writable, and what to do. Other errors pass through. */
+/**
+ * Turns a file system error into one that says why a folder isn't writable, and what to do. Other errors pass through.
+ */
 export function unwritten(folder: string, error: NodeJS.ErrnoException): Error {
   const { code, message } = error;
   if (code === undefined) return error;

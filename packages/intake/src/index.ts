@@ -1,5 +1,6 @@
 /**
- * Turns any platform's download into the collected submissions of a class, for programs that grade, report and export them.
+ * Turns any platform's download into the collected submissions of a class, for programs that grade, report and export
+ * them.
  *
  * @packageDocumentation
  */

@@ -215,8 +215,8 @@ export function readIdsInUse(file: string): ReadonlyMap<string, string> {
 }
 
 /**
- * Keeps a student's existing id even if a spreadsheet changed it or the platform now has another: students get a number later, or a login
- * when they join.
+ * Keeps a student's existing id even if a spreadsheet changed it or the platform now has another: students get a number
+ * later, or a login when they join.
  */
 function keepExistingIds(students: readonly ListedStudent[], usedIds: ReadonlyMap<string, string>): ListedStudent[] {
   const currentIds = new Set(students.map(({ id }) => normalizeId(id)));

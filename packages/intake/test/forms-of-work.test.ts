@@ -1,5 +1,6 @@
 /**
- * Forms in which students hand in work. The collector finds the same files in each form, or gives the reason for a refusal.
+ * Forms in which students hand in work. The collector finds the same files in each form, or gives the reason for a
+ * refusal.
  *
  * @module-tag thorough
  */

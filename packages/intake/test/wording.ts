@@ -1,7 +1,10 @@
 /** Prepares messages for snapshots, which `vitest -u` updates after a rewording. */
 import { tmpdir } from "node:os";
 
-/** Removes what differs between runs and courses: temporary folders, and the ends of the lists of exercises and settings. */
+/**
+ * Removes what differs between runs and courses: temporary folders, and the ends of the lists of exercises and
+ * settings.
+ */
 export function portable(messages: string | readonly string[]): string {
   return [messages]
     .flat()

@@ -15,8 +15,8 @@ prepare().then(runProgram, async (error) => {
 async function prepare() {
   const finisher = join(root, ".workbook", "update", "finish.cjs");
   if (existsSync(finisher)) process.stderr.write(require(finisher).finishUpdate(root));
-  // Loaded only now, because an interrupted update leaves a mix of old and new files. So an older version of this file may load these
-  // modules: their paths and export names must not change (see README.md).
+  // Loaded only now, because an interrupted update leaves a mix of old and new files. So an older version of this file
+  // may load these modules: their paths and export names must not change (see README.md).
   const { sentenceOnFolder } = require("./folder.cjs");
   const { installWhatIsMissing } = require("./install.cjs");
   const { linkPackages } = require("./link-packages.cjs");
@@ -26,7 +26,10 @@ async function prepare() {
   linkPackages(root);
 }
 
-/** Runs a TypeScript source through the build cache, and any other script directly. Either sees its usual `process.argv`. */
+/**
+ * Runs a TypeScript source through the build cache, and any other script directly. Either sees its usual
+ * `process.argv`.
+ */
 function runProgram() {
   if (process.argv[2].endsWith(".ts")) return import("../src/run-source.js");
   process.argv.splice(1, 2, resolve(root, process.argv[2]));

@@ -1,13 +1,16 @@
 /**
- * Applies a staged course update, like a redo log: `.workbook/update` holds the new files, and `steps.json` lists the renames. Every step
- * is idempotent, so the next command finishes an update that was killed. This file has no dependencies and is copied into that folder,
- * because a half-updated course has modules that may not fit together.
+ * Applies a staged course update, like a redo log: `.workbook/update` holds the new files, and `steps.json` lists the
+ * renames. Every step is idempotent, so the next command finishes an update that was killed. This file has no
+ * dependencies and is copied into that folder, because a half-updated course has modules that may not fit together.
  */
 const { createHash } = require("node:crypto");
 const fs = require("node:fs");
 const { dirname, join } = require("node:path");
 
-/** Applies the staged update, and returns the message for the learner. If a file can't be replaced, the error says what to do. */
+/**
+ * Applies the staged update, and returns the message for the learner. If a file can't be replaced, the error says what
+ * to do.
+ */
 function finishUpdate(root) {
   const staging = join(root, ".workbook", "update");
   const { steps, text } = JSON.parse(fs.readFileSync(join(staging, "steps.json"), "utf8"));
@@ -27,7 +30,10 @@ function finishUpdate(root) {
   return text + backups.map((path) => `You changed a file during the update. It is kept as ${path}\n`).join("");
 }
 
-/** Installs or removes one file. If the learner has changed it since the plan was made, backs it up and returns the backup's path. */
+/**
+ * Installs or removes one file. If the learner has changed it since the plan was made, backs it up and returns the
+ * backup's path.
+ */
 function applyStep(root, staging, { path, untouched, next, aside }) {
   const file = join(root, path);
   const stagedFile = join(staging, "files", path);
@@ -95,7 +101,10 @@ function ignoreMissing(move) {
 const retryDelayMs = 50;
 const maxRetries = 60;
 
-/** Windows can't rename or replace a file that another program has open, and virus scanners open every new file for a moment. */
+/**
+ * Windows can't rename or replace a file that another program has open, and virus scanners open every new file for a
+ * moment.
+ */
 function renameWithRetry(from, to) {
   for (let retries = 0; ; retries++) {
     try {

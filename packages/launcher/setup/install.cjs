@@ -34,7 +34,9 @@ async function install(root) {
   throw Object.assign(new Error(`${reason}. Run the command again to retry.`), { exitCode });
 }
 
-/** Runs the same npm that started this command. Its output goes to stderr, because a program may be parsing our stdout. */
+/**
+ * Runs the same npm that started this command. Its output goes to stderr, because a program may be parsing our stdout.
+ */
 function runNpm(root, args) {
   const options = { cwd: root, stdio: ["ignore", 2, 2] };
   const script = process.env.npm_execpath ?? "";
@@ -46,7 +48,8 @@ function runNpm(root, args) {
   let receivedSignal;
   const forward = (signal) => {
     receivedSignal = signal;
-    // On a catchable signal, npm would spend half a minute rolling back. The next command notices the missing packages anyway.
+    // On a catchable signal, npm would spend half a minute rolling back. The next command notices the missing packages
+    // anyway.
     child.kill("SIGKILL");
   };
   for (const signal of signals) process.on(signal, forward);

@@ -1,4 +1,7 @@
-/** Symlinks the workspace packages into node_modules. In a clone npm does that, but an installed course is a single package. */
+/**
+ * Symlinks the workspace packages into node_modules. In a clone npm does that, but an installed course is a single
+ * package.
+ */
 const { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync } = require("node:fs");
 const { basename, dirname, join } = require("node:path");
 

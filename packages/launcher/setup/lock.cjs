@@ -1,4 +1,7 @@
-/** A lock file with a heartbeat: the holder keeps touching the file, and waiters break a lock whose heartbeat has stopped. Not fair. */
+/**
+ * A lock file with a heartbeat: the holder keeps touching the file, and waiters break a lock whose heartbeat has
+ * stopped. Not fair.
+ */
 const { mkdirSync, rmSync, statSync, utimesSync, writeFileSync } = require("node:fs");
 const { dirname } = require("node:path");
 const { setTimeout: sleep } = require("node:timers/promises");

@@ -25,8 +25,8 @@ function findMissingPackage(root) {
 }
 
 /**
- * Marks the installation as complete until either lockfile changes. Otherwise a package that npm skips on this machine would trigger an
- * installation before every command.
+ * Marks the installation as complete until either lockfile changes. Otherwise a package that npm skips on this machine
+ * would trigger an installation before every command.
  */
 function markInstalled(root) {
   writeFileSync(join(root, stampFile), fingerprint(root));
@@ -44,8 +44,9 @@ function readPackages(file) {
 }
 
 /**
- * Optional packages are required on the platform that they were built for, because a clone may have been copied from another machine with
- * its node_modules. Packages for a specific libc are never required, since each machine has only some of them.
+ * Optional packages are required on the platform that they were built for, because a clone may have been copied from
+ * another machine with its node_modules. Packages for a specific libc are never required, since each machine has only
+ * some of them.
  */
 function isNeededHere([path, { optional, os = [], cpu = [], libc }]) {
   if (path === "") return false;

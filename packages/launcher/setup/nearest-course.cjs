@@ -1,6 +1,6 @@
 /**
- * Finds the course for the working directory. npm runs another copy's `workbook` binary if that package was requested by name or is
- * installed globally.
+ * Finds the course for the working directory. npm runs another copy's `workbook` binary if that package was requested
+ * by name or is installed globally.
  */
 const { existsSync } = require("node:fs");
 const { dirname, join } = require("node:path");
@@ -8,7 +8,10 @@ const { dirname, join } = require("node:path");
 const name = join("node_modules", "distributed-transactions-workbook");
 const root = join(__dirname, "..", "..", "..");
 
-/** The binary of the course in this folder or an ancestor; undefined if the running copy is the right one, or the only one. */
+/**
+ * The binary of the course in this folder or an ancestor; undefined if the running copy is the right one, or the only
+ * one.
+ */
 function nearestCourse() {
   if (!root.endsWith(name) || hasExercises(root.slice(0, -name.length))) return undefined;
   for (let folder = process.cwd(); ; folder = dirname(folder)) {

@@ -1,6 +1,7 @@
 /**
- * A minimal semver check for `engines.node`: alternatives such as `^20.19.0` and `>=24.0.0`. It must parse on any version of Node, and has
- * no dependencies. During an update, another version's run.cjs may load it, so its export names must not change.
+ * A minimal semver check for `engines.node`: alternatives such as `^20.19.0` and `>=24.0.0`. It must parse on any
+ * version of Node, and has no dependencies. During an update, another version's run.cjs may load it, so its export
+ * names must not change.
  */
 
 /** Each alternative has a minimum version, and is either open-ended or limited to that major version. */

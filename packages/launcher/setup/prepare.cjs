@@ -1,13 +1,14 @@
 /**
- * npm's `prepare` script: builds the course site before packing, because an installed course has no tools to build it. npm also runs this
- * script after every installation, when it does nothing.
+ * npm's `prepare` script: builds the course site before packing, because an installed course has no tools to build it.
+ * npm also runs this script after every installation, when it does nothing.
  */
 const { spawnSync } = require("node:child_process");
 const { existsSync } = require("node:fs");
 const { join, resolve } = require("node:path");
 
 const root = join(__dirname, "..", "..", "..");
-// npm sets `npm_package_resolved` only while packing. Drop it, so that an installation inside the build doesn't build again.
+// npm sets `npm_package_resolved` only while packing. Drop it, so that an installation inside the build doesn't build
+// again.
 const { npm_command: command, npm_package_resolved: origin, ...env } = process.env;
 // `npx workbook` in a clone only links the clone, and the clone serves its site from the sources.
 const isLinked = origin === "null" || (command === "exec" && resolve(env.npm_config_local_prefix ?? "") === root);

@@ -1,5 +1,6 @@
 /**
- * Runs the project's TypeScript sources through a build cache. This package is plain JavaScript, since nothing can transpile it first.
+ * Runs the project's TypeScript sources through a build cache. This package is plain JavaScript, since nothing can
+ * transpile it first.
  *
  * @packageDocumentation
  */
@@ -37,7 +38,10 @@ export function buildSources(
  */
 export function buildOnce(cache: string, key: string, build: () => Promise<Built>): Promise<string>;
 
-/** Bundles a module, and returns the path of a file that Node can run. Rebuilds when the module or any of its imports has changed. */
+/**
+ * Bundles a module, and returns the path of a file that Node can run. Rebuilds when the module or any of its imports
+ * has changed.
+ */
 export function programFile(module: URL): Promise<string>;
 
 /** Builds a module, loads it, and returns its exports. */
@@ -68,15 +72,17 @@ export const updateFinisher: string;
  */
 export function finishUpdate(root: string): string;
 
-/** An unused backup path for a learner's file that an update replaces: `README.mine.md`. Paths are relative to the root. */
+/**
+ * An unused backup path for a learner's file that an update replaces: `README.mine.md`. Paths are relative to the root.
+ */
 export function asideName(root: string, path: string): string;
 
 /** Git's blob hash, with CRLF normalized to LF unless the file is binary. */
 export function contentHash(contents: Buffer): string;
 
 /**
- * Writes a file atomically, creating its folder if needed: readers never see a partial file, even if this process is killed.
- * A path that is not a regular file, such as a terminal or a pipe, is written to directly.
+ * Writes a file atomically, creating its folder if needed: readers never see a partial file, even if this process is
+ * killed. A path that is not a regular file, such as a terminal or a pipe, is written to directly.
  * @throws Error when the write fails, as on a full disk; an existing file is then unchanged
  */
 export function writeAtomic(file: string, contents: string | Uint8Array): void;

@@ -1,6 +1,7 @@
 /**
- * A content-addressed cache of esbuild bundles, invalidated by the mtime and size of their inputs. Without bundling, a process would spend
- * seconds resolving, transpiling and loading hundreds of modules. The exports are documented in index.d.ts.
+ * A content-addressed cache of esbuild bundles, invalidated by the mtime and size of their inputs. Without bundling, a
+ * process would spend seconds resolving, transpiling and loading hundreds of modules. The exports are documented in
+ * index.d.ts.
  */
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
@@ -40,8 +41,9 @@ export async function buildOnce(cache, key, build) {
 }
 
 /**
- * True if the build may have read a stale version of one of these files. The inputs are known only after the build, so they can't be
- * fingerprinted before it. Unlike mtime, ctime also shows a file that was renamed into place, and a folder's ctime shows a deletion.
+ * True if the build may have read a stale version of one of these files. The inputs are known only after the build, so
+ * they can't be fingerprinted before it. Unlike mtime, ctime also shows a file that was renamed into place, and a
+ * folder's ctime shows a deletion.
  */
 function hasChangedSince(startedAt, files, cache) {
   const stats = files.map((file) => statSync(existsSync(file) ? file : dirname(file), { throwIfNoEntry: false }));
@@ -51,7 +53,10 @@ function hasChangedSince(startedAt, files, cache) {
   return stats.some((stat) => stat === undefined || (startedAt <= stat.ctimeMs && stat.ctimeMs <= endedAt));
 }
 
-/** The file system's current time; `undefined` if it is not writable. File times are coarser than `Date.now()`, and lag behind it. */
+/**
+ * The file system's current time; `undefined` if it is not writable. File times are coarser than `Date.now()`, and lag
+ * behind it.
+ */
 function readDiskClock(cache) {
   const probe = join(cache, `${randomUUID()}.clock`);
   try {
@@ -122,7 +127,9 @@ function hashOutputs(files) {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** All files that the result depends on: the sources, the package.json files that resolve their imports, and this file. */
+/**
+ * All files that the result depends on: the sources, the package.json files that resolve their imports, and this file.
+ */
 function listInputs(root, { inputs }) {
   // Skip virtual modules, such as `placeholder:…`.
   const files = Object.keys(inputs).filter((path) => !/^[a-z-]{2,}:/.test(path));
@@ -137,7 +144,10 @@ function ancestors(path) {
   return folder === path ? [] : [folder, ...ancestors(folder)];
 }
 
-/** The packages to bundle: ours, and third-party ones with so many modules that loading them would dominate most commands. */
+/**
+ * The packages to bundle: ours, and third-party ones with so many modules that loading them would dominate most
+ * commands.
+ */
 const bundledPackages =
   /^(@workbook|@jridgewell|acorn|acorn-walk|diff|eslint-scope|esrecurse|estraverse|fflate|zod)(\/|$)/;
 
@@ -182,7 +192,10 @@ async function pinModuleUrl(text, path) {
   return code;
 }
 
-/** Learners' tests are built here too, and Windows PowerShell saves files as UTF-16. The compiler has the same rule for their code. */
+/**
+ * Learners' tests are built here too, and Windows PowerShell saves files as UTF-16. The compiler has the same rule for
+ * their code.
+ */
 function detectEncoding([first, second]) {
   if (first === 0 || (first === 0xfe && second === 0xff)) return "utf-16be";
   return second === 0 || (first === 0xff && second === 0xfe) ? "utf-16le" : "utf-8";

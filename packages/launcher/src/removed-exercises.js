@@ -1,6 +1,6 @@
 /**
- * An esbuild plugin for a course from which an exercise was removed. An import of that exercise would fail the build of the whole program.
- * It becomes a module that throws instead, so that only the commands that load it fail.
+ * An esbuild plugin for a course from which an exercise was removed. An import of that exercise would fail the build of
+ * the whole program. It becomes a module that throws instead, so that only the commands that load it fail.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Hosts a learner's node outside the simulation: messages leave through a callback, and the log is a real file. The host can crash the node
- * right after any of its effects, by discarding its instance.
+ * Hosts a learner's node outside the simulation: messages leave through a callback, and the log is a real file. The
+ * host can crash the node right after any of its effects, by discarding its instance.
  */
 import {
   type CrashPoint,
@@ -20,7 +20,9 @@ import {
 } from "@workbook/harness";
 import type { LogFile } from "@workbook/runtime/internal";
 
-/** The coordinator can't continue: it broke a rule of the harness, or used an effect that the exercise doesn't support. */
+/**
+ * The coordinator can't continue: it broke a rule of the harness, or used an effect that the exercise doesn't support.
+ */
 export class CoordinatorFault extends Error {}
 
 /** The coordinator reached a `todo`, so it is neither correct nor buggy. */

@@ -1,4 +1,7 @@
-/** Exhaustive crash testing of a coordinator: count its effects in a run without a crash, and then crash it after each of them. */
+/**
+ * Exhaustive crash testing of a coordinator: count its effects in a run without a crash, and then crash it after each
+ * of them.
+ */
 import { labelOf } from "@workbook/diagram";
 import type { CrashPoint, LiveRun } from "@workbook/harness";
 import type { LogFile } from "@workbook/runtime/internal";

@@ -8,7 +8,9 @@ import { DatabaseParticipant, ImpossibleRequest } from "./participant.ts";
 /** The coordinator's id in its exercise's cluster. */
 export const coordinatorId: NodeId = "coordinator";
 
-/** When the coordinator restarts: before the messages in flight arrive, or afterwards, so that replies to it are lost. */
+/**
+ * When the coordinator restarts: before the messages in flight arrive, or afterwards, so that replies to it are lost.
+ */
 export type Restart = "at once" | "later";
 
 /** Two accounts, and the change that a transfer makes to each. */
@@ -64,8 +66,8 @@ export function participantId(index: number): NodeId {
 }
 
 /**
- * Executes one run. Messages arrive in FIFO order, and timers fire only when none is in flight, so two runs are identical up to their
- * crashes on a machine of any speed.
+ * Executes one run. Messages arrive in FIFO order, and timers fire only when none is in flight, so two runs are
+ * identical up to their crashes on a machine of any speed.
  *
  * @throws NotStarted when the coordinator reaches a `todo`
  * @throws the signal's reason when the run is aborted
@@ -168,7 +170,10 @@ class CrashRun {
     }
   }
 
-  /** Sends the inquiries of participants in doubt, and fires the coordinator's next timer. Returns false if nothing is left to wait for. */
+  /**
+   * Sends the inquiries of participants in doubt, and fires the coordinator's next timer. Returns false if nothing is
+   * left to wait for.
+   */
   private async advanceTime(): Promise<boolean> {
     for (const participant of this.participants) {
       const inquiry = await participant.inquiry();

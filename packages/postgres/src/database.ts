@@ -1,4 +1,7 @@
-/** A database that takes part in two-phase commit: an X/Open resource manager. It holds one account, which is one side of a transfer. */
+/**
+ * A database that takes part in two-phase commit: an X/Open resource manager. It holds one account, which is one side
+ * of a transfer.
+ */
 import type { Decision } from "@workbook/harness";
 
 /** A transaction's name, the same in all databases: the global identifier of `PREPARE TRANSACTION`. */
@@ -7,8 +10,8 @@ export type TransactionId = string;
 /** The operations that a participant needs of its database. When one resolves, its change is on stable storage. */
 export interface Database {
   /**
-   * Changes the account in a transaction, and prepares it. From then on, the database can commit or roll back, even after the session or
-   * the server has ended.
+   * Changes the account in a transaction, and prepares it. From then on, the database can commit or roll back, even
+   * after the session or the server has ended.
    *
    * @param change the amount to add to the account
    * @returns true if the transaction is prepared; false if the database rejected the change and rolled back
@@ -18,7 +21,10 @@ export interface Database {
   commitPrepared(transaction: TransactionId): Promise<void>;
   /** Rolls back a prepared transaction. */
   rollbackPrepared(transaction: TransactionId): Promise<void>;
-  /** Remembers that a transaction which is not prepared was aborted, unless it has ended already. It will never be prepared. */
+  /**
+   * Remembers that a transaction which is not prepared was aborted, unless it has ended already. It will never be
+   * prepared.
+   */
   rememberAbort(transaction: TransactionId): Promise<void>;
   /** The outcome of a transaction, if the database remembers one. */
   outcomeOf(transaction: TransactionId): Promise<Decision | undefined>;

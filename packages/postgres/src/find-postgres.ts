@@ -27,7 +27,10 @@ function searchPath(): string[] {
   return links.map((link) => dirname(realpathSync(link)));
 }
 
-/** The usual install folders, newest version first. Debian and others keep one folder per version, and put none of them on PATH. */
+/**
+ * The usual install folders, newest version first. Debian and others keep one folder per version, and put none of them
+ * on PATH.
+ */
 function listInstallFolders(): string[] {
   const programFiles = process.env["ProgramFiles"];
   const parents = [

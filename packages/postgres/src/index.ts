@@ -1,5 +1,6 @@
 /**
- * Runs a learner's code against real PostgreSQL servers: the coordinator of exercise 02, the schedules of 16, and the outbox of 17.
+ * Runs a learner's code against real PostgreSQL servers: the coordinator of exercise 02, the schedules of 16, and the
+ * outbox of 17.
  *
  * @packageDocumentation
  */

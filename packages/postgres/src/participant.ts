@@ -1,6 +1,6 @@
 /**
- * A participant whose only state is its database, which holds both its vote and the outcome. [Gray78, BHG87 ch. 7] Simplified: it sends
- * inquiries only to the coordinator, which always restarts eventually.
+ * A participant whose only state is its database, which holds both its vote and the outcome. [Gray78, BHG87 ch. 7]
+ * Simplified: it sends inquiries only to the coordinator, which always restarts eventually.
  */
 import type { Ack, Decided, Inquiry, ToParticipant, Vote } from "@workbook/02-coordinator-recovery/given/messages.ts";
 import { labelOf } from "@workbook/diagram";
@@ -71,7 +71,8 @@ export class DatabaseParticipant {
   }
 
   /**
-   * Answers an inquiry. A participant that isn't prepared and has no outcome aborts, which settles the question. One in doubt can't answer.
+   * Answers an inquiry. A participant that isn't prepared and has no outcome aborts, which settles the question. One in
+   * doubt can't answer.
    */
   private async answerInquiry(): Promise<Decided | undefined> {
     if (await this.isPrepared()) return undefined;

@@ -1,4 +1,7 @@
-/** A `Database` on PostgreSQL. A transaction writes its own outcome as a row, so that the row exists exactly when the change does. */
+/**
+ * A `Database` on PostgreSQL. A transaction writes its own outcome as a row, so that the row exists exactly when the
+ * change does.
+ */
 import { createRequire } from "node:module";
 import type { Decision } from "@workbook/harness";
 import type { Client, ClientConfig } from "pg";
@@ -23,7 +26,9 @@ const schema = `
 /** The SQLSTATE code for a violated CHECK constraint. */
 const checkViolation = "23514";
 
-/** Creates a client that ignores the environment. Variables such as PGOPTIONS and PGSSLMODE are meant for other servers. */
+/**
+ * Creates a client that ignores the environment. Variables such as PGOPTIONS and PGSSLMODE are meant for other servers.
+ */
 function createClient(config: ClientConfig): Client {
   const { env } = process;
   process.env = Object.fromEntries(Object.entries(env).filter(([name]) => !/^(NODE_)?PG/i.test(name)));

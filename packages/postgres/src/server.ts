@@ -1,4 +1,7 @@
-/** Starts a fresh PostgreSQL server: its own database cluster in a folder, on a free loopback port, with full durability. */
+/**
+ * Starts a fresh PostgreSQL server: its own database cluster in a folder, on a free loopback port, with full
+ * durability.
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { chownSync, mkdirSync, rmSync, writeFileSync } from "node:fs";

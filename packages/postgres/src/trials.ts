@@ -1,4 +1,7 @@
-/** The exercises whose code `npm run postgres` can run against real servers. A trial that imports its exercise is loaded on demand. */
+/**
+ * The exercises whose code `npm run postgres` can run against real servers. A trial that imports its exercise is loaded
+ * on demand.
+ */
 import { join } from "node:path";
 import { createCrashReport, reportText } from "./report.ts";
 import type { DatabaseTrial } from "./servers.ts";

@@ -75,7 +75,8 @@ describe.skipIf(!canRun)("an outbox in PostgreSQL", () => {
         const given = model.onPeek();
         expect(rowsIn(real)).toEqual(rowsIn(given));
         if (given.commits.length < 3) continue;
-        // Every other time, the position lies inside the commit record. The second advance is a late one, which would move the slot back.
+        // Every other time, the position lies inside the commit record. The second advance is a late one, which would
+        // move the slot back.
         const offset = advances++ % 2;
         for (const nth of [1, 0]) {
           await inServer({ type: "advance", lsn: real.commits[nth]!.lsn - offset });

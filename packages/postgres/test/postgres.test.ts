@@ -95,7 +95,8 @@ describe.skipIf(!canRun)(title, () => {
     await withServers(async ({ databases: [one], folder }) => {
       await one!.reset(5);
       expect(await one!.balance()).toBe(5);
-      // Versions 10 and 11 do not start unless there are more connections than senders of the log, of which they have 10.
+      // Versions 10 and 11 do not start unless there are more connections than senders of the log, of which they
+      // have 10.
       expect(readFileSync(join(folder, "p1", "data", "postmaster.opts"), "utf8")).toContain("max_wal_senders=0");
     }, never);
   });

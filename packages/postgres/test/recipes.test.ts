@@ -1,5 +1,6 @@
 /**
- * Takes the SQL recipes from the docs, and holds each to the rules of its lesson, in generated interleavings on PostgreSQL.
+ * Takes the SQL recipes from the docs, and holds each to the rules of its lesson, in generated interleavings on
+ * PostgreSQL.
  *
  * @module-tag thorough
  */

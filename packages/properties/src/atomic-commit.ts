@@ -109,7 +109,8 @@ function isOutside(among: readonly NodeId[] | undefined, id: NodeId): boolean {
 }
 
 /**
- * Every process that is up has decided. A protocol guarantees this if it never waits for a process that is down. [Skeen81]
+ * Every process that is up has decided. A protocol guarantees this if it never waits for a process that is down.
+ * [Skeen81]
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  */
@@ -121,8 +122,8 @@ export function everybodyUpDecides(kind: MakeViewGoal): Goal {
 }
 
 /**
- * Total failure: every process that is up has crashed before and is in doubt. The processes that are down may have decided, so
- * the processes that are up have to wait for them. [Skeen81]
+ * Total failure: every process that is up has crashed before and is in doubt. The processes that are down may have
+ * decided, so the processes that are up have to wait for them. [Skeen81]
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  */
@@ -131,7 +132,8 @@ export function totalFailure(kind: MakeViewGoal): Goal {
 }
 
 /**
- * Every process that is up has decided, or there is a total failure. No protocol can guarantee more if processes recover. [Skeen81]
+ * Every process that is up has decided, or there is a total failure. No protocol can guarantee more if processes
+ * recover. [Skeen81]
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param among the nodes that count; all nodes when left out

@@ -1,17 +1,18 @@
 /**
- * Analyses of the global state graph: blocking (by backward reachability), concurrency sets, and Skeen's theorem. [BHG87 ch. 7, Skeen81]
+ * Analyses of the global state graph: blocking (by backward reachability), concurrency sets, and Skeen's theorem.
+ * [BHG87 ch. 7, Skeen81]
  *
- * The theorem: a protocol is non-blocking for site failures if and only if no local state has both a commit and an abort in its concurrency
- * set, and no noncommittable state has a commit in it. It is about failure-free runs, and assumes that a transition and all its sends are
- * atomic.
+ * The theorem: a protocol is non-blocking for site failures if and only if no local state has both a commit and an
+ * abort in its concurrency set, and no noncommittable state has a commit in it. It is about failure-free runs, and
+ * assumes that a transition and all its sends are atomic.
  */
 import type { Decision, Flaw, GlobalState, NodeId, StateGraph } from "@workbook/harness";
 import { itemAt } from "@workbook/harness/internal";
 import type { Votes } from "./votes.ts";
 
 /**
- * For each global state, whether some node is blocked in it: up, undecided, and unable to decide in any reachable state. The graph must
- * contain the states that are reachable without a further fault.
+ * For each global state, whether some node is blocked in it: up, undecided, and unable to decide in any reachable
+ * state. The graph must contain the states that are reachable without a further fault.
  *
  * @param graph the reachable states, from a survey
  */
@@ -60,8 +61,8 @@ export function isCommittable(graph: StateGraph<Votes>, state: number, voters: r
 /** A local state that violates a condition of Skeen's theorem. */
 export interface SkeenViolation {
   /**
-   * `both outcomes`: the state's concurrency set contains a commit and an abort. `commit beside noncommittable`: it contains a commit,
-   * although the state is noncommittable.
+   * `both outcomes`: the state's concurrency set contains a commit and an abort. `commit beside noncommittable`: it
+   * contains a commit, although the state is noncommittable.
    */
   readonly condition: "both outcomes" | "commit beside noncommittable";
   /** The local state, as an index into the graph's `locals`. */
@@ -87,7 +88,8 @@ export function besideBothOutcomes(graph: StateGraph): SkeenViolation[] {
 }
 
 /**
- * All local states that violate the second condition: they are noncommittable, and their concurrency set contains a commit.
+ * All local states that violate the second condition: they are noncommittable, and their concurrency set contains a
+ * commit.
  *
  * @param graph the reachable states, from a survey that tracks the votes
  * @param voters the nodes whose Yes a commit needs
@@ -99,7 +101,8 @@ export function noncommittableBesideCommit(graph: StateGraph<Votes>, voters: rea
 }
 
 /**
- * Applies Skeen's theorem: whether a termination protocol among the surviving nodes can make this protocol non-blocking.
+ * Applies Skeen's theorem: whether a termination protocol among the surviving nodes can make this protocol
+ * non-blocking.
  *
  * @param graph the reachable states, from a survey that tracks the votes
  * @param voters the nodes whose Yes a commit needs

@@ -9,8 +9,8 @@ const spellings: readonly ((stem: string, nth: number) => string)[] = [
 ];
 
 /**
- * One of a series of distinct IDs that are easy to confuse, because one is a prefix or suffix of another, or differs only in case. They
- * contain only letters, digits and hyphens, like the IDs in the lessons.
+ * One of a series of distinct IDs that are easy to confuse, because one is a prefix or suffix of another, or differs
+ * only in case. They contain only letters, digits and hyphens, like the IDs in the lessons.
  *
  * @param stem in lower case
  * @param index counted from 0

@@ -1,6 +1,6 @@
 /**
- * Properties of the continuations of a given run, and the position at which a node crashed in it. The model checker sees every
- * continuation, and ignores all other runs.
+ * Properties of the continuations of a given run, and the position at which a node crashed in it. The model checker
+ * sees every continuation, and ignores all other runs.
  */
 import {
   type Always,

@@ -1,6 +1,7 @@
 /**
- * The cost of a run as the literature counts it: messages between hosts, forced writes, and the critical path of each, which is measured
- * with Lamport clocks. [GL06] A message takes one unit of time between two hosts and none within a host. Nothing else takes time.
+ * The cost of a run as the literature counts it: messages between hosts, forced writes, and the critical path of each,
+ * which is measured with Lamport clocks. [GL06] A message takes one unit of time between two hosts and none within a
+ * host. Nothing else takes time.
  */
 import {
   type Always,
@@ -79,8 +80,8 @@ const zeroCost: Cost = {
 };
 
 /**
- * Sums up a run's cost from the observed events. A node's logical time is that of the latest message that it has received. The monitor is
- * meant for failure-free runs. A lost message counts as sent.
+ * Sums up a run's cost from the observed events. A node's logical time is that of the latest message that it has
+ * received. The monitor is meant for failure-free runs. A lost message counts as sent.
  *
  * @param hostOf maps a node to its machine; messages within one machine are free. By default, each node has its own.
  */
@@ -205,7 +206,8 @@ function flightKey(from: NodeId, to: NodeId, message: Plain): string {
   return `${from}->${to} ${canonical(message)}`;
 }
 
-// Plain message counts. Every message counts, including acks. The exercise explains how this compares with the literature.
+// Plain message counts. Every message counts, including acks. The exercise explains how this compares with the
+// literature.
 
 /** The counter saturates just above the limit, which keeps the state space finite. */
 function messagesUpTo(max: number): Monitor<number> {

@@ -1,6 +1,6 @@
 /**
- * Exactly-once effects. A message may be delivered, and a call made, any number of times. Only effects count: externally visible ones, and
- * those on stable storage.
+ * Exactly-once effects. A message may be delivered, and a call made, any number of times. Only effects count:
+ * externally visible ones, and those on stable storage.
  */
 import {
   type Always,
@@ -95,7 +95,8 @@ function listEffectValues(history: readonly EmittedEffect[], { node, field }: Ef
 }
 
 /**
- * A node has emitted such an effect for each of these values. One combined goal is faster to check than one goal per value.
+ * A node has emitted such an effect for each of these values. One combined goal is faster to check than one goal per
+ * value.
  *
  * @param make `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param name how reports refer to the effects
@@ -149,7 +150,8 @@ export function effectOnlyWith(kind: EffectKind, values: readonly Plain[]): Alwa
 }
 
 /**
- * One effect happens only after another with the same value. Their order within one step isn't observable, so it doesn't matter.
+ * One effect happens only after another with the same value. Their order within one step isn't observable, so it
+ * doesn't matter.
  *
  * @param later the effect that depends on the other, such as a receipt
  * @param earlier the effect that must come first, such as a shipment
@@ -171,7 +173,10 @@ export function effectOnlyAfter(later: EffectKind, earlier: EffectKind): Always 
 
 // Effects on stable storage: there, the record itself is the effect. [Helland07, IETF-idem]
 
-/** Returns the unique name of the effect that a log record stands for, such as `charge order-1`, or undefined if it has no effect. */
+/**
+ * Returns the unique name of the effect that a log record stands for, such as `charge order-1`, or undefined if it has
+ * no effect.
+ */
 export type EffectOf = (node: NodeId, record: Plain) => string | undefined;
 
 /** The effects that have taken place, and the first that took place twice, if any. */

@@ -1,6 +1,7 @@
 /**
- * Business invariants for sagas. A saga has no isolation, so an amount may be in transit while it runs, but the total must be restored when
- * it ends. Until then, readers can rely only on statuses moving forward. [GMS87, Richardson] Amounts are integers: cents, items.
+ * Business invariants for sagas. A saga has no isolation, so an amount may be in transit while it runs, but the total
+ * must be restored when it ends. Until then, readers can rely only on statuses moving forward. [GMS87, Richardson]
+ * Amounts are integers: cents, items.
  */
 import { type Always, always, type Goal, type Monitor, type Observed } from "@workbook/harness";
 import { type MakeGoal, makeDiagnosedGoal } from "./monitor-parts.ts";
@@ -132,7 +133,8 @@ function describeHoldings(held: PersistentRecord<number>): string {
     .join(", ");
 }
 
-// Monotonic status: an entity goes through stages, and no reader sees it return to an earlier stage or change its final one.
+// Monotonic status: an entity goes through stages, and no reader sees it return to an earlier stage or change its final
+// one.
 
 /** The status of an entity, as a reader sees it. */
 export interface SeenStatus {
@@ -145,7 +147,10 @@ export interface SeenStatus {
 /** Returns the status that an event shows to a reader, if any. */
 export type ReadStatus = (event: Observed) => SeenStatus | undefined;
 
-/** The stages from first to last. Statuses of the same stage exclude each other: `[["placed"], ["completed", "cancelled"]]`. */
+/**
+ * The stages from first to last. Statuses of the same stage exclude each other:
+ * `[["placed"], ["completed", "cancelled"]]`.
+ */
 export type Stages = readonly (readonly string[])[];
 
 /** The last status that readers saw of each entity, and the first violation. */

@@ -12,7 +12,10 @@ export function is(data: Plain, fields: Readonly<Record<string, Plain>>): boolea
   return Object.entries(fields).every(([field, value]) => (data as Record<string, Plain>)[field] === value);
 }
 
-/** Adds a member to a sorted set. Sorting makes the monitor's state independent of the order of events, so that equal states merge. */
+/**
+ * Adds a member to a sorted set. Sorting makes the monitor's state independent of the order of events, so that equal
+ * states merge.
+ */
 export function withMember(ids: readonly NodeId[], id: NodeId): readonly NodeId[] {
   return ids.includes(id) ? ids : [...ids, id].sort();
 }
@@ -41,7 +44,10 @@ export type MakeGoal<S> = (
   missing?: (state: S) => string | undefined,
 ) => Goal;
 
-/** Makes a goal that explains a miss with a diagnosis. A caller's own `kind` may understand only messages, so it gets just those. */
+/**
+ * Makes a goal that explains a miss with a diagnosis. A caller's own `kind` may understand only messages, so it gets
+ * just those.
+ */
 export function makeDiagnosedGoal<S>(
   kind: MakeGoal<S>,
   name: string,

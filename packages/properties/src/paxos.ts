@@ -1,6 +1,6 @@
 /**
- * Paxos Commit: one Paxos instance per resource manager, and what its nodes must not forget. [GL06] These properties refer to message
- * types, so they apply only where an exercise fixes those types.
+ * Paxos Commit: one Paxos instance per resource manager, and what its nodes must not forget. [GL06] These properties
+ * refer to message types, so they apply only where an exercise fixes those types.
  */
 import { type Always, always, type Decision, lasting, type Monitor, type NodeId, type Plain } from "@workbook/harness";
 import { is, withMember, withoutMember } from "./monitor-parts.ts";
@@ -29,7 +29,8 @@ function sortKeys<T>(record: Readonly<Record<string, T>>): Readonly<Record<strin
 }
 
 /**
- * At most one value is chosen in each instance: accepted by a majority of the acceptors in one ballot. [Lamport98, GL06]
+ * At most one value is chosen in each instance: accepted by a majority of the acceptors in one ballot.
+ * [Lamport98, GL06]
  *
  * @param acceptors the number of acceptors
  */
@@ -63,8 +64,8 @@ interface CommitEvidence {
 }
 
 /**
- * Commit is decided only when every resource manager's instance has chosen prepared. [GL06] Abort is not restricted: a resource
- * manager that has aborted may decide at once.
+ * Commit is decided only when every resource manager's instance has chosen prepared. [GL06] Abort is not restricted: a
+ * resource manager that has aborted may decide at once.
  *
  * @param instances the resource managers
  * @param acceptors the number of acceptors
@@ -139,7 +140,8 @@ interface DurabilityState {
 }
 
 /**
- * A node forces its log before it announces a promise, an acceptance or a proposal. A retransmission needs no further forced write. [GL06]
+ * A node forces its log before it announces a promise, an acceptance or a proposal. A retransmission needs no further
+ * forced write. [GL06]
  *
  * @param nodes acceptors, and resource managers, which lead ballot 0 of their instance
  */
@@ -198,7 +200,9 @@ interface AcceptedValue {
   readonly value: Plain;
 }
 
-/** The accepted values that a phase 1b or 2b message reports. If a crash prevented the 2b, only a later 1b reveals them. */
+/**
+ * The accepted values that a phase 1b or 2b message reports. If a crash prevented the 2b, only a later 1b reveals them.
+ */
 function listAccepted(message: Plain): AcceptedValue[] {
   const { type, ballot = null, values, accepted } = message as Readonly<Record<string, Plain>>;
   if (type === "phase2b") return Object.entries(values ?? {}).map(([instance, value]) => ({ instance, ballot, value }));

@@ -1,6 +1,7 @@
 /**
- * A persistent (immutable, path-copying) map, because a monitor may track thousands of keys in one simulated run. It is a treap whose
- * priorities are hashes of the keys, so its shape depends only on its contents and not on the order of insertion.
+ * A persistent (immutable, path-copying) map, because a monitor may track thousands of keys in one simulated run. It is
+ * a treap whose priorities are hashes of the keys, so its shape depends only on its contents and not on the order of
+ * insertion.
  */
 
 /** A persistent map as plain data: maps with the same entries are structurally equal. */
@@ -73,7 +74,9 @@ function lookUp<V>(record: PersistentRecord<V>, key: Key): V | undefined {
   return node?.value;
 }
 
-/** The only place that creates tree nodes, so that they all have the same object shape and property access stays fast. */
+/**
+ * The only place that creates tree nodes, so that they all have the same object shape and property access stays fast.
+ */
 function createNode<V>(
   { hash, name }: Key,
   value: V,

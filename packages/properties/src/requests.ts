@@ -24,7 +24,8 @@ export interface Exchange {
 }
 
 /**
- * A node replies to every request that it receives, unless it crashes. One reply covers all duplicates that arrived before it.
+ * A node replies to every request that it receives, unless it crashes. One reply covers all duplicates that arrived
+ * before it.
  *
  * @param exchange the serving node, the types of the request and the reply, and the field that pairs them
  */
@@ -107,8 +108,9 @@ interface Requests {
 }
 
 /**
- * A node retries a request only after a timer or a sleep, and only until the reply arrives. Without the first rule, a duplicate reply can
- * trigger a duplicate request, and so on forever. A crash excuses the sender, because it may have forgotten what it sent.
+ * A node retries a request only after a timer or a sleep, and only until the reply arrives. Without the first rule, a
+ * duplicate reply can trigger a duplicate request, and so on forever. A crash excuses the sender, because it may have
+ * forgotten what it sent.
  *
  * @param exchange the serving node, the types of the request and the reply, and the field that pairs them
  */

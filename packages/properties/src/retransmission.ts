@@ -1,7 +1,7 @@
 /**
- * Retransmission and quiescence: a node that has decided retransmits the decision until every node has it, then may forget the transaction,
- * and finally stops sending. These properties apply only where an exercise fixes the messages `decision`, `ack` and `inquiry`, and the
- * record `end`.
+ * Retransmission and quiescence: a node that has decided retransmits the decision until every node has it, then may
+ * forget the transaction, and finally stops sending. These properties apply only where an exercise fixes the messages
+ * `decision`, `ack` and `inquiry`, and the record `end`.
  */
 import { type Always, always, eventually, type Goal, type Monitor, type NodeId, type Plain } from "@workbook/harness";
 import { is, type MakeGoal, makeDiagnosedGoal, withMember, withoutMember } from "./monitor-parts.ts";
@@ -111,7 +111,8 @@ export function tellsOneStory(sender: NodeId): Always {
   });
 }
 
-// A coordinator's `end` record: after it, the coordinator may forget the transaction, and answers by presumption. [MLO86]
+// A coordinator's `end` record: after it, the coordinator may forget the transaction, and answers by presumption.
+// [MLO86]
 
 interface EndRecordState {
   /** The state of the `end` record: missing, written but not yet stable, or stable. */
@@ -223,8 +224,8 @@ interface Quiescence {
 }
 
 /**
- * A node that has decided and isn't waiting for an ack sends nothing on its own initiative, though it may reply to others. One unnecessary
- * message is tolerated, because a timer may still have been running.
+ * A node that has decided and isn't waiting for an ack sends nothing on its own initiative, though it may reply to
+ * others. One unnecessary message is tolerated, because a timer may still have been running.
  *
  * @param acknowledged the acks that a decision needs; none when left out
  */

@@ -1,6 +1,6 @@
 /**
- * The saga guarantee: either T1 … Tn, or T1 … Tj Cj … C1 for some j < n. [GMS87] Only the effects are checked, regardless of which node
- * triggers them and with which messages.
+ * The saga guarantee: either T1 … Tn, or T1 … Tj Cj … C1 for some j < n. [GMS87] Only the effects are checked,
+ * regardless of which node triggers them and with which messages.
  */
 import { type Always, always, type Diagnosis, type Goal, type Monitor, type Observed } from "@workbook/harness";
 import { type MakeGoal, makeDiagnosedGoal } from "./monitor-parts.ts";
@@ -140,8 +140,8 @@ export function followSagas(steps: readonly SagaStep[], read: ReadSagaEffect): M
 }
 
 /**
- * Applies an event to the sagas. After a compaction, only effects that are new in the log count, because a record may have changed shape or
- * replaced another.
+ * Applies an event to the sagas. After a compaction, only effects that are new in the log count, because a record may
+ * have changed shape or replaced another.
  *
  * @param sagas each saga's progress so far, by name
  * @param event the next one in the run
@@ -239,7 +239,8 @@ function describeStall(steps: readonly SagaStep[], saga: readonly [string, SagaP
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param sagas the monitor from {@link followSagas}
- * @param j the number of actions before the compensation began; at least 1, since a saga without effects is invisible here
+ * @param j the number of actions before the compensation began; at least 1, since a saga without effects is invisible
+ * here
  */
 export function sagaGoesBack(kind: MakeGoal<Sagas>, sagas: Monitor<Sagas>, j: number): Goal {
   const effects = [...labelSteps(j, "T"), ...labelSteps(j, "C").reverse()].join(" ");
@@ -256,8 +257,8 @@ function labelSteps(j: number, letter: string): string[] {
   return Array.from({ length: j }, (_, index) => `${letter}${index + 1}`);
 }
 
-// The status that a saga reports, compared with the effects that it has had. Readers see its intermediate states [GMS87], so they have to
-// rely on the reported status.
+// The status that a saga reports, compared with the effects that it has had. Readers see its intermediate states
+// [GMS87], so they have to rely on the reported status.
 
 /** The status that a saga reports. The last two are terminal. */
 export type SagaStatus = "running" | "compensating" | "completed" | "compensated";
@@ -378,8 +379,8 @@ export function truthfulEnd(claims: Monitor<SaidSagas>): Always {
 }
 
 /**
- * Actions take effect only while the reported status is "running", and compensations only while it is "compensating". This requires
- * definite failures: after a timeout, an action may take effect when the saga no longer expects it.
+ * Actions take effect only while the reported status is "running", and compensations only while it is "compensating".
+ * This requires definite failures: after a timeout, an action may take effect when the saga no longer expects it.
  *
  * @param claims the monitor from {@link followClaims}
  */

@@ -1,7 +1,7 @@
 /**
- * Write-ahead rules: what must be on stable storage before a message is sent, and limits on forced writes and log size. [Gray78, BHG87 ch.
- * 7] These properties refer to message types, so they apply only where an exercise fixes those types. They don't depend on the content of
- * log records.
+ * Write-ahead rules: what must be on stable storage before a message is sent, and limits on forced writes and log size.
+ * [Gray78, BHG87 ch. 7] These properties refer to message types, so they apply only where an exercise fixes those
+ * types. They don't depend on the content of log records.
  */
 import { type Always, always, type Monitor, type NodeId } from "@workbook/harness";
 import { is, leavesStableRecord, withMember } from "./monitor-parts.ts";
@@ -90,8 +90,8 @@ interface ForcedWrites {
 }
 
 /**
- * No node forces its log on the commit path more often than necessary. The coordinator's path runs from the first vote (so a begin record
- * doesn't count) to the last ack. A participant's path ends with its ack.
+ * No node forces its log on the commit path more often than necessary. The coordinator's path runs from the first vote
+ * (so a begin record doesn't count) to the last ack. A participant's path ends with its ack.
  *
  * @param coordinator its id; all other nodes count as participants
  * @param max the limits for the coordinator and for each participant

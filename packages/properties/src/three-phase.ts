@@ -1,6 +1,6 @@
 /**
- * The rules that three-phase commit adds to those of two-phase commit. [Skeen81, BHG87 ch. 7] These properties refer to message types, so
- * they apply only where an exercise fixes those types.
+ * The rules that three-phase commit adds to those of two-phase commit. [Skeen81, BHG87 ch. 7] These properties refer to
+ * message types, so they apply only where an exercise fixes those types.
  */
 import { type Always, always, type Monitor, type NodeId, type Plain } from "@workbook/harness";
 import { is, withMember, withoutMember } from "./monitor-parts.ts";
@@ -14,8 +14,8 @@ interface Rounds {
 }
 
 /**
- * A commit takes three rounds: votes, pre-commit with acks, and commit. This holds only in failure-free runs, because a crash may take the
- * place of an ack or of the last message.
+ * A commit takes three rounds: votes, pre-commit with acks, and commit. This holds only in failure-free runs, because a
+ * crash may take the place of an ack or of the last message.
  *
  * @param coordinator the node that leads the rounds
  * @param participants the nodes that vote
@@ -78,8 +78,9 @@ const preCommitMonitor: Monitor<PreCommitState> = {
 };
 
 /**
- * The pre-commit determines the outcome: no node aborts after it is sent, and none commits before. If transitions are atomic and timeouts
- * are perfect failure detectors, this rule alone tells a node how to decide after a timeout. [Skeen81]
+ * The pre-commit determines the outcome: no node aborts after it is sent, and none commits before. If transitions are
+ * atomic and timeouts are perfect failure detectors, this rule alone tells a node how to decide after a timeout.
+ * [Skeen81]
  */
 export const preCommitSettles: Always = always(
   "pre-commit settles",
@@ -104,8 +105,8 @@ export const preCommitSettles: Always = always(
 );
 
 /**
- * No node commits before each of these participants has received a pre-commit: a backup coordinator first sends one to the uncertain
- * participants. [BHG87 ch. 7, TR4]
+ * No node commits before each of these participants has received a pre-commit: a backup coordinator first sends one to
+ * the uncertain participants. [BHG87 ch. 7, TR4]
  *
  * @param uncertain the participants that have voted Yes and know nothing more
  */
@@ -160,8 +161,8 @@ const timeouts: Monitor<Timeouts> = {
 };
 
 /**
- * In a failure-free run, every node decides on a message, not on a timeout. Only a participant that voted No may wait for its timer, because it
- * knows the outcome and need not be told.
+ * In a failure-free run, every node decides on a message, not on a timeout. Only a participant that voted No may wait
+ * for its timer, because it knows the outcome and need not be told.
  */
 export const decidesWithoutTimeout: Always = always(
   "no timeout without a failure",

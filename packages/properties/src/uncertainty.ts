@@ -1,7 +1,7 @@
 /**
- * The uncertainty period: a participant is in doubt from its Yes vote until it learns the outcome, and may not decide unilaterally during
- * that time. With cooperative termination, it can learn the decision from any node that knows it. [BHG87 ch. 7] These properties refer to
- * message types, so they apply only where an exercise fixes those types.
+ * The uncertainty period: a participant is in doubt from its Yes vote until it learns the outcome, and may not decide
+ * unilaterally during that time. With cooperative termination, it can learn the decision from any node that knows it.
+ * [BHG87 ch. 7] These properties refer to message types, so they apply only where an exercise fixes those types.
  */
 import {
   type Always,
@@ -66,7 +66,9 @@ interface Knowledge {
   /** Nodes that have a record on stable storage. */
   readonly remembering: readonly NodeId[];
   readonly votedYes: readonly NodeId[];
-  /** Nodes that would forget the decision in a crash: they may have voted Yes, and have received it but not forced it. */
+  /**
+   * Nodes that would forget the decision in a crash: they may have voted Yes, and have received it but not forced it.
+   */
   readonly forgetful: readonly NodeId[];
   /** Nodes that have decided, and have not forgotten it. */
   readonly decided: readonly NodeId[];
@@ -104,8 +106,8 @@ function afterCrash(state: Knowledge, node: NodeId): Knowledge {
 }
 
 /**
- * A node is in doubt if it doesn't know the decision and either has voted Yes or has restarted with a log that may say so. After a restart,
- * it can't know whether its vote was sent.
+ * A node is in doubt if it doesn't know the decision and either has voted Yes or has restarted with a log that may say
+ * so. After a restart, it can't know whether its vote was sent.
  */
 function isInDoubt({ decided, votedYes, recovered, remembering }: Knowledge, id: NodeId): boolean {
   if (decided.includes(id)) return false;
@@ -123,8 +125,8 @@ export function nobodyCanAnswer(kind: MakeGoal<Knowledge>, participants: readonl
 }
 
 /**
- * Either every node that is up knows the decision, or all of them are in doubt. As an `eventually`, this is what cooperative termination
- * guarantees.
+ * Either every node that is up knows the decision, or all of them are in doubt. As an `eventually`, this is what
+ * cooperative termination guarantees.
  *
  * @param kind `sometimes`, `possible` or `eventually`, which says whether some run or every run must get there
  * @param participants the nodes that vote, and so can be in doubt
@@ -155,7 +157,9 @@ function allInDoubt(participants: readonly NodeId[]): (state: Knowledge) => bool
 interface Inquiries {
   /** Nodes that have decided since they last started. */
   readonly knowing: readonly NodeId[];
-  /** Pairs of a node that owes a reply and the node that asked, separated by a newline because names may contain spaces. */
+  /**
+   * Pairs of a node that owes a reply and the node that asked, separated by a newline because names may contain spaces.
+   */
   readonly owing: readonly string[];
 }
 
@@ -226,7 +230,8 @@ interface InquiryRounds {
 const maxInquiriesPerNode = 8;
 
 /**
- * A node that keeps sending inquiries skips no other node, since that one may be the only node that is up and knows the decision.
+ * A node that keeps sending inquiries skips no other node, since that one may be the only node that is up and knows the
+ * decision.
  *
  * @param question the type of message that asks for the decision
  * @param rules which nodes ask, and the exceptions that they're allowed

@@ -28,7 +28,8 @@ export function assignmentsUpTo(max: number): YesOrNo[][] {
 }
 
 /**
- * One assignment for each number of No votes, with the Yes votes first. By symmetry, these suffice if participants are interchangeable.
+ * One assignment for each number of No votes, with the Yes votes first. By symmetry, these suffice if participants are
+ * interchangeable.
  *
  * @param participants how many vote; n of them give n + 1 assignments
  */
@@ -129,8 +130,8 @@ function addVote(state: Votes, list: keyof Votes, node: NodeId): Votes {
 }
 
 /**
- * A node that votes again votes the same, before and after a crash. Once it has been told that the transaction is aborted, it may vote No:
- * its Yes was a promise to accept the outcome, and nothing depends on its vote any more.
+ * A node that votes again votes the same, before and after a crash. Once it has been told that the transaction is
+ * aborted, it may vote No: its Yes was a promise to accept the outcome, and nothing depends on its vote any more.
  */
 export const constantVote: Always = always("constant vote", votesCast, ({ yes, no }) => {
   const doubleVoter = yes.find((id) => no.includes(id));
@@ -146,7 +147,8 @@ interface Ballot {
 }
 
 /**
- * The coordinator commits or sends a pre-commit only after it has a Yes from every participant. A duplicate Yes counts once.
+ * The coordinator commits or sends a pre-commit only after it has a Yes from every participant. A duplicate Yes counts
+ * once.
  *
  * @param coordinator the node that decides
  * @param participants the nodes whose votes it needs
@@ -186,8 +188,8 @@ interface FirstVotes {
 }
 
 /**
- * No commit follows a No that was the first vote of its participant. A Yes that arrives later cannot take it back: the participant may
- * have aborted.
+ * No commit follows a No that was the first vote of its participant. A Yes that arrives later cannot take it back: the
+ * participant may have aborted.
  *
  * @param coordinator the node that receives the votes
  */

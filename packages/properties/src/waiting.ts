@@ -1,6 +1,7 @@
 /**
- * The waits-for graph as clients observe it: a client with an unanswered request waits for the transactions that were granted a conflicting
- * one and haven't ended. This detects deadlocks, leaked locks and starvation without inspecting a node's lock table. [BHG87 ch. 3]
+ * The waits-for graph as clients observe it: a client with an unanswered request waits for the transactions that were
+ * granted a conflicting one and haven't ended. This detects deadlocks, leaked locks and starvation without inspecting a
+ * node's lock table. [BHG87 ch. 3]
  */
 import { eventually, type Goal, type Monitor, type Observed } from "@workbook/harness";
 

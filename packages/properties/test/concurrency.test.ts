@@ -13,8 +13,9 @@ import {
 const voters = ["p1", "p2"];
 
 /**
- * A graph from its global states, each written as the states of c, p1 and p2: q before the vote, w after a Yes, p prepared to commit, c and
- * a decided. A node that has left q without aborting there has voted Yes; c may be in w from the beginning.
+ * A graph from its global states, each written as the states of c, p1 and p2: q before the vote, w after a Yes, p
+ * prepared to commit, c and a decided. A node that has left q without aborting there has voted Yes; c may be in w from
+ * the beginning.
  */
 function graphOf(...globals: string[]): StateGraph<Votes> {
   const nodes = ["c", ...voters];

@@ -1,6 +1,6 @@
 /**
- * Commit protocols as black boxes, to be compared, measured and broken. Where an exercise's reference solution implements a protocol, this
- * package uses it. In a learner's edition of the course, the package is one minified file.
+ * Commit protocols as black boxes, to be compared, measured and broken. Where an exercise's reference solution
+ * implements a protocol, this package uses it. In a learner's edition of the course, the package is one minified file.
  *
  * @packageDocumentation
  */

@@ -1,7 +1,7 @@
 /**
- * The mirror image of three-phase commit: an abort takes two rounds, and a commit only one. No concurrency set contains both outcomes, but
- * that of the uncertain state contains a commit. So the second condition of Skeen's theorem doesn't follow from the first. [Skeen81]
- * Simplified: one transaction, and failure-free runs only.
+ * The mirror image of three-phase commit: an abort takes two rounds, and a commit only one. No concurrency set contains
+ * both outcomes, but that of the uncertain state contains a commit. So the second condition of Skeen's theorem doesn't
+ * follow from the first. [Skeen81] Simplified: one transaction, and failure-free runs only.
  */
 import { type Context, type Decision, defineCluster, type Node, type NodeId } from "@workbook/harness";
 import { createParticipants, type Protocol, participantIds } from "./protocol.ts";
@@ -69,7 +69,10 @@ class Participant implements Node<ToParticipant> {
     this.vote = vote;
   }
 
-  /** Even a participant that votes No waits. If it aborted immediately, that abort would be concurrent with the uncertain state. */
+  /**
+   * Even a participant that votes No waits. If it aborted immediately, that abort would be concurrent with the
+   * uncertain state.
+   */
   onPrepare(from: NodeId): void {
     if (this.state === "initial") this.state = "uncertain";
     this.ctx.send(from, { type: "vote", vote: this.vote });

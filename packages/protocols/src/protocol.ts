@@ -1,10 +1,15 @@
 /** The common shape of all protocols in this package: clusters that take the participants' votes as a parameter. */
 import type { ClusterDefinition, NodeFactory, NodeId } from "@workbook/harness";
 
-/** A participant's vote. A `fickle` one votes Yes and then rejects the pre-commit, which only `fickleThreePhaseCommit` allows. */
+/**
+ * A participant's vote. A `fickle` one votes Yes and then rejects the pre-commit, which only `fickleThreePhaseCommit`
+ * allows.
+ */
 export type Vote = "yes" | "no" | "fickle";
 
-/** A protocol: one cluster for each way to vote. Participants are p1, p2, …; the coordinator, if any, is `coordinator`. */
+/**
+ * A protocol: one cluster for each way to vote. Participants are p1, p2, …; the coordinator, if any, is `coordinator`.
+ */
 export type Protocol = ClusterDefinition<{
   /** How each participant votes, beginning with p1. There are as many participants as votes. */
   votes: Vote[];

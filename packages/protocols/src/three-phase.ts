@@ -1,6 +1,6 @@
 /**
- * Three-phase commit: the version of exercise 06, with a termination protocol and recovery from a crash at any effect, and simpler
- * variants. [Skeen81, BHG87 ch. 7]
+ * Three-phase commit: the version of exercise 06, with a termination protocol and recovery from a crash at any effect,
+ * and simpler variants. [Skeen81, BHG87 ch. 7]
  */
 import { type Context, defineCluster, type Node, type NodeFactory, type NodeId } from "@workbook/harness";
 import { Coordinator } from "@workbook/solution-03-three-phase-commit/src/coordinator.ts";
@@ -38,8 +38,8 @@ function createSimpleParticipants(votes: readonly Vote[]): Record<NodeId, NodeFa
 }
 
 /**
- * Three-phase commit in which a node that times out decides from its own state. It is correct as long as a timeout means a crash, and
- * transitions are atomic.
+ * Three-phase commit in which a node that times out decides from its own state. It is correct as long as a timeout
+ * means a crash, and transitions are atomic.
  */
 export const textbookThreePhaseCommit: Protocol = defineCluster("textbook-three-phase-commit", ({ votes }) =>
   createCluster(votes, (ctx) => new Coordinator(ctx, participantIds(votes)), createSimpleParticipants(votes)),
@@ -52,7 +52,9 @@ class Hasty extends Coordinator {
   }
 }
 
-/** Three-phase commit that commits right after the votes, which makes it two-phase commit with different message names. */
+/**
+ * Three-phase commit that commits right after the votes, which makes it two-phase commit with different message names.
+ */
 export const hastyThreePhaseCommit: Protocol = defineCluster("hasty-three-phase-commit", ({ votes }) =>
   createCluster(votes, (ctx) => new Hasty(ctx, participantIds(votes)), createSimpleParticipants(votes)),
 );
@@ -94,7 +96,10 @@ export const fickleThreePhaseCommit: Protocol = defineCluster("fickle-three-phas
 
 // A protocol that never decides on a timeout after voting.
 
-/** A coordinator that waits for missing replies: once it has asked, the others may continue without it, so a timeout tells it nothing. */
+/**
+ * A coordinator that waits for missing replies: once it has asked, the others may continue without it, so a timeout
+ * tells it nothing.
+ */
 class WaitingCoordinator extends Coordinator {
   override onTimer(): void {}
 }
@@ -106,7 +111,10 @@ class WaitingParticipant extends Participant {
   }
 }
 
-/** Three-phase commit that never guesses: it is correct under any message delay, and blocks where it can't know the outcome. */
+/**
+ * Three-phase commit that never guesses: it is correct under any message delay, and blocks where it can't know the
+ * outcome.
+ */
 export const cautiousThreePhaseCommit: Protocol = defineCluster("cautious-three-phase-commit", ({ votes }) => ({
   nodes: {
     coordinator: ((ctx) => new WaitingCoordinator(ctx, participantIds(votes))) satisfies NodeFactory,

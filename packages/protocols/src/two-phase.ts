@@ -1,6 +1,6 @@
 /**
- * Two-phase commit as real systems build it, with a log: basic, with cooperative termination, with presumed abort, and decentralised.
- * [Gray78, BHG87 ch. 7, MLO86, Skeen81]
+ * Two-phase commit as real systems build it, with a log: basic, with cooperative termination, with presumed abort, and
+ * decentralised. [Gray78, BHG87 ch. 7, MLO86, Skeen81]
  */
 import { type Context, type Decision, defineCluster, type Node, type NodeId } from "@workbook/harness";
 import { Coordinator } from "@workbook/solution-02-coordinator-recovery/src/coordinator.ts";
@@ -37,8 +37,8 @@ export const cooperativeTwoPhaseCommit: Protocol = defineCluster("cooperative-tw
 );
 
 /**
- * A coordinator that sends an abort only once, to participants that may have voted Yes. One that misses the message will ask, and be told
- * the presumed abort.
+ * A coordinator that sends an abort only once, to participants that may have voted Yes. One that misses the message
+ * will ask, and be told the presumed abort.
  */
 class PresumingCoordinator extends Coordinator {
   override onVote(from: NodeId, message: Parameters<Coordinator["onVote"]>[1]): void {
@@ -54,7 +54,9 @@ class PresumingCoordinator extends Coordinator {
   }
 }
 
-/** A participant that neither forces nor acknowledges an abort. If it forgets one, the coordinator presumes it again. */
+/**
+ * A participant that neither forces nor acknowledges an abort. If it forgets one, the coordinator presumes it again.
+ */
 class PresumingParticipant extends Participant {
   override onDecision(from: NodeId, message: Parameters<Participant["onDecision"]>[1]): void {
     if (message.decision === "commit") super.onDecision(from, message);
@@ -69,8 +71,8 @@ class PresumingParticipant extends Participant {
 }
 
 /**
- * Two-phase commit with presumed abort in full. Only participants that may have voted Yes are told of an abort, and none of them forces a
- * record or acknowledges. [MLO86]
+ * Two-phase commit with presumed abort in full. Only participants that may have voted Yes are told of an abort, and
+ * none of them forces a record or acknowledges. [MLO86]
  */
 export const presumedAbortTwoPhaseCommit: Protocol = defineCluster("presumed-abort-two-phase-commit", ({ votes }) =>
   createCluster(votes, () => [], PresumingCoordinator, PresumingParticipant),

@@ -15,7 +15,10 @@ import {
   type Vote,
 } from "../src/index.ts";
 
-/** Tells whether a protocol takes at most this number of messages in every order of arrival, and exactly this number in some. */
+/**
+ * Tells whether a protocol takes at most this number of messages in every order of arrival, and exactly this number in
+ * some.
+ */
 async function costs(protocol: Protocol, votes: Vote[], messages: number): Promise<boolean> {
   const cluster = protocol({ votes });
   const executor = inProcessExecutor(sourceOf(cluster), macrotaskEnvironment(setImmediate));

@@ -1,5 +1,6 @@
 /**
- * Skeen's theorem on all protocols of the package, and the crashes of a coordinator that block two-phase commit. [Skeen81]
+ * Skeen's theorem on all protocols of the package, and the crashes of a coordinator that block two-phase commit.
+ * [Skeen81]
  *
  * @module-tag thorough
  */

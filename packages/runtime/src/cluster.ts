@@ -1,6 +1,7 @@
 /**
- * Runs the store of exercise 05 as real processes, one per shard and one for the manager, which are killed and restarted while clients run
- * transactions. The clients all live in this process, so that their history is complete and timed by one clock.
+ * Runs the store of exercise 05 as real processes, one per shard and one for the manager, which are killed and
+ * restarted while clients run transactions. The clients all live in this process, so that their history is complete and
+ * timed by one clock.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -40,7 +41,8 @@ export interface ClusterRun {
 }
 
 /**
- * Runs a cluster under load and kills, followed by a quiet phase in which every client reads every key. Leaves no process or file behind.
+ * Runs a cluster under load and kills, followed by a quiet phase in which every client reads every key. Leaves no
+ * process or file behind.
  * @throws Refusal for a bug in the target's files
  */
 export async function runCluster(options: ClusterOptions): Promise<ClusterRun> {

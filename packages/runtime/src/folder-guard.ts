@@ -1,6 +1,6 @@
 /**
- * A watchdog program that cleans up after a killed process. Its argument is a temporary folder: it stops the servers that left a `.pid`
- * file there, and removes the folder.
+ * A watchdog program that cleans up after a killed process. Its argument is a temporary folder: it stops the servers
+ * that left a `.pid` file there, and removes the folder.
  */
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

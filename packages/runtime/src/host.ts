@@ -1,6 +1,6 @@
 /**
- * Hosts a node in a real process, with the system clock, a real transport and a log file. The node is the same class that runs in the
- * simulator: the host feeds it inputs and carries out its effects.
+ * Hosts a node in a real process, with the system clock, a real transport and a log file. The node is the same class
+ * that runs in the simulator: the host feeds it inputs and carries out its effects.
  */
 import {
   type Effect,

@@ -1,4 +1,7 @@
-/** Supervises a running cluster: detects when it's done or blocked, tracks what its clients see, and kills its servers at random. */
+/**
+ * Supervises a running cluster: detects when it's done or blocked, tracks what its clients see, and kills its servers
+ * at random.
+ */
 import { type Seen, seen } from "@workbook/05-transactional-kv/given/history.ts";
 import type { Target } from "@workbook/grading";
 import { fraction, type NodeId, type Plain } from "@workbook/harness";
@@ -135,8 +138,8 @@ export class LiveCluster extends RunSupervisor {
 }
 
 /**
- * Kills random servers, one at a time, at any moment except during startup. The next kill waits until the server is back, because starting
- * takes longer than killing, and a cluster with every node down tests nothing.
+ * Kills random servers, one at a time, at any moment except during startup. The next kill waits until the server is
+ * back, because starting takes longer than killing, and a cluster with every node down tests nothing.
  *
  * The seed determines the order of the victims. The number of kills also depends on the machine's speed.
  */

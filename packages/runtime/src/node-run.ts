@@ -4,7 +4,10 @@ import { type Bundle, bundleSource, bundleSubmission, type Target } from "@workb
 import type { Cluster, LiveRun, NodeId, Plain } from "@workbook/harness";
 import { openExecutor } from "@workbook/sandbox";
 
-/** Where the nodes' code comes from, and which cluster they form. It's plain data, because it's passed to other processes. */
+/**
+ * Where the nodes' code comes from, and which cluster they form. It's plain data, because it's passed to other
+ * processes.
+ */
 export interface ClusterSpec {
   /** The course's folder. */
   readonly root: string;

@@ -48,7 +48,10 @@ export function clusterReport(target: string, run: ClusterRun): ClusterReport {
   };
 }
 
-/** Returns whether a run passes: every client finished, a transaction committed, the history is strictly serializable, and no node stopped. */
+/**
+ * Returns whether a run passes: every client finished, a transaction committed, the history is strictly serializable,
+ * and no node stopped.
+ */
 export function hasPassed({ ended, committed, strictlySerializable, faults }: ClusterReport): boolean {
   return ended && committed > 0 && strictlySerializable && faults.length === 0;
 }

@@ -1,6 +1,7 @@
 /**
- * Messages between processes of one machine: newline-delimited JSON over TCP on the loopback interface. As in the simulator, messages may
- * be lost: those to a process that is down, and perhaps those in flight when a connection breaks.
+ * Messages between processes of one machine: newline-delimited JSON over TCP on the loopback interface. As in the
+ * simulator, messages may be lost: those to a process that is down, and perhaps those in flight when a connection
+ * breaks.
  */
 import { createServer, type Server, Socket } from "node:net";
 import { createInterface } from "node:readline";

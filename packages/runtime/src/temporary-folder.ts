@@ -18,8 +18,8 @@ function createFolder(prefix: string): string {
 }
 
 /**
- * Calls a function with a new folder, and removes the folder afterwards. If this process is killed, another one removes the folder, and ends
- * the servers in it.
+ * Calls a function with a new folder, and removes the folder afterwards. If this process is killed, another one removes
+ * the folder, and ends the servers in it.
  */
 export async function inTemporaryFolder<T>(prefix: string, use: (folder: string) => Promise<T>): Promise<T> {
   const program = await programFile(new URL("./folder-guard.ts", import.meta.url));

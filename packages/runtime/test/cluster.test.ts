@@ -35,7 +35,8 @@ describe("the store of exercise 05 as processes", () => {
   });
 
   it("reports the anomalies of a buggy store", async () => {
-    // This mutant loses every committed value, on a machine of any speed: even the reads of every key at the end do not find them.
+    // This mutant loses every committed value, on a machine of any speed: even the reads of every key at the end do not
+    // find them.
     const target = { kind: "mutant", name: "forgets-to-apply" } as const;
     const run = await runCluster({ ...small, killEveryMs: 0, target });
     const report = clusterReport("mutant", run);

@@ -1,6 +1,6 @@
 /**
- * The entry point of the child process that runs learner code. It reads a bundle and requests from descriptor 3, and responds on
- * descriptor 4. It knows no property, no global state and no score, so it has nothing to forge.
+ * The entry point of the child process that runs learner code. It reads a bundle and requests from descriptor 3, and
+ * responds on descriptor 4. It knows no property, no global state and no score, so it has nothing to forge.
  */
 import { readSync, writeSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
@@ -50,8 +50,8 @@ send(`${handshake}\n`);
 void serve();
 
 /**
- * Executes commands until the grader closes the pipe. Node's permission model denies sockets, and treats an inherited pipe as
- * one, so both pipes are accessed as files.
+ * Executes commands until the grader closes the pipe. Node's permission model denies sockets, and treats an inherited
+ * pipe as one, so both pipes are accessed as files.
  */
 async function serve(): Promise<void> {
   const buffer = Buffer.allocUnsafe(readBufferBytes);
@@ -105,7 +105,9 @@ async function runCommand(command: ChildCommand): Promise<void> {
   }
 }
 
-/** Executes requests as a batch, so that shared values are checked only once. If that fails, retries them one by one. */
+/**
+ * Executes requests as a batch, so that shared values are checked only once. If that fails, retries them one by one.
+ */
 async function executeBatch(requests: readonly ChildRequest[]): Promise<ChildResponse[]> {
   const steps = requests.filter((request): request is StepRequest => !("run" in request));
   if (steps.length > 1 && steps.length === requests.length) {

@@ -33,7 +33,9 @@ process.on("exit", () => {
   for (const child of runningChildren) child.kill("SIGKILL");
 });
 
-/** The fraction of the timeout that a request gets when it is retried on its own, after the batch has already timed out. */
+/**
+ * The fraction of the timeout that a request gets when it is retried on its own, after the batch has already timed out.
+ */
 const retryTimeoutFraction = 1 / 3;
 
 interface PendingBatch {
@@ -85,7 +87,9 @@ export class Child {
     this.keepAlive(false);
   }
 
-  /** @param timeoutMs how long to wait for a response. It catches slow work outside loops, which step counters can't. */
+  /**
+   * @param timeoutMs how long to wait for a response. It catches slow work outside loops, which step counters can't.
+   */
   static async start(timeoutMs: number, launch: Launch): Promise<Child> {
     childScript ??= bundleChildScript();
     return new Child(await childScript, timeoutMs, launch);

@@ -8,7 +8,8 @@ import { seccompFilter } from "./seccomp.ts";
 /**
  * The sandbox levels, strongest first.
  *
- * - `A`: bubblewrap, with all namespaces unshared, its own user, no network, only Node's files, a seccomp filter and rlimits.
+ * - `A`: bubblewrap, with all namespaces unshared, its own user, no network, only Node's files, a seccomp filter and
+ *   rlimits.
  * - `B`: a read-only container without a network.
  * - `C`: another user, and rlimits. Code that escapes Node.js can reach the network.
  * - `D`: the grader's own user. Only for code that you trust.
@@ -58,14 +59,14 @@ export function launchAt(level: SandboxLevel): Launch {
 export const heapMegabytes = 1024;
 
 /**
- * Less than Node's default, because a protocol that catches its own stack overflow fills the stack in every step of every
- * history. It is enough to serialize a node's fields at their maximum depth.
+ * Less than Node's default, because a protocol that catches its own stack overflow fills the stack in every step of
+ * every history. It is enough to serialize a node's fields at their maximum depth.
  */
 const stackKilobytes = 600;
 
 /**
- * Flags that deny files, new processes and code from strings. The script comes from standard input, because the process can't
- * read files.
+ * Flags that deny files, new processes and code from strings. The script comes from standard input, because the process
+ * can't read files.
  *
  * @param supportedFlags the flags that the child's Node.js supports; by default, those of this process
  */
@@ -117,8 +118,8 @@ function bubblewrapLaunch(extraArgs: readonly string[] = [], flags = childFlags(
 }
 
 /**
- * Level A for a program on disk, with Node's IPC channel on descriptor 3. Outside its namespaces it keeps the grader's user,
- * because another user may be unable to read the files.
+ * Level A for a program on disk, with Node's IPC channel on descriptor 3. Outside its namespaces it keeps the grader's
+ * user, because another user may be unable to read the files.
  *
  * @param mounts the bubblewrap options that make these files visible
  */
@@ -132,8 +133,8 @@ export function launchProgram(file: string, mounts: readonly string[]): Launch {
 let nodeLibraries: readonly string[] | undefined;
 
 /**
- * The shared libraries of Node.js, including the dynamic loader. Native add-ons are left out: Node.js doesn't need them, and they
- * are in folders that a submission must not see.
+ * The shared libraries of Node.js, including the dynamic loader. Native add-ons are left out: Node.js doesn't need
+ * them, and they are in folders that a submission must not see.
  */
 function sharedObjects(): readonly string[] {
   if (!nodeLibraries) {
@@ -158,7 +159,10 @@ export function libraryPathArgs(libraries: readonly string[]): string[] {
 
 let prlimitFiles: readonly string[] | undefined;
 
-/** Finds a program in `PATH`, and returns its path followed by those of its libraries. Returns nothing if it isn't installed. */
+/**
+ * Finds a program in `PATH`, and returns its path followed by those of its libraries. Returns nothing if it isn't
+ * installed.
+ */
 function findProgram(name: string): readonly string[] {
   const candidates = (process.env["PATH"] ?? "").split(delimiter).map((folder) => join(folder, name));
   const program = candidates.find((path) => existsSync(path));
@@ -171,8 +175,8 @@ function findProgram(name: string): readonly string[] {
 const flagsByImage = new Map<string, ReadonlySet<string>>();
 
 /**
- * Asks the container's Node.js for its flags, because its version may differ from the grader's. If the container doesn't start,
- * this falls back to the grader's flags, and the level's probe reports why.
+ * Asks the container's Node.js for its flags, because its version may differ from the grader's. If the container
+ * doesn't start, this falls back to the grader's flags, and the level's probe reports why.
  */
 function queryFlags(image: string): ReadonlySet<string> {
   const script = "[...process.allowedNodeEnvironmentFlags].join(' ')";
@@ -239,8 +243,8 @@ function withRlimits(command: string, args: readonly string[], extraLimits: read
 }
 
 /**
- * Limits threads from inside the user namespace. A limit that is set outside counts all the user's threads on this machine, so
- * the instructor's own programs would leave no room for a submission.
+ * Limits threads from inside the user namespace. A limit that is set outside counts all the user's threads on this
+ * machine, so the instructor's own programs would leave no room for a submission.
  *
  * @param prlimit the program's path inside the namespace
  */
@@ -256,8 +260,8 @@ function countsByNamespace(): boolean {
 }
 
 /**
- * An unused user id for this grader's children, if it runs as root. Two graders get different ids unless their process ids are
- * equal modulo 4000.
+ * An unused user id for this grader's children, if it runs as root. Two graders get different ids unless their process
+ * ids are equal modulo 4000.
  */
 function dedicatedUser(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {};

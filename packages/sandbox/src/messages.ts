@@ -36,8 +36,8 @@ export interface LiveRequest {
 }
 
 /**
- * The child sends one response for each request, in order. After `refused` (the submission can't be evaluated) or `broken` (any
- * other error), it skips the command's remaining requests.
+ * The child sends one response for each request, in order. After `refused` (the submission can't be evaluated) or
+ * `broken` (any other error), it skips the command's remaining requests.
  */
 export type ChildResponse =
   | { readonly kind: "result"; readonly result: StepResult }

@@ -3,7 +3,10 @@ import { setImmediate } from "node:timers";
 import { promiseHooks } from "node:v8";
 import type { HostEnvironment, PromiseWatch } from "@workbook/harness";
 
-/** One list for each active collector. Node.js reports a rejection only once, so a single listener adds it to all of them. */
+/**
+ * One list for each active collector. Node.js reports a rejection only once, so a single listener adds it to all of
+ * them.
+ */
 const collectors = new Set<unknown[]>();
 type Listener = (reason: unknown, promise: Promise<unknown>) => void;
 let detachedListeners: Listener[] = [];
@@ -13,8 +16,8 @@ const recordRejection: Listener = (reason) => {
 };
 
 /**
- * The host environment for an executor in this process. While a step's rejections are collected, other listeners are detached,
- * because a rejection in learner code is a finding about that code and not a failure of the process.
+ * The host environment for an executor in this process. While a step's rejections are collected, other listeners are
+ * detached, because a rejection in learner code is a finding about that code and not a failure of the process.
  */
 export function nodeHostEnvironment(): HostEnvironment {
   return { settle, rejections, watchPromises };
@@ -53,7 +56,9 @@ function unlisten(reasons: unknown[]): void {
   for (const listener of detachedListeners) process.on("unhandledRejection", listener);
 }
 
-/** Detects whether any promise is created or settled. Other rejection listeners are detached once, not for each step. */
+/**
+ * Detects whether any promise is created or settled. Other rejection listeners are detached once, not for each step.
+ */
 function watchPromises(): PromiseWatch {
   const reasons: unknown[] = [];
   listen(reasons);

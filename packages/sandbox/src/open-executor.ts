@@ -62,8 +62,8 @@ export function inChild(options: ExecutorOptions): Promise<SubmissionExecutor> {
 const maxConcurrentRuns = 16;
 
 /**
- * Creates an executor that runs one cluster of a bundle in a child process. The first request starts the process, and the next
- * request after a crash starts another. Closing the executor returns the process to the pool.
+ * Creates an executor that runs one cluster of a bundle in a child process. The first request starts the process, and
+ * the next request after a crash starts another. Closing the executor returns the process to the pool.
  *
  * @throws Refusal (from `execute`) when the submission can't be evaluated
  * @throws NoAnswer (from `execute`) when the process dies, times out or sends an invalid response
@@ -134,7 +134,10 @@ export function openReplayExecutor(
   };
 }
 
-/** If a batch gets no response, retries its requests one by one to find the culprit. A live run's state is lost with its process. */
+/**
+ * If a batch gets no response, retries its requests one by one to find the culprit. A live run's state is lost with its
+ * process.
+ */
 async function askWithRetry(
   getChild: () => Promise<Child>,
   requests: readonly ChildRequest[],
@@ -185,8 +188,8 @@ function toError(response: ChildResponse | undefined): Error {
 const maxIdle = 4;
 
 /**
- * The pool. Starting a process takes longer than many searches do, so the next search of the same submission reuses one. A
- * process is never reused for another submission.
+ * The pool. Starting a process takes longer than many searches do, so the next search of the same submission reuses
+ * one. A process is never reused for another submission.
  */
 let idleChildren: Child[] = [];
 const keys = new WeakMap<Child, string>();

@@ -15,7 +15,10 @@ export interface Probe {
 
 type Obstacle = Required<Pick<Probe, "code" | "missing">>;
 
-/** An unavailable level fails immediately, so this is generous: on an overloaded machine, a timeout would select a weaker level. */
+/**
+ * An unavailable level fails immediately, so this is generous: on an overloaded machine, a timeout would select a
+ * weaker level.
+ */
 const probeTimeoutMs = 180_000;
 
 /** Echoes a word over the same two pipes that a submission's process uses. */

@@ -88,7 +88,9 @@ const responseSchema = z.discriminatedUnion("kind", [
 
 const maxCacheEntries = 20_000;
 const maxCachedLineLength = 4_000;
-/** Parsed responses by line. A search gets the same ones again and again, and validating takes longer than most steps. */
+/**
+ * Parsed responses by line. A search gets the same ones again and again, and validating takes longer than most steps.
+ */
 const cache = new Map<string, ChildResponse>();
 
 /**

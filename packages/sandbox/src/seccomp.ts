@@ -1,4 +1,6 @@
-/** The seccomp-BPF filter of level A: a denylist of system calls that no protocol needs and that could help code escape. */
+/**
+ * The seccomp-BPF filter of level A: a denylist of system calls that no protocol needs and that could help code escape.
+ */
 
 // Classic BPF opcodes: BPF_LD|BPF_W|BPF_ABS, BPF_JEQ, BPF_JGE, BPF_JSET and BPF_RET.
 const load = 0x20;

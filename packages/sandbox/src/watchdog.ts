@@ -1,15 +1,19 @@
 /**
- * A watchdog timer for a child process: a timeout for each response, plus a budget for all responses together that refills like a
- * token bucket. Time that the process spends waiting for a CPU on an overloaded machine is credited back.
+ * A watchdog timer for a child process: a timeout for each response, plus a budget for all responses together that
+ * refills like a token bucket. Time that the process spends waiting for a CPU on an overloaded machine is credited
+ * back.
  */
 import { readFileSync } from "node:fs";
 
-/** The timeout for one response. Exceeding it is an error, never a grade. Loops are limited by step counters instead. */
+/**
+ * The timeout for one response. Exceeding it is an error, never a grade. Loops are limited by step counters instead.
+ */
 export const defaultTimeoutMs = 60_000;
 
 /**
- * Each response refills the budget by the timeout divided by this number; a normal step takes under a millisecond. Without a
- * budget, a submission could make each of a search's thousands of steps slow, never timing out and never finishing.
+ * Each response refills the budget by the timeout divided by this number; a normal step takes under a millisecond.
+ * Without a budget, a submission could make each of a search's thousands of steps slow, never timing out and never
+ * finishing.
  */
 const responsesPerTimeout = 1_000;
 /** The maximum wall-clock time for one response, as a multiple of its timeout. */
@@ -65,12 +69,15 @@ export class Watchdog {
   }
 
   #scheduleCheck(ms: number): void {
-    // If this process was busy, the response may already be in the pipe. Node.js polls pipes before it runs an immediate.
+    // If this process was busy, the response may already be in the pipe. Node.js polls pipes before it runs an
+    // immediate.
     const timer = setTimeout(() => setImmediate(() => this.#timer === timer && this.#check()), ms);
     this.#timer = timer;
   }
 
-  /** Credits starvation. Some of it may predate the current wait, so this response gets at most the length of that wait. */
+  /**
+   * Credits starvation. Some of it may predate the current wait, so this response gets at most the length of that wait.
+   */
   #check(): void {
     const waitedMs = performance.now() - this.#since;
     const starvedMs = Math.max(0, this.#starvedMs() - this.#creditedMs);
@@ -85,8 +92,8 @@ export class Watchdog {
 }
 
 /**
- * The total time that a process and its descendants have been runnable but waiting for a CPU. Sleeping or blocking doesn't count.
- * Only Linux reports it; elsewhere it is 0.
+ * The total time that a process and its descendants have been runnable but waiting for a CPU. Sleeping or blocking
+ * doesn't count. Only Linux reports it; elsewhere it is 0.
  */
 export function starvedMs(pid: number | undefined): number {
   return pid === undefined ? 0 : sumRunQueueMs(pid, readProcFile);

@@ -1,5 +1,6 @@
 /**
- * The protection of each level against code that has got past all checks inside the process. The scripts here run outside those checks.
+ * The protection of each level against code that has got past all checks inside the process. The scripts here run
+ * outside those checks.
  *
  * @module-tag thorough
  */
@@ -56,7 +57,10 @@ async function callFrom(level: SandboxLevel): Promise<{ answer: string; calls: n
   return { answer, calls };
 }
 
-/** Starts idle processes of the user that also runs submissions. Writes a line when all are there; they end with its input. */
+/**
+ * Starts idle processes of the user that also runs submissions. Writes a line when all are there; they end with its
+ * input.
+ */
 function sleepers(count: number): ChildProcess {
   const { uid, gid } = launchAt("A");
   const script = `for n in $(seq ${count}); do sleep 60 & all="$all $!"; done; echo there; read line; kill $all; wait`;

@@ -117,7 +117,8 @@ test.runIf(process.platform === "linux")(
     await vi.waitUntil(() => isStopped(parent.pid!) && isStopped(child), { timeout: 60_000 });
     const own = Number(readFileSync(`/proc/${parent.pid}/schedstat`, "utf8").split(" ")[1]) / 1e6;
     expect(starvedMs(parent.pid)).toBeCloseTo(own + starvedMs(child), 6);
-    // The scheduler may never have made the child wait. With one fake millisecond for each process, the sum shows that it was found.
+    // The scheduler may never have made the child wait. With one fake millisecond for each process, the sum shows that
+    // it was found.
     const read = (file: string) => (file.endsWith("schedstat") ? "0 1000000 1" : readFileSync(file, "utf8"));
     expect(sumRunQueueMs(parent.pid!, read)).toBe(2);
     process.kill(-parent.pid!, "SIGKILL");

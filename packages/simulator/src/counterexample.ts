@@ -14,7 +14,10 @@ const maxShownMoves = 60;
 /** Of a longer run, only the end is kept. */
 const maxMoves = 2000;
 
-/** Repeats a failing seed while recording it, then shrinks it and plays it back. Returns undefined if it is aborted before it fails. */
+/**
+ * Repeats a failing seed while recording it, then shrinks it and plays it back. Returns undefined if it is aborted
+ * before it fails.
+ */
 export async function buildCounterexample(
   cluster: Cluster,
   options: SimulateOptions,
@@ -76,7 +79,9 @@ async function showRecording(
   return { property, sentence, choices, steps: stepsAfterStarts(choices), trace: { ...trace, violation } };
 }
 
-/** The violation for two runs of one seed that differ. It has no run to show, because the next one could differ again. */
+/**
+ * The violation for two runs of one seed that differ. It has no run to show, because the next one could differ again.
+ */
 export async function reportNondeterminism(
   cluster: Cluster,
   options: SimulateOptions,
@@ -100,7 +105,8 @@ function runOptions(cluster: Cluster, options: SimulateOptions) {
 }
 
 /**
- * Checks a given run against the properties of a simulation. If its end is checked too, a healing phase follows the run.
+ * Checks a given run against the properties of a simulation. If its end is checked too, a healing phase follows the
+ * run.
  *
  * @returns undefined if the run is only a prefix of a longer one
  * @throws Error when a choice isn't enabled

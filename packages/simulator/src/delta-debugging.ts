@@ -1,4 +1,6 @@
-/** Delta debugging (Zeller and Hildebrandt's ddmin): removes moves for as long as the rest still fails in the same way. */
+/**
+ * Delta debugging (Zeller and Hildebrandt's ddmin): removes moves for as long as the rest still fails in the same way.
+ */
 import { faultKinds } from "@workbook/harness/internal";
 import type { FaultKind } from "./fault-injector.ts";
 import { isPlainStart, type ScriptedMove } from "./move.ts";
@@ -147,7 +149,10 @@ function nodesOf({ choice, envelope }: ScriptedMove): string[] {
   return "node" in choice ? [choice.node] : [];
 }
 
-/** What shrinking minimizes: the number of moves, in which a crash inside a step, a jump of the clock and a late message count too. */
+/**
+ * What shrinking minimizes: the number of moves, in which a crash inside a step, a jump of the clock and a late message
+ * count too.
+ */
 export function sizeOf(moves: readonly ScriptedMove[]): number {
   const crashes = moves.filter(({ choice }) => "crash" in choice && choice.crash);
   const sleeps = moves.filter((_, index) => sleepBefore(moves, index) > 0);

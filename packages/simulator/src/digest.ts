@@ -14,7 +14,9 @@ export class Digest {
     this.mix(atMs * 1000);
   }
 
-  /** Adds plain data, such as the effects of an event. Serializing it as JSON first would take several times as long. */
+  /**
+   * Adds plain data, such as the effects of an event. Serializing it as JSON first would take several times as long.
+   */
   addData(data: unknown): void {
     if (typeof data === "string") {
       this.addText(data);

@@ -16,7 +16,10 @@ export type ScheduledEvent = TimedEvent &
 /** What an event of this kind is about. */
 export type SubjectOf<K extends ScheduledEvent["kind"]> = Extract<ScheduledEvent, { kind: K }>["subject"];
 
-/** False once an event is obsolete, such as the delivery of a lost message. Obsolete events are deleted lazily, when they come up. */
+/**
+ * False once an event is obsolete, such as the delivery of a lost message. Obsolete events are deleted lazily, when
+ * they come up.
+ */
 export function isStillValid(entry: ScheduledEvent, cluster: SimulatedCluster): boolean {
   switch (entry.kind) {
     case "message":

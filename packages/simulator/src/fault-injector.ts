@@ -1,6 +1,7 @@
 /**
- * Fault injection by swarm testing (Groce et al., 2012): each run samples its own fault probabilities, so some runs see many crashes and no
- * loss, and others the reverse. A fixed mix would hide bugs that show only under one kind of fault, or under none.
+ * Fault injection by swarm testing (Groce et al., 2012): each run samples its own fault probabilities, so some runs see
+ * many crashes and no loss, and others the reverse. A fixed mix would hide bugs that show only under one kind of fault,
+ * or under none.
  */
 import type { NodeId } from "@workbook/harness";
 import {
@@ -14,15 +15,22 @@ import {
 } from "@workbook/harness/internal";
 import { describeLatency, exponential, type Latency, type RandomNumbers, sampler } from "./random-numbers.ts";
 
-/** A probability, either for the whole cluster or per node or link (`a->b`). Nodes and links that aren't listed get 0. */
+/**
+ * A probability, either for the whole cluster or per node or link (`a->b`). Nodes and links that aren't listed get 0.
+ */
 export type Chance = number | Readonly<Record<string, number>>;
 
 /** The probabilities of the other node faults (`pause`), each of which may happen after a step. Default: 0. */
 export type NodeFaultChances = { readonly [Fault in NodeFault]?: Chance };
 
-/** A fault profile: the maximum probability of each fault. The common ones are required, so that a profile states what can't happen. */
+/**
+ * A fault profile: the maximum probability of each fault. The common ones are required, so that a profile states what
+ * can't happen.
+ */
 export interface Swarm extends NodeFaultChances {
-  /** The probability that a node crashes in a step, between two of its effects or right after it. Per node when named. */
+  /**
+   * The probability that a node crashes in a step, between two of its effects or right after it. Per node when named.
+   */
   readonly crash: Chance;
   /** The probability that a message is lost. Per link when named. */
   readonly drop: Chance;
@@ -36,17 +44,25 @@ export interface Swarm extends NodeFaultChances {
   readonly pause?: Chance;
   /** The probability that a node crashes again as soon as it has restarted. */
   readonly crashLoop?: number;
-  /** The probability that a duplicate is delayed until the middle of the healing phase, long after all other messages. */
+  /**
+   * The probability that a duplicate is delayed until the middle of the healing phase, long after all other messages.
+   */
   readonly delayedDuplicate?: number;
   /** @deprecated Use `crashLoop`. @hidden */
   readonly relapse?: number;
   /** @deprecated Use `delayedDuplicate`. @hidden */
   readonly straggle?: number;
-  /** Milliseconds by which the clock occasionally jumps, as if the whole cluster were suspended. Timers and messages shift with it. */
+  /**
+   * Milliseconds by which the clock occasionally jumps, as if the whole cluster were suspended. Timers and messages
+   * shift with it.
+   */
   readonly sleepMs?: number;
   /** True if no node crashes in its first start. In a large cluster, such a crash would hide all later rounds. */
   readonly sparesStarts?: boolean;
-  /** The time that a crashed node stays down, and that a partition or a pause lasts. After `constant(Infinity)`, no node restarts. */
+  /**
+   * The time that a crashed node stays down, and that a partition or a pause lasts. After `constant(Infinity)`, no node
+   * restarts.
+   */
   readonly outage: Latency;
   /** The nodes that never restart after a crash, whatever `outage` says. */
   readonly staysDown?: readonly NodeId[];
@@ -78,8 +94,8 @@ export const calm: Swarm = { crash: 0, drop: 0, duplicate: 0, partition: 0, slow
 export const slowLinkFactor = 20;
 
 /**
- * The two probabilities that also have a deprecated name. That name wins, because an older program may spread a newer profile and
- * then override it.
+ * The two probabilities that also have a deprecated name. That name wins, because an older program may spread a newer
+ * profile and then override it.
  */
 export function resolveAliases({ crashLoop = 0, delayedDuplicate = 0, relapse, straggle }: Swarm) {
   return { crashLoop: relapse ?? crashLoop, delayedDuplicate: straggle ?? delayedDuplicate };

@@ -140,7 +140,10 @@ export function findIdleCall(node: ModelNode, call: CallId): CallId | undefined 
   return (idleCalls.find((pending) => pending.call === call) ?? idleCalls[0])?.call;
 }
 
-/** Finds the best match in flight: the same message, or else one with the same content, or else one of the same type on the same link. */
+/**
+ * Finds the best match in flight: the same message, or else one with the same content, or else one of the same type on
+ * the same link.
+ */
 export function findMessage(
   cluster: SimulatedCluster,
   target: Envelope,

@@ -1,4 +1,7 @@
-/** Runtime verification of one run: monitors fold the observed events, and properties are checked after every change or at the end. */
+/**
+ * Runtime verification of one run: monitors fold the observed events, and properties are checked after every change or
+ * at the end.
+ */
 
 import type { Always, Effect, Goal, Input, Monitor, NodeId, Observed } from "@workbook/harness";
 import {
@@ -181,8 +184,9 @@ export class PropertyChecker {
 }
 
 /**
- * Why a run ended. `quiet`: no event is left. `time`: the healing phase is over. `events`: the run hit its bound, which proves nothing.
- * `broken`: a property was violated. `todo`: the run reached unimplemented code. `stopped`: the caller aborted it.
+ * Why a run ended. `quiet`: no event is left. `time`: the healing phase is over. `events`: the run hit its bound, which
+ * proves nothing. `broken`: a property was violated. `todo`: the run reached unimplemented code. `stopped`: the caller
+ * aborted it.
  */
 export type RunEnding = "quiet" | "time" | "events" | "broken" | "todo" | "stopped";
 

@@ -39,7 +39,9 @@ export class RandomNumbers {
   }
 }
 
-/** The fuzzer's generator for one cluster. Early clusters are small, so that a bug is found in a small one if possible. */
+/**
+ * The fuzzer's generator for one cluster. Early clusters are small, so that a bug is found in a small one if possible.
+ */
 export class Rng extends RandomNumbers {
   /** True for a cluster of the largest size that the exercise tests. */
   readonly isLargeCluster: boolean;

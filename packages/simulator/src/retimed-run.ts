@@ -1,7 +1,7 @@
 /**
- * Runs a script from which the shrinker has removed moves. The script gives the order of the moves, and each gets a time at which the
- * simulator could have made it. Whatever falls due in between happens too, even if the script lacks it: a timer fires, a message on a
- * reliable link arrives, an outage ends.
+ * Runs a script from which the shrinker has removed moves. The script gives the order of the moves, and each gets a
+ * time at which the simulator could have made it. Whatever falls due in between happens too, even if the script lacks
+ * it: a timer fires, a message on a reliable link arrives, an outage ends.
  */
 import { type Envelope, type PendingTimer, timerKey } from "@workbook/harness";
 import { canHappen, isNodeEvent, type MessageInFlight, type ModelNode, recoveryFrom } from "@workbook/harness/internal";
@@ -34,7 +34,8 @@ import {
  * - `recorded`: as close as possible to its time in the script.
  * - `hurried`: likewise, but ahead of whatever falls due next.
  * - `earliest`: without waiting.
- * - `draft`: as recorded, but timers and recoveries may be late. The simulator can't produce such a run, so it's never shown.
+ * - `draft`: as recorded, but timers and recoveries may be late. The simulator can't produce such a run, so it's never
+ *   shown.
  */
 export type Pace = "recorded" | "hurried" | "earliest" | "draft";
 

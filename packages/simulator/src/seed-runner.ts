@@ -21,7 +21,10 @@ export interface SeedResult {
   readonly violation: PropertyFailure | undefined;
   /** True if the violation was found by the checks at the end of the run. */
   readonly failedAtEnd: boolean;
-  /** True if only the final check shows the violation: the second run, made to locate the violating step, took another path. */
+  /**
+   * True if only the final check shows the violation: the second run, made to locate the violating step, took another
+   * path.
+   */
   readonly wasFoundLate: boolean;
   readonly reachedGoals: ReadonlySet<string>;
   /** How often the run saw its witness. */
@@ -136,8 +139,8 @@ export class SeedRunner {
   }
 
   /**
-   * Checks `lasting` invariants only at the end of the run. If one fails, repeats the run and checks them after every change, so that it
-   * ends with the violating step.
+   * Checks `lasting` invariants only at the end of the run. If one fails, repeats the run and checks them after every
+   * change, so that it ends with the violating step.
    */
   private async runChecked(
     seed: number,
@@ -252,7 +255,10 @@ class ScriptedRun extends SimulatedRun {
     );
   }
 
-  /** Drops messages whose delivery was removed from the script. Returns false if the network is reliable, since no such run exists. */
+  /**
+   * Drops messages whose delivery was removed from the script. Returns false if the network is reliable, since no such
+   * run exists.
+   */
   private dropOverdue(): boolean {
     const { overdueMessages } = this;
     if (overdueMessages.length > 0 && !this.isLossy) return false;

@@ -1,8 +1,9 @@
 /**
  * Shrinks a failing run to one that keeps the simulation's timing and violates the same property.
  *
- * Delta debugging makes slow progress if every timer that it removes comes back. So it first works on drafts, in which timers may be late.
- * The shortest draft that still fails with correct timing is then shrunk again, with correct timing throughout.
+ * Delta debugging makes slow progress if every timer that it removes comes back. So it first works on drafts, in which
+ * timers may be late. The shortest draft that still fails with correct timing is then shrunk again, with correct timing
+ * throughout.
  */
 import { shrink, sizeOf } from "./delta-debugging.ts";
 import type { ScriptedMove } from "./move.ts";
@@ -21,7 +22,10 @@ const maxFruitlessEvents = 200_000;
 /** After the drafts, most of the remaining moves are ones that fall due, so a larger budget gains little. */
 const maxEventsAfterDrafts = 50_000;
 
-/** A run is presumed stuck if a goal is still missing after this many events without faults, plus as many as the original had with them. */
+/**
+ * A run is presumed stuck if a goal is still missing after this many events without faults, plus as many as the
+ * original had with them.
+ */
 const minHealingEvents = 200;
 
 const exactPaces: readonly Pace[] = ["hurried", "recorded", "earliest"];
@@ -114,7 +118,9 @@ class RecordingShrinker {
     return this.best === before ? undefined : scriptOf(this.best);
   }
 
-  /** Goes back to the best run that still misses its goal after a whole healing phase. Returns whether that's a new one. */
+  /**
+   * Goes back to the best run that still misses its goal after a whole healing phase. Returns whether that's a new one.
+   */
   private async confirmBest(): Promise<boolean> {
     const before = this.confirmed;
     const { failedAtEnd } = this.original.result;

@@ -18,8 +18,8 @@ import {
 import { checkWitness } from "./witness.ts";
 
 /**
- * Runs a cluster once per seed in virtual time, with random latencies and faults, and checks every run. To detect nondeterminism, the last
- * seed runs a second time with modules that are re-evaluated for every incarnation.
+ * Runs a cluster once per seed in virtual time, with random latencies and faults, and checks every run. To detect
+ * nondeterminism, the last seed runs a second time with modules that are re-evaluated for every incarnation.
  *
  * @param cluster its factories aren't called, because the executor runs the nodes
  * @param options the executor, the seeds, the latency, the probabilities of faults and the properties
@@ -146,7 +146,10 @@ class SeedBatch {
     await this.options.pause?.();
   }
 
-  /** Repeats the last seed with fresh modules. It must take the same path, since no module state may outlive a crash or a run. */
+  /**
+   * Repeats the last seed with fresh modules. It must take the same path, since no module state may outlive a crash or
+   * a run.
+   */
   private async audit(): Promise<void> {
     const last = this.results[this.seeds.length - 1];
     if (!last || this.failedRun || this.options.audits === false || this.options.signal?.aborted) return;

@@ -1,6 +1,6 @@
 /**
- * A cluster whose nodes stay alive. The harness's model defines the semantics; this file steps the nodes, tells the driver which events to
- * schedule, and records the choices. It keeps no trace and re-executes nothing.
+ * A cluster whose nodes stay alive. The harness's model defines the semantics; this file steps the nodes, tells the
+ * driver which events to schedule, and records the choices. It keeps no trace and re-executes nothing.
  */
 import {
   type CallId,
@@ -264,7 +264,10 @@ export class SimulatedCluster {
     }
   }
 
-  /** Whether a timer fires while a message is deliverable. Replies to an expiring call are discarded with it, so they don't count. */
+  /**
+   * Whether a timer fires while a message is deliverable. Replies to an expiring call are discarded with it, so they
+   * don't count.
+   */
   private isEarly(node: ModelNode, input: Input): boolean {
     const endingExchange = input.kind === "expire" ? (node.exchanges.get(input.call) ?? []) : [];
     const replies = endingExchange.filter(({ envelope }) => envelope.kind === "reply").length;

@@ -1,6 +1,7 @@
 /**
- * The event loop of the discrete-event simulation: pop the earliest event, advance virtual time to it, and apply it. A run has a fault
- * phase, followed by a healing phase without faults in which every liveness goal must be reached. A run is a function of its seed.
+ * The event loop of the discrete-event simulation: pop the earliest event, advance virtual time to it, and apply it. A
+ * run has a fault phase, followed by a healing phase without faults in which every liveness goal must be reached. A run
+ * is a function of its seed.
  */
 import { type Cluster, type Effect, isCrashPoint, type LiveRun, type PendingTimer } from "@workbook/harness";
 import {
@@ -38,7 +39,9 @@ export const yieldInterval = 16_384;
 /** The kinds of events, as numbers for the digest. */
 const eventCodes = { start: 1, deliver: 2, timer: 3, recovery: 4, heal: 5, repeat: 6 };
 
-/** The clock jumps after 1, 4, 9, … events, this many times. Later timestamps would lose their microsecond precision. */
+/**
+ * The clock jumps after 1, 4, 9, … events, this many times. Later timestamps would lose their microsecond precision.
+ */
 const maxSleeps = 64;
 
 /** One run of one seed. */
@@ -62,7 +65,9 @@ export class SimulatedRun implements Driver {
   private readonly queue = new EventQueue<ScheduledEvent>();
   protected readonly config: CompleteConfig;
   protected readonly random: RandomNumbers;
-  /** For the latencies of messages to nodes that are down. Most are lost, and so shouldn't shift the rest of the run. */
+  /**
+   * For the latencies of messages to nodes that are down. Most are lost, and so shouldn't shift the rest of the run.
+   */
   private readonly outageRandom: RandomNumbers;
   protected readonly checker: PropertyChecker;
   private readonly hashesEffects: boolean;
@@ -261,7 +266,10 @@ export class SimulatedRun implements Driver {
     return undefined;
   }
 
-  /** Removes an obsolete event. If it's the arrival of a held message, the receiver is still down, so the message is lost for good. */
+  /**
+   * Removes an obsolete event. If it's the arrival of a held message, the receiver is still down, so the message is
+   * lost for good.
+   */
   private discardNext(): void {
     const entry = this.queue.pop();
     if (entry?.kind === "message") this.cluster.model.flight.held.delete(entry.subject);
@@ -352,8 +360,8 @@ export class SimulatedRun implements Driver {
   }
 
   /**
-   * Lets the events that were held for a paused node follow almost immediately, in random order. With `ordersTimers`, the timers get their
-   * old places in the queue back, and each other event comes before or after all of them.
+   * Lets the events that were held for a paused node follow almost immediately, in random order. With `ordersTimers`,
+   * the timers get their old places in the queue back, and each other event comes before or after all of them.
    */
   private release(events: readonly ScheduledEvent[]): void {
     const delays = events.map(() => this.random.next() / 100);

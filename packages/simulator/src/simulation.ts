@@ -11,7 +11,11 @@ export interface SimulationConfig {
   readonly latency: Latency;
   /** Makes each link deliver in the order of sending. Default: false. */
   readonly fifo?: boolean;
-  /** Fires a node's timers by deadline and then in the order of setting, even after a pause, as Node.js does. Default: false. @internal */
+  /**
+   * Fires a node's timers by deadline and then in the order of setting, even after a pause, as Node.js does. Default:
+   * false.
+   * @internal
+   */
   readonly ordersTimers?: boolean;
   /** The faults that may happen until `faultsMs`. */
   readonly faults: Swarm;
@@ -20,8 +24,8 @@ export interface SimulationConfig {
   /** @deprecated Use `faultsMs`. @hidden */
   readonly stormMs?: number;
   /**
-   * Milliseconds of the healing phase that follows: no fault happens, every partition is healed and every node is up. All `eventually`
-   * goals must be reached by its end. Default: 60,000.
+   * Milliseconds of the healing phase that follows: no fault happens, every partition is healed and every node is up.
+   * All `eventually` goals must be reached by its end. Default: 60,000.
    */
   readonly healingMs?: number;
   /** Milliseconds before the harness retransmits a call's request. Default: 100. */
@@ -57,7 +61,10 @@ export interface SimulateOptions extends SimulationConfig {
   readonly eventually?: readonly Goal[];
   /** Ends the faults once this has happened, or else at `faultsMs`. If no run gets there, it's "not checked". */
   readonly witness?: Witness | undefined;
-  /** Lets a run go on past `healingMs` while a goal is missing, for several times as many events, so that slow code passes. Default: false. */
+  /**
+   * Lets a run go on past `healingMs` while a goal is missing, for several times as many events, so that slow code
+   * passes. Default: false.
+   */
   readonly waitsForGoals?: boolean;
   /** Shrinks a failing run, which takes most of the time. Default: true. */
   readonly shrinks?: boolean;
@@ -67,7 +74,9 @@ export interface SimulateOptions extends SimulationConfig {
   readonly audits?: boolean;
   /** The budget for shrinking. It counts events rather than time, so that the result is the same on every machine. */
   readonly shrinkingEvents?: number;
-  /** Receives every observed event of every run with its virtual time, for example to measure latency and throughput. */
+  /**
+   * Receives every observed event of every run with its virtual time, for example to measure latency and throughput.
+   */
   readonly observe?: Observer;
   /** Runs the nodes. */
   readonly executor: LiveExecutor;

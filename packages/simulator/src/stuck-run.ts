@@ -1,6 +1,6 @@
 /**
- * Chooses how much to show of a random run that missed a goal. After its last fault, such a run may go on for thousands of steps, of which
- * a reader needs one turn of the part that repeats.
+ * Chooses how much to show of a random run that missed a goal. After its last fault, such a run may go on for thousands
+ * of steps, of which a reader needs one turn of the part that repeats.
  */
 import {
   type Choice,
@@ -43,7 +43,9 @@ interface Snapshot {
   readonly pending: ReadonlySet<object>;
 }
 
-/** The steps after the last fault: what each one does, and the state before it. One more snapshot follows the last step. */
+/**
+ * The steps after the last fault: what each one does, and the state before it. One more snapshot follows the last step.
+ */
 interface CalmPhase {
   readonly actions: readonly string[];
   /** The same, with the content of each message. */
@@ -154,8 +156,8 @@ function describeMemory(result: StepResult): string | undefined {
 }
 
 /**
- * The first stretch of steps that returns to its state and is fair: it leaves no message or timer waiting, and the rest of the run does
- * nothing that it doesn't.
+ * The first stretch of steps that returns to its state and is fair: it leaves no message or timer waiting, and the rest
+ * of the run does nothing that it doesn't.
  */
 function findLoop({ actions, snapshots }: CalmPhase): { start: number; end: number } | undefined {
   const comesToRest = snapshots.at(-1)?.pending.size === 0;

@@ -1,4 +1,7 @@
-/** When the simulator can deliver a message or end an outage, under a given configuration. Times don't include the clock's jumps. */
+/**
+ * When the simulator can deliver a message or end an outage, under a given configuration. Times don't include the
+ * clock's jumps.
+ */
 import type { MessageInFlight, ModelNode } from "@workbook/harness/internal";
 import { type Chance, resolveAliases, slowLinkFactor } from "./fault-injector.ts";
 import { spanOf } from "./random-numbers.ts";
@@ -24,7 +27,10 @@ export function duplicateWindow(config: CompleteConfig, original: TimeWindow): T
   return { fromMs: original.fromMs, toMs: original.toMs + delayMs };
 }
 
-/** The end of a crash, a pause or a partition. The healing phase ends all of them, except that nodes may stay down forever. */
+/**
+ * The end of a crash, a pause or a partition. The healing phase ends all of them, except that nodes may stay down
+ * forever.
+ */
 export function recoveryWindow(config: CompleteConfig, subject: "node" | "network", sinceMs: number): TimeWindow {
   const { fromMs, toMs } = spanOf(config.faults.outage);
   const staysDownForever = subject === "node" && fromMs === Infinity;

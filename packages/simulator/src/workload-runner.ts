@@ -1,6 +1,6 @@
 /**
- * Iterative deepening on virtual time. Each seed first runs with the configured times. If the workload outlasts them, the seed runs again
- * with longer ones, as far as a budget of events allows.
+ * Iterative deepening on virtual time. Each seed first runs with the configured times. If the workload outlasts them,
+ * the seed runs again with longer ones, as far as a budget of events allows.
  */
 import type { Cluster } from "@workbook/harness";
 import { allowsFaults, allowsOutages, calm } from "./fault-injector.ts";
@@ -159,7 +159,10 @@ export class WorkloadRunner extends SeedRunner {
     return Math.min(Math.max(run.noveltyEndMs, await this.probedMs), maxWorkMs);
   }
 
-  /** Looks far ahead in one run without faults or properties, for work that no long timer announces, such as a job that polls the clock. */
+  /**
+   * Looks far ahead in one run without faults or properties, for work that no long timer announces, such as a job that
+   * polls the clock.
+   */
   private async probe(): Promise<number> {
     const unchecked = { ...this.options, always: [], sometimes: [], eventually: [] };
     const options = { ...unchecked, faults: calm, healingMs: maxWorkMs, bound: { events: probeEvents } };
@@ -195,7 +198,9 @@ function isBusyAtEnd({ options, result, run }: Attempt): boolean {
   return run.isOutOfTime && result.virtualMs > 0.9 * lengthOf(options);
 }
 
-/** The cost of checking, in events. A predicate reads all emitted values after each new one, which takes quadratic time. */
+/**
+ * The cost of checking, in events. A predicate reads all emitted values after each new one, which takes quadratic time.
+ */
 function estimateEmitCost({ run }: Attempt, growth: number): number {
   return (growth * run.emitCount) ** 2 / 1000;
 }

@@ -15,7 +15,10 @@ const counted = (kind: "restart" | "emit"): Monitor<number> => ({
   observe: (count) => count + 1,
 });
 
-/** Sends this many numbers, one after the other. The receiver remembers the last three, and emits a number that it takes for new again. */
+/**
+ * Sends this many numbers, one after the other. The receiver remembers the last three, and emits a number that it takes
+ * for new again.
+ */
 const counting = (numbers: number) =>
   clusterOf({
     sender: (ctx: Context<{ type: "number"; number: number }>) => {

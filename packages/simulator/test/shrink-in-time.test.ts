@@ -1,5 +1,6 @@
 /**
- * A shrunk run is one that the simulation could have made: otherwise it could blame the code for what the exercise excludes.
+ * A shrunk run is one that the simulation could have made: otherwise it could blame the code for what the exercise
+ * excludes.
  *
  * @module-tag thorough
  */

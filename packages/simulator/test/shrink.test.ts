@@ -63,7 +63,9 @@ describe("shrinking", () => {
 
 type Word = { readonly type: "ask" | "yes" | "done" };
 
-/** A coordinator that counts Yes votes, and commits when it has as many as there are voters. At a timeout, it aborts. */
+/**
+ * A coordinator that counts Yes votes, and commits when it has as many as there are voters. At a timeout, it aborts.
+ */
 class Counter {
   readonly ctx: Context<Word>;
   readonly voters: readonly NodeId[];
@@ -122,7 +124,10 @@ class Voter {
   }
 }
 
-/** A coordinator that announces its decision before it forces the record, and aborts if it finds no record after a restart. */
+/**
+ * A coordinator that announces its decision before it forces the record, and aborts if it finds no record after a
+ * restart.
+ */
 class Forgetful extends Counter {
   override onStart() {
     const [outcome] = this.ctx.log.records;

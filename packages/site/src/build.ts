@@ -1,6 +1,6 @@
 /**
- * `npm run docs`: generates the API reference and builds the course site into docs/.vitepress/dist. `--dev` starts the dev server instead,
- * and `--instructor` builds the instructors' edition.
+ * `npm run docs`: generates the API reference and builds the course site into docs/.vitepress/dist. `--dev` starts the
+ * dev server instead, and `--instructor` builds the instructors' edition.
  */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";

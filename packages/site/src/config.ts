@@ -1,6 +1,6 @@
 /**
- * The VitePress configuration of the course site: the lessons beside their exercises, and the pages in docs. It loads nothing from other
- * hosts.
+ * The VitePress configuration of the course site: the lessons beside their exercises, and the pages in docs. It loads
+ * nothing from other hosts.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,8 +33,8 @@ const exercises = exerciseIds(root);
 const courseSidebar = sidebar(root);
 
 /**
- * An inline script that hides a lesson's text before the first paint if the split view is going to replace it. Readers who prefer one
- * page, or who follow a link to a section, see the text immediately.
+ * An inline script that hides a lesson's text before the first paint if the split view is going to replace it. Readers
+ * who prefer one page, or who follow a link to a section, see the text immediately.
  */
 const hideLessonText = `if (/\\/exercises\\/\\d\\d-[^/]+\\/$/.test(location.pathname) && location.protocol !== "file:")
   try {

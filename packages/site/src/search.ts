@@ -1,9 +1,10 @@
 /**
- * The site's search: VitePress's full-text search, plus exact keywords. Full text alone ranks a glossary entry or a passing mention above
- * the lesson on a topic, so a section can also be filed under a whole query, such as "2PC" or "ctx.send".
+ * The site's search: VitePress's full-text search, plus exact keywords. Full text alone ranks a glossary entry or a
+ * passing mention above the lesson on a topic, so a section can also be filed under a whole query, such as "2PC" or
+ * "ctx.send".
  *
- * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that come next. The
- * beginning of an API name has its marker twice, as in `==settim`, and ranks below every whole keyword.
+ * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that
+ * come next. The beginning of an API name has its marker twice, as in `==settim`, and ranks below every whole keyword.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -52,7 +53,8 @@ export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
   // A later entry replaces an earlier one, so what the exercises declare wins.
   const lessonsByTopic = new Map([...findTermLessons(root, exercises, ideas), ...findConceptLessons(exercises)]);
 
-  // VitePress asks for dozens of pages at once. The dashboard shares its process, so each page waits for its own turn of the event loop.
+  // VitePress asks for dozens of pages at once. The dashboard shares its process, so each page waits for its own turn
+  // of the event loop.
   let lastTurn = Promise.resolve();
 
   return {
@@ -142,8 +144,8 @@ type Topic = readonly [keyword: string, exercises: readonly string[]];
 type Topics = ReadonlyMap<Topic[0], Topic[1]>;
 
 /**
- * The exercises' numbers and concepts. A concept's main lesson has it in its title or among its first two concepts, or else is the first in
- * track order to teach it.
+ * The exercises' numbers and concepts. A concept's main lesson has it in its title or among its first two concepts, or
+ * else is the first in track order to teach it.
  */
 function findConceptLessons(exercises: readonly Exercise[]): Topic[] {
   const numbers = exercises.map(({ id }): Topic => [id.slice(0, 2), [id]]);
@@ -178,7 +180,10 @@ function findTermLessons(root: string, exercises: readonly Exercise[], terms: re
   });
 }
 
-/** Leaves out the engine's internals, and code blocks, because highlighting them would slow down every start of the dev server. */
+/**
+ * Leaves out the engine's internals, and code blocks, because highlighting them would slow down every start of the dev
+ * server.
+ */
 function selectPublicText(source: string): string {
   return /^search: false$/m.test(source) ? "" : source.replace(/^## Engine internals$.*|^```.*?^```$/gms, "");
 }
@@ -229,8 +234,8 @@ function listNameKeywords(name: string, keywordFor: (query: string) => string): 
 }
 
 /**
- * True if the beginning of a name is unlikely to be that of an ordinary word. It must reach into the name's second word, as `commitP` does,
- * or be most of a function's only word, as `simul` is.
+ * True if the beginning of a name is unlikely to be that of an ordinary word. It must reach into the name's second
+ * word, as `commitP` does, or be most of a function's only word, as `simul` is.
  */
 function isTelling(beginning: string, name: string): boolean {
   if (/^[a-z]+$/.test(name)) return beginning.length >= 5 && 2 * beginning.length > name.length;

@@ -1,4 +1,7 @@
-/** The API reference fails to build if a public property has no description. TypeDoc runs with the real options on a tiny package. */
+/**
+ * The API reference fails to build if a public property has no description. TypeDoc runs with the real options on a
+ * tiny package.
+ */
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

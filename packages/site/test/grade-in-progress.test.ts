@@ -1,6 +1,6 @@
 /**
- * A grade shows its failure early, and leaves nothing behind if it's cancelled. Everything is real here but the workers, which answer when
- * the test says.
+ * A grade shows its failure early, and leaves nothing behind if it's cancelled. Everything is real here but the
+ * workers, which answer when the test says.
  *
  * @module-tag thorough
  */
@@ -96,7 +96,10 @@ function apply(event: Event, bench: Workbench, time: number): Workbench {
   return openBench();
 }
 
-/** Outside a grade, the page and the storage hold one whole grade or none. During one, the page shows only that grade's verdicts. */
+/**
+ * Outside a grade, the page and the storage hold one whole grade or none. During one, the page shows only that grade's
+ * verdicts.
+ */
 function expectOneVersion(bench: Workbench): void {
   const stored = new GradeState(exercise.id, exercise);
   for (const state of [stored, bench.results]) {

@@ -1,4 +1,7 @@
-/** When the checker itself fails, a grade recovers or ends without a score. Everything is real here but the clock and the workers. */
+/**
+ * When the checker itself fails, a grade recovers or ends without a score. Everything is real here but the clock and
+ * the workers.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { shallowRef } from "vue";
 import type { ToGrader, WorkbenchExercise } from "../src/workbench/messages.ts";

@@ -1,4 +1,7 @@
-/** Downloads and workers time out only when they are silent, and get one retry. The clock, the network and the workers are fakes. */
+/**
+ * Downloads and workers time out only when they are silent, and get one retry. The clock, the network and the workers
+ * are fakes.
+ */
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { fetchCompressed } from "../src/supervision/download.ts";

@@ -1,4 +1,7 @@
-/** Temporary folders. A test doesn't have to remove them: the global setup puts them all in one folder, and deletes that after the run. */
+/**
+ * Temporary folders. A test doesn't have to remove them: the global setup puts them all in one folder, and deletes that
+ * after the run.
+ */
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

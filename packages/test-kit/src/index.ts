@@ -1,4 +1,6 @@
-/** Internal: helpers for the workbook's own tests. They depend on no other package, so that every package can use them. */
+/**
+ * Internal: helpers for the workbook's own tests. They depend on no other package, so that every package can use them.
+ */
 export { writeZip, zipOf } from "./archives.ts";
 export { newClass } from "./class-folder.ts";
 export { createTempFolder, folderWith, writeFiles } from "./folders.ts";

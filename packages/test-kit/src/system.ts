@@ -1,4 +1,7 @@
-/** What this computer can do. A test in any package that needs one of these says so in its title, and is skipped without it. */
+/**
+ * What this computer can do. A test in any package that needs one of these says so in its title, and is skipped without
+ * it.
+ */
 
 import { spawnSync } from "node:child_process";
 import { readlinkSync, rmSync, statSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";

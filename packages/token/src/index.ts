@@ -1,4 +1,7 @@
-/** Replay tokens: a run encoded as a string (JSON, deflated with a preset dictionary, in base64url), to reproduce it on another machine. */
+/**
+ * Replay tokens: a run encoded as a string (JSON, deflated with a preset dictionary, in base64url), to reproduce it on
+ * another machine.
+ */
 import { choiceSchema, crashCutsSchema, networkSchema, type TraceViolation, violationSchema } from "@workbook/harness";
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate/browser";
 import * as z from "zod";
@@ -20,7 +23,10 @@ export const tokenSchema = z.object({
   choices: z.array(choiceSchema),
   violation: violationSchema.optional(),
 });
-/** The content of a token: the schedule, the cluster and its parameters, the target, and the versions with which it was recorded. */
+/**
+ * The content of a token: the schedule, the cluster and its parameters, the target, and the versions with which it was
+ * recorded.
+ */
 export type Token = z.infer<typeof tokenSchema>;
 
 /** Globals that both browsers and Node.js provide. */

@@ -1,4 +1,7 @@
-/** Internal: the per-step hash in a token, which shows where a replay diverges from the recorded run, and a token's stem. */
+/**
+ * Internal: the per-step hash in a token, which shows where a replay diverges from the recorded run, and a token's
+ * stem.
+ */
 import { canonical, type Plain, type TraceStep } from "@workbook/harness";
 import type { Token } from "./index.ts";
 
@@ -19,7 +22,10 @@ export function hashOfSteps(steps: readonly Pick<TraceStep, "effects">[]): strin
     .join("");
 }
 
-/** The index of the first step whose effects differ from the token's run: -1 if there is none, and undefined for an older token. */
+/**
+ * The index of the first step whose effects differ from the token's run: -1 if there is none, and undefined for an
+ * older token.
+ */
 export function departureFrom(
   { hash }: Pick<Token, "hash">,
   steps: Parameters<typeof hashOfSteps>[0],
@@ -29,7 +35,10 @@ export function departureFrom(
   return steps.findIndex((_, index) => !hash.startsWith(currentHash.slice(0, 2 * index + 2)));
 }
 
-/** The token of a run's stem: a liveness counterexample without the steps that only show what follows. Other runs stay as they are. */
+/**
+ * The token of a run's stem: a liveness counterexample without the steps that only show what follows. Other runs stay
+ * as they are.
+ */
 export function cutToStem(token: Token): Token {
   if (token.violation?.stuckAt === undefined) return token;
   const { stuckAt, loopFrom: _, ...violation } = token.violation;

@@ -1,4 +1,7 @@
-/** The protocol in which the API reference's examples of properties must hold. The checker compiles this file, so it has nothing else. */
+/**
+ * The protocol in which the API reference's examples of properties must hold. The checker compiles this file, so it has
+ * nothing else.
+ */
 import { type Context, defineCluster } from "@workbook/checker";
 
 export const commitNodes = {

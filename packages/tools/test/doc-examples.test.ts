@@ -1,9 +1,9 @@
 /**
  * Type-checks and runs the examples of the API reference, straight from the doc comments and the entry page.
  *
- * An example that doesn't start with an import is the body of a node's class. Each example is loaded as a module, and then whatever it
- * defines is put to use: a class runs as a node, a cluster is explored, a property must hold in a small commit protocol, and a requirement
- * must pass on the warm-up's reference.
+ * An example that doesn't start with an import is the body of a node's class. Each example is loaded as a module, and
+ * then whatever it defines is put to use: a class runs as a node, a cluster is explored, a property must hold in a
+ * small commit protocol, and a requirement must pass on the warm-up's reference.
  *
  * @module-tag thorough
  */

@@ -24,7 +24,10 @@ export async function runExport(value: NodeClass | Cluster | Property | checker.
   expect(await explore(cluster, options)).toHold();
 }
 
-/** Sends the node a message for each of its handlers, and lets every node that it names reply. Every handler must run, and none may throw. */
+/**
+ * Sends the node a message for each of its handlers, and lets every node that it names reply. Every handler must run,
+ * and none may throw.
+ */
 async function runNode(Example: NodeClass, code: string): Promise<void> {
   const handlers = Object.getOwnPropertyNames(Example.prototype).filter((name) => name !== "constructor");
   const unused = new Set(handlers);

@@ -1,6 +1,6 @@
 /**
- * turbo serves a cached result until an input changes, so every file that a cached task reads must be an input of it, or of a task that it
- * depends on.
+ * turbo serves a cached result until an input changes, so every file that a cached task reads must be an input of it,
+ * or of a task that it depends on.
  *
  * @module-tag thorough
  */

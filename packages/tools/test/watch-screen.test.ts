@@ -1,5 +1,6 @@
 /**
- * The watch, the dashboard and `npm test` in a real pseudo-terminal: what is on the screen, and whether single keys arrive.
+ * The watch, the dashboard and `npm test` in a real pseudo-terminal: what is on the screen, and whether single keys
+ * arrive.
  *
  * @module-tag thorough
  */

@@ -36,7 +36,9 @@ const commands: Readonly<Record<string, () => Promise<Command>>> = {
       }),
 };
 
-/** Runs one command, given the arguments after the program's name. An error is printed to stderr and sets exit code 1. */
+/**
+ * Runs one command, given the arguments after the program's name. An error is printed to stderr and sets exit code 1.
+ */
 export async function runCommandLine(argv: readonly string[]): Promise<void> {
   const answer = await answerWithoutCommand(argv);
   if (answer !== undefined) {

@@ -17,7 +17,10 @@ export interface GradeListener {
   record(record: RequirementRecord): void;
   /** Receives what has become of a watch's last failing run. */
   retry(lastFailure: RequirementRecord, outcome: "fails" | "passes" | "departs"): void;
-  /** Receives the failure to show while other requirements are still running. In a watch, a later one may take its place. */
+  /**
+   * Receives the failure to show while other requirements are still running. In a watch, a later one may take its
+   * place.
+   */
   failure(feedback: Feedback): void;
   /** Receives what in the code makes its grade slow, at most once per exercise and target. */
   slow(slowness: Pick<RequirementRecord, "exercise" | "target"> & { readonly cause: string }): void;

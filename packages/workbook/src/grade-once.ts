@@ -124,7 +124,10 @@ function isCompleteGrade({ requirement }: OnceOptions, { errors }: GradeRun): bo
   return requirement === undefined && errors.every((error) => ownTest.test(error));
 }
 
-/** Says why no requirement was graded. A learner's edition has no hidden requirements, but `exercise.json` names them there, too. */
+/**
+ * Says why no requirement was graded. A learner's edition has no hidden requirements, but `exercise.json` names them
+ * there, too.
+ */
 export function explainNothingGraded(
   { requirement }: Pick<OnceOptions, "requirement">,
   { errors }: Pick<GradeRun, "errors">,

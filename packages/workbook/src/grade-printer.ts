@@ -1,4 +1,7 @@
-/** Prints a grade while it runs: each requirement as it finishes, the failure to fix as soon as it's known, then each exercise's score. */
+/**
+ * Prints a grade while it runs: each requirement as it finishes, the failure to fix as soon as it's known, then each
+ * exercise's score.
+ */
 
 import { readFeedback } from "@workbook/course/internal/feedback";
 import { describeHiddenPoints } from "@workbook/course/internal/hidden-points";
@@ -138,7 +141,10 @@ export class GradePrinter implements GradeListener {
     if (!this.listsAll && this.group.length > 0) this.redrawSummary();
   }
 
-  /** Prints the points of the last exercise, the learner's own tests, the errors outside any requirement, and the remarks. */
+  /**
+   * Prints the points of the last exercise, the learner's own tests, the errors outside any requirement, and the
+   * remarks.
+   */
   end({ run: { errors, ownTests = [] }, remarks }: FinishedGrade): void {
     this.endExercise(errors);
     if (ownTests.length > 0) this.host.write(`\n${indented(ownTestsText(ownTests), 2)}\n`);

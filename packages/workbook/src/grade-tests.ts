@@ -1,4 +1,6 @@
-/** `grade --tests`: mutation testing of a learner's own tests, against the course's correct and buggy implementations. */
+/**
+ * `grade --tests`: mutation testing of a learner's own tests, against the course's correct and buggy implementations.
+ */
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";

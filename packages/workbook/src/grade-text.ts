@@ -119,8 +119,8 @@ export function headingText({ heading, record }: Explanation): string {
 }
 
 /**
- * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run, where a terminal leaves
- * them in view. While the current step only has a `todo` left, a later step's failure is brief.
+ * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run,
+ * where a terminal leaves them in view. While the current step only has a `todo` left, a later step's failure is brief.
  */
 export function failureText({ next, failure }: Feedback): string {
   if (!failure) return "";
@@ -152,8 +152,8 @@ export interface ExerciseGrade {
 }
 
 /**
- * The rest of a report, which needs the whole grade: how to replay the failure that was shown, and the score. Unless the current step
- * has a failure, its `todo` comes last, where a terminal leaves it in view.
+ * The rest of a report, which needs the whole grade: how to replay the failure that was shown, and the score. Unless
+ * the current step has a failure, its `todo` comes last, where a terminal leaves it in view.
  */
 export function closingText(grade: ExerciseGrade): string {
   const { records, target, feedback, score } = grade;
@@ -215,7 +215,9 @@ function describeUnproved(records: readonly RequirementRecord[]): string | undef
   return reason && dim(`note: ${joinIds(unprovedRecords)}: tested, not proved: ${reason}`);
 }
 
-/** The end of a report, where a terminal leaves it in view: the learner's step, and the earlier ones that have broken. */
+/**
+ * The end of a report, where a terminal leaves it in view: the learner's step, and the earlier ones that have broken.
+ */
 export function positionText(feedback: Feedback): string {
   const lines = positionLines(feedback);
   return lines.length > 0 ? `${indented(lines.join("\n"), 2)}\n` : "";
@@ -230,7 +232,9 @@ function joinIds(records: readonly RequirementRecord[]): string {
   return records.map(({ id }) => id).join(", ");
 }
 
-/** An exercise's score and its number of states, which matters because a slower machine may not finish a large search. */
+/**
+ * An exercise's score and its number of states, which matters because a slower machine may not finish a large search.
+ */
 export function scoreText(records: readonly RequirementRecord[]): string {
   const points = sum(records, (record) => record.points);
   const outOf = sum(records, (record) => record.outOf);

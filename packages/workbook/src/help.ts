@@ -5,7 +5,9 @@ import { findShellExercise, npmRun } from "@workbook/grading/course";
 import { bold } from "./colours.ts";
 import { isHandout, isInstalled, learnerFolder, root } from "./installation.ts";
 
-/** A summary of each command, by audience. Each list must fit a terminal of 80×24, below the four lines that npm prints. */
+/**
+ * A summary of each command, by audience. Each list must fit a terminal of 80×24, below the four lines that npm prints.
+ */
 const summaries = {
   learners: {
     start: "Begin here: open the dashboard and the course site",

@@ -8,7 +8,9 @@ import { homeOf, readSourceBytes } from "@workbook/grading/course";
 const visibleTestFile = "visible.test.ts";
 const requirementPattern = /^requirement\([\s\S]*?^\}?\);\n/gm;
 
-/** The learner's test files and their local imports, by path below `test`. The visible requirements' files are left out. */
+/**
+ * The learner's test files and their local imports, by path below `test`. The visible requirements' files are left out.
+ */
 export function readOwnTests(root: string, exercise: string): Map<string, Buffer> {
   const sources = readSourceBytes(join(homeOf(root), "exercises", exercise, "test"));
   const courseFiles = withImports([visibleTestFile], sources);
@@ -29,7 +31,10 @@ export function withImports(entryPoints: readonly string[], sources: ReadonlyMap
   return reachablePaths;
 }
 
-/** Generates a first test: the first visible requirement that calls `explore`, with no points and only the imports that it needs. */
+/**
+ * Generates a first test: the first visible requirement that calls `explore`, with no points and only the imports that
+ * it needs.
+ */
 export function firstTest(root: string, exercise: string): string {
   const file = join(root, "exercises", exercise, "test", visibleTestFile);
   const text = readFileSync(file, "utf8").replaceAll("\r\n", "\n");

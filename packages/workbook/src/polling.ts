@@ -1,6 +1,6 @@
 /**
- * File watchers poll instead of using `fs.watch`. The system limits inotify watches per user, an editor may have taken them all, and Vite
- * crashes when it gets none. Change events also don't cross some Docker and WSL mounts.
+ * File watchers poll instead of using `fs.watch`. The system limits inotify watches per user, an editor may have taken
+ * them all, and Vite crashes when it gets none. Change events also don't cross some Docker and WSL mounts.
  */
 
 /** Watcher options for Vite. */

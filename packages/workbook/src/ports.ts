@@ -10,7 +10,8 @@ export const sitePorts: readonly number[] = [5173, 5174, 5175];
 export const uiPorts: readonly number[] = [51204, 51205, 51206];
 
 /**
- * Starts a server on a free port. If another process, such as a second dashboard, wins the race for it, retries with the next one.
+ * Starts a server on a free port. If another process, such as a second dashboard, wins the race for it, retries with
+ * the next one.
  *
  * @param preferredPorts the ports to try first
  * @param start starts the server, and rejects if the port is taken

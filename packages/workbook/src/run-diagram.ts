@@ -33,7 +33,10 @@ export function readColumns(): number {
   return process.stdout.columns || defaultColumns;
 }
 
-/** Draws a run to fit the terminal. With `maxLines`, the heading is left out, and a long run is reduced to its key steps. */
+/**
+ * Draws a run to fit the terminal. With `maxLines`, the heading is left out, and a long run is reduced to its key
+ * steps.
+ */
 export function drawRun(trace: Trace, indentation = 0, maxLines?: number): string {
   return toText(trace, {
     ...(maxLines === undefined ? {} : { atMost: maxLines }),

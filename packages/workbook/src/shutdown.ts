@@ -6,15 +6,16 @@ import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * A dummy stdin for Vitest. With the real one, it would treat every key as a shortcut, even Ctrl-C, and hold the terminal until it exits.
+ * A dummy stdin for Vitest. With the real one, it would treat every key as a shortcut, even Ctrl-C, and hold the
+ * terminal until it exits.
  */
 export const dummyStdin: NodeJS.ReadStream = Object.assign(new PassThrough(), { isTTY: false }) as never;
 
 export const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /**
- * Resolves on the first signal, and sets the exit code. Duplicates are normal: the terminal signals the whole process group, and each
- * process also signals its children.
+ * Resolves on the first signal, and sets the exit code. Duplicates are normal: the terminal signals the whole process
+ * group, and each process also signals its children.
  */
 export function waitForSignal(): Promise<void> {
   return new Promise((resolve) => {
@@ -30,8 +31,8 @@ export function waitForSignal(): Promise<void> {
 const duplicateWindowMs = 1_000;
 
 /**
- * Like `process.once`, so a second Ctrl-C kills a command that is slow to stop. But it ignores the duplicate that arrives when npm forwards
- * a signal that the terminal has already sent to the whole process group.
+ * Like `process.once`, so a second Ctrl-C kills a command that is slow to stop. But it ignores the duplicate that
+ * arrives when npm forwards a signal that the terminal has already sent to the whole process group.
  */
 export function onFirstSignal(signal: NodeJS.Signals, stop: () => void): void {
   let isStopping = false;

@@ -1,6 +1,7 @@
 /**
- * Internal: handles options that npm swallowed as its own config. That happens when the `--` is missing, and PowerShell drops it on the way
- * into the `npm.ps1` of older versions of npm (npm/cli#4903). Without its options, a command would silently do the wrong thing.
+ * Internal: handles options that npm swallowed as its own config. That happens when the `--` is missing, and PowerShell
+ * drops it on the way into the `npm.ps1` of older versions of npm (npm/cli#4903). Without its options, a command would
+ * silently do the wrong thing.
  */
 import { exerciseIds, matchByName } from "@workbook/grading/course";
 import type { Command, Option } from "commander";
@@ -13,7 +14,8 @@ const npmOptions = ["--yes"];
 const subject = /^\d\d(-|$)|^wb\d+\.|\.txt$/;
 
 /**
- * Returns the arguments as they were typed. In PowerShell the user has done nothing wrong, so swallowed options are put back if possible.
+ * Returns the arguments as they were typed. In PowerShell the user has done nothing wrong, so swallowed options are put
+ * back if possible.
  *
  * @param environment loses the restored options, so that child processes don't inherit them
  * @throws Error that says what to type, in all other cases
@@ -35,7 +37,10 @@ export function restoreSwallowedOptions(
   return typedArgv;
 }
 
-/** npm turns `--level 2` into the setting `level=true` and the argument `2`. Returns `undefined` if it's unclear which argument that is. */
+/**
+ * npm turns `--level 2` into the setting `level=true` and the argument `2`. Returns `undefined` if it's unclear which
+ * argument that is.
+ */
 function reassemble(
   argv: readonly string[],
   options: readonly Option[],

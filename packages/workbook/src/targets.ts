@@ -76,7 +76,9 @@ function defaultWorkerCount(): number {
   return Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / bytesPerWorker), 8));
 }
 
-/** A number keeps meaning the instructor's exercise when an update of the course brings another with the same number. */
+/**
+ * A number keeps meaning the instructor's exercise when an update of the course brings another with the same number.
+ */
 function preferOwnExercise(name: string): string {
   const shared = findOwnExercise(root, name);
   if (!shared) return name;

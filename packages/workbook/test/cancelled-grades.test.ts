@@ -1,5 +1,6 @@
 /**
- * A grade prints its failing run early, and leaves nothing behind if it's cancelled. Moments are counted in the grade's own events.
+ * A grade prints its failing run early, and leaves nothing behind if it's cancelled. Moments are counted in the grade's
+ * own events.
  *
  * @module-tag thorough
  */

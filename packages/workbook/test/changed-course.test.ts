@@ -1,5 +1,6 @@
 /**
- * The edition of a clone in which an instructor has deleted exercises by hand, and has written one that Git doesn't track yet.
+ * The edition of a clone in which an instructor has deleted exercises by hand, and has written one that Git doesn't
+ * track yet.
  *
  * @module-tag thorough
  */

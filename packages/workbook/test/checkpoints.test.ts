@@ -1,5 +1,6 @@
 /**
- * A learner who is stuck sees the step's change, and takes its checkpoint. Vitest's output is about the step that they're at.
+ * A learner who is stuck sees the step's change, and takes its checkpoint. Vitest's output is about the step that
+ * they're at.
  *
  * @module-tag thorough
  */

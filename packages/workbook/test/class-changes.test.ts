@@ -1,5 +1,6 @@
 /**
- * Changes to a class that the model-based test doesn't make: edited files, removed tasks, and the older commands in a class with downloads.
+ * Changes to a class that the model-based test doesn't make: edited files, removed tasks, and the older commands in a
+ * class with downloads.
  *
  * @module-tag thorough
  */

@@ -1,4 +1,7 @@
-/** A course on Canvas or Moodle, as its instructor downloads it. The command `class` is real, and the grader reads its verdict from the code. */
+/**
+ * A course on Canvas or Moodle, as its instructor downloads it. The command `class` is real, and the grader reads its
+ * verdict from the code.
+ */
 
 import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -120,7 +123,10 @@ export function worksheet(rows: readonly Row[], from = 701, hasEmail = true): st
 /** The options that add the second exercise. */
 export const secondTask = ["--task", "01", "--due", "2020-03-20 23:59", "--worth", "20"];
 
-/** Makes a class whose first exercise is worth 20 points, of which a day of delay costs 10%, and a folder for its downloads. */
+/**
+ * Makes a class whose first exercise is worth 20 points, of which a day of delay costs 10%, and a folder for its
+ * downloads.
+ */
 export function course() {
   const top = createTempFolder("course-");
   onTestFinished(() => rmSync(top, { recursive: true }));

@@ -1,6 +1,7 @@
 /**
- * A property of generated classes: a student is listed if, and only if, the grade depends on more than code that was plainly on time, plainly late
- * or plainly missing. Each student lives through one scenario over two downloads, and the scenario knows the points and whether they need a look.
+ * A property of generated classes: a student is listed if, and only if, the grade depends on more than code that was
+ * plainly on time, plainly late or plainly missing. Each student lives through one scenario over two downloads, and the
+ * scenario knows the points and whether they need a look.
  *
  * @module-tag thorough
  */

@@ -1,4 +1,7 @@
-/** `collect` prints for each student the files that were taken, their source, and the reason for each file that was left out. */
+/**
+ * `collect` prints for each student the files that were taken, their source, and the reason for each file that was left
+ * out.
+ */
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -14,7 +14,8 @@ export function copyCourse(form: CourseForm): string {
   const home = createTempFolder("My course (ü) & [a] ");
   const course = form === "a clone" ? home : join(home, "node_modules", packageName);
   const listed = execFileSync("git", ["ls-files", "-z", "-co", "--exclude-standard"], { cwd: root, encoding: "utf8" });
-  // Without a lock file, no command tries to install packages. The rest is the work of whoever owns this clone, or not needed.
+  // Without a lock file, no command tries to install packages. The rest is the work of whoever owns this clone, or not
+  // needed.
   const leftOut = /^(package-lock\.json|docs\/|exercises\/[^/]+\/(src\/|pictures\/|test\/.*(?<!visible)\.test\.ts))/;
   for (const path of listed.split("\0"))
     if (path !== "" && !leftOut.test(path) && existsSync(join(root, path)))

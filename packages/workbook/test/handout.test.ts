@@ -20,7 +20,10 @@ const files = listTrackedFiles(root);
 const textOf = (path: string) => readFileSync(join(root, path), "utf8");
 const isText = (path: string) => /\.(ts|md|json)$/.test(path) && path !== "package-lock.json";
 
-/** Passages of a file: several lines in a row that are equal in two files are no coincidence. Imports say nothing of a solution. */
+/**
+ * Passages of a file: several lines in a row that are equal in two files are no coincidence. Imports say nothing of a
+ * solution.
+ */
 function passagesOf(path: string): string[] {
   const lines = textOf(path)
     .split("\n")

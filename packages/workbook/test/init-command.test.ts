@@ -13,8 +13,9 @@ import { installVersion, readOrigin } from "../src/commands/update.ts";
 import { inThisProcess } from "./command.ts";
 
 /**
- * Behaves like npm 12: it packs an empty file, and prints an object with the packages' names. Earlier versions print a list. It installs an
- * empty package, unless there is no network. It asks no repository if the command does not allow it.
+ * Behaves like npm 12: it packs an empty file, and prints an object with the packages' names. Earlier versions print a
+ * list. It installs an empty package, unless there is no network. It asks no repository if the command does not allow
+ * it.
  */
 const npm = `
 const { existsSync, mkdirSync, writeFileSync } = require("node:fs");

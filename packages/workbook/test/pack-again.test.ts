@@ -1,5 +1,6 @@
 /**
- * `pack`, typed again and again in one folder: which archive has the newest work, and what the student is told about the others.
+ * `pack`, typed again and again in one folder: which archive has the newest work, and what the student is told about
+ * the others.
  *
  * @module-tag thorough
  */

@@ -33,8 +33,8 @@ interface Breakpoint {
 }
 
 /**
- * Debugs as an editor does: it pauses before each script that has a source map, and sets the breakpoint if the map names its file. So no
- * code can run before the breakpoint is set. Returns where the process first stopped at it.
+ * Debugs as an editor does: it pauses before each script that has a source map, and sets the breakpoint if the map
+ * names its file. So no code can run before the breakpoint is set. Returns where the process first stopped at it.
  */
 async function debugUntil(address: string, breakpoint: Breakpoint): Promise<Breakpoint | undefined> {
   const socket = new WebSocket(address);

@@ -1,4 +1,7 @@
-/** The first phase as one `async` function that reads from top to bottom. It awaits a promise that votes or the timer resolve. */
+/**
+ * The first phase as one `async` function that reads from top to bottom. It awaits a promise that votes or the timer
+ * resolve.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Context, Decision, Node, NodeId } from "@workbook/harness";
 import type { ToCoordinator, ToParticipant, Vote } from "#given/messages.ts";

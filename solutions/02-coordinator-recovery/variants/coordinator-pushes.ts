@@ -1,4 +1,7 @@
-/** An in-doubt participant asks only the other participants. The coordinator retransmits the decision without being asked. */
+/**
+ * An in-doubt participant asks only the other participants. The coordinator retransmits the decision without being
+ * asked.
+ */
 import type { Variant } from "@workbook/grading";
 import { Participant as Reference } from "#reference/participant.ts";
 

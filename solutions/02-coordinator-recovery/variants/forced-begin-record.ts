@@ -1,4 +1,7 @@
-/** Basic two-phase commit: a forced begin record before the first `prepare`, both decisions forced, and an unforced `end`. [Gray78] */
+/**
+ * Basic two-phase commit: a forced begin record before the first `prepare`, both decisions forced, and an unforced
+ * `end`. [Gray78]
+ */
 import type { Variant } from "@workbook/grading";
 import type { Context, Decision, Node, NodeId } from "@workbook/harness";
 import type { End, ToCoordinator, ToParticipant, Vote } from "#given/messages.ts";

@@ -1,4 +1,7 @@
-/** A coordinator that lets in-doubt participants ask first. It pushes the decision only if an ack is still missing later. */
+/**
+ * A coordinator that lets in-doubt participants ask first. It pushes the decision only if an ack is still missing
+ * later.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Decision } from "@workbook/harness";
 import { Coordinator as Reference } from "#reference/coordinator.ts";

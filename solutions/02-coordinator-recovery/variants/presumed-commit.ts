@@ -1,4 +1,7 @@
-/** Presumed commit. With a forced begin record, a transaction without any record was committed, and a commit needs no ack. [MLO86] */
+/**
+ * Presumed commit. With a forced begin record, a transaction without any record was committed, and a commit needs no
+ * ack. [MLO86]
+ */
 import type { Variant } from "@workbook/grading";
 import type { Context, Decision, Node, NodeId } from "@workbook/harness";
 import type { End, ToCoordinator, ToParticipant, Vote } from "#given/messages.ts";
@@ -60,7 +63,10 @@ export class Coordinator implements Node<ToCoordinator> {
     this.ctx.log.write({ type: "end" });
   }
 
-  /** A transaction with a begin record and no commit record is aborted. The log must say so until every participant has acknowledged. */
+  /**
+   * A transaction with a begin record and no commit record is aborted. The log must say so until every participant has
+   * acknowledged.
+   */
   abort(): void {
     this.settle("abort");
     this.tell("abort");

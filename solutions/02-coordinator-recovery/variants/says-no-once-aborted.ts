@@ -1,4 +1,7 @@
-/** A participant that has received an abort replies No to a late `prepare`. This is safe because its vote no longer counts. */
+/**
+ * A participant that has received an abort replies No to a late `prepare`. This is safe because its vote no longer
+ * counts.
+ */
 import type { Variant } from "@workbook/grading";
 import type { NodeId } from "@workbook/harness";
 import { Participant as Reference } from "#reference/participant.ts";

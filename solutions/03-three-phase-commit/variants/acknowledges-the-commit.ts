@@ -1,4 +1,6 @@
-/** A participant that acknowledges the commit, too, as in two-phase commit. No node needs that ack, and it does no harm. */
+/**
+ * A participant that acknowledges the commit, too, as in two-phase commit. No node needs that ack, and it does no harm.
+ */
 import type { Variant } from "@workbook/grading";
 import { Participant as Reference } from "#reference/participant.ts";
 

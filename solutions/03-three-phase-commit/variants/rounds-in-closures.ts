@@ -1,4 +1,7 @@
-/** A coordinator with no state fields. It keeps only the current round's handler, a closure that tracks the missing replies. */
+/**
+ * A coordinator with no state fields. It keeps only the current round's handler, a closure that tracks the missing
+ * replies.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { ToCoordinator, ToParticipant, Vote } from "#given/messages.ts";

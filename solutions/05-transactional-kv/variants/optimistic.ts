@@ -102,7 +102,10 @@ export class Shard implements Node<ToShard> {
     this.ctx.send(from, { type: "vote", tx, vote: this.ended.get(tx) ?? "yes" });
   }
 
-  /** Validated reads must stay valid until the decision, even if this shard has no writes. Only a reader that is alone needs no decision. */
+  /**
+   * Validated reads must stay valid until the decision, even if this shard has no writes. Only a reader that is alone
+   * needs no decision.
+   */
   validate(tx: TxId, known: Transaction, isOfThisLife: boolean, alone: boolean): void {
     this.reading.delete(tx);
     this.ctx.cancelTimer(`idle ${tx}`);
@@ -118,7 +121,9 @@ export class Shard implements Node<ToShard> {
     this.ctx.setTimer(`inquiry ${tx}`, inquiryMs);
   }
 
-  /** True if no value that it read has changed or may change, and no prepared transaction has read a key that it writes. */
+  /**
+   * True if no value that it read has changed or may change, and no prepared transaction has read a key that it writes.
+   */
   isValid({ reads, writes }: Transaction): boolean {
     const changed = Object.entries(reads).some(([key, version]) => (this.data.get(key) ?? nothing).version !== version);
     const inTheWay = [...this.prepared.values()].some((other) => {

@@ -1,4 +1,7 @@
-/** By prepare, a transaction has acquired all its locks, so it can release those on keys that it only read. [BHG87 ch. 3] */
+/**
+ * By prepare, a transaction has acquired all its locks, so it can release those on keys that it only read.
+ * [BHG87 ch. 3]
+ */
 import type { Variant } from "@workbook/grading";
 import type { TxId } from "#given/messages.ts";
 import type { Active } from "#reference/locking-store.ts";

@@ -1,4 +1,7 @@
-/** A participant that becomes pre-committed as soon as another node reports that state, which proves that everyone voted Yes. */
+/**
+ * A participant that becomes pre-committed as soon as another node reports that state, which proves that everyone voted
+ * Yes.
+ */
 import type { Variant } from "@workbook/grading";
 import type { NodeId } from "@workbook/harness";
 import type { StateReply } from "#given/messages.ts";

@@ -1,4 +1,7 @@
-/** A missing `prepare` is no reason to abort: the leader may be late, and another leader can still end the transaction. [GL06] */
+/**
+ * A missing `prepare` is no reason to abort: the leader may be late, and another leader can still end the transaction.
+ * [GL06]
+ */
 import type { Variant } from "@workbook/grading";
 import { ResourceManager as Reference } from "#reference/resource-manager.ts";
 

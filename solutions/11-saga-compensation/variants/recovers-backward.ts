@@ -1,4 +1,7 @@
-/** Backward recovery: after a crash before the pivot, the coordinator compensates, including the step that was in progress. [GMS87] */
+/**
+ * Backward recovery: after a crash before the pivot, the coordinator compensates, including the step that was in
+ * progress. [GMS87]
+ */
 import type { Variant } from "@workbook/grading";
 import { SagaCoordinator as Reference } from "#reference/coordinator.ts";
 import { replay, type Saga } from "#reference/saga-log.ts";

@@ -1,4 +1,6 @@
-/** An unanswered step before the pivot is compensated as if it had run. If it hasn't, its service leaves a tombstone. */
+/**
+ * An unanswered step before the pivot is compensated as if it had run. If it hasn't, its service leaves a tombstone.
+ */
 import type { Variant } from "@workbook/grading";
 import { machine as table } from "#reference/machine.ts";
 

@@ -1,4 +1,7 @@
-/** A conflict shows that the receiver is working on the request, so this sender counts only requests that get no response at all. */
+/**
+ * A conflict shows that the receiver is working on the request, so this sender counts only requests that get no
+ * response at all.
+ */
 import type { Variant } from "@workbook/grading";
 import { Sender as Reference } from "#reference/sender.ts";
 

@@ -1,4 +1,6 @@
-/** This receiver never responds with a conflict: a request waits until the previous one with the same key has finished. */
+/**
+ * This receiver never responds with a conflict: a request waits until the previous one with the same key has finished.
+ */
 import type { Variant } from "@workbook/grading";
 import type { NodeId } from "@workbook/harness";
 import type { Charge, Refund } from "#given/messages.ts";

@@ -11,7 +11,10 @@ export const variant: Variant = {
   shape: "charges before it reserves, and refunds when there is nothing to reserve",
 };
 
-/** The orchestrator calls the first state `reserving`. So the names of the states stay, and their commands change places. */
+/**
+ * The orchestrator calls the first state `reserving`. So the names of the states stay, and their commands change
+ * places.
+ */
 export const steps: typeof reference = {
   ...reference,
   reserving: { ...reference.charging!, done: "charging", refused: "cancelled" },

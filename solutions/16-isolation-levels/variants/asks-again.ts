@@ -1,4 +1,7 @@
-/** Value-based validation: at commit, it reruns each query against the latest rows. A read-only transaction always commits. */
+/**
+ * Value-based validation: at commit, it reruns each query against the latest rows. A read-only transaction always
+ * commits.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Rows, TxId } from "#given/store.ts";
 import { SnapshotStore } from "#reference/snapshot-store.ts";

@@ -1,4 +1,7 @@
-/** Aborts as little as possible: only a commit that would close a dependency cycle. Two blind writers of a key can both commit. */
+/**
+ * Aborts as little as possible: only a commit that would close a dependency cycle. Two blind writers of a key can both
+ * commit.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Rows, Store, TxId } from "#given/store.ts";
 

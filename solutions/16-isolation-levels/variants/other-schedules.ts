@@ -1,4 +1,7 @@
-/** Alternative schedules: an auditor who finds too much money, equal values, keys that don't exist yet, and three transactions. */
+/**
+ * Alternative schedules: an auditor who finds too much money, equal values, keys that don't exist yet, and three
+ * transactions.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Bank, Level, Sessions, Table } from "#given/schedule.ts";
 

@@ -1,4 +1,7 @@
-/** Serializable snapshot isolation (SSI) in its simplest form: two flags per transaction, which are never cleared. [CRF08] */
+/**
+ * Serializable snapshot isolation (SSI) in its simplest form: two flags per transaction, which are never cleared.
+ * [CRF08]
+ */
 import type { Variant } from "@workbook/grading";
 import type { Rows, TxId } from "#given/store.ts";
 import { SnapshotStore } from "#reference/snapshot-store.ts";

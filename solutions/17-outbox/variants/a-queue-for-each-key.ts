@@ -1,4 +1,6 @@
-/** Polling only fills the queues. Each key has its own timer, and an ack immediately releases the next row for its key. */
+/**
+ * Polling only fills the queues. Each key has its own timer, and an ack immediately releases the next row for its key.
+ */
 import type { Variant } from "@workbook/grading";
 import type { NodeId } from "@workbook/harness";
 import { type Ack, pauseMs, type Row } from "#given/messages.ts";

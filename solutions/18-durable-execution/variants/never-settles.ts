@@ -1,4 +1,6 @@
-/** An execution that never throws into a workflow: a stuck step simply never settles. It performs one step at a time. */
+/**
+ * An execution that never throws into a workflow: a stuck step simply never settles. It performs one step at a time.
+ */
 import type { Variant } from "@workbook/grading";
 import type { Answer, Flow, Host, Input, Outcome, StepName, Workflow } from "#given/contract.ts";
 

@@ -1,4 +1,6 @@
-/** p1 joins a quorum for abort, restarts, and gets a pre-commit. "What if?" plays this on `writes-that-it-would-abort`. */
+/**
+ * p1 joins a quorum for abort, restarts, and gets a pre-commit. "What if?" plays this on `writes-that-it-would-abort`.
+ */
 import { demonstration } from "@workbook/grading";
 import { agreement } from "@workbook/properties";
 import { expect } from "vitest";

@@ -1,4 +1,6 @@
-/** The customer asks again just before shipping rejects the order. "What if?" plays this on `says-completed-too-early`. */
+/**
+ * The customer asks again just before shipping rejects the order. "What if?" plays this on `says-completed-too-early`.
+ */
 import { demonstration } from "@workbook/grading";
 import { expect } from "vitest";
 import { checkout } from "#given/cluster.ts";

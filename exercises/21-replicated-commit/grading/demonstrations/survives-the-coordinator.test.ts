@@ -1,4 +1,7 @@
-/** The coordinator's leader dies between the commit point and its announcement, and its successor answers the participant. */
+/**
+ * The coordinator's leader dies between the commit point and its announcement, and its successor answers the
+ * participant.
+ */
 import { demonstration } from "@workbook/grading";
 import { store } from "#given/cluster.ts";
 import { safety } from "../../test/properties.ts";

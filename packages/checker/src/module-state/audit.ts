@@ -1,6 +1,7 @@
 /**
- * The test and each node have their own copies of the service's modules. If the test has set up its copy, or if a property reads that copy
- * while the nodes change theirs, the verdict is about a different program than the author thinks. This audit detects both.
+ * The test and each node have their own copies of the service's modules. If the test has set up its copy, or if a
+ * property reads that copy while the nodes change theirs, the verdict is about a different program than the author
+ * thinks. This audit detects both.
  */
 import type { ModuleVariable, ServiceBundle } from "@workbook/compiler/standalone";
 import { CannotCheckError, refuseWith } from "../cannot-check.ts";
@@ -19,7 +20,10 @@ import { createInspector, createUnusable, findTwin, type TestValues, ValueCopier
 export interface Audit {
   /** A bundle that stops the check as soon as a node changes a variable that a property reads. */
   readonly fresh: ServiceBundle;
-  /** If the test has any setup: a bundle that repeats it in each node, and the error to throw if that changes the verdict. */
+  /**
+   * If the test has any setup: a bundle that repeats it in each node, and the error to throw if that changes the
+   * verdict.
+   */
   readonly setup?: { readonly bundle: ServiceBundle; readonly refusal: CannotCheckError };
 }
 

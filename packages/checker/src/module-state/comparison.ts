@@ -1,6 +1,7 @@
 /**
- * A three-way diff of object graphs. It compares a variable with the same one in two freshly loaded copies of the code. Whatever differs
- * between those two, such as a start time or a random id, is noise. The objects of packages are opaque, apart from their settings.
+ * A three-way diff of object graphs. It compares a variable with the same one in two freshly loaded copies of the code.
+ * Whatever differs between those two, such as a start time or a random id, is noise. The objects of packages are
+ * opaque, apart from their settings.
  */
 import { EventEmitter } from "node:events";
 import { isDate, isMap, isProxy, isRegExp, isSet } from "node:util/types";
@@ -123,7 +124,10 @@ export class Comparison {
     );
   }
 
-  /** The texts of a function differ between compilers, so this goes by its file and its name, which a compiler may have numbered. */
+  /**
+   * The texts of a function differ between compilers, so this goes by its file and its name, which a compiler may have
+   * numbered.
+   */
   private isSameFunction(actual: object | undefined, fresh: object): boolean {
     if (!actual || isMock(actual)) return false;
 
@@ -135,7 +139,10 @@ export class Comparison {
     return name === freshName || name.replace(/^_|\d+$/g, "") === freshName || freshName.endsWith("default");
   }
 
-  /** True if the test's mock and a fresh one both do what the source passes to `vi.fn`, and no property reads the test's. */
+  /**
+   * True if the test's mock and a fresh one both do what the source passes to `vi.fn`, and no property reads the
+   * test's.
+   */
   private isSameMock(actual: object, fresh: unknown): boolean {
     const isReadable = isMock(actual) && this.unwrapMock(actual) !== undefined;
     return isReadable && isUnconfigured(actual, this.heap) && !findNodeMock(fresh)!.isConfigured;

@@ -43,7 +43,10 @@ export function loadFreshCopies(
   return load(false).catch(() => load(true));
 }
 
-/** @param isLikeNode true to use the current environment and to call the cluster's function, whose effects thus count as noise */
+/**
+ * @param isLikeNode true to use the current environment and to call the cluster's function, whose effects thus count as
+ * noise
+ */
 async function loadCopy(source: ClusterSource, bundle: ServiceBundle, creators: readonly Hook[], isLikeNode: boolean) {
   const id = isLikeNode ? "first" : "second";
   let variables: readonly ModuleVariable[] | undefined;

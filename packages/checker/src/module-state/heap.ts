@@ -1,4 +1,7 @@
-/** Reads what JavaScript hides, as a debugger does: closures, private fields, and where a function is defined. No port is opened. */
+/**
+ * Reads what JavaScript hides, as a debugger does: closures, private fields, and where a function is defined. No port
+ * is opened.
+ */
 import { type Runtime, Session } from "node:inspector";
 import { runInThisContext } from "node:vm";
 

@@ -1,6 +1,6 @@
 /**
- * Reads what a mock function of Vitest or Jest would do, without calling it, and makes the mocks of nodes. Neither library has a public API
- * for all of that.
+ * Reads what a mock function of Vitest or Jest would do, without calling it, and makes the mocks of nodes. Neither
+ * library has a public API for all of that.
  */
 import type { Sandbox } from "@workbook/harness";
 import { refuse } from "../cannot-check.ts";
@@ -12,7 +12,10 @@ export function isMock(value: unknown): boolean {
 
 function doNothing(): void {}
 
-/** Returns the function that each call of a mock runs. There's none if the calls differ, or if the mock comes from an unknown library. */
+/**
+ * Returns the function that each call of a mock runs. There's none if the calls differ, or if the mock comes from an
+ * unknown library.
+ */
 export function findImplementation(mock: object, heap: Heap): object | undefined {
   const { getMockImplementation, _protoImpl } = Object(mock);
   if (!getMockImplementation) return undefined;
@@ -104,7 +107,9 @@ export function createMockLibrary(reject: () => never): object {
   return new Proxy({}, { get: (_, name) => Reflect.get(members, name) ?? reject() });
 }
 
-/** Stands in for the module `vitest`. The bundler's interop keeps a module's prototype, which therefore has the exports. */
+/**
+ * Stands in for the module `vitest`. The bundler's interop keeps a module's prototype, which therefore has the exports.
+ */
 export function createVitest(sandbox: Sandbox): { readonly vi: object } {
   const message =
     "of Vitest, a node can only use vi.fn, and can't read its calls; use node:assert for a check, and ctx.emit to record a call";

@@ -1,10 +1,16 @@
-/** Finds the variables that a predicate can read, by following the names in its text through closures, objects and other functions. */
+/**
+ * Finds the variables that a predicate can read, by following the names in its text through closures, objects and other
+ * functions.
+ */
 import { isProxy } from "node:util/types";
 import { listOuterNames } from "@workbook/compiler/standalone";
 import { isNamespace } from "./comparison.ts";
 import { findField, type Heap, isObject } from "./heap.ts";
 
-/** A predicate may call into a large package. The walk is breadth first, so the project's own helpers come before most of that. */
+/**
+ * A predicate may call into a large package. The walk is breadth first, so the project's own helpers come before most
+ * of that.
+ */
 const maxFunctions = 200;
 
 /** Returns a test for whether the predicate can read a variable of the test, given its name and its value. */

@@ -1,4 +1,7 @@
-/** A lazy singleton that the test has created often can't be copied, but a node can create its own by calling the same function. */
+/**
+ * A lazy singleton that the test has created often can't be copied, but a node can create its own by calling the same
+ * function.
+ */
 import { listInitializedNames, type ModuleVariable, type ServiceBundle } from "@workbook/compiler/standalone";
 import { isData } from "../plain-objects.ts";
 import type { Change } from "./test-setup.ts";
@@ -6,7 +9,10 @@ import { findTwin } from "./test-values.ts";
 
 type Variables = readonly ModuleVariable[];
 
-/** Returns a call of the function or static method that must have made this change, if there's only one, and it has no parameters. */
+/**
+ * Returns a call of the function or static method that must have made this change, if there's only one, and it has no
+ * parameters.
+ */
 export function findCreator({ variable, path, value }: Change, fresh: Variables, { originalNames }: ServiceBundle) {
   if (isData(value) || path.length > 1) return undefined;
 

@@ -1,6 +1,7 @@
 /**
- * Finds what the test has done to its own copy of the nodes' modules: through a `configure()` call, a hook, a spy or a setup file. Some of
- * that is harmless, such as a counter that a unit test has advanced, so a change can be repeated in a node to see whether it matters.
+ * Finds what the test has done to its own copy of the nodes' modules: through a `configure()` call, a hook, a spy or a
+ * setup file. Some of that is harmless, such as a counter that a unit test has advanced, so a change can be repeated in
+ * a node to see whether it matters.
  */
 import { isMap, isProxy } from "node:util/types";
 import { isSameFile, type ModuleVariable, setupAdvice } from "@workbook/compiler/standalone";
@@ -78,7 +79,8 @@ const randomFunctions = [
 ] as const;
 
 /**
- * Finds the sources of randomness that the test has replaced. A mocked clock doesn't count, because time is always virtual.
+ * Finds the sources of randomness that the test has replaced. A mocked clock doesn't count, because time is always
+ * virtual.
  *
  * @param mentioned the names in the nodes' own code
  */

@@ -1,6 +1,7 @@
 /**
- * Copies values from the test into a node, by closure serialization. The test's functions would run outside the simulation, so a plain
- * one is compiled again from its text, with copies of the variables that it captures. A value that can't be copied throws when it's used.
+ * Copies values from the test into a node, by closure serialization. The test's functions would run outside the
+ * simulation, so a plain one is compiled again from its text, with copies of the variables that it captures. A value
+ * that can't be copied throws when it's used.
  */
 import { isDate, isMap, isProxy, isRegExp, isSet } from "node:util/types";
 import { findPlainExpression, type ModuleVariable } from "@workbook/compiler/standalone";
@@ -46,7 +47,10 @@ export function findTwin({ name, file }: ModuleVariable, variables: readonly Mod
   return variables.find((variable) => variable.name === name && variable.file === file);
 }
 
-/** Stands in for a value, and rejects any use. Code may still pick its fields, and bind or extend a function, because that runs nothing. */
+/**
+ * Stands in for a value, and rejects any use. Code may still pick its fields, and bind or extend a function, because
+ * that runs nothing.
+ */
 export function createUnusable(value: unknown, reject: Reject): object {
   const fields = new Map<unknown, unknown>();
   const get = (target: object, key: string | symbol) => {

@@ -1,6 +1,7 @@
 /**
- * All nodes use the same pure modules and classes of Node.js, and some of those have settings, such as `EventEmitter.defaultMaxListeners`.
- * As in a context switch, what a node has changed is undone after each of its steps, and redone before the next.
+ * All nodes use the same pure modules and classes of Node.js, and some of those have settings, such as
+ * `EventEmitter.defaultMaxListeners`. As in a context switch, what a node has changed is undone after each of its
+ * steps, and redone before the next.
  */
 
 type Fields = Record<string, unknown>;

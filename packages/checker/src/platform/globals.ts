@@ -54,7 +54,8 @@ function adaptClasses({ builtIns, sandbox, time, timers }: Platform): object {
   builtIns.isolate(Error);
   builtIns.override(Event.prototype, "timeStamp", { get: time.uptime });
 
-  // Recent versions of Node.js stream a blob through the real event loop, which would continue a node outside of its step.
+  // Recent versions of Node.js stream a blob through the real event loop, which would continue a node outside of its
+  // step.
   function stream(this: Blob): ReadableStream {
     const pull = async (controller: ReadableByteStreamController) => {
       await timers.waitForIo();

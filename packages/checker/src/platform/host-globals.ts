@@ -38,7 +38,8 @@ const pureGlobals = new Set([
 ]);
 
 /**
- * Completes a node's global object, on demand. Returns the scope for the code's free variables, which hides every global of the host.
+ * Completes a node's global object, on demand. Returns the scope for the code's free variables, which hides every
+ * global of the host.
  */
 export function inheritHostGlobals(globals: Record<string, unknown>, names: GlobalNames, sandbox: Sandbox): object {
   const get = (_: object, name: string | symbol) => {
@@ -68,7 +69,9 @@ function findHostGlobal(name: string, { mentioned, assigned }: GlobalNames, sand
   return createUnusable(value, reject);
 }
 
-/** An assignment makes an enumerable field. Of the globals of Node.js that aren't virtual or pure, only `fetch` is one. */
+/**
+ * An assignment makes an enumerable field. Of the globals of Node.js that aren't virtual or pure, only `fetch` is one.
+ */
 function isBuiltIn(name: string): boolean {
   if (name === "fetch" || pureGlobals.has(name)) return true;
 

@@ -1,4 +1,7 @@
-/** The operators and built-in functions of a search: interval arithmetic for unknown values, and JavaScript's own for all others. */
+/**
+ * The operators and built-in functions of a search: interval arithmetic for unknown values, and JavaScript's own for
+ * all others.
+ */
 import type { ValueHooks } from "@workbook/compiler/standalone";
 import { createCheckingHook, type RandomIds } from "./random-ids.ts";
 import { type Facts, factsOf, samples, type UnknownValues, unknownText } from "./unknown-values.ts";

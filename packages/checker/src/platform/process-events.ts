@@ -1,4 +1,7 @@
-/** The events of a node's `process`. With a listener, a service survives an error that nothing has caught, as it does in Node.js. */
+/**
+ * The events of a node's `process`. With a listener, a service survives an error that nothing has caught, as it does in
+ * Node.js.
+ */
 import { EventEmitter } from "node:events";
 import { type HostEnvironment, Refusal } from "@workbook/harness";
 import { thrownInTicks } from "./ticks.ts";
@@ -14,7 +17,10 @@ export class ProcessEvents {
     this.onSurvive = onSurvive;
   }
 
-  /** Passes an error to the service's listeners, or else throws it. A broken rule or a failed assertion always fails the run. */
+  /**
+   * Passes an error to the service's listeners, or else throws it. A broken rule or a failed assertion always fails the
+   * run.
+   */
   handle(error: unknown, origin: "uncaughtException" | "unhandledRejection"): void {
     const isFatal = this.hasExited || error instanceof Refusal || Object(error).name === "AssertionError";
     if (isFatal) throw error;
@@ -30,7 +36,9 @@ export class ProcessEvents {
     if (!this.emitter.emit("uncaughtException", error, origin)) throw error;
   }
 
-  /** For `process.exit()`. If a listener has handled an error before, that error is reported as the cause of the exit. */
+  /**
+   * For `process.exit()`. If a listener has handled an error before, that error is reported as the cause of the exit.
+   */
   rethrowOnExit(): void {
     if (this.survivedErrors.length === 0) return;
 

@@ -80,7 +80,8 @@ function createOutput(fd: number, { print }: Platform): Writable {
     },
   });
 
-  // In a search, the text may be an unknown value. Replacing the method also makes pino use this stream instead of the file descriptor.
+  // In a search, the text may be an unknown value. Replacing the method also makes pino use this stream instead of the
+  // file descriptor.
   const write = (text: unknown, ...rest: unknown[]) =>
     Reflect.apply(Writable.prototype.write, stream, [factsOf(text)?.text ?? text, ...rest]);
   return Object.assign(stream, { fd, write });

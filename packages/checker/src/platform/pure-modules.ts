@@ -1,4 +1,7 @@
-/** The parts of Node.js that service code may use as they are, because they are deterministic and don't reach the real world. */
+/**
+ * The parts of Node.js that service code may use as they are, because they are deterministic and don't reach the real
+ * world.
+ */
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from "node:stream";
 import { inspect } from "node:util";
 

@@ -1,6 +1,7 @@
 /**
- * Random ids in a search. An id is a real string, so that code can store it, hash it and use it as a key. That stands for every id only as
- * long as the code does nothing but compare ids for equality, so the search stops at an operation that may depend on an id's characters.
+ * Random ids in a search. An id is a real string, so that code can store it, hash it and use it as a key. That stands
+ * for every id only as long as the code does nothing but compare ids for equality, so the search stops at an operation
+ * that may depend on an id's characters.
  */
 import type { IdHooks } from "@workbook/compiler/standalone";
 
@@ -102,7 +103,10 @@ export class RandomIds {
     return new Proxy({}, { get });
   }
 
-  /** Returns whether a pattern could match inside ids like these. Only the alphabets of nanoid and base64 have punctuation at random places. */
+  /**
+   * Returns whether a pattern could match inside ids like these. Only the alphabets of nanoid and base64 have
+   * punctuation at random places.
+   */
   private mayMatch(ids: readonly string[], pattern: unknown): boolean {
     const isLiteral = !(pattern instanceof RegExp) || /^\^?[\w :-]+\$?$/.test(pattern.source);
     if (!isLiteral) return true;

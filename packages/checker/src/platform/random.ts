@@ -1,6 +1,6 @@
 /**
- * The random functions of `node:crypto` and of Web Crypto, from a node's seeded generator. Each first calls the real function, which
- * validates the arguments, and then replaces its result.
+ * The random functions of `node:crypto` and of Web Crypto, from a node's seeded generator. Each first calls the real
+ * function, which validates the arguments, and then replaces its result.
  */
 import { randomBytes, randomFillSync, randomInt, randomUUID, webcrypto } from "node:crypto";
 import type { Sandbox } from "@workbook/harness";

@@ -18,7 +18,9 @@ export class SearchPlatform {
   readonly values: UnknownValues;
   readonly ids: RandomIds;
   private readonly isMirrored: boolean;
-  /** For each timer, sleep and call of the running step, the longest that its delay may be. The effect has the shortest. */
+  /**
+   * For each timer, sleep and call of the running step, the longest that its delay may be. The effect has the shortest.
+   */
   private longestDelays: (number | undefined)[] = [];
 
   /**

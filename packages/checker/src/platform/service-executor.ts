@@ -1,6 +1,6 @@
 /**
- * Runs nodes as service code, on a virtual platform. Nothing looks into such a node: a search identifies it by the inputs that it has
- * taken, and reaches a state by replaying them.
+ * Runs nodes as service code, on a virtual platform. Nothing looks into such a node: a search identifies it by the
+ * inputs that it has taken, and reaches a state by replaying them.
  */
 import { createLifecycleCheck, type ServiceBundle } from "@workbook/compiler/standalone";
 import type {
@@ -175,7 +175,8 @@ class RunningNode {
     const changed = this.node.findSharedChange();
     if (changed !== undefined) throw describeSharedChange(this.id, changed);
 
-    // A service's main function may wait for as long as the service runs, so a suspended function doesn't explain a missed goal.
+    // A service's main function may wait for as long as the service runs, so a suspended function doesn't explain a
+    // missed goal.
     return { ...step, effects: search?.addLongestDelays(step.effects) ?? step.effects, suspended: [] };
   }
 

@@ -1,4 +1,7 @@
-/** Starts one incarnation of service code: makes its platform, evaluates its modules, and connects its handlers to the harness. */
+/**
+ * Starts one incarnation of service code: makes its platform, evaluates its modules, and connects its handlers to the
+ * harness.
+ */
 import { type EvaluatedService, requireNode, type ServiceBundle } from "@workbook/compiler/standalone";
 import { type Context, type Plain, Refusal, type Sandbox } from "@workbook/harness";
 import { mutableCopy } from "@workbook/harness/internal";
@@ -143,7 +146,8 @@ export class ServiceNode {
 
   /** Only the first import of a module reads the disk. */
   private async waitForImport(name: string, timers: Timers): Promise<unknown> {
-    // Without a top-level `await`, the node exists after this. With one, it has no handlers yet that could run meanwhile.
+    // Without a top-level `await`, the node exists after this. With one, it has no handlers yet that could run
+    // meanwhile.
     await undefined;
     if (!this.imports.has(name)) this.imports.set(name, this.isLoaded ? timers.waitForIo() : Promise.resolve());
     return this.imports.get(name);

@@ -1,6 +1,6 @@
 /**
- * Makes the stand-ins for the objects of Node.js. Each lists the members that it has. Every other member of the real object exists too, so
- * that code may import it or test for it, but using it ends the check without a verdict.
+ * Makes the stand-ins for the objects of Node.js. Each lists the members that it has. Every other member of the real
+ * object exists too, so that code may import it or test for it, but using it ends the check without a verdict.
  */
 import type { Sandbox } from "@workbook/harness";
 import { refuse } from "../cannot-check.ts";
@@ -72,7 +72,10 @@ export function createTrap(path: string, real: unknown, sandbox: Sandbox): unkno
   return createStandIn(path, real, trap, sandbox);
 }
 
-/** Returns a class with some other static members. Unlike a subclass, it keeps `instanceof` true for the instances that Node.js makes. */
+/**
+ * Returns a class with some other static members. Unlike a subclass, it keeps `instanceof` true for the instances that
+ * Node.js makes.
+ */
 export function overrideStatics<T extends object>(type: T, statics: object, handler: ProxyHandler<T> = {}): T {
   return new Proxy(type, {
     ...handler,

@@ -1,6 +1,6 @@
 /**
- * Memoizes steps in a trie of inputs. Shrinking gives a node the same inputs again and again, and loading its packages costs far more than
- * its steps, so a node only starts once it gets an input that the trie lacks.
+ * Memoizes steps in a trie of inputs. Shrinking gives a node the same inputs again and again, and loading its packages
+ * costs far more than its steps, so a node only starts once it gets an input that the trie lacks.
  */
 import type { Input, LiveStep } from "@workbook/harness";
 

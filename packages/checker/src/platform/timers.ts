@@ -19,7 +19,10 @@ const samples = { Timeout: realTimers.setTimeout(() => {}), Immediate: realTimer
 /** How long the thread pool or the disk takes. In a search, a timer that is this short races with every message. */
 const ioMs = 1;
 
-/** After this many immediates, each takes a little time, so that a loop which yields until something happens sees it happen. */
+/**
+ * After this many immediates, each takes a little time, so that a loop which yields until something happens sees it
+ * happen.
+ */
 const instantImmediates = 1000;
 const turnMs = 0.01;
 
@@ -54,7 +57,10 @@ export class Timers {
     return callback !== undefined;
   }
 
-  /** Runs a callback after other handlers have had their turn, as Node.js does once it has waited for its thread pool or the disk. */
+  /**
+   * Runs a callback after other handlers have had their turn, as Node.js does once it has waited for its thread pool or
+   * the disk.
+   */
   afterIo(callback: Callback, ...args: unknown[]): void {
     this.start(callback, ioMs, args);
   }
@@ -124,7 +130,10 @@ export class Timers {
     return { setTimeout, setImmediate, setInterval, scheduler };
   }
 
-  /** Ticks pile up while the loop's body runs. A search keeps only one, because it could otherwise go on adding them forever. */
+  /**
+   * Ticks pile up while the loop's body runs. A search keeps only one, because it could otherwise go on adding them
+   * forever.
+   */
   private async *tick(ms: number, value: unknown, { signal }: Options = {}): AsyncGenerator<unknown> {
     const isSearch = factsOf(this.ctx.now()) !== undefined;
     let backlog = 0;
@@ -177,7 +186,10 @@ export class Timers {
     });
   }
 
-  /** Starts a timer, and returns what Node.js would. A node stays up like a server, so `unref` changes nothing but `hasRef`. */
+  /**
+   * Starts a timer, and returns what Node.js would. A node stays up like a server, so `unref` changes nothing but
+   * `hasRef`.
+   */
   private startWithHandle(
     type: keyof typeof samples,
     callback: Callback,

@@ -1,6 +1,7 @@
 /**
- * Abstract interpretation of the values that a search can't enumerate: the time, and random numbers. Each is a proxy that stands for an
- * interval. Code may store one, send it and compute with it. If anything else depends on which value it is, the search stops.
+ * Abstract interpretation of the values that a search can't enumerate: the time, and random numbers. Each is a proxy
+ * that stands for an interval. Code may store one, send it and compute with it. If anything else depends on which value
+ * it is, the search stops.
  */
 import { CannotCheckError, captureWholeStack, refuseWith } from "../cannot-check.ts";
 import { isPlainObject } from "../plain-objects.ts";
@@ -127,12 +128,18 @@ function isFormatter(method: string): boolean {
   return method === "toJSON" || method === "toFixed" || /^to\w*String$/.test(method);
 }
 
-/** Node.js looks at an argument's constructor to word its TypeError, which the real string or number might not have caused. */
+/**
+ * Node.js looks at an argument's constructor to word its TypeError, which the real string or number might not have
+ * caused.
+ */
 function isInsideNodeError(): boolean {
   return captureWholeStack().stack!.includes("node:internal/errors");
 }
 
-/** Returns a view of emitted data in which reading an unknown value throws. A predicate isn't instrumented, so a proxy wouldn't do. */
+/**
+ * Returns a view of emitted data in which reading an unknown value throws. A predicate isn't instrumented, so a proxy
+ * wouldn't do.
+ */
 export function hideUnknown<T>(data: T): T {
   if (typeof data !== "object" || data === null) return data;
 

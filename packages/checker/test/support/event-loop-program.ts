@@ -1,6 +1,7 @@
 /**
- * Interprets small programs that schedule callbacks. Node.js defines their order on a machine of any speed: they start in an I/O callback,
- * all their timers have one length, and immediates are mixed with timers only before the first turn of the event loop.
+ * Interprets small programs that schedule callbacks. Node.js defines their order on a machine of any speed: they start
+ * in an I/O callback, all their timers have one length, and immediates are mixed with timers only before the first turn
+ * of the event loop.
  */
 import * as timers from "node:timers/promises";
 

@@ -1,6 +1,7 @@
 /**
- * Ways in which a project can reach a setting. In each, `service.ts` exports `attempts()`, which returns 2 in the test's own process, unless
- * the form says `passed`. The check passes only if a node gets 1, so a checker that loses the setting passes wrongly.
+ * Ways in which a project can reach a setting. In each, `service.ts` exports `attempts()`, which returns 2 in the
+ * test's own process, unless the form says `passed`. The check passes only if a node gets 1, so a checker that loses
+ * the setting passes wrongly.
  */
 export interface Form {
   readonly service: string;

@@ -1,6 +1,6 @@
 /**
- * Snippets that must do the same on Node.js and on the stand-ins, by the stand-in that they use. Each returns plain data or throws, and its
- * outcome depends on neither the machine nor the moment.
+ * Snippets that must do the same on Node.js and on the stand-ins, by the stand-in that they use. Each returns plain
+ * data or throws, and its outcome depends on neither the machine nor the moment.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import nodeConsole from "node:console";

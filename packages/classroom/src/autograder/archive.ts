@@ -1,6 +1,6 @@
 /**
- * Builds the autograder archive for one task: the files that the platform expects, the class's rules, and the part of the course that
- * grades the task. It contains the hidden requirements, so students must not get it.
+ * Builds the autograder archive for one task: the files that the platform expects, the class's rules, and the part of
+ * the course that grades the task. It contains the hidden requirements, so students must not get it.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -43,7 +43,10 @@ export interface AutograderOptions {
 const graderFolder = { gradescope: "grader", prairielearn: "question/tests/grader", github: "grader" } as const;
 const templates = fileURLToPath(new URL("./files", import.meta.url));
 const ownPackage = "packages/classroom";
-/** The only libraries that `run/` and a grading job import. Skipping the package's others makes the container start sooner. */
+/**
+ * The only libraries that `run/` and a grading job import. Skipping the package's others makes the container start
+ * sooner.
+ */
 const runtimeLibraries = ["zod"];
 /** The platform runs the second through the first. */
 const programs = ["packages/launcher/src/run-source.js", `${ownPackage}/src/autograder/run/main.ts`];
@@ -82,7 +85,8 @@ export async function autograderFiles(options: AutograderOptions): Promise<Reado
 }
 
 /**
- * Reads the part of the course that grades a task, by path from the root. Of the packages, that's only the modules that a grade loads.
+ * Reads the part of the course that grades a task, by path from the root. Of the packages, that's only the modules that
+ * a grade loads.
  *
  * @param folders the workspaces that the task needs
  */
@@ -146,8 +150,8 @@ export function readClassRules(root: string, task: string, dir: string | undefin
 }
 
 /**
- * A deterministic UUID for a PrairieLearn question. If it changed, a new version of the question would replace the old one and its
- * submissions.
+ * A deterministic UUID for a PrairieLearn question. If it changed, a new version of the question would replace the old
+ * one and its submissions.
  */
 export function questionUuid(className: string, task: string): string {
   // Version 8 marks a custom UUID.

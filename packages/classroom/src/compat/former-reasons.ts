@@ -1,6 +1,6 @@
 /**
- * Released versions stored accepted reasons and changes in `notes.json` only as sentences. This file records how they worded each reason,
- * so don't change it when you reword one, and add nothing for a new code.
+ * Released versions stored accepted reasons and changes in `notes.json` only as sentences. This file records how they
+ * worded each reason, so don't change it when you reword one, and add nothing for a new code.
  */
 import { toStoredSentence, updatePhrases } from "@workbook/intake/internal";
 import type { Reason } from "../reasons.ts";

@@ -9,8 +9,8 @@ import type { CsvForm } from "../exports/tables.ts";
 export type CsvManner = CsvForm;
 
 /**
- * How released versions identified a failure that violates no property: by its message in the first release's wording, without numbers
- * and quoted text. Comments may be stored under a hash of this.
+ * How released versions identified a failure that violates no property: by its message in the first release's wording,
+ * without numbers and quoted text. Comments may be stored under a hash of this.
  */
 export function legacySignature({ exercise, message }: RequirementRecord): string {
   const template = message
@@ -26,8 +26,9 @@ export function legacySignature({ exercise, message }: RequirementRecord): strin
 }
 
 /**
- * Property names and messages as the second release worded them, each with the first release's wording. A string matches a whole name.
- * The table is frozen: a renamed property keeps its old name as its `id`, and messages are no longer part of any key.
+ * Property names and messages as the second release worded them, each with the first release's wording. A string
+ * matches a whole name. The table is frozen: a renamed property keeps its old name as its `id`, and messages are no
+ * longer part of any key.
  */
 const rewordings: readonly (readonly [string | RegExp, string])[] = [
   // Properties.

@@ -1,4 +1,7 @@
-/** The archives and editions of version 0.1.0 don't record their requirements, so this file says which exercises have changed since. */
+/**
+ * The archives and editions of version 0.1.0 don't record their requirements, so this file says which exercises have
+ * changed since.
+ */
 
 const stricterExercises = new Set([
   "02-coordinator-recovery",

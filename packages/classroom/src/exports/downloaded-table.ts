@@ -1,6 +1,6 @@
 /**
- * A round-tripping CSV editor for tables downloaded from a platform. It finds the platform, each task's column and each student's row, and
- * preserves untouched cells byte for byte.
+ * A round-tripping CSV editor for tables downloaded from a platform. It finds the platform, each task's column and each
+ * student's row, and preserves untouched cells byte for byte.
  */
 import {
   encoded,
@@ -51,7 +51,8 @@ export function readDownloaded(file: string, tell: Log = () => {}) {
 
   /**
    * Serializes the current `rows`.
-   * @param reads the separators of a platform that accepts only UTF-8, in case a spreadsheet saved the table differently
+   * @param reads the separators of a platform that accepts only UTF-8, in case a spreadsheet saved the table
+   * differently
    */
   const bytes = (reads?: readonly string[], isKept = (_column: number) => true): Buffer => {
     const to = reads && !reads.includes(separator) ? reads[0]! : separator;
@@ -211,7 +212,9 @@ export function findAssignmentColumns(table: DownloadedTable, form: GradebookFor
   return assignments;
 }
 
-/** Moodle can export an assignment several times: points first, then other formats and comments. Only the first is used. */
+/**
+ * Moodle can export an assignment several times: points first, then other formats and comments. Only the first is used.
+ */
 function parseAssignments({ rows, header, separator }: DownloadedTable, form: GradebookForm) {
   const limits = form.limits && rows.find(([name = ""]) => foldTitle(name).includes(foldTitle(form.limits)));
   const itemOf = (name: string) => name.replace(/\([^()\d]*\)\s*$/, "");
@@ -240,8 +243,10 @@ const otherForms = /%|p[eo]r[cz]ent|pro[cz]ent|pourcent|letter|buchstabe|lettre|
 /**
  * Picks each task's column. The instructor's choice takes precedence over assignment names.
  *
- * @param choices the columns that the instructor specified, by task: the whole name, the name without its number, or the number alone
- * @throws Error when a task could have several columns, or no task has any; the message lists the columns, and explains `--column`
+ * @param choices the columns that the instructor specified, by task: the whole name, the name without its number, or
+ * the number alone
+ * @throws Error when a task could have several columns, or no task has any; the message lists the columns, and explains
+ * `--column`
  */
 export function chooseColumns<Assignment extends Column & { readonly title: string }>(
   file: string,
@@ -294,8 +299,8 @@ function createColumnError(problem: string, task: string, columns: readonly Colu
 const monthDate = /^\d{1,2}[-. ]+(?<month>\p{L}+)\.?$|^(?<first>\p{L}+)\.?[-. ]+\d{1,4}$/u;
 
 /**
- * Rejects a table in which a spreadsheet turned grades into dates: many locales read 8.50 as August 1950, and write `Aug 50`. Uploading it
- * would corrupt those grades, whichever column they are in.
+ * Rejects a table in which a spreadsheet turned grades into dates: many locales read 8.50 as August 1950, and write
+ * `Aug 50`. Uploading it would corrupt those grades, whichever column they are in.
  */
 export function rejectDates({ file, rows }: DownloadedTable, columns: readonly Pick<Column, "index" | "name">[]): void {
   const isDate = (cell = "") => {

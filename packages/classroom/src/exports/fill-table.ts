@@ -1,4 +1,7 @@
-/** Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment in Moodle. */
+/**
+ * Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment
+ * in Moodle.
+ */
 import {
   type GradebookForm,
   type Log,
@@ -53,7 +56,10 @@ export interface ReturnOptions {
   readonly columns?: readonly string[];
   /** Receives a warning if a file's encoding is a guess. */
   readonly tell?: Log;
-  /** Leaves out Canvas's other columns. It imports every cell that differs, so their old values would overwrite newer ones. */
+  /**
+   * Leaves out Canvas's other columns. It imports every cell that differs, so their old values would overwrite newer
+   * ones.
+   */
   readonly ownColumnsOnly?: boolean;
 }
 
@@ -209,7 +215,8 @@ function fillColumn(
       points = outOf;
     }
 
-    // With no points yet, clear a zero, because nothing has been missed. Any other grade may have been entered on the platform.
+    // With no points yet, clear a zero, because nothing has been missed. Any other grade may have been entered on the
+    // platform.
     const fallback = parseNumber(before) === 0 && !skipsEmpty ? "" : before;
     // Keep the same number in another format, such as `17.00`.
     const after =

@@ -1,6 +1,6 @@
 /**
- * Renders one submission's results, as its student may see them, for Gradescope, PrairieLearn and GitHub. Class exports write the bare
- * formats. An autograder adds explanations, and withholds more before the deadline.
+ * Renders one submission's results, as its student may see them, for Gradescope, PrairieLearn and GitHub. Class exports
+ * write the bare formats. An autograder adds explanations, and withholds more before the deadline.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import {
@@ -60,7 +60,10 @@ export function describeScaling(records: readonly VisibleRecord[]): string {
     : `The requirements earned ${roundPoints(points)} of ${roundPoints(outOf)} points, scaled to 100.`;
 }
 
-/** `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. All points are scaled to 100. */
+/**
+ * `results.json` for Gradescope. `score` is the final grade, after late penalties and overrides. All points are scaled
+ * to 100.
+ */
 export function gradescopeResults(grade: Grade, result: Result | undefined, settings: ClassSettings) {
   const { status, penalty, override, final, worth } = grade;
   const lateNote = penalty > 0 && `${penalty} of 100 points were deducted for lateness.`;
@@ -143,7 +146,8 @@ const maxPrairieLearnChars = 10_000;
 /** Builds `results.json` for PrairieLearn, which shows students everything in it. */
 export function prairieLearnFile(graded: GradedSubmission | undefined, settings: ClassSettings, now: number): object {
   const shorten = (text: string) => truncate(text, maxPrairieLearnChars);
-  // This costs neither points nor an attempt. As a format error, PrairieLearn would repeat the reason without its line breaks.
+  // This costs neither points nor an attempt. As a format error, PrairieLearn would repeat the reason without its line
+  // breaks.
   if (graded?.grade.status !== "graded")
     return { gradable: false, message: graded ? shorten(explainOutcome(graded)) : noVerdict };
 
@@ -162,8 +166,8 @@ const maxCommentChars = 60_000;
 const maxTextChars = 2_000;
 
 /**
- * Renders the files for GitHub, by name: a Markdown comment for the student's commit, the commit status and its description, and the cells
- * that follow the repository's name in the instructor's table.
+ * Renders the files for GitHub, by name: a Markdown comment for the student's commit, the commit status and its
+ * description, and the cells that follow the repository's name in the instructor's table.
  */
 export function githubFiles(graded: GradedSubmission | undefined, settings: ClassSettings, now: number) {
   if (!graded || graded.grade.status === "fault") {
@@ -207,8 +211,8 @@ function escapeCell(text: string): string {
 }
 
 /**
- * Escapes untrusted text so that it produces no mentions, links or tags. GitHub autolinks after decoding character references, so only a
- * zero-width space stops it.
+ * Escapes untrusted text so that it produces no mentions, links or tags. GitHub autolinks after decoding character
+ * references, so only a zero-width space stops it.
  */
 function escapeMarkdown(text: string): string {
   return truncate(text, maxTextChars).replace(/[\\`*_{}[\]<>&~]|[@#]|:(?=\/\/)|\bwww(?=\.)/gi, (match) =>
@@ -243,8 +247,8 @@ export function describeLoadFailure([first, ...others]: readonly RequirementReco
 }
 
 /**
- * Hides what students may not see yet: until the last student's deadline, platforms show only what `showBeforeDeadline` allows. `moreAfter`
- * is when they may see more, if ever.
+ * Hides what students may not see yet: until the last student's deadline, platforms show only what `showBeforeDeadline`
+ * allows. `moreAfter` is when they may see more, if ever.
  */
 function visibleAt(now: number, { grade, result }: GradedSubmission, settings: ClassSettings) {
   const { due, extensions = {} } = settings.tasks[grade.task] ?? {};

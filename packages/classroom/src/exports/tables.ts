@@ -125,7 +125,10 @@ export interface CsvForm {
   readonly separator?: "," | ";";
 }
 
-/** Matches the start of a formula. Some spreadsheets allow leading spaces, and Japanese ones accept full-width characters. */
+/**
+ * Matches the start of a formula. Some spreadsheets allow leading spaces, and Japanese ones accept full-width
+ * characters.
+ */
 const formula = /^\s*[=+\-@＝＋－＠]|^[\t\r\n]/;
 
 /** Renders rows as CSV. A leading apostrophe prevents formula injection. */
@@ -175,7 +178,10 @@ function requirementTable(data: ClassData, form?: CsvForm): string {
   return renderTable(columns, rows, form);
 }
 
-/** One row per student and task, with a breakdown of the points. People open it in Excel, so it always has a byte order mark. */
+/**
+ * One row per student and task, with a breakdown of the points. People open it in Excel, so it always has a byte order
+ * mark.
+ */
 function gradeTable(data: ClassData, form?: CsvForm): string {
   const columns: Columns<StandingRow> = {
     ...keyColumns,

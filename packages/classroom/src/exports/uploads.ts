@@ -39,7 +39,10 @@ export interface Upload {
   readonly table?: ReturnedTable;
 }
 
-/** Fills in all stored tables, and regenerates the other exports. `problems` names the tables that could not be filled in. */
+/**
+ * Fills in all stored tables, and regenerates the other exports. `problems` names the tables that could not be filled
+ * in.
+ */
 export async function fillTables(folder: ClassFolder) {
   const { dir } = folder;
   const data = readClass(dir);
@@ -144,7 +147,8 @@ export function returnToGradebook(
 }
 
 /**
- * Writes a class's grades into copies of the grading worksheets that were downloaded from assignments in Moodle, or of its gradebook.
+ * Writes a class's grades into copies of the grading worksheets that were downloaded from assignments in Moodle, or of
+ * its gradebook.
  *
  * @param downloads the files; prefix a worksheet with `TASK=` if its name doesn't identify the task
  * @throws Error when the class has no grades yet, or the task of a worksheet is not clear
@@ -192,8 +196,8 @@ export interface Feedback {
 }
 
 /**
- * Writes an archive for each task that the tables hold. Without tables, the archives are for the tasks whose submissions come from a
- * download of Moodle.
+ * Writes an archive for each task that the tables hold. Without tables, the archives are for the tasks whose
+ * submissions come from a download of Moodle.
  *
  * @param tables the results of `returnToMoodle`
  * @throws Error when no assignment is known
@@ -236,8 +240,9 @@ async function writeFeedback(data: ClassData, tables: readonly ReturnedTable[], 
 }
 
 /**
- * Names a page for _Re-Upload Submissions_. Canvas finds the submission by the numbers of the user and of an uploaded file, and shows the
- * feedback under that file's name. So the feedback on a zip archive is a zip archive [app/models/assignment.rb of github.com/instructure/canvas-lms].
+ * Names a page for _Re-Upload Submissions_. Canvas finds the submission by the numbers of the user and of an uploaded
+ * file, and shows the feedback under that file's name. So the feedback on a zip archive is a zip archive
+ * [app/models/assignment.rb of github.com/instructure/canvas-lms].
  */
 function nameForCanvas({ submission }: Standing, user: string): string | false {
   const {
@@ -255,8 +260,9 @@ function hasNews({ grade, gap }: Standing): boolean {
 }
 
 /**
- * Names a page for _Upload multiple feedback files in a zip_. Moodle splits each file's name at its underscores: full name, participant,
- * `assignsubmission`, `file`, and the rest, which is the name that the student sees [mod/assign/feedback/file of github.com/moodle/moodle].
+ * Names a page for _Upload multiple feedback files in a zip_. Moodle splits each file's name at its underscores: full
+ * name, participant, `assignsubmission`, `file`, and the rest, which is the name that the student sees
+ * [mod/assign/feedback/file of github.com/moodle/moodle].
  */
 function feedbackName({ name, number }: { name: string; number: string }, task: string): string {
   // Moodle ignores files whose names begin with a dot or a tilde.

@@ -1,6 +1,6 @@
 /**
- * Reads Moodle's grading worksheet: its assignment, its students, and each submission's status. Each assignment has its own participant
- * numbers [mod/assign/gradingtable.php of github.com/moodle/moodle].
+ * Reads Moodle's grading worksheet: its assignment, its students, and each submission's status. Each assignment has its
+ * own participant numbers [mod/assign/gradingtable.php of github.com/moodle/moodle].
  */
 
 import { basename } from "node:path";
@@ -23,7 +23,10 @@ interface WorksheetContext {
   readonly collection: Collection;
 }
 
-/** Finds the task of a worksheet by its name and its participants' numbers; `undefined` for another assignment of the course. */
+/**
+ * Finds the task of a worksheet by its name and its participants' numbers; `undefined` for another assignment of the
+ * course.
+ */
 export function findWorksheetTask({ file, rows }: DownloadedTable, context: WorksheetContext): string | undefined {
   const tasks = Object.keys(context.settings.tasks);
   const numbers = new Set(rows.map(parseParticipant));
@@ -47,7 +50,10 @@ export function findNamedTask(file: string, { tasks }: ClassSettings): string | 
   return namedTask ?? taskWithin(name, Object.keys(tasks))?.task;
 }
 
-/** Matches rows to students by the cells before column `end`. The numbers in upload names match the rest: namesakes, and everyone in an anonymous assignment. */
+/**
+ * Matches rows to students by the cells before column `end`. The numbers in upload names match the rest: namesakes, and
+ * everyone in an anonymous assignment.
+ */
 export function matchRows(table: DownloadedTable, task: string, context: WorksheetContext, end: number) {
   const byName = matchStudents(table, context.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, end) }));
 
@@ -62,8 +68,8 @@ export function matchRows(table: DownloadedTable, task: string, context: Workshe
 }
 
 /**
- * Reads each student's status, submission time and extension. Moodle uses its user's time zone, which must be the class's. `at` is when the
- * worksheet was downloaded.
+ * Reads each student's status, submission time and extension. Moodle uses its user's time zone, which must be the
+ * class's. `at` is when the worksheet was downloaded.
  */
 export function readRecords(table: DownloadedTable, task: string, context: WorksheetContext, at: number) {
   const stems = table.header.map((name) => /^(.+)[(（]/.exec(name)?.[1]);
@@ -115,8 +121,9 @@ export function findParticipants({ collection }: Pick<WorksheetContext, "collect
 }
 
 /**
- * Finds the grade column in any language. It precedes the maximum grade, which is the same number in every row and is followed by a word
- * that says whether the grade can be changed. Other constant columns, such as those for markers, have no word after them.
+ * Finds the grade column in any language. It precedes the maximum grade, which is the same number in every row and is
+ * followed by a word that says whether the grade can be changed. Other constant columns, such as those for markers,
+ * have no word after them.
  */
 export function findGradeColumn(table: DownloadedTable): Column {
   const rows = table.rows.slice(1);
@@ -129,7 +136,8 @@ export function findGradeColumn(table: DownloadedTable): Column {
   });
   const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];
 
-  // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades, and those out of range.
+  // Moodle reads a decimal point in every language, and a decimal comma only in some. It skips empty grades, and those
+  // out of range.
   const form = { decimal: ".", skipsEmpty: true, skipsExtraCredit: true };
   if (limit) return { index: limit - 1, name: table.header[limit - 1] ?? "", limit: first[limit], ...form };
 

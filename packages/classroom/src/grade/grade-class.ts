@@ -133,7 +133,8 @@ export class ClassToGrade {
 }
 
 /**
- * Checks that this course may grade a class. Check before collecting too, which writes files that a locked version might not read.
+ * Checks that this course may grade a class. Check before collecting too, which writes files that a locked version
+ * might not read.
  * @throws Error when the class is locked to another grader
  */
 export function requireClassGrader(root: string, { grader, settings }: ClassFolder): void {

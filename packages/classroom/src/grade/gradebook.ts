@@ -121,8 +121,9 @@ const pointsPattern =
   /^\s*(?<number>\d+(?:\.\d+|,\d{1,2})?)\s*(?:(?<percent>%|percent)|(?:\/|(?:out )?of)\s*(?<scale>\d+(?:\.\d+|,\d{1,2})?))?\s*$/i;
 
 /**
- * Parses the points of an override. A bare number is out of 100 or out of the task's worth, whichever is the smaller scale that it fits.
- * For a task worth 20, 16 means 16 of 20, and 80 means 80%. Points above the maximum need their scale, as in 22/20 or 110%.
+ * Parses the points of an override. A bare number is out of 100 or out of the task's worth, whichever is the smaller
+ * scale that it fits. For a task worth 20, 16 means 16 of 20, and 80 means 80%. Points above the maximum need their
+ * scale, as in 22/20 or 110%.
  *
  * @param worth the full points in the class's own scale
  * @param tell receives a warning if a bare number is read as a percentage, or if the points are above the maximum

@@ -1,6 +1,6 @@
 /**
- * A worker process that grades jobs one at a time. It is the trusted side, and runs apart from its parent so that its memory is freed when
- * it exits. It starts further processes for learner code.
+ * A worker process that grades jobs one at a time. It is the trusted side, and runs apart from its parent so that its
+ * memory is freed when it exits. It starts further processes for learner code.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import { judgeHandedInTests, runRequirements, summarizeTests } from "@workbook/grading/run";
@@ -55,7 +55,8 @@ async function gradeCode(job: Job, options: JobOptions): Promise<JobOutcome> {
 /** Tests score the share of mutants that they catch. They run in bubblewrap at every isolation level, or not at all. */
 async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Promise<JobOutcome> {
   const startMs = performance.now();
-  // Under the usual timeout, a slow machine would cost points. The job's timeout comes long before this one, and gives no verdict.
+  // Under the usual timeout, a slow machine would cost points. The job's timeout comes long before this one, and gives
+  // no verdict.
   const request = { root, version, exercise: exerciseOf(task), files: contentsOf(dir), patienceMs: 24 * 3_600_000 };
   const grade = await judgeHandedInTests(request, new AbortController().signal);
 

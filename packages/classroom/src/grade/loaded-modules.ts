@@ -1,6 +1,7 @@
 /**
- * Finds the course's modules that a program loads, by tree shaking whole files: a search through the imports, which follows a re-export only
- * if some module imports its name. It matches text, because a bundler would take seconds. An import in an unknown form uses every name.
+ * Finds the course's modules that a program loads, by tree shaking whole files: a search through the imports, which
+ * follows a re-export only if some module imports its name. It matches text, because a bundler would take seconds. An
+ * import in an unknown form uses every name.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix, relative } from "node:path";
@@ -38,7 +39,8 @@ const otherReference = /\b(?:from|import|require|resolve|new URL)\s*\(?\s*["']([
  *
  * @param entries paths from the root, whose exports all count as used
  * @param isFollowed false for an import that doesn't count
- * @returns each module's source by its path from the root, with LF line endings, and without imports of types and unused re-exports
+ * @returns each module's source by its path from the root, with LF line endings, and without imports of types and
+ * unused re-exports
  */
 export function readLoadedModules(
   root: string,
@@ -60,7 +62,8 @@ export function readLoadedModules(
   };
   for (const path of entries) if (existsSync(join(root, path))) use(path, [everything]);
 
-  // Iterating a Set also visits the items that are added along the way, so a module comes up again when more of its names are used.
+  // Iterating a Set also visits the items that are added along the way, so a module comes up again when more of its
+  // names are used.
   for (const path of pending) {
     pending.delete(path);
     const names = usedNames.get(path) ?? new Set();
@@ -116,7 +119,10 @@ function splitNames(list: string): string[] {
   return items.map((item) => item.trim().replace(/\s+/g, " ")).filter((item) => item && !item.startsWith("type "));
 }
 
-/** Returns a function that finds the module that an import names, if it's a file of the course. Its paths are from the root. */
+/**
+ * Returns a function that finds the module that an import names, if it's a file of the course. Its paths are from the
+ * root.
+ */
 function createResolver(root: string): (importer: string, specifier: string) => string | undefined {
   const isModule = memoize((path: string) => /\.[cm]?[jt]s$/.test(path) && existsSync(join(root, path)));
   const findExport = memoize((specifier: string) => {

@@ -1,6 +1,6 @@
 /**
- * A local process pool for grading jobs. A job without a verdict may have been starved by the others, so it is retried once, alone, after
- * they finish.
+ * A local process pool for grading jobs. A job without a verdict may have been starved by the others, so it is retried
+ * once, alone, after they finish.
  */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

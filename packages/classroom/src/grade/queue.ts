@@ -1,6 +1,6 @@
 /**
- * Distributed grading on a BullMQ queue in Redis, with at-least-once delivery. A job whose grader is lost goes to another one. Running
- * twice is harmless, because results are keyed by content.
+ * Distributed grading on a BullMQ queue in Redis, with at-least-once delivery. A job whose grader is lost goes to
+ * another one. Running twice is harmless, because results are keyed by content.
  */
 import type { EventEmitter } from "node:events";
 import { hostname } from "node:os";
@@ -60,8 +60,8 @@ export class QueueProducer {
   }
 
   /**
-   * Enqueues a job, unless it is already there, and waits for its result. A job is enqueued again if it ended without a verdict, or if
-   * Redis lost it, as in a restart.
+   * Enqueues a job, unless it is already there, and waits for its result. A job is enqueued again if it ended without a
+   * verdict, or if Redis lost it, as in a restart.
    * @throws Error when no grader could produce a result
    */
   async ask(request: SentJob): Promise<Result> {
@@ -100,7 +100,9 @@ export class QueueProducer {
   }
 }
 
-/** Takes jobs from the queue. If this machine fails, the job goes back to the queue instead of failing the submission. */
+/**
+ * Takes jobs from the queue. If this machine fails, the job goes back to the queue instead of failing the submission.
+ */
 export class QueueConsumer {
   private readonly connection: Redis;
   private readonly worker: QueueWorker<SentJob, Result>;

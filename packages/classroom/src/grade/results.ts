@@ -1,6 +1,6 @@
 /**
- * A content-addressed cache of results, keyed by the hash of submission, grader and task, so that nothing is graded twice. Also the grader
- * lock: a class that has one is graded by the handout's exact grader, or not at all.
+ * A content-addressed cache of results, keyed by the hash of submission, grader and task, so that nothing is graded
+ * twice. Also the grader lock: a class that has one is graded by the handout's exact grader, or not at all.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, rmSync } from "node:fs";
@@ -20,11 +20,17 @@ export const resultSchema = z.strictObject({
   /** The cache key: a hash of submission, grader and task. */
   key: z.string(),
   task: z.string(),
-  /** The outcome. `fault` means no verdict: the machine or the workbook failed, or the job timed out twice. `sentence` says which. */
+  /**
+   * The outcome. `fault` means no verdict: the machine or the workbook failed, or the job timed out twice. `sentence`
+   * says which.
+   */
   verdict: z.enum(["graded", "fault"]),
   /** The reason for the outcome in one line, or an empty string. */
   sentence: z.string(),
-  /** The cause of a fault as a stable code, such as `start-failed` or `timed-out`. Results of earlier versions have none. */
+  /**
+   * The cause of a fault as a stable code, such as `start-failed` or `timed-out`. Results of earlier versions have
+   * none.
+   */
   code: z.string().optional(),
   /** The course's version, and its commit where that's known. Results of 0.1.0 have neither. */
   version: z.string().optional(),

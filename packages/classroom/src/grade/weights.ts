@@ -1,4 +1,7 @@
-/** Applies a class's weights to a result. Stored results keep the exercise's own points, so new weights need no regrading. */
+/**
+ * Applies a class's weights to a result. Stored results keep the exercise's own points, so new weights need no
+ * regrading.
+ */
 import type { Result } from "./results.ts";
 
 /** Points by requirement id. */

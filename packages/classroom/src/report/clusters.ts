@@ -1,6 +1,7 @@
 /**
- * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature leaves out node numbers,
- * message contents and all wording, so one bug has the same signature for every student and requirement, and in every release.
+ * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature
+ * leaves out node numbers, message contents and all wording, so one bug has the same signature for every student and
+ * requirement, and in every release.
  */
 import { existsSync } from "node:fs";
 import type { RequirementRecord } from "@workbook/grading";
@@ -24,7 +25,8 @@ export function findClusters({ dir, gradebook, resultOf }: ClassData) {
     .filter(({ task }) => !isTests(task))
     .flatMap((grade) => listFailures(resultOf(grade)?.records).map((one) => ({ ...one, student: grade.student })));
 
-  // Failures that were commented on under a legacy key stay together under it, for as long as their message is unchanged.
+  // Failures that were commented on under a legacy key stay together under it, for as long as their message is
+  // unchanged.
   const groups = grouped(failures, ({ key, legacyKey }) => (legacyKey in comments ? legacyKey : key));
   const orphans = Object.keys(comments).filter((key) => !groups.has(key));
   const successors = findSuccessors(dir, orphans);
@@ -50,8 +52,8 @@ export function findClusters({ dir, gradebook, resultOf }: ClassData) {
 }
 
 /**
- * Maps legacy keys to today's keys. After regrading, a reworded message no longer yields its legacy key, but the earlier result is still
- * on disk and yields both.
+ * Maps legacy keys to today's keys. After regrading, a reworded message no longer yields its legacy key, but the
+ * earlier result is still on disk and yields both.
  */
 function findSuccessors(dir: string, legacyKeys: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const successors = new Map(legacyKeys.map((key) => [key, new Set<string>()]));
@@ -148,7 +150,10 @@ function findKeyedRun(
   return breaksRule(run) ? undefined : { ...run, steps: run.steps.map((step) => ({ ...step, node: "sheet" })) };
 }
 
-/** Finds the exception in a text, without numbers and quoted text. Its wording is the student's or JavaScript's, not ours. */
+/**
+ * Finds the exception in a text, without numbers and quoted text. Its wording is the student's or JavaScript's, not
+ * ours.
+ */
 function findThrown(text: string): string[] {
   const [exception] = /\b\w*Error: [^;\n]*/.exec(text) ?? [];
   return exception === undefined ? [] : [exception.replace(/\d+|"[^"]*"|'[^']*'/g, "…")];
@@ -156,7 +161,10 @@ function findThrown(text: string): string[] {
 
 const breaksRule = ({ violation }: Trace) => rules.some((rule) => rule === violation?.property);
 
-/** Describes a step by the adversary's choice, the roles involved and the message type. These strings are part of stored keys. */
+/**
+ * Describes a step by the adversary's choice, the roles involved and the message type. These strings are part of stored
+ * keys.
+ */
 function stepShape({ choice, node, effects }: TraceStep, run: Trace): string {
   // A role is a node's name without its number.
   const role = (name = "") => name.replace(/[-_]?\d+$/, "");

@@ -1,6 +1,6 @@
 /**
- * Detects copies of the course's public solutions and checkpoints by containment: the share of a solution's k-grams, apart from the starter's, that a
- * submission has too. Adding code therefore doesn't hide a copy.
+ * Detects copies of the course's public solutions and checkpoints by containment: the share of a solution's k-grams,
+ * apart from the starter's, that a submission has too. Adding code therefore doesn't hide a copy.
  */
 import { join } from "node:path";
 import { asSubmission, readVariants } from "@workbook/grading";
@@ -99,7 +99,10 @@ function containsFiles(work: Files, files: Files): boolean {
   return Object.entries(files).every(([path, text]) => withoutLayout(work[path]) === withoutLayout(text));
 }
 
-/** A patch stops applying when an instructor edits the reference or the starter. `npm run check` reports that, and it mustn't hold up a class. */
+/**
+ * A patch stops applying when an instructor edits the reference or the starter. `npm run check` reports that, and it
+ * mustn't hold up a class.
+ */
 function readIfValid<Item>(read: () => readonly Item[]): readonly Item[] {
   try {
     return read();

@@ -1,6 +1,6 @@
 /**
- * Fingerprints of source code, as in MOSS [SWA03]: hashed k-grams of syntax node types. Names, values, comments, types, layout, braces
- * and the order of methods don't change them.
+ * Fingerprints of source code, as in MOSS [SWA03]: hashed k-grams of syntax node types. Names, values, comments, types,
+ * layout, braces and the order of methods don't change them.
  */
 import { crc32 } from "node:zlib";
 import { type AnyNode, parse } from "acorn";
@@ -45,7 +45,10 @@ function slide<Item>(items: readonly Item[], length: number): Item[][] {
   return Array.from({ length: count }, (_, start) => items.slice(start, start + length));
 }
 
-/** Lists the node types of each class member and each other declaration, in post-order. A source that doesn't parse has none. */
+/**
+ * Lists the node types of each class member and each other declaration, in post-order. A source that doesn't parse has
+ * none.
+ */
 function listNodeTypes(text: string): string[][] {
   try {
     const { code } = transformSync(text, { loader: "ts", target: "es2023", logLevel: "silent" });

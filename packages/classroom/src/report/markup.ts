@@ -1,4 +1,7 @@
-/** Highlights TypeScript and renders Markdown while a page is written, because the pages run no script for it. All text is escaped. */
+/**
+ * Highlights TypeScript and renders Markdown while a page is written, because the pages run no script for it. All text
+ * is escaped.
+ */
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser } from "@lezer/javascript";
 import { memoize } from "@workbook/intake/internal";
@@ -14,7 +17,9 @@ const highlighter = tagHighlighter([
   { tag: [tags.typeName, tags.className], class: "type" },
 ]);
 
-/** Highlights a whole file, so that comments and strings can span lines. Returns its lines without their line breaks. */
+/**
+ * Highlights a whole file, so that comments and strings can span lines. Returns its lines without their line breaks.
+ */
 export const highlightLines = memoize((code: string): readonly Html[] => {
   const lines: Html[][] = [[]];
   const addText = (text: string, kind: string) =>

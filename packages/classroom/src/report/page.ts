@@ -25,7 +25,9 @@ export class Html {
 
 export type HtmlValue = string | number | Html | undefined | false | readonly HtmlValue[];
 
-/** Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing. */
+/**
+ * Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing.
+ */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
   return new Html(parts.reduce((text, part, index) => text + part + renderValue(values[index]), ""));
 }
@@ -101,8 +103,8 @@ export function instructorSite(root: string): string {
 }
 
 /**
- * Links to a requirement's known bugs on the instructor site: at the URL in the class's settings, or locally if it was built here. Returns
- * `undefined` if there is no such page.
+ * Links to a requirement's known bugs on the instructor site: at the URL in the class's settings, or locally if it was
+ * built here. Returns `undefined` if there is no such page.
  */
 export function reviewLink({ root, data }: Report, task: string, id: string, label = id): Html | undefined {
   const page = `review/${task}.html`;

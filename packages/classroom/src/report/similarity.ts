@@ -1,4 +1,7 @@
-/** The page on similar submissions: copies of the public solutions, groups with identical files, and pairs that share most fingerprints. */
+/**
+ * The page on similar submissions: copies of the public solutions, groups with identical files, and pairs that share
+ * most fingerprints.
+ */
 import { classFolder, grouped, starterFolder } from "@workbook/intake";
 import { type ClassData, getStanding } from "../graded-class.ts";
 import { describeOriginal } from "../reasons.ts";
@@ -73,8 +76,8 @@ export function similarPairs(submissions: Iterable<readonly [student: string, so
 const minFingerprints = 5;
 
 /**
- * Lists the top pairs whose overlap coefficient is at least `least`. An inverted index of the earlier sets counts each set's common
- * fingerprints in one pass.
+ * Lists the top pairs whose overlap coefficient is at least `least`. An inverted index of the earlier sets counts each
+ * set's common fingerprints in one pass.
  */
 export function findOverlappingPairs(prints: ReadonlyMap<string, readonly number[]>, { least = 0.8, most = 200 } = {}) {
   const sets = [...prints].filter(([, set]) => set.length >= minFingerprints);

@@ -62,7 +62,10 @@ export function renderNotes(root: string, task: string): Html | false {
   return existsSync(file) && html`<div class="prose">${renderMarkdown(readFileSync(file, "utf8"))}</div>`;
 }
 
-/** Renders the page with a task's reference, its alternative solutions and its known bugs. It grades nothing, so it takes no time. */
+/**
+ * Renders the page with a task's reference, its alternative solutions and its known bugs. It grades nothing, so it
+ * takes no time.
+ */
 export function solutionsPage(root: string, task: string): string {
   const solution = readReference(root, task);
   const questions = readQuestions(root, task);

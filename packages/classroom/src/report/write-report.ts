@@ -12,7 +12,8 @@ import { similarityPage } from "./similarity.ts";
 import { studentPage } from "./submission/student-page.ts";
 
 /**
- * Writes the report in the class's folder: `index.html` and `instructor/` for the instructor, `students/` for the students.
+ * Writes the report in the class's folder: `index.html` and `instructor/` for the instructor, `students/` for the
+ * students.
  *
  * @param root the course's folder
  * @param dir the class's folder

@@ -1,6 +1,6 @@
 /**
- * Gradebooks as platforms write them. `|` separates cells, and a cell such as `<3.00>17>` has 3.00 before the grades are written and 17 then.
- * Jörg has 85 of 100 points for two-phase commit, Bo has 50, and Cy is in no gradebook.
+ * Gradebooks as platforms write them. `|` separates cells, and a cell such as `<3.00>17>` has 3.00 before the grades
+ * are written and 17 then. Jörg has 85 of 100 points for two-phase commit, Bo has 50, and Cy is in no gradebook.
  */
 export const gradebooks: Readonly<Record<string, string>> = {
   canvas: `Student|ID|SIS User ID|SIS Login ID|Section|Notes|Two-phase commit (71)|Essay (72)|Final Score

@@ -1,6 +1,7 @@
 /**
- * Syntactic escape analysis for built-in objects such as `Array.prototype` and `JSON`. If none escapes into the submission's
- * code, the harness checks them for modifications only occasionally, because that check takes longer than most steps.
+ * Syntactic escape analysis for built-in objects such as `Array.prototype` and `JSON`. If none escapes into the
+ * submission's code, the harness checks them for modifications only occasionally, because that check takes longer than
+ * most steps.
  */
 import { isWatched } from "@workbook/harness";
 import type { AnyNode, Node, Program } from "acorn";
@@ -60,7 +61,10 @@ function isReflective(property: string): boolean {
   return prototypeProperties.has(property) || reflectiveFamilies.some((family) => family.test(property));
 }
 
-/** True for `new Map()`, `String(x)`, `x instanceof Error`, `extends Error`, `JSON.parse(x)`, `Number.EPSILON` and `list.map(Number)`. */
+/**
+ * True for `new Map()`, `String(x)`, `x instanceof Error`, `extends Error`, `JSON.parse(x)`, `Number.EPSILON` and
+ * `list.map(Number)`.
+ */
 function isNonEscapingUse(builtIn: AnyNode, parent?: AnyNode, grandparent?: AnyNode): boolean {
   switch (parent?.type) {
     case "NewExpression":

@@ -1,9 +1,10 @@
 /**
- * Finds the limits in a submission, like a fuzzer's dictionary extraction: counts, such as `500` in `if (this.ended.size > 500)`, and
- * durations. The grader then tries clusters and runs that exceed them.
+ * Finds the limits in a submission, like a fuzzer's dictionary extraction: counts, such as `500` in
+ * `if (this.ended.size > 500)`, and durations. The grader then tries clusters and runs that exceed them.
  *
- * Unit inference by union-find tells the two apart: values that are copied, added or compared have the same unit, and the clock and the
- * delays of timers are times. A false positive only costs time, so a constant in doubt is both a count and a duration.
+ * Unit inference by union-find tells the two apart: values that are copied, added or compared have the same unit, and
+ * the clock and the delays of timers are times. A false positive only costs time, so a constant in doubt is both a
+ * count and a duration.
  */
 import type { AnyNode, BinaryExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";
@@ -77,7 +78,9 @@ export function findConstants(
   };
 }
 
-/** The units of all values in the program. The exercise's code takes part, because it may send times to the submission. */
+/**
+ * The units of all values in the program. The exercise's code takes part, because it may send times to the submission.
+ */
 class Units {
   private readonly units = new Map<Vertex, Unit>();
 
@@ -221,7 +224,10 @@ class LimitFinder {
     this.checks.push({ names: listNames(origin.vertices, this.flow), limit, isTime, location: growing });
   }
 
-  /** The operands of `Math.min(a, b)`, or of a comparison that does the same: `a > b ? b : a`, `if (a > b) a = b` or `if (a < b) a *= 2`. */
+  /**
+   * The operands of `Math.min(a, b)`, or of a comparison that does the same: `a > b ? b : a`, `if (a > b) a = b` or
+   * `if (a < b) a *= 2`.
+   */
   private listCappedValues(node: AnyNode): readonly Node[] | undefined {
     if (node.type === "CallExpression") return calleeName(node) === "min" ? node.arguments : undefined;
     if (!isComparison(node) || !/[<>]/.test(node.operator)) return undefined;

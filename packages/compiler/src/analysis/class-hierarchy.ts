@@ -1,11 +1,13 @@
-/** Class hierarchy analysis: groups classes into families by their root class, and resolves each `this` to its family. */
+/**
+ * Class hierarchy analysis: groups classes into families by their root class, and resolves each `this` to its family.
+ */
 import type { AnyNode, Class, Node, Program } from "acorn";
 import { full } from "acorn-walk";
 import { identifierName, isHandlerName, keyName, type SyntaxIndex } from "./syntax-index.ts";
 
 /**
- * The family of all objects that the submission creates itself, with or without a class. They can flow anywhere, so fields with
- * the same name are conflated.
+ * The family of all objects that the submission creates itself, with or without a class. They can flow anywhere, so
+ * fields with the same name are conflated.
  */
 export const plainObjects = "{}";
 
@@ -19,7 +21,9 @@ const classUses = new Set(["ClassDeclaration", "ClassExpression", "BinaryExpress
 export class ClassHierarchy {
   /** Families whose instances escape, so that any field may be read. */
   readonly escapingFamilies = new Set<string>();
-  /** Families that include a given class, or one with the same name. The exercise's code may read their fields by name. */
+  /**
+   * Families that include a given class, or one with the same name. The exercise's code may read their fields by name.
+   */
   readonly sharedFamilies = new Set<string>();
   /** Root classes whose instances may be created, or used, where the analyses don't see it. */
   readonly untrackedRoots = new Set<string>();
@@ -145,8 +149,8 @@ export class ClassHierarchy {
 }
 
 /**
- * A class's source name. If the bundler renames the class, it keeps that name in the first static block. That block isn't always the first
- * member: a constructor with parameter properties comes before it.
+ * A class's source name. If the bundler renames the class, it keeps that name in the first static block. That block
+ * isn't always the first member: a constructor with parameter properties comes before it.
  */
 export function className(definition: Class): string {
   const statement = definition.body.body.find((member) => member.type === "StaticBlock")?.body[0];

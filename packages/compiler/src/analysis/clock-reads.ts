@@ -1,4 +1,7 @@
-/** Finds the submission's clock reads, and those for which the model checker may freeze the clock, by what depends on them. */
+/**
+ * Finds the submission's clock reads, and those for which the model checker may freeze the clock, by what depends on
+ * them.
+ */
 import type { AnyNode, Node } from "acorn";
 import type { Dependence, DependenceAnalysis } from "./dependences.ts";
 import { fieldName, keyName, type SyntaxIndex } from "./syntax-index.ts";
@@ -30,8 +33,8 @@ export class ClockReads {
   }
 
   /**
-   * Finds the calls that only affect delays. The difference between a frozen time and a running one could be negative, so either
-   * all calls are frozen, or only those used as jitter.
+   * Finds the calls that only affect delays. The difference between a frozen time and a running one could be negative,
+   * so either all calls are frozen, or only those used as jitter.
    */
   findFreezable(onlyAffectDelays: (dependences: readonly Dependence[]) => boolean): Node[] {
     const areAllTracked = this.referenceCount === this.calls.size;
@@ -42,7 +45,10 @@ export class ClockReads {
       .map(([call]) => call);
   }
 
-  /** True if only a remainder is used, as in `Math.floor(now / 2) % 16`, so the value is never combined with another time. */
+  /**
+   * True if only a remainder is used, as in `Math.floor(now / 2) % 16`, so the value is never combined with another
+   * time.
+   */
   private isJitter(value: Node): boolean {
     const parent = this.syntax.requireParent(value);
     if (parent.type === "CallExpression")

@@ -129,7 +129,10 @@ export class MemberDefinitions {
     if (name !== undefined && isAccessor) this.accessors.add(name);
   }
 
-  /** True inside a property descriptor with which the bundler defines an export. Its `get` isn't one of the program's methods. */
+  /**
+   * True inside a property descriptor with which the bundler defines an export. Its `get` isn't one of the program's
+   * methods.
+   */
   private isBundlersDescriptor(member: Node): boolean {
     const call = this.syntax.parentOf(this.syntax.requireParent(member));
     return call?.type === "CallExpression" && keyName(call.callee) === "__defProp";

@@ -1,13 +1,16 @@
 /**
- * Finds promises that are used as their results, or dropped in the middle of an async function. A linter's rule against floating promises
- * needs types, and would also report the background work that correct nodes start.
+ * Finds promises that are used as their results, or dropped in the middle of an async function. A linter's rule against
+ * floating promises needs types, and would also report the background work that correct nodes start.
  */
 import type { Function as AnyFunction, AnyNode, CallExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";
 import { contextMethodOf, PromiseCalls } from "./promise-calls.ts";
 import { fieldName, isFunction, isHandlerName, keyName, type SyntaxIndex } from "./syntax-index.ts";
 
-/** What happens to a value. A condition `tests` it, which makes sense for a promise only if that's stored and may be absent. */
+/**
+ * What happens to a value. A condition `tests` it, which makes sense for a promise only if that's stored and may be
+ * absent.
+ */
 type Use = "awaits" | "reads" | "tests" | "drops" | "passes on";
 
 const promiseMethods = new Set(["then", "catch", "finally"]);
@@ -116,7 +119,10 @@ class AwaitAnalysis {
     return references.filter((reference) => reference.isRead()).map(({ identifier }) => identifier as unknown as Node);
   }
 
-  /** True if some code would wait for this call: the rest of an async function, or the caller of one that isn't a handler. */
+  /**
+   * True if some code would wait for this call: the rest of an async function, or the caller of one that isn't a
+   * handler.
+   */
   private isInSequence(call: CallExpression): boolean {
     const caller = this.promises.findAncestor(call, isFunction);
     if (!caller?.async) return false;

@@ -1,4 +1,7 @@
-/** Name-based call resolution that finds, without types, the calls that return a promise. When in doubt, it assumes that a call doesn't. */
+/**
+ * Name-based call resolution that finds, without types, the calls that return a promise. When in doubt, it assumes that
+ * a call doesn't.
+ */
 import { privateMark } from "@workbook/harness";
 import type { Function as AnyFunction, AnyNode, CallExpression, MemberExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";

@@ -1,4 +1,7 @@
-/** Finds slips: likely oversights in the code, whose failing runs would pass for bugs in the protocol. They never affect a verdict. */
+/**
+ * Finds slips: likely oversights in the code, whose failing runs would pass for bugs in the protocol. They never affect
+ * a verdict.
+ */
 import { privateMark } from "@workbook/harness";
 import type { Node, Program } from "acorn";
 import { analyze } from "eslint-scope";

@@ -1,6 +1,7 @@
 /**
- * A flow-insensitive, field-based value-flow graph, with constant propagation. Fields and functions are identified by their names, and a
- * collection stands for its elements. The graph is neither sound nor complete, so only heuristics may use it.
+ * A flow-insensitive, field-based value-flow graph, with constant propagation. Fields and functions are identified by
+ * their names, and a collection stands for its elements. The graph is neither sound nor complete, so only heuristics
+ * may use it.
  */
 import type { Function as AnyFunction, AnyNode, CallExpression, NewExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";
@@ -25,7 +26,9 @@ export interface Origin extends Constants {
 }
 
 const unknown: Constants = { values: [], isExact: false };
-/** A smaller factor scales a value, and a larger one is a quantity itself: compare `2 * delay` with `100 * attempts`. */
+/**
+ * A smaller factor scales a value, and a larger one is a quantity itself: compare `2 * delay` with `100 * attempts`.
+ */
 export const minQuantity = 8;
 const maxValues = 32;
 

@@ -46,7 +46,10 @@ function compareLocations({ location: left }: Message, { location: right }: Mess
   );
 }
 
-/** A module's name in messages: `submission:coordinator.ts` is `coordinator.ts`, and `given:cluster.ts` is `given/cluster.ts`. */
+/**
+ * A module's name in messages: `submission:coordinator.ts` is `coordinator.ts`, and `given:cluster.ts` is
+ * `given/cluster.ts`.
+ */
 export function displayName(module: string): string {
   return module.replace(/^submission:/, "").replace(/^(given|reference):/, "$1/");
 }

@@ -4,7 +4,10 @@ import type { CallExpression, NewExpression, Node, Program } from "acorn";
 import { simple } from "acorn-walk";
 import { type BundleMap, formatLocation, locateNode } from "./source-map.ts";
 
-/** @throws Refusal for the first `eval`, `Function()` or computed `import()`, each of which would run uninstrumented code */
+/**
+ * @throws Refusal for the first `eval`, `Function()` or computed `import()`, each of which would run uninstrumented
+ * code
+ */
 export function rejectDynamicCode(program: Program, map: BundleMap): void {
   const reason = "evaluates a string as code, which the checker can't instrument; write the code directly";
   const reject = (node: Node, rule: "real-world" | "import", message: string): never => {

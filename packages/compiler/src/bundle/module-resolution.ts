@@ -1,4 +1,7 @@
-/** An esbuild plugin that resolves a submission's imports like TypeScript's `bundler` mode. No import can leave the exercise. */
+/**
+ * An esbuild plugin that resolves a submission's imports like TypeScript's `bundler` mode. No import can leave the
+ * exercise.
+ */
 import { alternativeToPackage } from "@workbook/harness/internal";
 import type { OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import { dirname, join } from "pathe";
@@ -62,7 +65,10 @@ export function listRelativeImports(text: string): string[] {
   return Array.from(imports, ([, specifier]) => specifier!);
 }
 
-/** Reads the target's own files that are imported only for their types, directly or through another such file. esbuild skips them. */
+/**
+ * Reads the target's own files that are imported only for their types, directly or through another such file. esbuild
+ * skips them.
+ */
 export function readTypeOnlyImports(sources: Sources, loaded: LoadedModules): string[] {
   const visitedFiles = new Set([...loaded.values()].map(({ file }) => file));
   const texts: string[] = [];
@@ -89,8 +95,8 @@ function chooseLoader(file: string): "json" | "js" | "ts" {
 }
 
 /**
- * Lists the files that a relative import may refer to, in TypeScript's order, except that JavaScript comes before its declaration
- * file, which can't run.
+ * Lists the files that a relative import may refer to, in TypeScript's order, except that JavaScript comes before its
+ * declaration file, which can't run.
  *
  * @param folder the importing file's folder, with `/` as the separator
  */
@@ -146,8 +152,9 @@ function resolveSpecifier(sources: Sources, args: OnResolveArgs): OnResolveResul
 }
 
 /**
- * Resolves a relative import as if the submission were the exercise's `src`, wherever it is on disk. So `../given/messages.ts` means
- * the same in an editor, in a browser and in a class, and never a folder that happens to be next to the submission.
+ * Resolves a relative import as if the submission were the exercise's `src`, wherever it is on disk. So
+ * `../given/messages.ts` means the same in an editor, in a browser and in a class, and never a folder that happens to
+ * be next to the submission.
  */
 function resolveRelative(sources: Sources, args: OnResolveArgs): OnResolveResult {
   const exercise = `exercises/${sources.exerciseId}`;
@@ -176,7 +183,9 @@ function resolveOwn(sources: Sources, args: OnResolveArgs, candidates: readonly 
   return reject(`imports ${quote(args.path)}, which is not in your submission; create the file, or fix the path`);
 }
 
-/** Unless the target replaces a file of the reference solution, both names refer to one module, which is loaded once. */
+/**
+ * Unless the target replaces a file of the reference solution, both names refer to one module, which is loaded once.
+ */
 function resolveReference(sources: Sources, args: OnResolveArgs, candidates: readonly string[]): OnResolveResult {
   if (!sources.findReference)
     return reject(`imports ${quote(args.path)}; a submission can't import the solution, so write this code yourself`);

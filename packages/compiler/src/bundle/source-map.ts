@@ -43,8 +43,8 @@ export function formatLocation(location: SourceLocation | undefined): string | u
 }
 
 /**
- * Returns a function that finds where an error was created, such as `coordinator.ts:12`: the innermost stack frame in the
- * submission's own files, or else in the given ones.
+ * Returns a function that finds where an error was created, such as `coordinator.ts:12`: the innermost stack frame in
+ * the submission's own files, or else in the given ones.
  *
  * @param scriptName the name that the bundle was compiled under
  */
@@ -61,7 +61,10 @@ export function createErrorLocator(map: BundleMap, scriptName: string): (error: 
 
 let nameScript = (url: string) => url;
 
-/** WebKit's stack traces have a script's blob URL instead of its name, so a host that loads scripts that way has to translate. */
+/**
+ * WebKit's stack traces have a script's blob URL instead of its name, so a host that loads scripts that way has to
+ * translate.
+ */
 export function provideScriptNames(lookup: (url: string) => string): void {
   nameScript = lookup;
 }

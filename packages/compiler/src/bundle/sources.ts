@@ -1,4 +1,7 @@
-/** The compiler's inputs. It reads no disk and imports nothing from Node.js, so Node.js and the browser each implement these. */
+/**
+ * The compiler's inputs. It reads no disk and imports nothing from Node.js, so Node.js and the browser each implement
+ * these.
+ */
 import type { BuildOptions, BuildResult } from "esbuild";
 
 /** A source file, on disk or in memory. */
@@ -45,8 +48,8 @@ export interface Toolchain {
 }
 
 /**
- * Decodes UTF-8, or the UTF-16 that Windows PowerShell writes, and normalizes line endings. Without a byte order mark, UTF-16 is
- * recognized by the zero byte of the first character, which in source code is ASCII.
+ * Decodes UTF-8, or the UTF-16 that Windows PowerShell writes, and normalizes line endings. Without a byte order mark,
+ * UTF-16 is recognized by the zero byte of the first character, which in source code is ASCII.
  */
 export function decodeSource(bytes: Uint8Array): string {
   return new TextDecoder(detectEncoding(bytes)).decode(bytes).replaceAll("\r\n", "\n");

@@ -1,4 +1,7 @@
-/** Runs the compiler in Node.js, on a course on disk. A mutant or variant is an overlay of files on the reference solution. */
+/**
+ * Runs the compiler in Node.js, on a course on disk. A mutant or variant is an overlay of files on the reference
+ * solution.
+ */
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, sep } from "node:path";

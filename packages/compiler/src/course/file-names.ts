@@ -4,7 +4,10 @@ import { basename, join } from "node:path";
 
 const folderSettings = new Set([".DS_Store", "Thumbs.db", "desktop.ini"]);
 
-/** True for a file that macOS or Windows adds by itself. In an archive or on a foreign disk, macOS keeps attributes in `._NAME`. */
+/**
+ * True for a file that macOS or Windows adds by itself. In an archive or on a foreign disk, macOS keeps attributes in
+ * `._NAME`.
+ */
 export function isSystemFile(path: string): boolean {
   const name = basename(path);
   return name.startsWith("._") || folderSettings.has(name);
@@ -16,8 +19,8 @@ export function listNames(folder: string, { recursive = false } = {}): string[] 
 }
 
 /**
- * Finds a path below a folder by listing each folder on the way, because on Windows and macOS `Shop.ts` would open `shop.ts`. Letter case
- * must match, but Unicode normalization needn't, because that difference is invisible.
+ * Finds a path below a folder by listing each folder on the way, because on Windows and macOS `Shop.ts` would open
+ * `shop.ts`. Letter case must match, but Unicode normalization needn't, because that difference is invisible.
  *
  * @param path normalized, with `/` as the separator
  * @returns the absolute path, as it is spelled on disk

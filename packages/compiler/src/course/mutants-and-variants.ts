@@ -1,4 +1,7 @@
-/** Reads an exercise's mutants and variants statically, from `.diff` files and from the declaration in each one's source file. */
+/**
+ * Reads an exercise's mutants and variants statically, from `.diff` files and from the declaration in each one's source
+ * file.
+ */
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type Expression, type Program, type Property, parse, parseExpressionAt, type SpreadElement } from "acorn";
@@ -21,11 +24,17 @@ export interface Mutant {
   readonly fails: string;
   /** The bug, in one sentence. */
   readonly mistake: string;
-  /** The search that must find the bug, by the name that it reports: its cluster and conditions. An entry of `mutants.diff` may leave it out. */
+  /**
+   * The search that must find the bug, by the name that it reports: its cluster and conditions. An entry of
+   * `mutants.diff` may leave it out.
+   */
   readonly setting?: string | undefined;
   /** The maximum length of its counterexample, if the bug needs more steps than usual. */
   readonly steps?: number | undefined;
-  /** True if the state space is infinite because a field never returns to an earlier value. The failure must name the field. */
+  /**
+   * True if the state space is infinite because a field never returns to an earlier value. The failure must name the
+   * field.
+   */
   readonly endless?: true | undefined;
   /** The number of the lesson's rule that the mutant breaks. Its failure must cite this rule. */
   readonly breaks?: number | undefined;
@@ -38,8 +47,8 @@ export interface Mutant {
 /** A correct implementation with a different design, which must get full points. */
 export interface Variant {
   /**
-   * The file of the reference that the variant replaces. A folder omits it: each of its files replaces the one with the same
-   * name.
+   * The file of the reference that the variant replaces. A folder omits it: each of its files replaces the one with the
+   * same name.
    */
   readonly replaces?: string | undefined;
   /** The difference, in one sentence. */
@@ -81,8 +90,8 @@ export function readMutants(root: string, exerciseId: string): readonly Declared
 }
 
 /**
- * Reads an exercise's variants, sorted by name. A course without solutions has none. Small variants are in `variants.diff`. One
- * that replaces several files is a folder, with its declaration in `variant.ts`.
+ * Reads an exercise's variants, sorted by name. A course without solutions has none. Small variants are in
+ * `variants.diff`. One that replaces several files is a folder, with its declaration in `variant.ts`.
  * @throws Error when a file has no valid declaration
  */
 export function readVariants(root: string, exerciseId: string): readonly Declared<Variant>[] {
@@ -117,7 +126,9 @@ export function asSubmission(
 /** The folder of an exercise's demonstrations. */
 export const demonstrationFolder = "grading/demonstrations";
 
-/** Lists an exercise's demonstrations, which show what the reference does when the exercise's assumptions don't hold. */
+/**
+ * Lists an exercise's demonstrations, which show what the reference does when the exercise's assumptions don't hold.
+ */
 export function readDemonstrations(root: string, exerciseId: string): readonly string[] {
   const folder = join(exerciseFolder(root, exerciseId), demonstrationFolder);
   if (!isFolder(folder)) return [];
@@ -233,8 +244,8 @@ function readDeclaration(source: string, name: string, makeError: MakeError): un
 }
 
 /**
- * The fast path: parses a declaration in its usual form without stripping the file's types. A course has hundreds of these files,
- * and stripping types takes longer than everything else here. Returns `undefined` for any other form.
+ * The fast path: parses a declaration in its usual form without stripping the file's types. A course has hundreds of
+ * these files, and stripping types takes longer than everything else here. Returns `undefined` for any other form.
  */
 function tryParseDeclaration(source: string, name: string): Expression | undefined {
   const start = new RegExp(`^export const ${name}(?:: \\w+)? = (?=\\{)`, "m").exec(source);

@@ -1,11 +1,14 @@
 /**
- * Parses and applies patches to the reference solution: buggy ones from `mutants.diff`, correct ones from `variants.diff`. The
- * format is a context diff without line numbers. A hunk is located by its lines and enclosing declarations, so it still applies
- * after the reference changes elsewhere.
+ * Parses and applies patches to the reference solution: buggy ones from `mutants.diff`, correct ones from
+ * `variants.diff`. The format is a context diff without line numbers. A hunk is located by its lines and enclosing
+ * declarations, so it still applies after the reference changes elsewhere.
  */
 import { firstOf, itemAt } from "@workbook/harness/internal";
 
-/** One entry of `mutants.diff` or `variants.diff`. A variant's `mistake` describes how it differs, and its `fails` is empty. */
+/**
+ * One entry of `mutants.diff` or `variants.diff`. A variant's `mistake` describes how it differs, and its `fails` is
+ * empty.
+ */
 export interface Patch {
   readonly name: string;
   /** Its location: `solutions/01-two-phase-commit/mutants.diff:12`. */
@@ -86,7 +89,10 @@ export function parsePatches(file: string, text: string, isMutant = true): Patch
   return patches;
 }
 
-/** Matches the lines below a mutant's header: `fails …`, and optionally `breaks rule …`. Returns one match for each line. */
+/**
+ * Matches the lines below a mutant's header: `fails …`, and optionally `breaks rule …`. Returns one match for each
+ * line.
+ */
 function matchExpectation(
   name: string,
   lines: readonly string[],
@@ -244,7 +250,9 @@ interface Block {
   readonly to: number;
 }
 
-/** Finds a declaration by indentation: it ends at the next line that is indented no further and doesn't close a bracket. */
+/**
+ * Finds a declaration by indentation: it ends at the next line that is indented no further and doesn't close a bracket.
+ */
 function findBlock(lines: readonly string[], outer: Block, name: string): Block | undefined {
   const declaration = new RegExp(`^ *(?:[a-z]+\\*? )*${name}(?=[(<:?!]| [={]| extends| implements)`);
   const candidates = [...lines.entries()]

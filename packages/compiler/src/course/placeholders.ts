@@ -34,7 +34,8 @@ interface StubPlugin {
 const prefix = "\0submission-stub:";
 
 /**
- * A Vite plugin that resolves `#submission/…` to stubs, and reruns the importing tests when a file of the submission changes.
+ * A Vite plugin that resolves `#submission/…` to stubs, and reruns the importing tests when a file of the submission
+ * changes.
  *
  * @param folders the folders of an exercise's other submissions, besides its own `src`
  */

@@ -1,7 +1,7 @@
 /**
- * Hashes each requirement by a program slice: its call, and the top-level declarations that it reaches in the exercise and in the shared
- * properties. Comments, types, layout, its title and its hint don't count, and neither does the model checker. Names are matched without
- * regard to scope, which can only make a slice larger.
+ * Hashes each requirement by a program slice: its call, and the top-level declarations that it reaches in the exercise
+ * and in the shared properties. Comments, types, layout, its title and its hint don't count, and neither does the model
+ * checker. Names are matched without regard to scope, which can only make a slice larger.
  */
 import { createHash } from "node:crypto";
 import type { AnyNode, CallExpression, Identifier, Literal } from "acorn";

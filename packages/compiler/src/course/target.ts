@@ -8,7 +8,9 @@ import { findTestHome } from "./test-home.ts";
 export { importCandidates } from "../bundle/module-resolution.ts";
 export { decodeSource };
 
-/** What is graded: a learner's submission, or one of the course's own implementations, against the same requirements. */
+/**
+ * What is graded: a learner's submission, or one of the course's own implementations, against the same requirements.
+ */
 export type Target = {
   readonly kind: "submission" | "starter" | "solution" | "mutant" | "variant";
   /** The name of the mutant or variant: its file's name without `.ts`. */
@@ -33,8 +35,8 @@ export function findRoot(from: string): string {
 const installedPath = join(sep, "node_modules", "distributed-transactions-workbook");
 
 /**
- * The folder with a learner's own files: `exercises/ID/src`, tests and progress. For a clone, this is the root. An installed
- * course is in this folder's `node_modules`.
+ * The folder with a learner's own files: `exercises/ID/src`, tests and progress. For a clone, this is the root. An
+ * installed course is in this folder's `node_modules`.
  */
 export function homeOf(root: string): string {
   return isPackage(root) ? root.slice(0, -installedPath.length) : root;
@@ -93,7 +95,9 @@ function tryStat(path: string): Stats | undefined {
   return existsSync(path) ? statSync(path, { throwIfNoEntry: false }) : undefined;
 }
 
-/** Formats a path inside the root the same way on every machine: `exercises/00-warm-up/src`. Other paths are unchanged. */
+/**
+ * Formats a path inside the root the same way on every machine: `exercises/00-warm-up/src`. Other paths are unchanged.
+ */
 export function shownPath(root: string, path: string): string {
   const relativePath = relative(root, path);
   return relativePath.startsWith("..") ? path : relativePath.split(sep).join("/");

@@ -1,4 +1,7 @@
-/** Reads from a test file's syntax tree what it imports, how much of Vitest it uses, and which requirements it defines. Nothing runs. */
+/**
+ * Reads from a test file's syntax tree what it imports, how much of Vitest it uses, and which requirements it defines.
+ * Nothing runs.
+ */
 import { type AnyNode, type CallExpression, type ImportDeclaration, type Program, parse } from "acorn";
 import { full } from "acorn-walk";
 import { transformSync } from "esbuild";

@@ -1,6 +1,6 @@
 /**
- * Function-level coverage and fingerprints, for regression test selection in watch mode: a change to a function that didn't run
- * can't have changed a result. Only outermost functions count; the bundle calls them its `parts`.
+ * Function-level coverage and fingerprints, for regression test selection in watch mode: a change to a function that
+ * didn't run can't have changed a result. Only outermost functions count; the bundle calls them its `parts`.
  */
 import { type Cluster, canonical, type FieldLimits } from "@workbook/harness";
 import type { Node, Program } from "acorn";
@@ -40,8 +40,8 @@ export function addCoverageProbes(bodies: readonly Node[], tick: string): Insert
 const positions = /:\d+( \d+)?|\[\d+\]=1/g;
 
 /**
- * Hashes each function body, and the rest. The sorted insertions and the limits are included because they determine how the
- * checker sees a node's state. The limits depend on all functions.
+ * Hashes each function body, and the rest. The sorted insertions and the limits are included because they determine how
+ * the checker sees a node's state. The limits depend on all functions.
  */
 export function fingerprint(
   code: string,
@@ -78,8 +78,8 @@ const coverage = new WeakMap<object, Map<string, Uint8Array>>();
 const openedFlags = new Set<Uint8Array>();
 
 /**
- * Returns a cluster's coverage flags. All its searches share them, because a search reuses the cached results of earlier ones
- * instead of running the code again.
+ * Returns a cluster's coverage flags. All its searches share them, because a search reuses the cached results of
+ * earlier ones instead of running the code again.
  */
 export function openCoverage(
   bundle: { readonly parts?: Fingerprints },
@@ -97,8 +97,8 @@ export function openCoverage(
 }
 
 /**
- * Returns the indices of the functions that ran in the clusters opened since the last call. If none was opened in this process,
- * the nodes may have run in another one, and the result is `undefined`.
+ * Returns the indices of the functions that ran in the clusters opened since the last call. If none was opened in this
+ * process, the nodes may have run in another one, and the result is `undefined`.
  */
 export function partsThatRan(): readonly number[] | undefined {
   const coveredIndices = [...openedFlags].flatMap((flags) => [...flags.keys()].filter((part) => flags[part] === 1));

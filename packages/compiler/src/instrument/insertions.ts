@@ -1,7 +1,9 @@
 /** Instrumentation only inserts text, and never a line break, so line numbers stay valid. */
 import type { Node } from "acorn";
 
-/** The hooks that instrumented code calls besides the step counter. Each is named by the counter's name plus a suffix. */
+/**
+ * The hooks that instrumented code calls besides the step counter. Each is named by the counter's name plus a suffix.
+ */
 export const hookSuffix = {
   /** Receives a reader for each top-level variable of the modules. */
   moduleValues: "Top",

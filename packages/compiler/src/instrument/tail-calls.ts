@@ -1,6 +1,6 @@
 /**
- * Takes calls out of tail position. JavaScriptCore, Safari's engine, has proper tail calls: after `return this.ctx.decide(…)`, the caller
- * is in no stack trace, and a report can't name its line.
+ * Takes calls out of tail position. JavaScriptCore, Safari's engine, has proper tail calls: after
+ * `return this.ctx.decide(…)`, the caller is in no stack trace, and a report can't name its line.
  */
 import { type AnyNode, parse } from "acorn";
 import { simple } from "acorn-walk";
@@ -33,7 +33,10 @@ export function preventTailCalls(bundle: Bundle): Bundle {
   return { ...bundle, code, map };
 }
 
-/** True if this engine has proper tail calls. They only apply in strict mode, so the probe is a class, whose code is always strict. */
+/**
+ * True if this engine has proper tail calls. They only apply in strict mode, so the probe is a class, whose code is
+ * always strict.
+ */
 export function hasTailCalls(): boolean {
   class Probe {
     recurse(depth: number): boolean {

@@ -47,8 +47,8 @@ export interface BundleHooks {
   /** The clock for the step timeout. Without one, a step may take any time. */
   readonly clock?: Clock;
   /**
-   * Called whenever the submission's own code is entered, by a call or after an `await`. Return true to pause there. It needs a
-   * debug bundle.
+   * Called whenever the submission's own code is entered, by a call or after an `await`. Return true to pause there. It
+   * needs a debug bundle.
    * @param where finds the location: `coordinator.ts:31`
    */
   readonly entered?: (where: () => string | undefined) => boolean;
@@ -144,7 +144,8 @@ function compileCached(bundle: Bundle, names: readonly string[], filename: strin
   const cached = compilations.get(bundle);
   if (cached) return cached;
 
-  // A debugger pauses before a script with a source map to set its breakpoints, but V8 doesn't count a compiled function as a script.
+  // A debugger pauses before a script with a source map to set its breakpoints, but V8 doesn't count a compiled
+  // function as a script.
   const run: CompiledBundle["run"] = bundle.texts
     ? runInThisContext(`(function (${names.join(", ")}) {\n${bundle.code}\n})`, { filename, lineOffset: -1 })
     : compileFunction(bundle.code, [...names], { filename });
@@ -153,7 +154,10 @@ function compileCached(bundle: Bundle, names: readonly string[], filename: strin
   return result;
 }
 
-/** Instantiates the cluster. This is repeated for each evaluation, because a node may mutate what its cluster passes to it. */
+/**
+ * Instantiates the cluster. This is repeated for each evaluation, because a node may mutate what its cluster passes to
+ * it.
+ */
 function instantiate(
   sandbox: Sandbox,
   definition: ClusterDefinition,

@@ -2,7 +2,9 @@
 import { isWatched, type Sandbox } from "@workbook/harness";
 import { globalRejection } from "@workbook/harness/internal";
 
-/** Globals that only some hosts have. They are rejected everywhere, so that Node.js and a browser give the same message. */
+/**
+ * Globals that only some hosts have. They are rejected everywhere, so that Node.js and a browser give the same message.
+ */
 const hostSpecificGlobals = [
   "require",
   "Function",

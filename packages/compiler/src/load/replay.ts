@@ -34,7 +34,10 @@ export interface ReplayResult {
   readonly trace: Trace;
   /** True if every step has the recorded effects. Tokens from earlier versions don't record effects. */
   readonly isSame: boolean;
-  /** A message that says where the replay diverges. With a token from an earlier version, only impossible choices are detected. */
+  /**
+   * A message that says where the replay diverges. With a token from an earlier version, only impossible choices are
+   * detected.
+   */
   readonly departure?: string;
 }
 

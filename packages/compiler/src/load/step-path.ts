@@ -19,7 +19,9 @@ export function createPathReader({ texts = {}, probes = [] }: Bundle) {
 }
 
 class PathBuilder {
-  /** A handler runs to its end even if its node crashes in it, so a path ends at the first effect that didn't happen. */
+  /**
+   * A handler runs to its end even if its node crashes in it, so a path ends at the first effect that didn't happen.
+   */
   isCut = false;
   /** The lines by location, such as `coordinator.ts:31`. */
   private readonly lines = new Map<string, PathLine>();

@@ -12,7 +12,10 @@ export class CannotCheckError extends Error {
     | "ERR_SHARED_STATE"
     | "ERR_BROKEN_HANDLER"
     | "ERR_INCOMPLETE";
-  /** The file and line, as in `src/pay.ts:12`. If no line of the nodes' code is at fault, this is where the check was called. */
+  /**
+   * The file and line, as in `src/pay.ts:12`. If no line of the nodes' code is at fault, this is where the check was
+   * called.
+   */
   location: string | undefined;
 
   /** @hidden */

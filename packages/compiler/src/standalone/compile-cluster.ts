@@ -45,7 +45,9 @@ export const defineName = "__defineCluster";
 /** The name under which it finds `createClient`. */
 export const clientName = "__createClient";
 
-/** The package's other functions. They do nothing in a bundle, where a module may declare properties next to its nodes. */
+/**
+ * The package's other functions. They do nothing in a bundle, where a module may declare properties next to its nodes.
+ */
 const inertExports = [
   "always",
   "sometimes",
@@ -59,7 +61,9 @@ const inertExports = [
   "ViolationError",
 ];
 
-/** A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook. */
+/**
+ * A function body that defines the cluster, and passes a reader for each top-level variable to the `moduleValues` hook.
+ */
 export type ClusterBundle = Pick<Bundle, "code" | "map" | "tick" | "limits" | "tracksPromises"> & {
   /** The names of the built-in objects that the code mentions. */
   readonly builtIns: readonly string[];
@@ -107,7 +111,10 @@ function hidesState({ scopes, globalScope }: Scopes): boolean {
   return classCapturesLocal || globals.includes("Proxy") || globals.includes("Intl");
 }
 
-/** A model becomes a script. Service code becomes the body of a function, which may await, and gets Node.js's modules from `require`. */
+/**
+ * A model becomes a script. Service code becomes the body of a function, which may await, and gets Node.js's modules
+ * from `require`.
+ */
 export async function bundleCluster({ file, name, runner }: ClusterOrigin, options: SliceOptions, usesMocks = false) {
   const { isService } = options;
   const mocks = new Map<string, ModuleMock>();

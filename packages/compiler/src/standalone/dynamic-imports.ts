@@ -1,4 +1,7 @@
-/** Node.js runs other callbacks while `import()` reads a module from the disk. In a bundle, the module is there already, so this adds the wait. */
+/**
+ * Node.js runs other callbacks while `import()` reads a module from the disk. In a bundle, the module is there already,
+ * so this adds the wait.
+ */
 
 /** The function that a bundle calls with a name for the module, and waits for. */
 export const importName = "__checkerImport";

@@ -1,4 +1,7 @@
-/** Distinguishes the errors that JavaScript throws for a slip, such as a misspelled method, from those that code throws on purpose. */
+/**
+ * Distinguishes the errors that JavaScript throws for a slip, such as a misspelled method, from those that code throws
+ * on purpose.
+ */
 
 /** @param scriptName the name that the code was compiled under */
 export function createSlipCheck(code: string, scriptName: string): (error: unknown) => boolean {

@@ -1,4 +1,7 @@
-/** Finds a method that was meant to run when a node starts. Any other misspelled handler fails as soon as its message or timer arrives. */
+/**
+ * Finds a method that was meant to run when a node starts. Any other misspelled handler fails as soon as its message or
+ * timer arrives.
+ */
 import { Refusal } from "@workbook/harness";
 import { isHandlerName } from "../analysis/syntax-index.ts";
 

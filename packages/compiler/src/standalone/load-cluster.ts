@@ -118,7 +118,10 @@ export function requireNode(id: string, node: unknown): void {
   );
 }
 
-/** Records a cluster's function. The result stands in for the definition, which a module may call to export a finished cluster. */
+/**
+ * Records a cluster's function. The result stands in for the definition, which a module may call to export a finished
+ * cluster.
+ */
 function createDefinition(builds: Build[], build: Build): () => undefined {
   builds.push(build);
   return () => undefined;

@@ -51,7 +51,9 @@ export function exposeVariables(top: Scope, map: BundleMap, originalNames: Reado
   });
 }
 
-/** esbuild wraps a module in `var require_a = __commonJS({ "a.js"() { … } })`, or in `__esm` if it's loaded on demand. */
+/**
+ * esbuild wraps a module in `var require_a = __commonJS({ "a.js"() { … } })`, or in `__esm` if it's loaded on demand.
+ */
 function findWrappers(top: Scope) {
   const commonJs = new Set<unknown>();
   const initializers = new Map<unknown, string>();

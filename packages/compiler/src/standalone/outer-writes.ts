@@ -26,7 +26,9 @@ export function hasSecondParameter(value: AnyFunction): boolean {
   return value.length > 1 || params.length > 1 || params[0]?.type === "RestElement";
 }
 
-/** The variables and fields to which a function assigns something other than a constant, as in `client ??= connect()`. */
+/**
+ * The variables and fields to which a function assigns something other than a constant, as in `client ??= connect()`.
+ */
 export function listInitializedNames(value: AnyFunction): string[] {
   const names: string[] = [];
   const program = parseFunctionOrMethod(value)?.program;
@@ -73,7 +75,10 @@ const plainSyntax = new Set([
   "PropertyDefinition",
 ]);
 
-/** Returns an expression for a function that needs no instrumentation, because it has no branch, loop or operator, and changes only `this`. */
+/**
+ * Returns an expression for a function that needs no instrumentation, because it has no branch, loop or operator, and
+ * changes only `this`.
+ */
 export function findPlainExpression(value: AnyFunction): string | undefined {
   const parsed = parseFunctionOrMethod(value);
   if (!parsed) return undefined;

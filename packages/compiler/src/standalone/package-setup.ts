@@ -1,11 +1,17 @@
-/** Finds where a test configures a package. The checker doesn't compare the state of packages, so this goes by the names of the calls. */
+/**
+ * Finds where a test configures a package. The checker doesn't compare the state of packages, so this goes by the names
+ * of the calls.
+ */
 import { type AnyNode, parse } from "acorn";
 import { simple } from "acorn-walk";
 import { fieldName, identifierName } from "../analysis/syntax-index.ts";
 
 const setupVerbs = ["config", "set", "init", "use", "extend", "register", "enable", "disable"];
 
-/** Returns each statement such as `Decimal.set(…)` or `Settings.zone = …`, with the specifier of the import that it changes. */
+/**
+ * Returns each statement such as `Decimal.set(…)` or `Settings.zone = …`, with the specifier of the import that it
+ * changes.
+ */
 export function findPackageSetup(code: string): { specifier: string; offset: number }[] {
   const program = parse(code, { ecmaVersion: "latest", sourceType: "module" });
   const imports = program.body.filter((node) => node.type === "ImportDeclaration");

@@ -1,6 +1,6 @@
 /**
- * Compiles and evaluates a cluster as service code. The checker needn't see into such nodes, so any JavaScript will do, and each incarnation
- * evaluates the modules afresh, with globals of its own.
+ * Compiles and evaluates a cluster as service code. The checker needn't see into such nodes, so any JavaScript will do,
+ * and each incarnation evaluates the modules afresh, with globals of its own.
  */
 import { dirname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -55,7 +55,9 @@ interface ServiceHost {
   importModule(specifier: string): unknown;
   /** Settles once `import()` has read the module with this name. */
   waitForImport(name: string): Promise<unknown>;
-  /** Returns the exports of a mocked module, if the bundle uses the mocks. `original` has those of the node's own copy. */
+  /**
+   * Returns the exports of a mocked module, if the bundle uses the mocks. `original` has those of the node's own copy.
+   */
   importMock?(id: string, original: object, variables: readonly ModuleVariable[]): object;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A snapshot of everything that exists before any node starts: top-level variables, static fields, and what the cluster's factories have
- * captured. That isn't part of any node's state, so a search is sound only as long as no step changes it.
+ * A snapshot of everything that exists before any node starts: top-level variables, static fields, and what the
+ * cluster's factories have captured. That isn't part of any node's state, so a search is sound only as long as no step
+ * changes it.
  */
 import { isDate, isGeneratorFunction, isMap, isSet } from "node:util/types";
 import { isShared } from "@workbook/harness";
@@ -57,7 +58,8 @@ export class SharedState {
    * @throws Error if it reaches a value whose contents can't be read
    */
   watch(variables: readonly (readonly [name: string, read: () => unknown])[], isInModule = false): void {
-    // Breadth first, so that each object is named by its shortest path. Iterating an array also visits what is pushed meanwhile.
+    // Breadth first, so that each object is named by its shortest path. Iterating an array also visits what is pushed
+    // meanwhile.
     const queue: [string, unknown][] = [];
     const watchVariable = (path: string, read: () => unknown) => {
       this.cells.push({ path, isInModule, read: () => [read()], saved: [read()] });
@@ -98,7 +100,10 @@ export class SharedState {
   }
 }
 
-/** A variable outside the nodes of service code. It's constructed if a call or `new` made its value, as opposed to a literal. */
+/**
+ * A variable outside the nodes of service code. It's constructed if a call or `new` made its value, as opposed to a
+ * literal.
+ */
 export type OuterVariable = readonly [name: string, isConstructed: boolean, read: () => unknown];
 
 /**
@@ -132,7 +137,10 @@ function isBuiltInPrototype(object: object): boolean {
   return isNative(Reflect.getOwnPropertyDescriptor(object, "constructor")?.value);
 }
 
-/** The keys and values of an object. This runs after every step, so it skips the methods of classes, and calls no getter. */
+/**
+ * The keys and values of an object. This runs after every step, so it skips the methods of classes, and calls no
+ * getter.
+ */
 function readContents(object: object): unknown[] {
   const isCode = typeof object === "function" || Object.hasOwn(object, "constructor");
   const contents: unknown[] = listPrivateFields(object).flat();

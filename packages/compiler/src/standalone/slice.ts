@@ -1,6 +1,6 @@
 /**
- * Program slicing at the granularity of top-level statements. It keeps the definition of one cluster with everything that it depends on,
- * so that a protocol can share a file with its tests.
+ * Program slicing at the granularity of top-level statements. It keeps the definition of one cluster with everything
+ * that it depends on, so that a protocol can share a file with its tests.
  */
 import { type AnyNode, type Program, parse } from "acorn";
 import { base, recursive } from "acorn-walk";
@@ -36,9 +36,15 @@ const testNames = new Set([
 const propertyFunctions = new Set(["always", "sometimes", "eventually"]);
 
 export interface SliceOptions {
-  /** True if the steps won't be compared with those of the test's code, so that the slice itself must look for differences. */
+  /**
+   * True if the steps won't be compared with those of the test's code, so that the slice itself must look for
+   * differences.
+   */
   readonly isService: boolean;
-  /** True to keep an import for a side effect only if its path is relative. Others may be for the test, as `dotenv/config` is. */
+  /**
+   * True to keep an import for a side effect only if its path is relative. Others may be for the test, as
+   * `dotenv/config` is.
+   */
   readonly skipsBareImports?: boolean;
 }
 
@@ -54,7 +60,8 @@ interface Statement {
 }
 
 /**
- * Blanks the statements of a JavaScript module that a cluster doesn't need. No position shifts, so the source map stays valid.
+ * Blanks the statements of a JavaScript module that a cluster doesn't need. No position shifts, so the source map stays
+ * valid.
  *
  * @returns `undefined` if the module doesn't define that cluster at its top level
  */

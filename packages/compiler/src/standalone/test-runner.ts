@@ -1,4 +1,7 @@
-/** What the compiler asks a test runner, so that it bundles the program that the test has loaded, or notices that it can't. */
+/**
+ * What the compiler asks a test runner, so that it bundles the program that the test has loaded, or notices that it
+ * can't.
+ */
 import { readFileSync } from "node:fs";
 import { dirname, isAbsolute, relative, sep } from "node:path";
 import { type Literal, parse } from "acorn";

@@ -1,7 +1,8 @@
 /**
- * Operator instrumentation, as in concolic testing. A search gives service code proxies in place of times and random numbers, and any use of
- * a proxy is noticed, except by `typeof`, `===`, a condition or a lookup by identity. This pass routes those through hooks, along with the
- * arithmetic that should work on such a value, and the operations that look into a random id.
+ * Operator instrumentation, as in concolic testing. A search gives service code proxies in place of times and random
+ * numbers, and any use of a proxy is noticed, except by `typeof`, `===`, a condition or a lookup by identity. This pass
+ * routes those through hooks, along with the arithmetic that should work on such a value, and the operations that look
+ * into a random id.
  */
 import type {
   AnyNode,
@@ -16,7 +17,9 @@ import { fullAncestor } from "acorn-walk";
 import { fieldName, identifierName } from "../analysis/syntax-index.ts";
 import { type Insertion, wrap } from "../instrument/insertions.ts";
 
-/** What instrumented code calls. Unless its comment says otherwise, a hook returns its argument, or stops the search. */
+/**
+ * What instrumented code calls. Unless its comment says otherwise, a hook returns its argument, or stops the search.
+ */
 export interface ValueHooks extends IdHooks {
   /** Applies a binary operator. */
   binary(operator: string, left: unknown, right: unknown): unknown;

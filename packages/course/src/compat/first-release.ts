@@ -1,4 +1,7 @@
-/** The first release left no record of its files in a learner's folder. These hashes tell an update which of them are unmodified. */
+/**
+ * The first release left no record of its files in a learner's folder. These hashes tell an update which of them are
+ * unmodified.
+ */
 import { createHash } from "node:crypto";
 
 /** Each entry is this many base64 characters of the SHA-1 of a path and its content hash. */

@@ -1,4 +1,7 @@
-/** The first releases tracked each exercise's `src/` in git, so `git pull` from one of them stops with a modify/delete conflict. */
+/**
+ * The first releases tracked each exercise's `src/` in git, so `git pull` from one of them stops with a modify/delete
+ * conflict.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { workFolderOf } from "../update/files.ts";

@@ -1,4 +1,7 @@
-/** The releases that all called themselves 0.1.0 kept no copy of a started exercise's starter, and didn't commit their updates. */
+/**
+ * The releases that all called themselves 0.1.0 kept no copy of a started exercise's starter, and didn't commit their
+ * updates.
+ */
 import { exerciseIds, versionOf } from "@workbook/grading/course";
 import { findUpstream, tryGit } from "../update/git.ts";
 import { saveOriginal } from "../update/original-starter.ts";

@@ -1,6 +1,6 @@
 /**
- * The files that `init` writes to a learner's folder: those that learners read and edit, adapted to the folder. Everything else stays in
- * the installed package.
+ * The files that `init` writes to a learner's folder: those that learners read and edit, adapted to the folder.
+ * Everything else stays in the installed package.
  */
 
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -26,7 +26,10 @@ export const scripts: Readonly<Record<string, string>> = {
   build: "workbook check",
 };
 
-/** Each exercise is a workspace, so that `npm test -w` finds it, and so that it can import the given files of another one. */
+/**
+ * Each exercise is a workspace, so that `npm test -w` finds it, and so that it can import the given files of another
+ * one.
+ */
 export const workspaces: readonly string[] = ["exercises/*"];
 
 /** The module that `vitest.config.ts` files import, as the installed package has it. */
@@ -110,7 +113,10 @@ function rewriteTsconfig(text: string): string {
   return formatJson({ compilerOptions: { ...settings.compilerOptions, paths } });
 }
 
-/** Rewrites an exercise's package.json: drops the workspace dependencies, which no registry has, and runs the installed programs. */
+/**
+ * Rewrites an exercise's package.json: drops the workspace dependencies, which no registry has, and runs the installed
+ * programs.
+ */
 function rewriteExerciseManifest(text: string, path: string): string {
   const { name, description, type, imports, scripts } = JSON.parse(text) as ExerciseManifest;
   const packagesPath = `../../node_modules/${packageName}/packages`;
@@ -155,7 +161,9 @@ export interface CoursePackage {
   readonly origin?: string | undefined;
 }
 
-/** Writes everything except node_modules. `package.json` comes last, so its presence means that the folder is complete. */
+/**
+ * Writes everything except node_modules. `package.json` comes last, so its presence means that the folder is complete.
+ */
 export function writeLearnerFolder(root: string, folder: string, name: string, coursePackage: CoursePackage): void {
   const { dependency, origin } = coursePackage;
   const manifest = {

@@ -1,4 +1,7 @@
-/** The generated tables that list the course's exercises. `npm run check` writes them for the course, and `handout` for an edition. */
+/**
+ * The generated tables that list the course's exercises. `npm run check` writes them for the course, and `handout` for
+ * an edition.
+ */
 import { type Exercise, readExercise, readMutants, readVariants } from "@workbook/grading";
 import { readTracks } from "@workbook/grading/course";
 import { formatMinutes, markdownTable, relativeUrl } from "./markdown.ts";
@@ -19,7 +22,9 @@ function linkInTrack(page: string, exercise: Exercise): string {
   return exercise.optional ? `(${link})` : link;
 }
 
-/** What to do before an exercise: all of its prerequisites, and any one of the exercises among `ids` that it follows. */
+/**
+ * What to do before an exercise: all of its prerequisites, and any one of the exercises among `ids` that it follows.
+ */
 export function formatPrerequisites(
   { prerequisites, track }: Exercise,
   ids: readonly string[],

@@ -42,7 +42,9 @@ export function toAnchor(heading: string, reader: "site" | "file"): string {
   return text.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
 }
 
-/** For a terminal: drops bold type and the URLs of links, and joins the lines of each paragraph. Code stays as it is. */
+/**
+ * For a terminal: drops bold type and the URLs of links, and joins the lines of each paragraph. Code stays as it is.
+ */
 export function toPlainText(markdown: string): string {
   const prose = maskCode(markdown);
   const text = markdown.replace(/\*\*|\[([^\]]+)\]\([^)]+\)/g, (markup, label = "", offset) =>

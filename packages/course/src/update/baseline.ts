@@ -8,8 +8,8 @@ import { isClone, readUpstreamTree } from "./git.ts";
 import type { CourseRecord } from "./record.ts";
 
 /**
- * Combines the folder's record with a clone's git history. An unpacked edition of the first release has neither, so its files are
- * recognized by hash. Any other file counts as the learner's.
+ * Combines the folder's record with a clone's git history. An unpacked edition of the first release has neither, so its
+ * files are recognized by hash. Any other file counts as the learner's.
  *
  * @param currentTree the current files
  * @param record the record of the learner's version, if there is one

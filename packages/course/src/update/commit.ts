@@ -1,6 +1,7 @@
 /**
- * Records a finished update in a clone's history, so that `git status` lists only the learner's work. `git merge` can't do that, because
- * the files are already in place. So the commit is built in a temporary index, from HEAD, upstream's changes and the untouched starters.
+ * Records a finished update in a clone's history, so that `git status` lists only the learner's work. `git merge` can't
+ * do that, because the files are already in place. So the commit is built in a temporary index, from HEAD, upstream's
+ * changes and the untouched starters.
  */
 import { execFileSync } from "node:child_process";
 import { lstatSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -23,7 +24,8 @@ interface Change {
 }
 
 /**
- * Merges the upstream branch, whose files the folder must already have. The learner's uncommitted changes stay uncommitted.
+ * Merges the upstream branch, whose files the folder must already have. The learner's uncommitted changes stay
+ * uncommitted.
  *
  * @returns false if there was nothing to commit
  * @throws Error with the reason why it can't; the branch is then unchanged
@@ -53,7 +55,8 @@ export function commitUpdate(root: string): boolean {
   const input = joinPaths(generatedPaths.filter((path) => stagedPaths.includes(path)));
   git(root, ["update-index", "--add", "--remove", "-z", "--stdin"], { input });
 
-  // The branch moves last, so an interrupted attempt can be repeated. This two-way merge keeps what the learner has staged.
+  // The branch moves last, so an interrupted attempt can be repeated. This two-way merge keeps what the learner has
+  // staged.
   git(root, ["read-tree", "-m", "-i", head, commit]);
   checkOutUnmodified(root, courseChanges);
   git(root, ["update-ref", "-m", "workbook update", "HEAD", commit, head]);
@@ -94,7 +97,10 @@ function listGeneratedFiles(root: string): string[] {
   return listing.split("\0").filter((path) => path === recordFile || isWork(path));
 }
 
-/** The `src/` folders that hold a starter on disk, in the index and in HEAD. Whether to commit a `reset` is the learner's decision. */
+/**
+ * The `src/` folders that hold a starter on disk, in the index and in HEAD. Whether to commit a `reset` is the
+ * learner's decision.
+ */
 function listUntouchedFolders(root: string): string[] {
   const starters = listPastStarters(root);
   const committedFiles = git(root, ["ls-tree", "-r", "-z", "HEAD", "exercises"]).matchAll(/(\w+)\t([^\0]+)/g);

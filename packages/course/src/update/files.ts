@@ -45,8 +45,8 @@ export function hashFiles(files: Files): Tree {
 }
 
 /**
- * The hashes under which Git or a record may know a file: as it is, and with LF line endings. Git keeps the CRLF of a text that was committed
- * with it, and the records of version 0.2.0 and earlier have normalized binary files too.
+ * The hashes under which Git or a record may know a file: as it is, and with LF line endings. Git keeps the CRLF of a
+ * text that was committed with it, and the records of version 0.2.0 and earlier have normalized binary files too.
  */
 export function listHashes(contents: Buffer): string[] {
   const text = contents.toString("latin1");

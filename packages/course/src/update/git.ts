@@ -18,8 +18,8 @@ export function findUpstream(root: string): string | undefined {
 }
 
 /**
- * The tree of the merge base with upstream. Files that the learner has committed are left out: if upstream is the learner's fork, those
- * commits look like the course's.
+ * The tree of the merge base with upstream. Files that the learner has committed are left out: if upstream is the
+ * learner's fork, those commits look like the course's.
  */
 export function readUpstreamTree(root: string): Tree {
   const origin = findUpstream(root);
@@ -43,7 +43,10 @@ export function listLocallyCommitted(root: string, ...folders: string[]): string
   return log?.match(/[^\0]+/g) ?? [];
 }
 
-/** Each version of a starter's file in a clone's history, as its hash and its path in `src/`: `HASH exercises/ID/src/FILE`. */
+/**
+ * Each version of a starter's file in a clone's history, as its hash and its path in `src/`:
+ * `HASH exercises/ID/src/FILE`.
+ */
 export function listPastStarters(root: string): ReadonlySet<string> {
   const options = ["--raw", "--no-abbrev", "--no-renames", "--format="];
   const log = (isClone(root) && tryGit(root, "log", ...options, "--", "exercises/*/starter/*")) || "";

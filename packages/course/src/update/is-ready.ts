@@ -1,4 +1,7 @@
-/** The fast path before every command: checks whether `readyCourse` has anything to do, reading and importing as little as possible. */
+/**
+ * The fast path before every command: checks whether `readyCourse` has anything to do, reading and importing as little
+ * as possible.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";

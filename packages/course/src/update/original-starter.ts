@@ -1,4 +1,7 @@
-/** A copy of the starter from which the learner began each exercise, and how the starter has changed since: by an update, or by their own edit. */
+/**
+ * A copy of the starter from which the learner began each exercise, and how the starter has changed since: by an
+ * update, or by their own edit.
+ */
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -87,8 +90,8 @@ export function findStarterEdits(root: string, id: string): StarterEdit[] {
 }
 
 /**
- * A download of the whole repository has neither git nor a record. There, the copy stands in for them until a new version is unpacked, which
- * rewrites `exercise.json` too. An exercise that isn't strict may be the user's own.
+ * A download of the whole repository has neither git nor a record. There, the copy stands in for them until a new
+ * version is unpacked, which rewrites `exercise.json` too. An exercise that isn't strict may be the user's own.
  */
 function inferReceivedStarter(root: string, id: string): Tree[] {
   const file = originalFile(root, id);
@@ -113,7 +116,9 @@ export function describeStarterEdits(root: string, id: string): string | undefin
   ].join("\n");
 }
 
-/** Says that the starter has changed: every time if the learner has edited it, and otherwise once for each new starter. */
+/**
+ * Says that the starter has changed: every time if the learner has edited it, and otherwise once for each new starter.
+ */
 export function announceStarterChange(root: string, id: string): string | undefined {
   return describeStarterEdits(root, id) ?? announceNewStarter(root, id);
 }

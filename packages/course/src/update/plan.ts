@@ -20,8 +20,8 @@ export interface UpdateStep {
 }
 
 /**
- * Unmodified files follow the course. In a conflict the course wins, because the grader needs its version, and the learner's file is backed
- * up. `src/` is left to `starters.ts`.
+ * Unmodified files follow the course. In a conflict the course wins, because the grader needs its version, and the
+ * learner's file is backed up. `src/` is left to `starters.ts`.
  */
 export function planUpdate(versions: Versions): UpdateStep[] {
   const paths = [...new Set([...versions.next.keys(), ...versions.before.keys()])].sort();

@@ -6,9 +6,9 @@ import { findUpstream, isClone, listLocallyCommitted, readTree, tryGit } from ".
 import { hasInstalledVersion, readRecord, recordFile, settledFile } from "./record.ts";
 
 /**
- * The hashes of the starter's files according to git, and according to each record. These can differ, because a pull leaves the records
- * behind, and an update may be uncommitted. There are none for an exercise that its author is writing here, or while a new version is
- * arriving.
+ * The hashes of the starter's files according to git, and according to each record. These can differ, because a pull
+ * leaves the records behind, and an update may be uncommitted. There are none for an exercise that its author is
+ * writing here, or while a new version is arriving.
  */
 export function listReceivedStarters(root: string, id: string): Tree[] {
   if (isPackage(root)) {

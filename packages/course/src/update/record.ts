@@ -1,6 +1,6 @@
 /**
- * The record of the course's file hashes as the learner received them, from which an update tells what the learner has changed. A learner's
- * edition ships with its record.
+ * The record of the course's file hashes as the learner received them, from which an update tells what the learner has
+ * changed. A learner's edition ships with its record.
  */
 
 import { existsSync, readFileSync, statSync } from "node:fs";
@@ -24,7 +24,10 @@ export interface CourseRecord {
 
 /** The record of the version that was unpacked here, by path from the root. */
 export const recordFile = ".workbook/course.json";
-/** The record of the version that this folder was last updated to. It differs once a new archive is unpacked over the folder. */
+/**
+ * The record of the version that this folder was last updated to. It differs once a new archive is unpacked over the
+ * folder.
+ */
 export const settledFile = ".workbook/course.settled.json";
 
 export function recordText({ files, judging, version, installedAt }: CourseRecord): string {
@@ -38,7 +41,9 @@ export function writeRecord(root: string, record: CourseRecord, files = [recordF
   for (const file of files) writeAtomic(join(root, file), recordText(record));
 }
 
-/** True unless a new version has been unpacked here. Runs before every command, so it compares bytes instead of parsing. */
+/**
+ * True unless a new version has been unpacked here. Runs before every command, so it compares bytes instead of parsing.
+ */
 export function isSettled(root: string): boolean {
   const record = join(root, recordFile);
   const settledPath = join(root, settledFile);
@@ -83,7 +88,9 @@ export function hasInstalledVersion(root: string): boolean {
   return record?.version === versionOf(root) && record.installedAt === readInstallTime(root);
 }
 
-/** When npm installed the package. This distinguishes builds with the same version, such as two editions for a class. */
+/**
+ * When npm installed the package. This distinguishes builds with the same version, such as two editions for a class.
+ */
 export function readInstallTime(root: string): number {
   return statSync(join(root, "package.json")).ctimeMs;
 }

@@ -21,7 +21,10 @@ export interface MovedEdits {
   readonly unrestored: readonly string[];
 }
 
-/** Backs up the learner's edits of the starter, copies them to `src/` unless that would overwrite work, and restores the starter. */
+/**
+ * Backs up the learner's edits of the starter, copies them to `src/` unless that would overwrite work, and restores the
+ * starter.
+ */
 export function moveStarterEdits(root: string, id: string): MovedEdits {
   const starter = join(root, "exercises", id, "starter");
   const work = workFolder(root, id);

@@ -21,8 +21,8 @@ export interface StagedUpdate {
 }
 
 /**
- * Writes the new files and the steps, then renames their folder to `.workbook/update`. That rename is the commit point: from then on, any
- * command finishes the update, even if this process is killed.
+ * Writes the new files and the steps, then renames their folder to `.workbook/update`. That rename is the commit point:
+ * from then on, any command finishes the update, even if this process is killed.
  */
 export function stageUpdate(root: string, { steps, files, record, text }: StagedUpdate): void {
   const folder = join(root, ".workbook");
@@ -48,8 +48,8 @@ export function stageUpdate(root: string, { steps, files, record, text }: Staged
 }
 
 /**
- * The launcher comes first, then the `package.json` that calls it, since with those any command can finish the update. Removals come before
- * the remaining files, which may need their paths.
+ * The launcher comes first, then the `package.json` that calls it, since with those any command can finish the update.
+ * Removals come before the remaining files, which may need their paths.
  */
 function sortSteps(steps: readonly StagedStep[]): StagedStep[] {
   const rank = ({ path, next }: UpdateStep) => {

@@ -1,4 +1,7 @@
-/** The course ships no `src/` folders. Each is created from the exercise's starter, and tracks it until the learner starts the exercise. */
+/**
+ * The course ships no `src/` folders. Each is created from the exercise's starter, and tracks it until the learner
+ * starts the exercise.
+ */
 import { existsSync, lstatSync, readFileSync, rmSync } from "node:fs";
 import { join, sep } from "node:path";
 import { findTestHome } from "@workbook/compiler/internal/test-home";
@@ -11,8 +14,8 @@ import { findStarterEdits, formatOriginal, originalFile, readStarter } from "./o
 export type WasHandedOut = (path: string, hash: string) => boolean;
 
 /**
- * Earlier versions hid an unmodified starter from git with a `.gitignore` that has this heading and the starter's hashes. Git ignores files
- * by name and not by content, so that hid the learner's first edits too.
+ * Earlier versions hid an unmodified starter from git with a `.gitignore` that has this heading and the starter's
+ * hashes. Git ignores files by name and not by content, so that hid the learner's first edits too.
  */
 const markerHeading = "# The unchanged starter. The workbook removes this file when you have begun the task.\n";
 
@@ -30,9 +33,9 @@ export function isStarted(root: string, id: string): boolean {
 }
 
 /**
- * Creates missing `src/` folders, and updates unmodified ones to the current starter. In a started exercise, it only restores missing
- * starter files, which other files may import. The same goes for an exercise whose starter the learner has edited: if the edit were recorded
- * as the course's, restoring the starter would erase it from `src/` too.
+ * Creates missing `src/` folders, and updates unmodified ones to the current starter. In a started exercise, it only
+ * restores missing starter files, which other files may import. The same goes for an exercise whose starter the learner
+ * has edited: if the edit were recorded as the course's, restoring the starter would erase it from `src/` too.
  *
  * @param wasHandedOut recognizes the starters of versions that left no record
  * @returns the paths of the files that were added to started exercises
@@ -52,7 +55,10 @@ export function syncStarters(root: string, wasHandedOut?: WasHandedOut): string[
   });
 }
 
-/** For each unstarted exercise, this folder has a record of the hashes in its `src/`, by which a later version recognizes the starter. */
+/**
+ * For each unstarted exercise, this folder has a record of the hashes in its `src/`, by which a later version
+ * recognizes the starter.
+ */
 export function starterRecordsFolder(root: string): string {
   return join(findTestHome(root) ?? homeOf(root), ".workbook", "starters");
 }
@@ -89,7 +95,8 @@ function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => f
     starterTree.get(path) === hash ||
     [record, marker].some((text) => text?.includes(recordLine(path, hash))) ||
     wasHandedOut(`exercises/${id}/src/${path}`, hash);
-  // On Windows and macOS, `Shop.ts` takes the place of `shop.ts`. Elsewhere, adding the starter would hide that mistake from the grade.
+  // On Windows and macOS, `Shop.ts` takes the place of `shop.ts`. Elsewhere, adding the starter would hide that mistake
+  // from the grade.
   const lowerCasePaths = new Set([...currentTree.keys()].map((path) => path.toLowerCase()));
   const isMissing = (path: string) =>
     !lowerCasePaths.has(path.toLowerCase()) && lstatSync(join(folder, path), { throwIfNoEntry: false }) === undefined;

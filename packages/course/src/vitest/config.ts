@@ -1,4 +1,7 @@
-/** The Vitest configuration of the exercises. `vitest.config.ts` files and the UI of `npm start` all use it, and so give the same verdicts. */
+/**
+ * The Vitest configuration of the exercises. `vitest.config.ts` files and the UI of `npm start` all use it, and so give
+ * the same verdicts.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { GradeSettings } from "@workbook/grading";
@@ -31,7 +34,8 @@ export function defineExercise(id: string): ViteUserConfig {
 
 /** The configuration of the whole course: a project for each exercise, and any others. */
 export function defineCourse(others: readonly TestProjectConfiguration[] = []): ViteUserConfig {
-  // Vitest may be the first command to need `src/`. Its watcher is already on when it loads the projects, so this can't wait for them.
+  // Vitest may be the first command to need `src/`. Its watcher is already on when it loads the projects, so this can't
+  // wait for them.
   if (!isReady(root)) readyCourse(root);
   isWholeCourse = true;
 

@@ -1,4 +1,6 @@
-/** Fits a failing run into the summary that follows Vitest's report, so that it's on the screen when the command ends. */
+/**
+ * Fits a failing run into the summary that follows Vitest's report, so that it's on the screen when the command ends.
+ */
 import { basename, dirname } from "node:path";
 import { CompactRun } from "@workbook/diagram/compact";
 import type { Trace } from "@workbook/harness";
@@ -8,7 +10,10 @@ import { wrapAnsi } from "fast-wrap-ansi";
 const defaultSize = { columns: 100, rows: 35 };
 /** In a smaller space, a run says nothing, so the top of the summary scrolls away instead. */
 const minRunRows = 6;
-/** What follows the summary: Vitest's two lines in watch mode, or npm's error about a workspace's script. Both end with the cursor's row. */
+/**
+ * What follows the summary: Vitest's two lines in watch mode, or npm's error about a workspace's script. Both end with
+ * the cursor's row.
+ */
 const trailingRows = { watch: 3, workspaceScript: 8, other: 1 };
 
 /** Returns the summary's lines, with those of a run in their place. */
@@ -20,7 +25,9 @@ interface Options {
   readonly isWatching: boolean;
 }
 
-/** Draws a run in the rows that the rest of the summary leaves. If it has to leave out events, it says how to see them. */
+/**
+ * Draws a run in the rows that the rest of the summary leaves. If it has to leave out events, it says how to see them.
+ */
 export function fitSummary(summaryWith: Summary, trace: Trace, { replay, isWatching }: Options): readonly string[] {
   const columns = process.stdout.columns || defaultSize.columns;
   const rows = (process.stdout.rows || defaultSize.rows) - countTrailingRows(isWatching);

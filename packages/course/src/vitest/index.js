@@ -1,6 +1,6 @@
 /**
- * What `vitest.config.ts` files import. Vite leaves imported packages to Node.js, and Node.js 20 can't load TypeScript. So this entry is
- * JavaScript, and has the launcher build the rest.
+ * What `vitest.config.ts` files import. Vite leaves imported packages to Node.js, and Node.js 20 can't load TypeScript.
+ * So this entry is JavaScript, and has the launcher build the rest.
  */
 import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";

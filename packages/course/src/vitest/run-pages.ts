@@ -38,7 +38,9 @@ export async function serveRunPage(vitest: Vitest, request: IncomingMessage, res
 /** How long to wait for a record after the annotation that names its token. */
 const recordTimeoutMs = 5_000;
 
-/** Finds the test that has this token in the latest run. A browser can ask for its picture before the record is there. */
+/**
+ * Finds the test that has this token in the latest run. A browser can ask for its picture before the record is there.
+ */
 async function findTest(vitest: Vitest, token: string): Promise<TestCase | undefined> {
   for (const deadline = Date.now() + recordTimeoutMs; Date.now() < deadline; await setTimeout(50)) {
     const tests = vitest.state.getTestModules().flatMap(({ children }) => [...children.allTests()]);

@@ -1,4 +1,7 @@
-/** The Vite plugin that adds the workbook's parts to Vitest: the score, and in the UI the status banner and the pages of failing runs. */
+/**
+ * The Vite plugin that adds the workbook's parts to Vitest: the score, and in the UI the status banner and the pages of
+ * failing runs.
+ */
 import type { Plugin } from "vitest/config";
 import type { Vitest } from "vitest/node";
 import { findUiOrigin, runPagesPath, serveRunPage } from "./run-pages.ts";

@@ -1,4 +1,7 @@
-/** A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them after a run. */
+/**
+ * A Vitest reporter that adds up the points of each exercise, saves them with the learner's progress, and prints them
+ * after a run.
+ */
 import { basename } from "node:path";
 import { type RequirementRecord, type Target, targetIn } from "@workbook/grading";
 import { exerciseIds, readTracks } from "@workbook/grading/course";
@@ -74,7 +77,9 @@ export class Scoreboard implements Reporter {
     if (record) this.remarks.notice(record, targetIn(grade, record.exercise, record.target));
   }
 
-  /** Saves each exercise as soon as it ends, so that cancelling a long run loses only the exercises that were running. */
+  /**
+   * Saves each exercise as soon as it ends, so that cancelling a long run loses only the exercises that were running.
+   */
   onTestModuleEnd(module: TestModule): void {
     if (this.isCancelled) return;
     const version = this.versions.get(module.moduleId) ?? "";
@@ -152,7 +157,9 @@ function findExercise({ moduleId }: TestModule): string | undefined {
   return /\/exercises\/([^/]+)\/test\/[^/]+$/.exec(moduleId)?.[1];
 }
 
-/** The score of each exercise that has results in these test files. An exercise that was stopped in a search has none. */
+/**
+ * The score of each exercise that has results in these test files. An exercise that was stopped in a search has none.
+ */
 export function tallyScores(modules: readonly TestModule[]): Score[] {
   const exercises = new Set(modules.flatMap((module) => findExercise(module) ?? []));
   return [...exercises].sort().flatMap((exercise) => {

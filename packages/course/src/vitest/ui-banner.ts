@@ -1,6 +1,6 @@
 /**
- * The status banner of the Vitest UI. It shows the score, and replaces the UI's own "All tests passed", which the UI also shows for tests
- * that were skipped or have not run.
+ * The status banner of the Vitest UI. It shows the score, and replaces the UI's own "All tests passed", which the UI
+ * also shows for tests that were skipped or have not run.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { stripVTControlCharacters } from "node:util";
@@ -21,7 +21,10 @@ export interface Banner {
   readonly tone: "passed" | "failed" | "neutral";
   /** A heading, and any further lines. */
   readonly lines: readonly string[];
-  /** The run of the open test, or of the failure to fix: the URL of its picture, which is also that of its page, and its verdict. */
+  /**
+   * The run of the open test, or of the failure to fix: the URL of its picture, which is also that of its page, and its
+   * verdict.
+   */
   readonly picture?: { readonly url: string; readonly description: string } | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Changes the page of the Vitest UI on its way to the browser: it works offline, shows our diagrams first, and has the status banner. */
+/**
+ * Changes the page of the Vitest UI on its way to the browser: it works offline, shows our diagrams first, and has the
+ * status banner.
+ */
 import type { ServerResponse } from "node:http";
 import { bannerPath } from "./ui-banner.ts";
 
@@ -30,7 +33,10 @@ html:not(.dark) [role=note] * { color: #6b4e00; }
 #workbook-banner.failed { background: #ef444426; }
 </style>`;
 
-/** Keeps the banner at the top of the open report. The UI has no extension point, so the script watches its DOM and polls the server. */
+/**
+ * Keeps the banner at the top of the open report. The UI has no extension point, so the script watches its DOM and
+ * polls the server.
+ */
 const script = `<script type="module">
 const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
 const banner = create("div", { id: "workbook-banner", role: "status" });

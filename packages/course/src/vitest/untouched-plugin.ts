@@ -1,6 +1,7 @@
 /**
- * Skips an untouched exercise without starting a process for it, when Vitest runs several exercises. Loading the model checker and searching
- * up to a `todo` takes seconds per exercise, and the self-test of a strict exercise already shows that every requirement of its starter ends there.
+ * Skips an untouched exercise without starting a process for it, when Vitest runs several exercises. Loading the model
+ * checker and searching up to a `todo` takes seconds per exercise, and the self-test of a strict exercise already shows
+ * that every requirement of its starter ends there.
  */
 import { EventEmitter } from "node:events";
 import { relative, sep } from "node:path";
@@ -24,7 +25,10 @@ declare module "vitest" {
 
 const poolName = "workbook";
 
-/** The plugin for an exercise's project. It gives the project a custom pool, which is Vitest's `forks` unless the exercise is skipped. */
+/**
+ * The plugin for an exercise's project. It gives the project a custom pool, which is Vitest's `forks` unless the
+ * exercise is skipped.
+ */
 export function untouchedPlugin(exercise: string): Plugin {
   let currentRun: readonly TestSpecification[] = [];
   let wasGraded = false;

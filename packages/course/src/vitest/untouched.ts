@@ -9,7 +9,9 @@ import { isStillStarter, readWorkCode } from "../starter-code.ts";
 /** A `todo` whose question has a number, as in `todo("1a: who votes?")`. */
 const numberedTodo = /\btodo\(\s*"(\d+[a-z]?: [^"\\]*)"/g;
 
-/** The first `todo` of an untouched exercise, with its file and line; `undefined` if the exercise needs a real grade. */
+/**
+ * The first `todo` of an untouched exercise, with its file and line; `undefined` if the exercise needs a real grade.
+ */
 export function describeUntouched(exercise: string): string | undefined {
   try {
     return findFirstTodo(exercise);

@@ -1,5 +1,6 @@
 /**
- * The learner's `src/`, which follows the starter until the learner begins; and clones of versions that brought a `src/` themselves.
+ * The learner's `src/`, which follows the starter until the learner begins; and clones of versions that brought a
+ * `src/` themselves.
  *
  * @module-tag thorough
  */

@@ -182,7 +182,10 @@ function toLine(change: Change): ChangeLine {
   return { text, loss: { kind: items || after === null ? "removal" : "overwrite", field } };
 }
 
-/** The lines to print under each step of a learner's node: its changed fields, or that it stored nothing, and its timers. */
+/**
+ * The lines to print under each step of a learner's node: its changed fields, or that it stored nothing, and its
+ * timers.
+ */
 export function describeSteps(trace: Trace): ChangeLine[][] {
   const timers = describeTimers(trace);
   const ownNodes = new Set(trace.nodes.filter((node) => !isProvided(trace, node)));

@@ -1,4 +1,7 @@
-/** Finds the nodes of a violation that doesn't list them: one from a stored run, or from a property that returns a bare message. */
+/**
+ * Finds the nodes of a violation that doesn't list them: one from a stored run, or from a property that returns a bare
+ * message.
+ */
 import type { NodeId, Trace, TraceViolation } from "@workbook/harness";
 import { printable } from "../printable.ts";
 import { labelRun } from "../words/run-labels.ts";

@@ -15,7 +15,10 @@ import { isObject, labelOf } from "../words/labels.ts";
 export interface ParsedFields {
   /** Empty for an object literal. */
   readonly className: string;
-  /** A Map becomes an object, a Set a list, and `undefined` becomes null. Aliases share their value, and stateless functions are left out. */
+  /**
+   * A Map becomes an object, a Set a list, and `undefined` becomes null. Aliases share their value, and stateless
+   * functions are left out.
+   */
   readonly value: Plain;
 }
 

@@ -181,7 +181,10 @@ function leavesRecord({ effects, failure }: TraceStep): boolean {
   return failure !== undefined || effects.some(({ kind }) => recordingKinds.includes(kind));
 }
 
-/** Finds the steps that record nothing, and that repeat the input and output of an earlier step. A single repetition may be the bug, and isn't idle. */
+/**
+ * Finds the steps that record nothing, and that repeat the input and output of an earlier step. A single repetition may
+ * be the bug, and isn't idle.
+ */
 function findIdleSteps({ steps }: Trace, inputs: Inputs): boolean[] {
   const shapes = steps.map(({ choice, node, effects }, index) => {
     const sent = effects.flatMap((effect) => ("to" in effect ? [[effect.to, effect.message]] : []));

@@ -1,4 +1,7 @@
-/** A node's state after a step, as small tables: those that the label table declares for its class, or else its changing fields and its log. */
+/**
+ * A node's state after a step, as small tables: those that the label table declares for its class, or else its changing
+ * fields and its log.
+ */
 import type { NodeId, Plain, Trace, TraceStep } from "@workbook/harness";
 import { readTablesSection, type TablesByClass } from "@workbook/harness/internal";
 import { clip } from "../printable.ts";

@@ -1,7 +1,7 @@
 /**
- * Finds the nodes that are wrong in a failing run, which diagrams mark in red, and those that are stuck, which they mark in amber. The node
- * that takes the last step is often innocent: a run gets stuck long before it ends, and a node acts on what others have told it. Where the
- * run doesn't tell, no node is marked.
+ * Finds the nodes that are wrong in a failing run, which diagrams mark in red, and those that are stuck, which they
+ * mark in amber. The node that takes the last step is often innocent: a run gets stuck long before it ends, and a node
+ * acts on what others have told it. Where the run doesn't tell, no node is marked.
  */
 import type { NodeId, Trace, TracedMessage, TraceStep, TraceViolation } from "@workbook/harness";
 import { classifyMiss, givesTurn } from "@workbook/harness/internal";
@@ -19,7 +19,10 @@ export function findNodesAtFault(trace: Trace): NodeId[] {
   return suspects.filter((node) => violation.nodes?.includes(node) || !mayBeMisled(trace, node));
 }
 
-/** Whether another of the learner's nodes took part, so that this one may have acted correctly on a wrong or missing message. */
+/**
+ * Whether another of the learner's nodes took part, so that this one may have acted correctly on a wrong or missing
+ * message.
+ */
 function mayBeMisled(trace: Trace, suspect: NodeId): boolean {
   const hasActed = (id: NodeId) =>
     trace.steps.some(({ node, choice, sent }) => node === id && (sent.length > 0 || choice.kind === "deliver"));
@@ -42,7 +45,9 @@ function findSuspects(trace: Trace): NodeId[] {
   return nodes.filter((id) => suspects.includes(id) && !isProvided(trace, id));
 }
 
-/** The nodes that a violation is about. Only the message of one that lists none can name more nodes than its subjects. */
+/**
+ * The nodes that a violation is about. Only the message of one that lists none can name more nodes than its subjects.
+ */
 function listNodes(trace: Trace, violation: TraceViolation): Record<"named" | "subjects", readonly NodeId[]> {
   const listed = violation.nodes ?? violation.subjects;
   return listed ? { named: listed, subjects: listed } : findNodesInMessage(trace, violation);
@@ -54,7 +59,8 @@ export function isStuck(violation: TraceViolation): boolean {
 }
 
 /**
- * The indexes of the steps to mark: the one that violates a safety property, or the last one that each stuck node handled.
+ * The indexes of the steps to mark: the one that violates a safety property, or the last one that each stuck node
+ * handled.
  */
 export function findStepsAtFault(trace: Trace): number[] {
   const { violation, steps } = trace;
@@ -63,13 +69,19 @@ export function findStepsAtFault(trace: Trace): number[] {
   return findHandlersAtFault(trace);
 }
 
-/** Whether a step did all that could be asked of it: it forced a record and sent one answer, or it restarted with nothing to recover. */
+/**
+ * Whether a step did all that could be asked of it: it forced a record and sent one answer, or it restarted with
+ * nothing to recover.
+ */
 function looksComplete({ choice, effects, log }: TraceStep): boolean {
   if (choice.kind === "restart") return !log?.records.length;
   return choice.kind === "deliver" && effects.length === 2 && effects[0]!.kind === "force" && "to" in effects[1]!;
 }
 
-/** Whether a server has done all that it was asked to, so that what it lacks is another node's request. In a commit protocol, every node must decide. */
+/**
+ * Whether a server has done all that it was asked to, so that what it lacks is another node's request. In a commit
+ * protocol, every node must decide.
+ */
 function isNeverAsked(trace: Trace, node: NodeId): boolean {
   const { steps } = trace;
   const isCommitProtocol = steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"));
@@ -81,8 +93,8 @@ function isNeverAsked(trace: Trace, node: NodeId): boolean {
 }
 
 /**
- * The indexes of the steps whose code to cite: the last handler of each suspect. A stuck node's isn't cited if it looks complete,
- * or if the node has lost a message since, because the node may just be waiting for the next one.
+ * The indexes of the steps whose code to cite: the last handler of each suspect. A stuck node's isn't cited if it looks
+ * complete, or if the node has lost a message since, because the node may just be waiting for the next one.
  */
 export function findHandlersAtFault(trace: Trace): number[] {
   const { steps, messages, violation } = trace;
@@ -105,7 +117,9 @@ function classifyViolation(violation: TraceViolation): TraceViolation["kind"] {
   return violation.kind ?? (violation.waits ? "stuck" : classifyMiss(violation));
 }
 
-/** The nodes that violate a safety property. Of two that decide differently, either may be the wrong one, so both count. */
+/**
+ * The nodes that violate a safety property. Of two that decide differently, either may be the wrong one, so both count.
+ */
 function findOffenders(trace: Trace, violation: TraceViolation): NodeId[] {
   const { step } = violation;
   const { named, subjects } = listNodes(trace, violation);

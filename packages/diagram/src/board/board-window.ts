@@ -1,4 +1,7 @@
-/** The player's window on its board. It fits the run into the room that the page gives it, and scrolls only if that fails. */
+/**
+ * The player's window on its board. It fits the run into the room that the page gives it, and scrolls only if that
+ * fails.
+ */
 import { type BoardOptions, RunBoard } from "./board.ts";
 import { html } from "./drawings.ts";
 import type { Room } from "./folding.ts";

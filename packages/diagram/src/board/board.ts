@@ -1,4 +1,7 @@
-/** The board, an interactive space-time diagram. The past lies above the "now" line, and the possible next moves below it. */
+/**
+ * The board, an interactive space-time diagram. The past lies above the "now" line, and the possible next moves below
+ * it.
+ */
 import type { Choice } from "@workbook/harness";
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { drawCompactTexts } from "./compact-drawing.ts";
@@ -41,7 +44,10 @@ export interface BoardOptions {
   readonly noteOf?: (node: NodeAt) => string | undefined;
   /** The available height. Default: the window's. With 0, the board is as tall as its run. */
   readonly height?: () => number;
-  /** True to switch to the compact form, with a line of text for each event, where there's no room for a column of captions. */
+  /**
+   * True to switch to the compact form, with a line of text for each event, where there's no room for a column of
+   * captions.
+   */
   readonly keepsCaptions?: boolean;
   /** What the whole run must fit into, if it keeps its captions. @internal */
   readonly room?: () => Room;

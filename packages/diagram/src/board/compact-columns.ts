@@ -1,4 +1,7 @@
-/** Lays out a compact board across: the events' numbers, bare lanes under their names, the event, and what the node does. */
+/**
+ * Lays out a compact board across: the events' numbers, bare lanes under their names, the event, and what the node
+ * does.
+ */
 import type { Measure } from "./measure.ts";
 import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
 

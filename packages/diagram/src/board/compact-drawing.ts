@@ -1,4 +1,7 @@
-/** Draws the texts of the board's compact form: the nodes' names, a line for each event, the folds, and the messages in flight. */
+/**
+ * Draws the texts of the board's compact form: the nodes' names, a line for each event, the folds, and the messages in
+ * flight.
+ */
 import { itemAt } from "@workbook/harness/internal";
 import type { RowText } from "./compact-columns.ts";
 import { footHeight, nameHeight } from "./compact-scene.ts";

@@ -1,4 +1,7 @@
-/** The board's compact form, for a run that is too long or too wide for sentences: one line for each event, and arrows without labels. */
+/**
+ * The board's compact form, for a run that is too long or too wide for sentences: one line for each event, and arrows
+ * without labels.
+ */
 import { itemAt, lastOf } from "@workbook/harness/internal";
 import { createRouter, distance, interpolate } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";
@@ -120,7 +123,9 @@ function placeArrow(arrow: ArrowOnBoard, run: RunOnBoard, rows: Rows): PlacedArr
   return [{ ...arrow, key: `arrow ${arrow.key}`, route: points }];
 }
 
-/** A delivered message ends just before its mark, a lost one before its receiver's lane, and one in flight is a stub. */
+/**
+ * A delivered message ends just before its mark, a lost one before its receiver's lane, and one in flight is a stub.
+ */
 function findTip({ receiver, sender, sentIn, end }: ArrowOnBoard, from: Point, rows: Rows): Point {
   const { markAt, rowHeight, gap } = rows;
   const direction = receiver >= sender ? 1 : -1;

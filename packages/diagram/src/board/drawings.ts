@@ -1,4 +1,7 @@
-/** The board's drawing primitives: lanes, messages, marks and captions. Each returns a `Drawing`, which `Motion` animates. */
+/**
+ * The board's drawing primitives: lanes, messages, marks and captions. Each returns a `Drawing`, which `Motion`
+ * animates.
+ */
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import { distance, interpolate, pathData } from "../svg/routes.ts";
 import type { Point } from "../svg/sizes.ts";

@@ -1,4 +1,7 @@
-/** Shares a height among the rows of a compact board. If they would get too low, it folds stretches of rows that matter little. */
+/**
+ * Shares a height among the rows of a compact board. If they would get too low, it folds stretches of rows that matter
+ * little.
+ */
 import type { MarkKind } from "../layout/rows.ts";
 import type { RunOnBoard } from "./run.ts";
 
@@ -52,7 +55,10 @@ export function fitRows(run: RunOnBoard, { height, preferred }: Room, selected?:
   return { rowHeight, heights, folds };
 }
 
-/** The stretches between the rows that are never folded: the start, the end, key events, faults, a loop and the violation. */
+/**
+ * The stretches between the rows that are never folded: the start, the end, key events, faults, a loop and the
+ * violation.
+ */
 function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefined): Fold[] {
   const networkFaults = arrows.flatMap(({ end, copiedIn }) => {
     // A message to a node that is down is lost as a matter of course, and a stuck run has many.

@@ -78,7 +78,8 @@ export function createChip(
     ...wrapTo(label, room - padding, (line) => frame.measure(line, fontSize)),
   });
 
-  // It is best between its sender and its receiver. It can also reach past the sender, or go on the receiver's other side.
+  // It is best between its sender and its receiver. It can also reach past the sender, or go on the receiver's other
+  // side.
   const options = [
     wrapOn(ahead, Math.abs(x - frame.laneX(sender)) - 30),
     wrapOn(ahead, roomOn(ahead)),
@@ -159,7 +160,10 @@ function countSideButtons(moves: readonly Move[]): number {
   return others.length + (moves.some(({ cuts }) => cuts.length > 0) ? 1 : 0);
 }
 
-/** Places the moves that concern no message: timers and crashes on the node's lane, and the network's own moves at the edge. */
+/**
+ * Places the moves that concern no message: timers and crashes on the node's lane, and the network's own moves at the
+ * edge.
+ */
 export function placeAnchors(
   moves: readonly Move[],
   nodes: readonly string[],

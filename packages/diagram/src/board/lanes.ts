@@ -1,4 +1,7 @@
-/** Spreads the board's lanes so that every heading fits. If even two lines of small type aren't enough, the board scrolls sideways. */
+/**
+ * Spreads the board's lanes so that every heading fits. If even two lines of small type aren't enough, the board
+ * scrolls sideways.
+ */
 import type { Snapshot } from "../analysis/snapshots.ts";
 import type { Measure } from "./measure.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The nodes' tables under the board, as they are at the "now" line. Each cell reserves the room of the longest text that it ever holds,
- * so nothing moves while the reader steps through the run.
+ * The nodes' tables under the board, as they are at the "now" line. Each cell reserves the room of the longest text
+ * that it ever holds, so nothing moves while the reader steps through the run.
  */
 import { printable } from "../printable.ts";
 import { colourOf, createMeasure, html } from "./drawings.ts";

@@ -3,7 +3,10 @@ import type { Choice } from "@workbook/harness";
 import { html, svg } from "./drawings.ts";
 import type { Move, MoveAnchor } from "./future.ts";
 
-/** Each button has a complete accessible name. Symbols are drawn with CSS, because an accessible name must contain the visible text. */
+/**
+ * Each button has a complete accessible name. Symbols are drawn with CSS, because an accessible name must contain the
+ * visible text.
+ */
 export class MoveButtons {
   private readonly root: ShadowRoot;
   private readonly onMove: (choice: Choice) => void;

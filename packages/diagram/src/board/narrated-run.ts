@@ -1,4 +1,7 @@
-/** A run's board, plus what the player shows beside it for each row: narration, code, effects and printed lines. It is plain data. */
+/**
+ * A run's board, plus what the player shows beside it for each row: narration, code, effects and printed lines. It is
+ * plain data.
+ */
 
 import type { Trace, TraceStep } from "@workbook/harness";
 import { type FunctionCall, findFailedCall, formatDuration } from "@workbook/harness/internal";
@@ -103,7 +106,10 @@ function activeLanes({ steps }: Row, { steps: traceSteps, nodes }: Trace): numbe
   return [...new Set(lanes)].filter((lane) => lane >= 0);
 }
 
-/** Describes an effect with all its fields, as the code produced it. That includes the timers and sleeps that a board omits. */
+/**
+ * Describes an effect with all its fields, as the code produced it. That includes the timers and sleeps that a board
+ * omits.
+ */
 function describeEffect(effect: TraceStep["effects"][number]): string {
   switch (effect.kind) {
     case "setTimer":

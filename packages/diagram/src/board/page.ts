@@ -1,6 +1,6 @@
 /**
- * The script of a page with runs, bundled into `page-script.ts`. Each `template` holds the data of one run, and the element before it
- * becomes its board. Without JavaScript, that element shows a static SVG.
+ * The script of a page with runs, bundled into `page-script.ts`. Each `template` holds the data of one run, and the
+ * element before it becomes its board. Without JavaScript, that element shows a static SVG.
  */
 
 import type { NarratedRun } from "./narrated-run.ts";

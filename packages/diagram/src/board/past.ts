@@ -1,6 +1,7 @@
 /**
- * Lays out the board's rows, once for the whole run, so that nothing moves with the "now" line. Every label has a slot of its own in its
- * row, which grows to hold it, so no two can overlap. Within its slot, a label goes where it is in the way of the fewest arrows.
+ * Lays out the board's rows, once for the whole run, so that nothing moves with the "now" line. Every label has a slot
+ * of its own in its row, which grows to hold it, so no two can overlap. Within its slot, a label goes where it is in
+ * the way of the fewest arrows.
  */
 import { itemAt, lastOf, valueAt } from "@workbook/harness/internal";
 import { bendingCost, cheapest, clearance, type Segment } from "../svg/routes.ts";
@@ -236,8 +237,8 @@ function wrapSlot({ x, texts, approach = -1 }: Slot, { left, width, measure }: G
 }
 
 /**
- * A label goes below its arrow's head if it can, or else level with its point, or above. Where a reply leaves the same mark, it slides back
- * along its arrow until it fits between the two.
+ * A label goes below its arrow's head if it can, or else level with its point, or above. Where a reply leaves the same
+ * mark, it slides back along its arrow until it fits between the two.
  */
 function placeLabel(slot: PlacedSlot, arrows: readonly Segment[]): Label {
   const { row, owners, x, y, height, approach, reach = 0, wrappings } = slot;

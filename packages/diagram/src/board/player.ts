@@ -25,7 +25,11 @@ export interface PlayerOptions {
   readonly onRow?: (row: RowDetails, rows: number) => void;
   /** Called with a move that the reader makes at the line. A page that offers moves must handle it. */
   readonly onMove?: (choice: Choice, rows: number) => void;
-  /** For a page with controls of its own. The player starts as a bare board, on which a click or a key only selects a row. @internal */
+  /**
+   * For a page with controls of its own. The player starts as a bare board, on which a click or a key only selects a
+   * row.
+   * @internal
+   */
   readonly pane?: {
     /** The share of its room that the run takes, unless it needs more. */
     readonly share: number;

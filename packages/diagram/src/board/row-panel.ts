@@ -1,4 +1,7 @@
-/** The player's panel about the current row: the verdict, the narration, what changed, the code, the effects and the nodes' states. */
+/**
+ * The player's panel about the current row: the verdict, the narration, what changed, the code, the effects and the
+ * nodes' states.
+ */
 
 import type { Snapshot } from "../analysis/snapshots.ts";
 import { printable } from "../printable.ts";

@@ -1,4 +1,7 @@
-/** The board's view model of a run: lanes, captioned rows and messages. It is plain data, so that a page needs no model checker. */
+/**
+ * The board's view model of a run: lanes, captioned rows and messages. It is plain data, so that a page needs no model
+ * checker.
+ */
 
 import type { NodeId, Trace } from "@workbook/harness";
 import { firstOf, itemAt } from "@workbook/harness/internal";

@@ -1,4 +1,7 @@
-/** The board's layout. The past is drawn above the "now" line. Below it are the possible next moves, each where it would happen. */
+/**
+ * The board's layout. The past is drawn above the "now" line. Below it are the possible next moves, each where it would
+ * happen.
+ */
 import { itemAt, lastOf } from "@workbook/harness/internal";
 import { createRouter } from "../svg/routes.ts";
 import { footHeight, layOutCompactScene } from "./compact-scene.ts";

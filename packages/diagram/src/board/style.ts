@@ -1,4 +1,7 @@
-/** The board's CSS. Yellow means "now", red a violation, and amber a stuck node, and each node shares a colour with its messages. */
+/**
+ * The board's CSS. Yellow means "now", red a violation, and amber a stuck node, and each node shares a colour with its
+ * messages.
+ */
 
 const light = `--paper:#fdfdfc;--card:#fff;--ink:#172535;--soft:#546172;--line:#d5dde1;--lane:#8b99a6;--dawn:#fff0c9;--edge:#b87a00;
 --bad:#b3202c;--stuck:#7a5200;--hurt:#fbe3e1;--n0:#172535;--n1:#08726a;--n2:#6040b4;--n3:#1f5fa8;--n4:#8a3f7d;--n5:#4d6b1f;--n6:#7b4a2b;--n7:#546172`;
@@ -8,7 +11,9 @@ const dark = `--paper:#1b1b1f;--card:#17212a;--ink:#e9eef1;--soft:#a6b3bf;--line
 /** The light and dark palettes as CSS variables of a page. */
 export const colours = `:root{${light}}@media(prefers-color-scheme:dark){:root{${dark}}}`;
 
-/** Base styles of a shadow root. The host picks the palette: `theme="dark"`, or `theme="outer"` to inherit the page's. */
+/**
+ * Base styles of a shadow root. The host picks the palette: `theme="dark"`, or `theme="outer"` to inherit the page's.
+ */
 export const baseStyle = `
 :host{display:block;--now:#ffc043;--on-now:#172535;color:var(--ink);font:14px/1.4 system-ui,"Noto Sans",sans-serif;overflow-wrap:normal}
 :host(:not([theme=outer])){${light}}

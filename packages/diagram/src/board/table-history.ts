@@ -1,4 +1,7 @@
-/** The tables of each node throughout a run, as plain data. A lesson's picture embeds it, so a table is stored only when it changes. */
+/**
+ * The tables of each node throughout a run, as plain data. A lesson's picture embeds it, so a table is stored only when
+ * it changes.
+ */
 import type { NodeId, Trace } from "@workbook/harness";
 import { type StateTable, tablesAfter } from "../analysis/tables.ts";
 import type { Row } from "../layout/rows.ts";

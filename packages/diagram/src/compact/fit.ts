@@ -1,6 +1,7 @@
 /**
- * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its importance, and the
- * lines that are left go round the events that have more to say. Of the lanes and the list, the form that leaves out less is shown.
+ * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its
+ * importance, and the lines that are left go round the events that have more to say. Of the lanes and the list, the
+ * form that leaves out less is shown.
  */
 
 import type { Trace } from "@workbook/harness";
@@ -166,7 +167,10 @@ export class CompactRun {
     return events;
   }
 
-  /** If a run has more faults than lines, only the most important are shown, so that they leave room for what they cause. */
+  /**
+   * If a run has more faults than lines, only the most important are shown, so that they leave room for what they
+   * cause.
+   */
   private pickMarkedRows(count: number): RankedRow[] {
     const marked = this.ranked.filter(({ isKey }) => isKey);
     const others = marked.filter(({ isRequired }) => !isRequired);

@@ -1,4 +1,6 @@
-/** The two ways to draw an event in little room: on lanes, where an arrow and its effects share a line, or in a list. */
+/**
+ * The two ways to draw an event in little room: on lanes, where an arrow and its effects share a line, or in a list.
+ */
 import { firstOf, isNodeEventName, itemAt, lastOf } from "@workbook/harness/internal";
 import { type Arrow, duplicateNote, type Layout } from "../layout/layout.ts";
 import { clip, displayWidth } from "../printable.ts";
@@ -92,7 +94,10 @@ export function createLanesForm(canvas: Canvas): Form | undefined {
   return positions && new LanesForm(canvas, positions);
 }
 
-/** Each gap holds its lane's name. The gaps then grow for the labels, the shortest label first, for as long as there's room. */
+/**
+ * Each gap holds its lane's name. The gaps then grow for the labels, the shortest label first, for as long as there's
+ * room.
+ */
 function placeLanes({ layout, width, gutter, rows }: Canvas): number[] | undefined {
   const gaps = layout.lanes.slice(0, -1).map(({ title }) => Math.max(minGap, displayWidth(title) + 2));
   const sum = (from = 0, to = gaps.length) => gaps.slice(from, to).reduce((total, gap) => total + gap, 0);

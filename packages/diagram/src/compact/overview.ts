@@ -1,4 +1,7 @@
-/** A picture of a whole run for a given room: the usual diagram if it's still legible there, and otherwise the compact one. */
+/**
+ * A picture of a whole run for a given room: the usual diagram if it's still legible there, and otherwise the compact
+ * one.
+ */
 import type { Trace } from "@workbook/harness";
 import { element, escaped, formatCoordinate } from "../printable.ts";
 import { drawSvg } from "../svg/svg.ts";

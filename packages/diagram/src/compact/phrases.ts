@@ -1,4 +1,6 @@
-/** What an event says in a compact diagram: short phrases, of which the least important give way when lines are scarce. */
+/**
+ * What an event says in a compact diagram: short phrases, of which the least important give way when lines are scarce.
+ */
 import { itemAt, lastOf, type NonEmpty } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
 import { splitWords } from "../analysis/slice.ts";
@@ -85,7 +87,8 @@ const ellipsis = " …";
 const minCutColumns = 16;
 
 /**
- * Fills lines with whole phrases, in their order. If they don't all fit, the lightest are left out, and an ellipsis says so.
+ * Fills lines with whole phrases, in their order. If they don't all fit, the lightest are left out, and an ellipsis
+ * says so.
  *
  * @param startsLine true for a phrase that may not follow another on its line
  */

@@ -1,6 +1,6 @@
 /**
- * The abstract layout of a space-time diagram: a lane per node, a row per step, marks on the lanes, and arrows between them. The SVG, the
- * terminal text and the board are all drawn from it.
+ * The abstract layout of a space-time diagram: a lane per node, a row per step, marks on the lanes, and arrows between
+ * them. The SVG, the terminal text and the board are all drawn from it.
  */
 import {
   type Decision,

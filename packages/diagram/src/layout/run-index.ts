@@ -1,4 +1,7 @@
-/** Indexes what became of each message (delivered, lost or still in flight), and whether a node has forgotten its decision. */
+/**
+ * Indexes what became of each message (delivered, lost or still in flight), and whether a node has forgotten its
+ * decision.
+ */
 import type { Decision, NodeId, NodeStatus, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { isNodeEvent, nodeEvents } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
@@ -124,8 +127,8 @@ function mentionsDecision(record: Plain | undefined, decision: Decision): boolea
 }
 
 /**
- * True for a timer that the adversary fired while a message was still in flight. A simulation sets the same flag, but its timers fire
- * when they're due.
+ * True for a timer that the adversary fired while a message was still in flight. A simulation sets the same flag, but
+ * its timers fire when they're due.
  */
 export function firesEarly(choice: TraceStep["choice"]): boolean {
   return "early" in choice && choice.early && choice.at === undefined;

@@ -1,4 +1,7 @@
-/** What a static picture says about a run besides its events: the verdict, who is at fault, the loop, and what each step stored. */
+/**
+ * What a static picture says about a run besides its events: the verdict, who is at fault, the loop, and what each step
+ * stored.
+ */
 import type { Trace } from "@workbook/harness";
 import { findNodesAtFault, findStepsAtFault, isStuck } from "../analysis/verdict.ts";
 import type { Layout } from "../layout/layout.ts";

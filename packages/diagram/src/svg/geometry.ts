@@ -1,6 +1,7 @@
 /**
- * The pixel geometry of the SVG diagram. Rows are stacked from top to bottom, and so are the slots within a row. Each slot's text is set
- * so that it is in the way of as few arrows as possible, and the arrows are then routed around the texts.
+ * The pixel geometry of the SVG diagram. Rows are stacked from top to bottom, and so are the slots within a row. Each
+ * slot's text is set so that it is in the way of as few arrows as possible, and the arrows are then routed around the
+ * texts.
  */
 
 import { itemAt, lastOf } from "@workbook/harness/internal";
@@ -112,7 +113,10 @@ function placedLine({ text, side, distance, below }: SideLine, x: number, y: num
 
 // Setting the texts.
 
-/** A setting changes its row's height, and with it the slopes of the arrows. So the settings are chosen a few times over. */
+/**
+ * A setting changes its row's height, and with it the slopes of the arrows. So the settings are chosen a few times
+ * over.
+ */
 const passes = 3;
 /** The cost of another line of text, in the units of `bendingCost`. */
 const lineCost = 7;

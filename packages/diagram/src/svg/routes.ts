@@ -1,10 +1,12 @@
 /**
- * Keeps arrows off text, in the SVG and on the board. An arrow is straight unless a text is in its way. Then it takes the shortest
- * downward path through the visibility graph of the texts' corners.
+ * Keeps arrows off text, in the SVG and on the board. An arrow is straight unless a text is in its way. Then it takes
+ * the shortest downward path through the visibility graph of the texts' corners.
  */
 import type { Box, Point } from "./sizes.ts";
 
-/** The distance that an arrow keeps from a text. Texts that are twice as far apart leave room for arrows between them. */
+/**
+ * The distance that an arrow keeps from a text. Texts that are twice as far apart leave room for arrows between them.
+ */
 export const clearance = 4;
 
 export type Segment = readonly [from: Point, to: Point];
@@ -24,7 +26,10 @@ const bendCost = 6;
 /** A bend connects only to this many of the corners that follow it, so that routing stays fast in a long run. */
 const lookahead = 64;
 
-/** An arrow that passes more texts than this doesn't weave through them, which would be slow and hard to follow. It goes down the edge. */
+/**
+ * An arrow that passes more texts than this doesn't weave through them, which would be slow and hard to follow. It goes
+ * down the edge.
+ */
 const maxTexts = 80;
 
 /** Creates a router for arrows that stay between `left` and `right`. No text may touch the right edge. */

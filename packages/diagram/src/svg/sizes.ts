@@ -65,7 +65,10 @@ export interface LaneGrid {
 
 /** The distance from the gutter to the first lane. */
 const inset = 22;
-/** Up to this many lanes, the last one has room for text on its right. With more, it sits near the edge and its text goes on the left. */
+/**
+ * Up to this many lanes, the last one has room for text on its right. With more, it sits near the edge and its text
+ * goes on the left.
+ */
 const maxLanesWithRightText = 4;
 const rightMargin = 56;
 /** The minimum distance between lanes, if their names are short. */

@@ -1,6 +1,7 @@
 /**
- * What the rows of the SVG diagram consist of. Everything in a row has a slot of its own, below the previous one, so no two texts can
- * overlap. A slot offers several settings of its text: on either side of its point, and wrapped to several widths.
+ * What the rows of the SVG diagram consist of. Everything in a row has a slot of its own, below the previous one, so no
+ * two texts can overlap. A slot offers several settings of its text: on either side of its point, and wrapped to
+ * several widths.
  */
 
 import { itemAt, lastOf } from "@workbook/harness/internal";
@@ -90,7 +91,10 @@ export function buildSlots(layout: Layout, { notes, loop, verdict }: Annotations
   return lastOf(rows).length === 0 ? rows.slice(0, -1) : rows;
 }
 
-/** The mark that a step's note follows. The note comes before the step's last messages, so that their arrows needn't avoid it. */
+/**
+ * The mark that a step's note follows. The note comes before the step's last messages, so that their arrows needn't
+ * avoid it.
+ */
 function findNoteAnchor(marks: readonly PlacedMark[], step: number): PlacedMark | undefined {
   const own = marks.filter((mark) => mark.step === step);
   return own.findLast(({ kind }) => kind !== "send") ?? own[0];
@@ -102,7 +106,10 @@ function waitSlot({ lane, text }: WaitingNode, index: number, grid: LaneGrid): S
   return { key: slotKeys.wait(index), x, settings: settingsBeside(text, x, grid, sizes.line), margin };
 }
 
-/** 1 if an arrow points to the right. One from a node to itself is a loop on the right of its lane, so it ends pointing left. */
+/**
+ * 1 if an arrow points to the right. One from a node to itself is a loop on the right of its lane, so it ends pointing
+ * left.
+ */
 export function directionOf({ from, end }: Arrow): Side {
   return end.lane > from.lane ? 1 : -1;
 }
@@ -180,8 +187,8 @@ function slotAcross(key: string, text: string, { width }: LaneGrid): Slot {
 }
 
 /**
- * The ways to wrap a text on one side of a point, widest first. A word is split only if it fits on neither side, so a side that is too
- * narrow has none.
+ * The ways to wrap a text on one side of a point, widest first. A word is split only if it fits on neither side, so a
+ * side that is too narrow has none.
  */
 function wrapBeside(text: string, x: number, side: Side, grid: LaneGrid, isLastResort = false): string[][] {
   const room = grid.columnsBeside(x, side);

@@ -1,4 +1,7 @@
-/** Short notes on the steps of a static picture, which stand in for the board's live tables: what a step changed, found, or didn't store. */
+/**
+ * Short notes on the steps of a static picture, which stand in for the board's live tables: what a step changed, found,
+ * or didn't store.
+ */
 import type { NodeId, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { listChanges } from "../analysis/changes.ts";
 import { isProvided } from "../analysis/roles.ts";
@@ -70,7 +73,10 @@ function describeRead(
   });
 }
 
-/** The changes to a node's undeclared fields, and those to its first table unless a log record's mark already shows them. */
+/**
+ * The changes to a node's undeclared fields, and those to its first table unless a log record's mark already shows
+ * them.
+ */
 function describeChanges({ effects }: TraceStep, before: TableVersion, after: TableVersion): string[] {
   const hasRecordMark = effects.some(({ kind }) => kind === "force" || kind === "write");
   return after.tables.flatMap((table, index) => {

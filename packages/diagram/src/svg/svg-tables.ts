@@ -1,4 +1,7 @@
-/** The tables below a picture, which show the nodes' state at the end of the run. They flow from left to right, like words. */
+/**
+ * The tables below a picture, which show the nodes' state at the end of the run. They flow from left to right, like
+ * words.
+ */
 import type { NodeId, Trace } from "@workbook/harness";
 import { type StateTable, tablesAfter } from "../analysis/tables.ts";
 import { clip, displayWidth, element, escaped, printable, wrap } from "../printable.ts";

@@ -24,8 +24,8 @@ export interface SvgOptions {
   /** The colour scheme. Default: the reader's preference. */
   readonly theme?: Theme;
   /**
-   * Shows the violation's message above the diagram. Default: true. Turning it off also omits `<desc>`, because a page with its own heading
-   * narrates the run itself.
+   * Shows the violation's message above the diagram. Default: true. Turning it off also omits `<desc>`, because a page
+   * with its own heading narrates the run itself.
    */
   readonly heading?: boolean;
   /** Also embeds the run as data, so that a page can play it. */
@@ -33,8 +33,8 @@ export interface SvgOptions {
 }
 
 /**
- * Draws a trace as a self-contained SVG, with its own background and colours, and without scripts or external resources. `<title>` and
- * `<desc>` hold the narration.
+ * Draws a trace as a self-contained SVG, with its own background and colours, and without scripts or external
+ * resources. `<title>` and `<desc>` hold the narration.
  */
 export function toSvg(trace: Trace, options: SvgOptions = {}): string {
   return drawSvg(trace, options).markup;
@@ -183,7 +183,10 @@ function endOfPeriod(untilRow: number | undefined, geometry: Geometry): number {
   return untilRow === undefined ? geometry.footerTop : geometry.rowTop(untilRow) + sizes.rowTop;
 }
 
-/** A lane is solid while its node is up, and dotted while it is down or paused. It breaks off where a text runs across it. */
+/**
+ * A lane is solid while its node is up, and dotted while it is down or paused. It breaks off where a text runs across
+ * it.
+ */
 function laneLine({ idle }: Lane, index: number, geometry: Geometry): string {
   const x = geometry.laneX(index);
   const texts = geometry.textBoxes.filter((box) => box.x - 2 < x && x < box.x + box.width + 2);

@@ -17,8 +17,9 @@ const maxChangeLines = 4;
 const displacedShare = 1 / 4;
 
 /**
- * Lists the steps of a run in at most `maxLines` lines. Changes that only add data are left out first, then steps that only repeat others,
- * and then the least important ones. The violating step is always there, and every fault is either shown or counted.
+ * Lists the steps of a run in at most `maxLines` lines. Changes that only add data are left out first, then steps that
+ * only repeat others, and then the least important ones. The violating step is always there, and every fault is either
+ * shown or counted.
  */
 export function listSlice(trace: Trace, layout: Layout, width: number, maxLines: number): TextLine[] {
   const list = new StepList(trace, layout, width);
@@ -37,7 +38,9 @@ export function listSlice(trace: Trace, layout: Layout, width: number, maxLines:
   return list.draw({ ...selection, rows, changeLines });
 }
 
-/** Gives lines to the changes that remove or overwrite data, at the cost of the least important steps that have none. */
+/**
+ * Gives lines to the changes that remove or overwrite data, at the cost of the least important steps that have none.
+ */
 function makeRoomForLosses(list: StepList, selection: Selection, fits: (tried: Selection) => boolean) {
   const lossRows = rankLosses(list, selection.rows);
   const spareRows = selection.rows
@@ -63,7 +66,10 @@ function makeRoomForLosses(list: StepList, selection: Selection, fits: (tried: S
   return { rows, changeLines };
 }
 
-/** The rows that lose data. Each kind of loss comes once before any comes twice, so that a busy counter can't crowd out a rare removal. */
+/**
+ * The rows that lose data. Each kind of loss comes once before any comes twice, so that a busy counter can't crowd out
+ * a rare removal.
+ */
 function rankLosses(list: StepList, rows: readonly RankedRow[]): RankedRow[] {
   const counts = new Map<string, number>();
   const ranked = rows.flatMap((row) => {
@@ -80,7 +86,10 @@ interface Selection {
   readonly rows: readonly RankedRow[];
   /** The lines that each step may take. */
   readonly height: number;
-  /** If lines are scarce, the changes start behind a step's text, and may take this many more lines. Otherwise, all go below it. */
+  /**
+   * If lines are scarce, the changes start behind a step's text, and may take this many more lines. Otherwise, all go
+   * below it.
+   */
   readonly changeLines?: ReadonlyMap<RankedRow, number> | undefined;
 }
 
@@ -234,7 +243,8 @@ function describeGap(gap: readonly RankedRow[]): string | undefined {
 }
 
 /**
- * Fills the room behind a step's text with its changes, and then the lines below. An ellipsis stands for the changes that are left out.
+ * Fills the room behind a step's text with its changes, and then the lines below. An ellipsis stands for the changes
+ * that are left out.
  *
  * @returns the text behind the step, which may be empty, and then the lines below it
  */

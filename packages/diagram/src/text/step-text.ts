@@ -28,7 +28,10 @@ export function sortLossesFirst(changes: readonly ChangeLine[]): ChangeLine[] {
   return changes.toSorted((left, right) => rank(left) - rank(right));
 }
 
-/** The row at which one turn of a livelock's loop begins, and the words that announce it. The turn lasts until the last row. */
+/**
+ * The row at which one turn of a livelock's loop begins, and the words that announce it. The turn lasts until the last
+ * row.
+ */
 export function describeLoop({ violation }: Trace, { rows }: Layout): { fromRow: number; text: string } | undefined {
   const fromRow = rows.findIndex(({ steps }) => steps.includes(violation?.loopFrom ?? -1));
   if (fromRow < 0) return undefined;
@@ -49,8 +52,8 @@ export function formatRowNumber({ rows, violation, keyRows }: Layout, row: numbe
 const maxEssentialLines = 10;
 
 /**
- * Describes a step in about `height` lines, of which all but the first are indented. A step with too many effects loses whole ones, never a
- * part of one. Those that share a word with the violation's message go last.
+ * Describes a step in about `height` lines, of which all but the first are indented. A step with too many effects loses
+ * whole ones, never a part of one. Those that share a word with the violation's message go last.
  */
 export function describeRow(layout: Layout, row: number, columns: number, height: number): string[] {
   const parts = listParts(layout, row);

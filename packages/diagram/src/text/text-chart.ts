@@ -1,4 +1,6 @@
-/** A character canvas for the text diagram, which is drawn line by line: lanes, marks on them, and arrows between them. */
+/**
+ * A character canvas for the text diagram, which is drawn line by line: lanes, marks on them, and arrows between them.
+ */
 import { isNodeEventName, nodeEvents } from "@workbook/harness/internal";
 import type { Layout } from "../layout/layout.ts";
 import type { MarkKind } from "../layout/rows.ts";
@@ -203,12 +205,15 @@ interface TextRoom {
 const numberColumns = 7;
 const minLaneGap = 10;
 const maxLaneGap = 44;
-/** The width below which most marks would be wrapped, and a width that holds them: `├ decision commit → p1 (in flight)`. */
+/**
+ * The width below which most marks would be wrapped, and a width that holds them: `├ decision commit → p1 (in flight)`.
+ */
 const tightWidth = 28;
 const comfortableWidth = 44;
 
 /**
- * Up to this many lanes, the last one has room for text on its right. With more, only its name fits there, and its text goes on the left.
+ * Up to this many lanes, the last one has room for text on its right. With more, only its name fits there, and its text
+ * goes on the left.
  */
 const maxLanesWithRightText = 4;
 

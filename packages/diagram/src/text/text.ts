@@ -32,7 +32,10 @@ export interface TextOptions {
   readonly width?: number;
   /** Colours the text. Without it, the text is plain and carries the same information. */
   readonly paint?: Painter;
-  /** The maximum number of lines. Setting it omits the heading and the verdict, and reduces a longer run to a list of the steps that matter most. */
+  /**
+   * The maximum number of lines. Setting it omits the heading and the verdict, and reduces a longer run to a list of
+   * the steps that matter most.
+   */
   readonly atMost?: number;
   /** Whether to begin with the violation's message and the cluster's name. Default: true. */
   readonly heading?: boolean;
@@ -42,8 +45,8 @@ export interface TextOptions {
 const endingColumns = 10;
 
 /**
- * Draws a trace with a lane per node and time going down: `├ prepare → p1` where a message is sent, and an arrow where it arrives. Below
- * each step is what it changed. If the nodes don't fit the width, it lists the steps instead.
+ * Draws a trace with a lane per node and time going down: `├ prepare → p1` where a message is sent, and an arrow where
+ * it arrives. Below each step is what it changed. If the nodes don't fit the width, it lists the steps instead.
  */
 export function toText(trace: Trace, options: TextOptions = {}): string {
   const call = findFailedCall(trace);
@@ -197,7 +200,10 @@ function endsOf({ from, end }: Arrow): { from: number; to: number } {
   return { from: from.lane, to: end.lane };
 }
 
-/** Names the step that sent a message if its sender has acted since, because the arrow would otherwise seem to start at the later step. */
+/**
+ * Names the step that sent a message if its sender has acted since, because the arrow would otherwise seem to start at
+ * the later step.
+ */
 export function sentAtNote({ rows }: Layout, { from }: Arrow, index: number): string {
   const since = rows.slice(from.row + 1, index);
   if (!since.some(({ marks }) => marks.some(({ lane }) => lane === from.lane))) return "";

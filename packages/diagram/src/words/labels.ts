@@ -3,8 +3,8 @@ import type { Plain, TracedMessage } from "@workbook/harness";
 import { printable } from "../printable.ts";
 
 /**
- * A short label for plain data: its type, then its fields. A sole string field or nested message is shown without its name. Objects inside
- * a nested message are elided.
+ * A short label for plain data: its type, then its fields. A sole string field or nested message is shown without its
+ * name. Objects inside a nested message are elided.
  */
 export function labelOf(body: Plain | undefined): string {
   return isObject(body) ? formatObject(body, formatValue) : formatValue(body);

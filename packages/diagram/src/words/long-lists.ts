@@ -1,4 +1,7 @@
-/** Shortens the long lists in a label, which would push the other events off the screen. An event's details still have them whole. */
+/**
+ * Shortens the long lists in a label, which would push the other events off the screen. An event's details still have
+ * them whole.
+ */
 import type { Plain } from "@workbook/harness";
 import { isMessage, isObject, type PlainObject } from "./labels.ts";
 

@@ -73,7 +73,10 @@ function narrateRow(steps: Row["steps"], run: IndexedRun): string[] {
 /** The maximum number of verbs in one sentence. */
 const maxVerbs = 3;
 
-/** Joins the clauses that share a subject. If a sentence ends with the next one's subject, that one becomes a relative clause. */
+/**
+ * Joins the clauses that share a subject. If a sentence ends with the next one's subject, that one becomes a relative
+ * clause.
+ */
 function toSentences(clauses: readonly Clause[], trace: Trace): string[] {
   const groups: { subject: string; verbs: string[] }[] = [];
   for (const { subject, verb } of clauses) {

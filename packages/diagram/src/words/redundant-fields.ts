@@ -1,6 +1,6 @@
 /**
- * Shortens generic labels. A field is dropped if it is constant throughout the run, or repeats the sender or the receiver. Distinct messages
- * remain distinct.
+ * Shortens generic labels. A field is dropped if it is constant throughout the run, or repeats the sender or the
+ * receiver. Distinct messages remain distinct.
  */
 import type { Plain, Trace } from "@workbook/harness";
 import { isMessage, isObject, type PlainObject } from "./labels.ts";
@@ -13,7 +13,10 @@ export class FieldStatistics {
   /** The fields that have ever differed from the sender, and those that have ever differed from the receiver. */
   private readonly notSender = new Set<string>();
   private readonly notReceiver = new Set<string>();
-  /** Finds functional dependencies: the value of a fractional field for each value of a string field, keyed like `age tx=T1`. */
+  /**
+   * Finds functional dependencies: the value of a fractional field for each value of a string field, keyed like
+   * `age tx=T1`.
+   */
   private readonly fractionByField = new Map<string, number>();
   private readonly brokenDependencies = new Set<string>();
   /** The run's distinct messages, by type. */
@@ -90,7 +93,10 @@ export class FieldStatistics {
     );
   }
 
-  /** Abbreviates a message that is quoted in another message or a record, to the first field that distinguishes it within its type. */
+  /**
+   * Abbreviates a message that is quoted in another message or a record, to the first field that distinguishes it
+   * within its type.
+   */
   private abbreviateQuoted(body: PlainObject): PlainObject | undefined {
     const sameTypeMessages = isMessage(body) ? this.messages.get(body["type"]) : undefined;
     if (!sameTypeMessages?.has(JSON.stringify(body))) return undefined;
@@ -120,7 +126,9 @@ export class FieldStatistics {
   }
 }
 
-/** Moves the fields of a message's only nested object into the message: `values={rm2=prepared}` becomes `rm2=prepared`. */
+/**
+ * Moves the fields of a message's only nested object into the message: `values={rm2=prepared}` becomes `rm2=prepared`.
+ */
 function inlineSoleObject(body: Plain): Plain {
   if (!isMessage(body)) return body;
   const [[name, inner] = [], ...others] = Object.entries(body).filter(([, value]) => isObject(value));

@@ -1,6 +1,6 @@
 /**
- * Words the messages and effects of one run: by the first rule of its label table that fits, and otherwise generically. A label depends on
- * the whole run, because it leaves out what never varies, and must tell the run's values apart.
+ * Words the messages and effects of one run: by the first rule of its label table that fits, and otherwise generically.
+ * A label depends on the whole run, because it leaves out what never varies, and must tell the run's values apart.
  */
 import type { Effect, NodeId, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { itemAt, type LabelRule } from "@workbook/harness/internal";
@@ -150,7 +150,10 @@ export class RunLabels {
     return this.applyTable({ section: "violations", key: violation.property, value: violation.sentence, from });
   }
 
-  /** The text beside the mark of an effect that isn't a message: `forces prepared`. It is empty if the table hides the effect. */
+  /**
+   * The text beside the mark of an effect that isn't a message: `forces prepared`. It is empty if the table hides the
+   * effect.
+   */
   describeLocalEffect(effect: TracedEffect, node: NodeId, step: number): string {
     if (effect.kind === "decide") return `decides ${effect.decision}`;
     if (effect.kind === "compact")

@@ -1,4 +1,7 @@
-/** What a reader needs to know about a run that its arrows don't say: its scenario, its inputs, and which nodes are scripted. */
+/**
+ * What a reader needs to know about a run that its arrows don't say: its scenario, its inputs, and which nodes are
+ * scripted.
+ */
 
 import type { Plain, Trace, TracedMessage } from "@workbook/harness";
 import { findFailedCall } from "@workbook/harness/internal";
@@ -44,7 +47,9 @@ function describeScenario({ cluster: { name, params } }: Trace): string[] {
   return [clip(`${printable(name)} (${formatFields(fields, columns)})`, maxScenarioColumns)];
 }
 
-/** The inputs that the label table lists. If there are many, those that share the most words with the verdict are kept. */
+/**
+ * The inputs that the label table lists. If there are many, those that share the most words with the verdict are kept.
+ */
 function describeInputs(trace: Trace): string[] {
   const providedNodes = new Set(trace.nodes.filter((node) => isProvided(trace, node)));
   const verdictWords = new Set(splitWords(trace.violation?.sentence ?? ""));

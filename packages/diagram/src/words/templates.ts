@@ -1,6 +1,6 @@
 /**
- * The templates of a label table: `found {rows}`, `ack[ {tx}]`, `{rows: row {id}}`. The values come from a learner's code, so a template
- * whose fields are missing yields nothing instead of throwing, and every value is made printable.
+ * The templates of a label table: `found {rows}`, `ack[ {tx}]`, `{rows: row {id}}`. The values come from a learner's
+ * code, so a template whose fields are missing yields nothing instead of throwing, and every value is made printable.
  */
 import type { Plain } from "@workbook/harness";
 import { printable } from "../printable.ts";
@@ -9,7 +9,9 @@ import { isObject, labelOf } from "./labels.ts";
 /** What a template can refer to. */
 export interface Scope {
   readonly value: Plain | undefined;
-  /** Names that take precedence over the value's fields: `$to`, `$request`, and the parts that a pattern has captured. */
+  /**
+   * Names that take precedence over the value's fields: `$to`, `$request`, and the parts that a pattern has captured.
+   */
   readonly names: Readonly<Record<string, Plain | undefined>>;
 }
 
@@ -24,7 +26,9 @@ export interface Style {
 /** An optional part, or a field with an optional template for its items. */
 const placeholder = /\[([^[\]]*)\]|\{([^{}:]+)(?:: ((?:[^{}]|\{[^{}]*\})*))?\}/g;
 
-/** Fills in a template. Returns `undefined` if a field outside its optional parts is missing or is an empty collection. */
+/**
+ * Fills in a template. Returns `undefined` if a field outside its optional parts is missing or is an empty collection.
+ */
 export function fillTemplate(template: string, scope: Scope, style: Style, isOptional = false): string | undefined {
   let isComplete = true;
   const text = template.replace(placeholder, (_, optionalPart?: string, path = "", itemTemplate?: string) => {
@@ -63,7 +67,9 @@ function readField(value: Plain | undefined, key: string): Plain | undefined {
 /** A longer string matches no pattern, because backtracking over it could take long. */
 const maxMatchedLength = 400;
 
-/** Checks a rule's conditions. Returns the scope with the parts that they capture, or `undefined` if one doesn't hold. */
+/**
+ * Checks a rule's conditions. Returns the scope with the parts that they capture, or `undefined` if one doesn't hold.
+ */
 export function matchConditions(conditions: Readonly<Record<string, Plain>>, scope: Scope): Scope | undefined {
   let { names } = scope;
   for (const [path, expected] of Object.entries(conditions)) {

@@ -59,7 +59,10 @@ export const partitioned = (): Promise<Trace> =>
     { name, params: { votes: ["yes", "yes"] } },
   );
 
-/** Everything happens to a participant that the harness's table lets happen to a node which is up. Then it comes back each time. */
+/**
+ * Everything happens to a participant that the harness's table lets happen to a node which is up. Then it comes back
+ * each time.
+ */
 export const troubled = (): Promise<Trace> => {
   const at = (status: NodeStatus) => eventsAt("p1", status, new LocalState(0, []));
   const choices = at("up").flatMap((event) => {
@@ -127,7 +130,9 @@ export const forgetless = (): Promise<Trace> =>
     network: "forgetless",
   });
 
-/** A node that sleeps, writes to itself, replaces its log and crashes with unforced records; one that dies at its start. */
+/**
+ * A node that sleeps, writes to itself, replaces its log and crashes with unforced records; one that dies at its start.
+ */
 export const loners = (): Promise<Trace> =>
   record(
     { night: (ctx) => new Night(ctx), stillborn: (ctx) => new Stillborn(ctx) },

@@ -1,8 +1,8 @@
 /**
- * Determinism audits, which make it safe to memoize transitions and to merge local states. Each new transition is executed a second time in
- * freshly evaluated modules. If two histories lead to the same local state, the node must also respond to every input the same way after
- * both. A node that disagrees with itself after the same history is nondeterministic; one that disagrees only after the other history has
- * state outside its fields.
+ * Determinism audits, which make it safe to memoize transitions and to merge local states. Each new transition is
+ * executed a second time in freshly evaluated modules. If two histories lead to the same local state, the node must
+ * also respond to every input the same way after both. A node that disagrees with itself after the same history is
+ * nondeterministic; one that disagrees only after the other history has state outside its fields.
  */
 import type { Cluster, Executor, Input, NodeId, StepRequest, StepResult } from "@workbook/harness";
 import { mayHoldOpaqueFunction, resultsEqual } from "@workbook/harness/internal";
@@ -13,7 +13,10 @@ const maxReplacements = 3;
 /** The same limit if a field holds a function, which can hide a counter that shows only after many inputs. */
 const maxReplacementsWithFunctions = 12;
 
-/** Thrown when a node behaves differently after two merged histories. The search restarts without merging that node's histories. */
+/**
+ * Thrown when a node behaves differently after two merged histories. The search restarts without merging that node's
+ * histories.
+ */
 export class UnsoundMerge extends Error {
   readonly node: number;
 
@@ -26,12 +29,15 @@ export class UnsoundMerge extends Error {
 /** Thrown when a node first reads the clock in a state that stands for several times. */
 export class MergedTimes extends UnsoundMerge {}
 
-/** Thrown when a memoized transition that the search has used turns out to be nondeterministic. The search reruns with the corrected one. */
+/**
+ * Thrown when a memoized transition that the search has used turns out to be nondeterministic. The search reruns with
+ * the corrected one.
+ */
 export class MemoInvalidated extends Error {}
 
 /**
- * An executor that drops the parts of a node's state that static analysis found irrelevant. If an audit shows that they do matter, the
- * node's full state is used from then on.
+ * An executor that drops the parts of a node's state that static analysis found irrelevant. If an audit shows that they
+ * do matter, the node's full state is used from then on.
  */
 export class EffectiveState implements Executor {
   private readonly nodes: readonly NodeId[];
@@ -118,7 +124,10 @@ export class Auditor {
     return audits;
   }
 
-  /** Prefers longer histories, which can hide more state. Between equally long ones, the choice is arbitrary but deterministic. */
+  /**
+   * Prefers longer histories, which can hide more state. Between equally long ones, the choice is arbitrary but
+   * deterministic.
+   */
   private isWorthReplacing({ replacements, number, reported }: Local, extraLength: number): boolean {
     const limit = mayHoldOpaqueFunction(reported.fields) ? maxReplacementsWithFunctions : maxReplacements;
     if (replacements >= limit) return false;
@@ -153,8 +162,8 @@ export async function diagnoseDisagreement(
 }
 
 /**
- * Runs a search until no audit fails. If a node turns out to hide state, a new attempt begins. If a transition turns out to be
- * nondeterministic, the same attempt reruns with the corrected one.
+ * Runs a search until no audit fails. If a node turns out to hide state, a new attempt begins. If a transition turns
+ * out to be nondeterministic, the same attempt reruns with the corrected one.
  *
  * @param unmergeable the nodes known to hide state; those that are found here are added
  * @param begin makes a new attempt

@@ -1,4 +1,6 @@
-/** Turns the path that a search found into a counterexample, by replaying its moves in the harness's reference model. */
+/**
+ * Turns the path that a search found into a counterexample, by replaying its moves in the harness's reference model.
+ */
 
 import {
   type Choice,
@@ -32,8 +34,8 @@ export interface Evidence {
 /**
  * Performs the moves in a {@link Run} of the harness, whose trace is the counterexample.
  *
- * @throws UnsoundMerge if a node behaves differently from what the search predicted: the search has merged two histories that this node
- * tells apart, so its findings may be wrong
+ * @throws UnsoundMerge if a node behaves differently from what the search predicted: the search has merged two
+ * histories that this node tells apart, so its findings may be wrong
  */
 export async function buildCounterexample(
   cluster: Cluster,

@@ -1,4 +1,7 @@
-/** Interning (hash consing): equal local states, messages and inputs get the same small integer, so the search works on integers alone. */
+/**
+ * Interning (hash consing): equal local states, messages and inputs get the same small integer, so the search works on
+ * integers alone.
+ */
 
 import {
   type CallId,
@@ -150,8 +153,8 @@ export class MessageTable {
   }
 }
 
-// Local states. A node is deterministic, so its state is a function of its inputs. Each local state keeps an input history, which is
-// replayed to restore it.
+// Local states. A node is deterministic, so its state is a function of its inputs. Each local state keeps an input
+// history, which is replayed to restore it.
 
 /** An incarnation's inputs as a persistent linked list, newest first. */
 export interface History {

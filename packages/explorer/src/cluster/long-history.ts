@@ -1,4 +1,7 @@
-/** Diagnoses state explosion: when a search reaches its bound, the longest input history of a node shows what keeps making its states new. */
+/**
+ * Diagnoses state explosion: when a search reaches its bound, the longest input history of a node shows what keeps
+ * making its states new.
+ */
 import type { Effect, Executor, Input, NodeId, Plain } from "@workbook/harness";
 import { listLiveVariables, parseState, printState, type StateTree } from "@workbook/harness/internal";
 import type { ClusterSystem } from "./cluster-system.ts";

@@ -1,6 +1,6 @@
 /**
- * Runtime monitors. Each is a fold over observed events, with interned states. Its transitions and verdicts are memoized per pair of state
- * and event list.
+ * Runtime monitors. Each is a fold over observed events, with interned states. Its transitions and verdicts are
+ * memoized per pair of state and event list.
  */
 
 import {

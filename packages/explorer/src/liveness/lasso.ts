@@ -1,6 +1,6 @@
 /**
- * What follows the stem of a liveness counterexample. The stem ends as soon as the goal is lost, but the faulty step often comes later, so
- * the run goes on without faults until it ends, or until it has made one fair turn of a loop.
+ * What follows the stem of a liveness counterexample. The stem ends as soon as the goal is lost, but the faulty step
+ * often comes later, so the run goes on without faults until it ends, or until it has made one fair turn of a loop.
  */
 import type { Continuation } from "../search/findings.ts";
 import { actionOf, classifyMove, Kind, type Move, MoveClass } from "../search/move.ts";
@@ -25,7 +25,9 @@ export interface FairComponent {
   readonly entry: number;
 }
 
-/** One fair turn through a component. The search must not use symmetry, which would rename the actions along the way. */
+/**
+ * One fair turn through a component. The search must not use symmetry, which would rename the actions along the way.
+ */
 export async function turnOnce(search: Search, from: StateVector, component: FairComponent): Promise<Continuation> {
   const moves: Move[] = [];
   let vector = from;
@@ -41,8 +43,8 @@ export async function turnOnce(search: Search, from: StateVector, component: Fai
 }
 
 /**
- * The actions of a closed walk that takes every action which is enabled somewhere on it. The shortest such walk is hard to find, so this
- * one greedily heads for the nearest action that it still owes.
+ * The actions of a closed walk that takes every action which is enabled somewhere on it. The shortest such walk is hard
+ * to find, so this one greedily heads for the nearest action that it still owes.
  */
 function planTurn(component: FairComponent): number[] {
   const { outgoing, entry } = component;
@@ -94,8 +96,8 @@ function listEdges(outgoing: Adjacency, state: number): number[] {
 }
 
 /**
- * Continues from a dead end under a fair scheduler, which always takes the action that has waited longest. It follows state vectors and not
- * the graph, so it also works under symmetry.
+ * Continues from a dead end under a fair scheduler, which always takes the action that has waited longest. It follows
+ * state vectors and not the graph, so it also works under symmetry.
  */
 export async function continueFairly(search: Search, from: StateVector): Promise<Continuation> {
   const moves: Move[] = [];

@@ -1,11 +1,11 @@
 /**
  * Liveness checks on the complete state graph, assuming that faults eventually stop.
  *
- * `possible` (AG EF goal) is backward reachability from the goal states. `eventually` looks for a deadlock outside the goal, or for a lasso
- * that ends in a fair SCC outside it.
+ * `possible` (AG EF goal) is backward reachability from the goal states. `eventually` looks for a deadlock outside the
+ * goal, or for a lasso that ends in a fair SCC outside it.
  *
- * A node is blocked in a state if it's up and undecided, and no continuation lets it decide without a further crash, loss, restart or heal.
- * Continuations may use early timeouts within the budget, because those aren't network faults.
+ * A node is blocked in a state if it's up and undecided, and no continuation lets it decide without a further crash,
+ * loss, restart or heal. Continuations may use early timeouts within the budget, because those aren't network faults.
  */
 
 import {
@@ -27,7 +27,9 @@ import type { Search } from "../search/search.ts";
 import { continueFairly, turnOnce } from "./lasso.ts";
 import { findFairComponents } from "./scc.ts";
 
-/** The closest state that violates a liveness property, and the closest one in which nodes are blocked with permission. */
+/**
+ * The closest state that violates a liveness property, and the closest one in which nodes are blocked with permission.
+ */
 export interface LivenessResult {
   readonly site?: (ViolationSite & Partial<BlockedState>) | undefined;
   readonly permitted?: BlockedState | undefined;
@@ -168,7 +170,9 @@ export interface BlockedState extends ViolationSite {
   readonly waits: NonNullable<TraceViolation["waits"]>;
 }
 
-/** Finds the nearest states with a blocked node: one where blocking is forbidden, and one where `mayBlock` permits it. */
+/**
+ * Finds the nearest states with a blocked node: one where blocking is forbidden, and one where `mayBlock` permits it.
+ */
 function checkBlocking(search: Search, monitors: Monitors, options: BlockingOptions): LivenessResult {
   const viewAt = createViewReader(search, monitors);
   const incoming = search.graph.incoming(search.table.size, MoveClass.progress, MoveClass.early);
@@ -203,8 +207,8 @@ function checkBlocking(search: Search, monitors: Monitors, options: BlockingOpti
 }
 
 /**
- * The nearest blocked state in which the blocked nodes have received every message. Before that, a node may already be doomed to block
- * before it has even voted, and a reader would not see why.
+ * The nearest blocked state in which the blocked nodes have received every message. Before that, a node may already be
+ * doomed to block before it has even voted, and a reader would not see why.
  */
 function findNearestQuiescent(
   search: Search,

@@ -1,11 +1,14 @@
-/** Fair cycle detection: the strongly connected components (SCCs) in which a strongly fair run can stay forever. [Tarjan72] */
+/**
+ * Fair cycle detection: the strongly connected components (SCCs) in which a strongly fair run can stay forever.
+ * [Tarjan72]
+ */
 import type { Adjacency } from "./graph.ts";
 
 const unvisited = -1;
 
 /**
- * Tarjan's algorithm, iterative because paths can be as long as the graph is deep. Each state belongs to a part, and no component crosses
- * parts. The arrays are allocated once, so each run takes time proportional to its own states.
+ * Tarjan's algorithm, iterative because paths can be as long as the graph is deep. Each state belongs to a part, and no
+ * component crosses parts. The arrays are allocated once, so each run takes time proportional to its own states.
  */
 class Tarjan {
   private components: number[][] = [];
@@ -28,7 +31,10 @@ class Tarjan {
     this.onStack = new Uint8Array(parts.length);
   }
 
-  /** Finds the components of these states, which must make up whole parts. Leaves out components without a transition inside. */
+  /**
+   * Finds the components of these states, which must make up whole parts. Leaves out components without a transition
+   * inside.
+   */
   run(states: readonly number[]): number[][] {
     this.components = [];
     for (const state of states) this.index[state] = unvisited;
@@ -85,8 +91,9 @@ class Tarjan {
 }
 
 /**
- * Returns the SCCs in which a run can stay forever under strong fairness, where an action that is enabled infinitely often must be taken
- * infinitely often. If an action only ever leaves a component, the states that enable it are removed, and the rest is decomposed again.
+ * Returns the SCCs in which a run can stay forever under strong fairness, where an action that is enabled infinitely
+ * often must be taken infinitely often. If an action only ever leaves a component, the states that enable it are
+ * removed, and the rest is decomposed again.
  */
 export function findFairComponents(adjacency: Adjacency, isIncluded: Uint8Array): number[][] {
   const onCycle = trimAcyclic(adjacency, isIncluded);
@@ -115,8 +122,8 @@ export function findFairComponents(adjacency: Adjacency, isIncluded: Uint8Array)
 }
 
 /**
- * Trims the graph to the states that may lie on a cycle. Usually none is left: most transitions lead to a higher-numbered state, so one
- * backward pass removes them all, much faster than Tarjan's algorithm would.
+ * Trims the graph to the states that may lie on a cycle. Usually none is left: most transitions lead to a
+ * higher-numbered state, so one backward pass removes them all, much faster than Tarjan's algorithm would.
  */
 function trimAcyclic(adjacency: Adjacency, isIncluded: Uint8Array): number[] {
   const isCandidate = isIncluded.slice();

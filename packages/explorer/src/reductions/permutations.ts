@@ -55,7 +55,9 @@ function swap(permutation: Permutation, left: number, right: number): Permutatio
   });
 }
 
-/** Shrinks the groups until there are few enough permutations. A subgroup is still sound: it just merges fewer states. */
+/**
+ * Shrinks the groups until there are few enough permutations. A subgroup is still sound: it just merges fewer states.
+ */
 function limitGroupSize(groups: readonly (readonly number[])[]): (readonly number[])[] {
   const subgroups = groups.map((group) => [...group]);
   const countPermutations = () => subgroups.reduce((product, { length }) => product * factorial(length), 1);

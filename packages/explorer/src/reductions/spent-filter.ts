@@ -35,8 +35,9 @@ export class SpentFilter {
 }
 
 /**
- * Writes successors without spent messages. It's a subclass, because a branch in the inner loop would slow down all other searches. Vectors
- * are filtered before they are compared, so that resending a spent message doesn't count as a change.
+ * Writes successors without spent messages. It's a subclass, because a branch in the inner loop would slow down all
+ * other searches. Vectors are filtered before they are compared, so that resending a spent message doesn't count as a
+ * change.
  */
 export class FilteringWriter extends SuccessorWriter {
   private readonly spentFilter: SpentFilter;

@@ -1,10 +1,10 @@
 /**
- * A state-space reduction for forgetless networks, similar to dead-variable elimination. A message is spent if its receiver will never
- * react to it again, whatever else happens.
+ * A state-space reduction for forgetless networks, similar to dead-variable elimination. A message is spent if its
+ * receiver will never react to it again, whatever else happens.
  *
- * Dropping spent messages is sound: every run with one is also possible without it, with the same faults or fewer. The analysis assumes
- * nothing about the nodes' code. It's a dataflow analysis on each receiver's graph of local states, which executes any delivery that isn't
- * memoized yet.
+ * Dropping spent messages is sound: every run with one is also possible without it, with the same faults or fewer. The
+ * analysis assumes nothing about the nodes' code. It's a dataflow analysis on each receiver's graph of local states,
+ * which executes any delivery that isn't memoized yet.
  */
 import type { NodeStatus } from "@workbook/harness";
 import type { ClusterSystem } from "../cluster/cluster-system.ts";
@@ -14,7 +14,10 @@ import type { Search } from "../search/search.ts";
 import type { Reaction } from "../search/system.ts";
 import { MessageSets, SpentFilter, type SpentPair } from "./spent-filter.ts";
 
-/** The maximum number of deliveries to probe per round. Executions are limited, and few are missing after a large search. */
+/**
+ * The maximum number of deliveries to probe per round. Executions are limited, and few are missing after a large
+ * search.
+ */
 const maxProbes = 2_000;
 /** The maximum number of probing rounds. Each can lead receivers into new local states that no real run reaches. */
 const maxRounds = 8;
@@ -54,7 +57,8 @@ export class SpentMessages {
   }
 
   /**
-   * Computes the live messages for each local state of a receiver. Any other message that may have been sent to it is spent.
+   * Computes the live messages for each local state of a receiver. Any other message that may have been sent to it is
+   * spent.
    *
    * @returns `undefined` if there are too many messages, or too many deliveries to probe
    */
@@ -138,7 +142,10 @@ export class SpentMessages {
   }
 }
 
-/** The maximum number of reduced searches. One can reveal that a message wasn't spent after all, and the next one then keeps it. */
+/**
+ * The maximum number of reduced searches. One can reveal that a message wasn't spent after all, and the next one then
+ * keeps it.
+ */
 const maxTries = 3;
 
 /**

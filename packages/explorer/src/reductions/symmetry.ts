@@ -1,9 +1,10 @@
 /**
- * Symmetry reduction: states that differ only by a permutation of interchangeable processes are stored once, in canonical form. [ID96]
+ * Symmetry reduction: states that differ only by a permutation of interchangeable processes are stored once, in
+ * canonical form. [ID96]
  *
- * The symmetry is verified on the fly rather than trusted. For each new transition, the interchangeable processes take the same step with
- * names swapped, and their reactions must match up to that renaming. The image of a local state is the one that the renamed history leads
- * to, so nothing is assumed about its fields.
+ * The symmetry is verified on the fly rather than trusted. For each new transition, the interchangeable processes take
+ * the same step with names swapped, and their reactions must match up to that renaming. The image of a local state is
+ * the one that the renamed history leads to, so nothing is assumed about its fields.
  */
 import type { Budget, Cluster, Conditions, Goal } from "@workbook/harness";
 import type { Monitors } from "../cluster/monitors.ts";
@@ -223,7 +224,9 @@ export interface SymmetryReduction {
   readonly monitors: MonitorSymmetry;
 }
 
-/** Groups of two or more nodes that the cluster declares interchangeable. A node with a budget of its own is in none. */
+/**
+ * Groups of two or more nodes that the cluster declares interchangeable. A node with a budget of its own is in none.
+ */
 export function interchangeableNodes({ interchangeable = [], nodes }: Cluster, { faults }: Conditions): number[][] {
   const ids = Object.keys(nodes);
   const budgets: Budget[] = Object.values({ ...faults });
@@ -262,8 +265,8 @@ export function createSymmetry(
   return { processes: new Symmetry(system, permutations, monitorSymmetry, canCrashMidStep), monitors: monitorSymmetry };
 }
 
-// Symmetry of monitors. Each new step is repeated under every transposition. The repeated step must lead to the image of the next state,
-// and break the same property.
+// Symmetry of monitors. Each new step is repeated under every transposition. The repeated step must lead to the image
+// of the next state, and break the same property.
 
 /** One monitor's states and the lists of events that it sees. */
 interface MonitorImages {
@@ -300,7 +303,10 @@ class MonitorSymmetry {
     return this.images[monitorIndex]!.states;
   }
 
-  /** Records that a transposition swaps two lists of a monitor's events. Returns false if that contradicts a known image. */
+  /**
+   * Records that a transposition swaps two lists of a monitor's events. Returns false if that contradicts a known
+   * image.
+   */
   bindEventLists(generator: number, monitorIndex: number, list: number, image: number): boolean {
     return this.images[monitorIndex]!.lists.bind(generator, list, image);
   }
@@ -375,7 +381,10 @@ export class Canonicalizer {
     return this.best;
   }
 
-  /** Returns whether a process has yet to start. Processes start in a fixed order, so none are permuted until all have started. */
+  /**
+   * Returns whether a process has yet to start. Processes start in a fixed order, so none are permuted until all have
+   * started.
+   */
   private isStarting(words: Int32Array): boolean {
     for (let process = 0; process < this.layout.processes; process++) {
       if (this.system.status(words[process]!) === "waiting") return true;
@@ -383,7 +392,10 @@ export class Canonicalizer {
     return false;
   }
 
-  /** Computes one image of the vector, and returns whether it's smaller than the best so far. Exits early once it's larger. */
+  /**
+   * Computes one image of the vector, and returns whether it's smaller than the best so far. Exits early once it's
+   * larger.
+   */
   private tryPermutation(element: number, words: Int32Array, length: number): boolean {
     const { processes, layout, best, candidate } = this;
     const { inverse } = processes.permutations.elements[element]!;

@@ -1,6 +1,7 @@
 /**
- * The memo table of transitions, compiled to integers. Each outcome is a short program in one typed array: the next local state, the
- * messages sent, the calls ended, and the events that monitors see. The search's inner loop interprets these programs without allocating.
+ * The memo table of transitions, compiled to integers. Each outcome is a short program in one typed array: the next
+ * local state, the messages sent, the calls ended, and the events that monitors see. The search's inner loop interprets
+ * these programs without allocating.
  */
 import type { NodeStatus } from "@workbook/harness";
 import { nodeStatuses } from "@workbook/harness/internal";
@@ -20,11 +21,17 @@ export const statuses = Object.fromEntries(nodeStatuses.map((status, index) => [
 
 /** The words at the beginning of a reaction's program; its outcomes follow, those without a crash first. */
 export const reactionWords = { isNoOp: 0, completeCount: 1, totalCount: 2, outcomes: 3 } as const;
-/** The words at the beginning of an outcome's program. Sent messages, ended calls and observed events follow, each with a count. */
+/**
+ * The words at the beginning of an outcome's program. Sent messages, ended calls and observed events follow, each with
+ * a count.
+ */
 export const outcomeWords = { local: 0, number: 1, kind: 2, sends: 3 } as const;
 export const outcomeKinds = { plain: 0, crash: 1, failure: 2, todo: 3 } as const;
 
-/** The kinds of inputs. An input is encoded as `id * inputKinds + kind`, where `id` is that of a message, timer or event. */
+/**
+ * The kinds of inputs. An input is encoded as `id * inputKinds + kind`, where `id` is that of a message, timer or
+ * event.
+ */
 const inputs = { start: 0, applyEvent: 1, deliver: 2, expire: 3 } as const;
 const inputKinds = 4;
 
@@ -154,8 +161,8 @@ function isIdle(before: number, { local, sends, ends, eventLists, failure, todo 
   return local === before && hasNoEffects && !failure && todo === undefined;
 }
 
-// No-op deliveries, as one bitset of messages per local state of the receiver. On a forgetless network, most deliveries are no-ops, and the
-// search skips 32 of them at a time.
+// No-op deliveries, as one bitset of messages per local state of the receiver. On a forgetless network, most deliveries
+// are no-ops, and the search skips 32 of them at a time.
 
 /** Indexed by the word of the bitset, then by local state. */
 type Bits = Int32Array[];
@@ -184,7 +191,9 @@ export class NoOpDeliveries {
   }
 }
 
-/** ORs the bits of all processes. A message has one receiver, so its bit is set only for local states of that process. */
+/**
+ * ORs the bits of all processes. A message has one receiver, so its bit is set only for local states of that process.
+ */
 function unionBits(bits: Int32Array | undefined, locals: Int32Array, processes: number): number {
   if (!bits) return 0;
   let union = 0;

@@ -1,4 +1,6 @@
-/** What a search finds besides states: transition counts, `todo`s, the closest violation and the closest terminal state. */
+/**
+ * What a search finds besides states: transition counts, `todo`s, the closest violation and the closest terminal state.
+ */
 
 import type { Run, TraceViolation } from "@workbook/harness";
 import type { PropertyFailure } from "@workbook/harness/internal";

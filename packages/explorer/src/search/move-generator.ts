@@ -14,8 +14,8 @@ const { waiting, up, paused } = statuses;
 const noMessages: readonly number[] = [];
 
 /**
- * Enumerates moves, in an order that depends on the state alone. Its loops are indexed, because V8 allocates iterators until it has
- * optimized the loop.
+ * Enumerates moves, in an order that depends on the state alone. Its loops are indexed, because V8 allocates iterators
+ * until it has optimized the loop.
  */
 export class MoveGenerator {
   readonly writer: SuccessorWriter;
@@ -30,7 +30,10 @@ export class MoveGenerator {
   private readonly eventsAt: readonly (readonly PossibleEvent[])[];
   private from!: StateVector;
   private into!: Successors;
-  /** Distinct messages in flight, in order. On a forgetless network, perhaps only those whose delivery can change something. */
+  /**
+   * Distinct messages in flight, in order. On a forgetless network, perhaps only those whose delivery can change
+   * something.
+   */
   private messages = new Int32Array(64);
   private messageCount = 0;
   /** The messages to processes that are down, including duplicates. They aren't among `messages`. */
@@ -127,7 +130,10 @@ export class MoveGenerator {
     return count;
   }
 
-  /** Delivers each message that can arrive. Returns whether there is one; on a forgetless network, one whose delivery changes something. */
+  /**
+   * Delivers each message that can arrive. Returns whether there is one; on a forgetless network, one whose delivery
+   * changes something.
+   */
   private emitDeliveries(): boolean {
     const { system, writer, messages, messageCount } = this;
     const { reactions } = writer;
@@ -211,7 +217,10 @@ export class MoveGenerator {
       this.writer.refund = early ? Refund.early : Refund.overdue;
   }
 
-  /** If a timer fires on time, the held messages have already reached their crashed receiver and are lost. An early one overtakes them. */
+  /**
+   * If a timer fires on time, the held messages have already reached their crashed receiver and are lost. An early one
+   * overtakes them.
+   */
   private expireAroundHeld(process: number, timer: number, reaction: number, slot: number): void {
     const { writer } = this;
     writer.lostMessages = this.heldMessages;
@@ -227,7 +236,10 @@ export class MoveGenerator {
     writer.refund = Refund.none;
   }
 
-  /** The budget slot to charge for a timer that expires now. During and after a pause, some timers can expire without being early. */
+  /**
+   * The budget slot to charge for a timer that expires now. During and after a pause, some timers can expire without
+   * being early.
+   */
   private slotOfTimers(process: number, isQuiet: boolean): number {
     const { budgets, writer } = this;
     if (isQuiet && (this.isForgetless || this.messageCount === 0)) return unbounded;
@@ -335,7 +347,10 @@ export class MoveGenerator {
     writer.lostMessages = noMessages;
   }
 
-  /** A pause makes the next timers of its process overdue. Between pauses, the slot of their timeouts is full, so that equal states merge. */
+  /**
+   * A pause makes the next timers of its process overdue. Between pauses, the slot of their timeouts is full, so that
+   * equal states merge.
+   */
   private pauseOrResume(kind: number, process: number, slot: number, isPause: boolean): void {
     const { writer, budgets, layout } = this;
     const { reactions } = writer;
@@ -357,7 +372,10 @@ export class MoveGenerator {
     writer.emit(kind, process, 0, false, slot, failure);
   }
 
-  /** Heals a partition, or tries each way to split the cluster. The first process stays on side 0, so that no split is listed twice. */
+  /**
+   * Heals a partition, or tries each way to split the cluster. The first process stays on side 0, so that no split is
+   * listed twice.
+   */
   private emitPartitions(): void {
     const { layout, budgets, writer } = this;
     if (this.from.words[layout.partition] !== 0) {

@@ -44,7 +44,9 @@ export interface Move {
 /** How the liveness checks classify moves: normal progress, an early timeout, a repair, or a fault. */
 export const MoveClass = { progress: 0, early: 1, repair: 2, fault: 3 } as const;
 
-/** The class of each kind of move, unless it's early. A move with a budget is a fault, or a repair if it costs nothing. */
+/**
+ * The class of each kind of move, unless it's early. A move with a budget is a fault, or a repair if it costs nothing.
+ */
 const moveClasses = kinds.map((kind) => {
   if (kind === "heal") return MoveClass.repair;
   const budget = budgetOfChoice(kind);
@@ -78,8 +80,8 @@ export interface PossibleEvent {
 }
 
 /**
- * The events that the budgets allow, indexed by the status in which they are enabled. Starts are excluded, because they come
- * before any other move.
+ * The events that the budgets allow, indexed by the status in which they are enabled. Starts are excluded, because they
+ * come before any other move.
  */
 export function eventsByStatus(budgets: Budgets): PossibleEvent[][] {
   const { start: _, ...others } = nodeEvents;

@@ -1,10 +1,11 @@
 /**
  * Iterative deepening on the length of a pause, with a cutoff.
  *
- * A pause may last as long as the other nodes keep going. But a node that retries then piles up messages for the paused one, so that one
- * search would never end. Instead, each search bounds the timeouts in a pause, and the next one doubles the bound. That ends when no pause
- * reaches the bound, or when twice as long a pause leads to nothing new, apart from more copies of the same messages and the ids of calls.
- * A node that counts its timeouts, or the copies, is in a new state after each, so the search goes on until it has finished counting.
+ * A pause may last as long as the other nodes keep going. But a node that retries then piles up messages for the paused
+ * one, so that one search would never end. Instead, each search bounds the timeouts in a pause, and the next one
+ * doubles the bound. That ends when no pause reaches the bound, or when twice as long a pause leads to nothing new,
+ * apart from more copies of the same messages and the ids of calls. A node that counts its timeouts, or the copies, is
+ * in a new state after each, so the search goes on until it has finished counting.
  */
 import { type Conditions, canonical, describeConditions, type Plain } from "@workbook/harness";
 import type { ClusterSystem } from "../cluster/cluster-system.ts";
@@ -57,7 +58,10 @@ function reachesBound(search: Search, system: ClusterSystem): boolean {
   return false;
 }
 
-/** Counts the states that differ in more than the timeouts left in a pause, the number of copies of a message, and the ids of calls. */
+/**
+ * Counts the states that differ in more than the timeouts left in a pause, the number of copies of a message, and the
+ * ids of calls.
+ */
 function countUpToRepetition({ layout, budgets, table }: Search, { locals, messages }: ClusterSystem): number {
   const localClasses = classify(locals.values.map(describeLocal));
   const messageClasses = classify(

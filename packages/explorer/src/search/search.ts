@@ -1,9 +1,10 @@
 /**
- * Explicit-state breadth-first search (BFS), ordered by number of faults and then by depth, so the first counterexample is a shortest one.
- * Only each state's parent is stored: a counterexample's moves are recovered by expanding the states on its path again.
+ * Explicit-state breadth-first search (BFS), ordered by number of faults and then by depth, so the first counterexample
+ * is a shortest one. Only each state's parent is stored: a counterexample's moves are recovered by expanding the states
+ * on its path again.
  *
- * The inner loop is synchronous. A state that needs a transition which isn't memoized yet is deferred; after the layer, the system computes
- * all missing transitions in one batch, and the deferred states are expanded again.
+ * The inner loop is synchronous. A state that needs a transition which isn't memoized yet is deferred; after the layer,
+ * the system computes all missing transitions in one batch, and the deferred states are expanded again.
  */
 
 import type { Conditions } from "@workbook/harness";
@@ -115,8 +116,8 @@ export class Search {
   }
 
   /**
-   * Searches until the frontier is empty, a shortest violation is certain, the bound is reached, or it's asked to stop. A search that has
-   * reached its bound can resume with a larger one.
+   * Searches until the frontier is empty, a shortest violation is certain, the bound is reached, or it's asked to stop.
+   * A search that has reached its bound can resume with a larger one.
    *
    * @param first the initial state
    */
@@ -139,7 +140,8 @@ export class Search {
 
   private async expandLayer(layer: Layer): Promise<void> {
     let deferredStates = await this.expandAll(layer, layer.states);
-    // One transition can reveal the need for another. For example, whether a timer may expire depends on what the deliveries do.
+    // One transition can reveal the need for another. For example, whether a timer may expire depends on what the
+    // deliveries do.
     while (deferredStates.length > 0 && !this.stopReason) {
       await this.system.resolve();
       await this.checkIn();
@@ -148,7 +150,10 @@ export class Search {
     }
   }
 
-  /** Reconstructs the path to a violation, and returns its moves, the property that it violates, and the vector of `state`. */
+  /**
+   * Reconstructs the path to a violation, and returns its moves, the property that it violates, and the vector of
+   * `state`.
+   */
   retrace({ state, move, failure }: ViolationSite): { moves: Move[]; failure: PropertyFailure; vector: StateVector } {
     const moves: Move[] = [];
     let vector = copyOf(this.table.read(0));
@@ -159,7 +164,8 @@ export class Search {
     }
     if (!move) return { moves, vector, failure };
 
-    // Under symmetry, this run may end in a permutation of the state in which the violation was seen, so node names can differ.
+    // Under symmetry, this run may end in a permutation of the state in which the violation was seen, so node names can
+    // differ.
     const last = this.findViolatingMove(vector);
     return { moves: [...moves, last.move], failure: last.failure, vector };
   }
@@ -187,7 +193,10 @@ export class Search {
     return Int32Array.from([...this.system.initial, ...budgets.initial, noPartition, ...initialMonitors]);
   }
 
-  /** Returns whether the violation found so far is a shortest one, because no state from this layer on can lead to a shorter one. */
+  /**
+   * Returns whether the violation found so far is a shortest one, because no state from this layer on can lead to a
+   * shorter one.
+   */
   private isViolationFinal({ faults, depth }: Layer): boolean {
     const { violation } = this.findings;
     if (!violation) return false;
@@ -232,7 +241,8 @@ export class Search {
   /**
    * Expands a layer's states, skipping those that have already been expanded.
    *
-   * @param deferredStates receives the states that need a transition which isn't memoized yet; the caller then tries again
+   * @param deferredStates receives the states that need a transition which isn't memoized yet; the caller then tries
+   * again
    */
   private expand(states: Int32Array, layer: Distance, deferredStates: number[]): void {
     const maxStates = this.options.isStrict ? this.bound : Infinity;
@@ -309,7 +319,8 @@ export class Search {
     const vectors = this.vectorsToStore(successors, from);
     if (table.pack(vectors)) return true;
 
-    // Flush the batch before widening the fields, which would invalidate its packed vectors. This state then starts a new batch.
+    // Flush the batch before widening the fields, which would invalidate its packed vectors. This state then starts a
+    // new batch.
     this.flushBatch(layer);
     table.widenFor(vectors);
     return this.generate(state, layer);
@@ -390,7 +401,9 @@ function areEqual(left: StateVector, right: StateVector): boolean {
   return true;
 }
 
-/** Makes the callback that reports the progress of a search, yields to the caller's event loop, and checks for an abort. */
+/**
+ * Makes the callback that reports the progress of a search, yields to the caller's event loop, and checks for an abort.
+ */
 export function progressReporter(
   options: Pick<ExploreOptions, "onProgress" | "pause" | "signal">,
   effort: ExecutionCounts,

@@ -1,7 +1,7 @@
 /**
- * Successor generation. Each move is applied in place to a scratch copy of the state vector, recorded as a delta, and then undone, so a
- * transition allocates nothing. Applying a move means interpreting its memoized outcome: set the local state, send messages, end calls and
- * step the monitors.
+ * Successor generation. Each move is applied in place to a scratch copy of the state vector, recorded as a delta, and
+ * then undone, so a transition allocates nothing. Applying a move means interpreting its memoized outcome: set the
+ * local state, send messages, end calls and step the monitors.
  */
 
 import { type Conditions, neverStopsSending } from "@workbook/harness";
@@ -89,8 +89,8 @@ export class SuccessorWriter {
   }
 
   /**
-   * Emits a reaction's outcomes: the complete ones, and those that a crash cuts short. Returns whether a complete outcome changes the
-   * state, or true if the reaction is unknown.
+   * Emits a reaction's outcomes: the complete ones, and those that a crash cuts short. Returns whether a complete
+   * outcome changes the state, or true if the reaction is unknown.
    */
   react(
     kind: number,
@@ -158,8 +158,8 @@ export class SuccessorWriter {
   }
 
   /**
-   * Records the scratch vector as a successor, unless it's unchanged, and then undoes the move. The move's cost is that of the budgets that
-   * it uses.
+   * Records the scratch vector as a successor, unless it's unchanged, and then undoes the move. The move's cost is that
+   * of the budgets that it uses.
    */
   emit(
     kind: number,
@@ -215,7 +215,8 @@ export class SuccessorWriter {
     const first = at + outcomeWords.sends + 1;
     const ends = first + sends;
 
-    // End calls before sending, because a new call may reuse an ended call's id. A crash also ends the new calls, so it comes after.
+    // End calls before sending, because a new call may reuse an ended call's id. A crash also ends the new calls, so it
+    // comes after.
     if (kind !== outcomeKinds.crash) this.retireAll(vector, ends);
     for (let word = first; word < ends; word++) this.sendUnlessStale(vector, code[word]!);
     if (kind === outcomeKinds.crash) {

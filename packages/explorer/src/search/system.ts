@@ -1,7 +1,7 @@
 /**
- * The transition system that a search runs on: processes with local states, messages, and reactions to inputs, all as small integers. The
- * search supplies the network, timing and faults. A cluster of nodes is one implementation, and a specification written as a transition
- * table is another.
+ * The transition system that a search runs on: processes with local states, messages, and reactions to inputs, all as
+ * small integers. The search supplies the network, timing and faults. A cluster of nodes is one implementation, and a
+ * specification written as a transition table is another.
  */
 
 import type { NodeStatus } from "@workbook/harness";
@@ -35,7 +35,10 @@ export interface Reaction {
 
 export interface System {
   readonly processes: number;
-  /** True if a process seems to have infinitely many local states. The search must then stop, because some reactions may stay unknown. */
+  /**
+   * True if a process seems to have infinitely many local states. The search must then stop, because some reactions may
+   * stay unknown.
+   */
   readonly endless?: boolean;
   name(process: number): string;
   /** The local states in which the processes begin. */
@@ -59,7 +62,10 @@ export interface System {
   immediates?(local: number): readonly number[];
   /** Returns whether a timer has no effects, and only stands in the way of a later one. */
   isStale?(local: number, timer: number): boolean;
-  /** The messages that must be in flight, and those that must not, for a timer to expire. Without them, the timer can always expire. */
+  /**
+   * The messages that must be in flight, and those that must not, for a timer to expire. Without them, the timer can
+   * always expire.
+   */
   guard?(timer: number): Guard | undefined;
   /** The pending calls that the harness retransmits, each with its request. */
   retries(local: number): readonly Retry[];

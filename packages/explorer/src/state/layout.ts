@@ -1,6 +1,6 @@
 /**
- * The layout of a state vector. A global state is an array of integers: the processes' local states, the remaining fault budgets, the
- * current partition, the monitors' states, and finally the messages in flight.
+ * The layout of a state vector. A global state is an array of integers: the processes' local states, the remaining
+ * fault budgets, the current partition, the monitors' states, and finally the messages in flight.
  */
 import type { Conditions, Faults, NodeId } from "@workbook/harness";
 import { type BudgetName, budgetNames, budgetOf, faultKinds, isAllowed, mayPause } from "@workbook/harness/internal";
@@ -46,13 +46,18 @@ export const noBudget = -1;
 /** No slot: this fault may happen any number of times. */
 export const unbounded = -2;
 
-/** Looks slots up in a table by node and receiver. All budgets share this one function, so that V8 keeps its optimized code for the next search. */
+/**
+ * Looks slots up in a table by node and receiver. All budgets share this one function, so that V8 keeps its optimized
+ * code for the next search.
+ */
 function slotLookup(table: readonly number[], nodes: number, defaultSlot: number): SlotOf {
   const slots = Int32Array.from({ length: nodes * nodes }, (_, index) => table[index] ?? defaultSlot);
   return (node, receiver = 0) => slots[node * nodes + receiver]!;
 }
 
-/** What a stale timer has paid for: an early timeout, or one that a pause allows. It lasts until the node's next step. */
+/**
+ * What a stale timer has paid for: an early timeout, or one that a pause allows. It lasts until the node's next step.
+ */
 export const Refund = { none: 0, early: 1, overdue: 2 };
 
 export class Budgets {

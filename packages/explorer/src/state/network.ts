@@ -1,4 +1,7 @@
-/** The in-flight messages at the end of a state vector: a sorted list, a queue for each FIFO link, or a bitset on a forgetless network. */
+/**
+ * The in-flight messages at the end of a state vector: a sorted list, a queue for each FIFO link, or a bitset on a
+ * forgetless network.
+ */
 
 import type { System } from "../search/system.ts";
 import type { ScratchVector } from "./state-vector.ts";

@@ -1,6 +1,7 @@
 /**
- * Bit packing of state vectors. Each word becomes a bit field just wide enough for the largest value that it has held, so a global state of
- * ten processes takes only a few words. When a value doesn't fit, all states are repacked with wider fields.
+ * Bit packing of state vectors. Each word becomes a bit field just wide enough for the largest value that it has held,
+ * so a global state of ten processes takes only a few words. When a value doesn't fit, all states are repacked with
+ * wider fields.
  */
 import { growArray, type PackedVectors, type VectorDeltas } from "./state-vector.ts";
 
@@ -83,8 +84,8 @@ export class Packing {
   }
 
   /**
-   * Packs vectors, and adds them and their hashes to `into`. Each vector is a patched copy of its origin, and its hash is updated
-   * incrementally.
+   * Packs vectors, and adds them and their hashes to `into`. Each vector is a patched copy of its origin, and its hash
+   * is updated incrementally.
    *
    * @returns true if all vectors fit; if not, none is added
    */
@@ -179,8 +180,8 @@ export class Packing {
   }
 
   /**
-   * Returns a packing with headroom, because repacking all states is slow. A field that has had many values will get more, an item in one
-   * position of a list can appear in any other, and a set gains messages one bit at a time.
+   * Returns a packing with headroom, because repacking all states is slow. A field that has had many values will get
+   * more, an item in one position of a list can appear in any other, and a set gains messages one bit at a time.
    */
   withHeadroom(widths: readonly number[]): Packing {
     const { fixed, tail } = this.shape;
@@ -270,8 +271,8 @@ export class Repacker {
   }
 }
 
-// Zobrist hashing: the hash of a vector is the XOR of the hashes of its (index, word) pairs, so it can be updated incrementally when a word
-// changes. It doesn't depend on the packing.
+// Zobrist hashing: the hash of a vector is the XOR of the hashes of its (index, word) pairs, so it can be updated
+// incrementally when a word changes. It doesn't depend on the packing.
 
 function mix(index: number, word: number): number {
   let hash = Math.imul(word ^ Math.imul(index + 1, 0x9e3779b1), 0x85ebca6b);

@@ -1,6 +1,6 @@
 /**
- * The visited set: an open-addressing hash table of bit-packed state vectors, with each state's parent and distance. It stores and compares
- * whole vectors rather than fingerprints, so a hash collision can never hide a state.
+ * The visited set: an open-addressing hash table of bit-packed state vectors, with each state's parent and distance. It
+ * stores and compares whole vectors rather than fingerprints, so a hash collision can never hide a state.
  */
 import { maxWidths, type Origin, Packing, Repacker, type VectorShape } from "./packing.ts";
 import { PackedVectors, type StateVector, type VectorDeltas } from "./state-vector.ts";
@@ -19,7 +19,10 @@ export class StateTable {
   private chunks: Int32Array[] = [];
   /** The number of words in a record. */
   private recordLength: number;
-  /** The hash table, with linear probing. A slot's low bits hold the state's id plus one, and its high bits those of the state's hash. */
+  /**
+   * The hash table, with linear probing. A slot's low bits hold the state's id plus one, and its high bits those of the
+   * state's hash.
+   */
   private slots = new Int32Array(2 << chunkBits);
   /** The vector that was read last. New vectors are packed as deltas from it, because most are its successors. */
   private readonly origin: Origin = {
@@ -116,8 +119,8 @@ export class StateTable {
   }
 
   /**
-   * Prefetches the memory that {@link lookUp} will need for all packed vectors. Independent loads overlap their cache misses, whereas
-   * comparing vectors one by one would stall on each.
+   * Prefetches the memory that {@link lookUp} will need for all packed vectors. Independent loads overlap their cache
+   * misses, whereas comparing vectors one by one would stall on each.
    */
   prefetch(): void {
     const { packed, slots, lookedUpCount, chunks, recordLength } = this;
@@ -194,7 +197,10 @@ export class StateTable {
     this.slots = slots;
   }
 
-  /** Widens the fields so that these vectors fit. New values mostly come early in a search, while there are few vectors to pack again. */
+  /**
+   * Widens the fields so that these vectors fit. New values mostly come early in a search, while there are few vectors
+   * to pack again.
+   */
   widenFor(vectors: VectorDeltas): void {
     const packing = this.packing.withHeadroom(maxWidths(this.usedWidths(), this.packing.widthsFor(vectors)));
     const length = record.vector + packing.stride;

@@ -43,7 +43,10 @@ export class ScratchVector {
   }
 }
 
-/** A list of vectors, stored as deltas from a common origin, because a successor differs from its parent in only a few words. */
+/**
+ * A list of vectors, stored as deltas from a common origin, because a successor differs from its parent in only a few
+ * words.
+ */
 export class VectorDeltas {
   /** Pairs of index and new word. */
   changes = new Int32Array(1 << 8);
@@ -61,7 +64,10 @@ export class VectorDeltas {
     this.stagedEnd = 0;
   }
 
-  /** Stages a vector's delta from the origin, and returns whether the two differ. {@link commitDelta} adds it to the list. */
+  /**
+   * Stages a vector's delta from the origin, and returns whether the two differ. {@link commitDelta} adds it to the
+   * list.
+   */
   stageDelta(words: Int32Array, length: number, origin: StateVector): boolean {
     if (this.stagedBegin + 2 * length > this.changes.length) this.growChanges(this.stagedBegin + 2 * length);
     const { changes } = this;

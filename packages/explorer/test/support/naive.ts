@@ -1,6 +1,6 @@
 /**
- * A second search, made of the harness's model alone and without any optimisation: it reaches every state by running the cluster
- * from its beginning. Far too slow for use, but a reference for the real search.
+ * A second search, made of the harness's model alone and without any optimisation: it reaches every state by running
+ * the cluster from its beginning. Far too slow for use, but a reference for the real search.
  */
 import {
   type Choice,
@@ -166,7 +166,10 @@ async function cutsOf({ choices, run, budgets }: Position, after: After): Promis
   return [...found.values()];
 }
 
-/** The number of unforced records after some crash points of the last step. Only written records count: the tests' logs start empty. */
+/**
+ * The number of unforced records after some crash points of the last step. Only written records count: the tests' logs
+ * start empty.
+ */
 function unforcedAfter(run: Run, points: number): number {
   const step = run.steps.at(-1)!;
   const before = run.steps.slice(0, -1).findLast(({ node, log }) => node === step.node && log)?.log;

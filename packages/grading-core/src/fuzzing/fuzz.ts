@@ -1,6 +1,6 @@
 /**
- * The fuzzer: randomized simulation with swarm testing. Each trial generates a cluster from one of the exercise's scenarios, and each run
- * picks its own fault rates. Regular trials come first, then extreme faults, then stress sizes.
+ * The fuzzer: randomized simulation with swarm testing. Each trial generates a cluster from one of the exercise's
+ * scenarios, and each run picks its own fault rates. Regular trials come first, then extreme faults, then stress sizes.
  */
 import type { Cluster } from "@workbook/harness";
 import { logNormal, Rng, type Simulation, type SimulationConfig, uniform } from "@workbook/simulator";
@@ -30,8 +30,8 @@ const defaultConfig: SimulationConfig = {
 const runsPerCluster = 10;
 
 /**
- * The trials after the regular ones have extreme faults: a node crashes ten times in a row, duplicates arrive after everything is over, and
- * the whole cluster sleeps for more than a year. Half of them use large clusters.
+ * The trials after the regular ones have extreme faults: a node crashes ten times in a row, duplicates arrive after
+ * everything is over, and the whole cluster sleeps for more than a year. Half of them use large clusters.
  */
 const extremes = {
   clusters: 12,
@@ -40,8 +40,8 @@ const extremes = {
 };
 
 /**
- * Stress trials run only if the code contains a large number, as in `slice(-500)`, so that other code doesn't pay for them. The sizes are
- * fixed, so that a recorded run can still find its cluster after the number is removed.
+ * Stress trials run only if the code contains a large number, as in `slice(-500)`, so that other code doesn't pay for
+ * them. The sizes are fixed, so that a recorded run can still find its cluster after the number is removed.
  */
 const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, nodes: 320 };
 /** The events of one stress size, and of all sizes together. */

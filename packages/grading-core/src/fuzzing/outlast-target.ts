@@ -1,4 +1,7 @@
-/** Runs a target's nodes through losses and outages that outlast the limits in its code, and explains the run that fails. */
+/**
+ * Runs a target's nodes through losses and outages that outlast the limits in its code, and explains the run that
+ * fails.
+ */
 import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
 import { formatDuration } from "@workbook/harness/internal";
 import type { SimulateOptions, Simulation } from "@workbook/simulator";

@@ -1,6 +1,7 @@
 /**
- * Shrinks the workload of a failure that fuzzing found. Only a scenario knows which properties go with which cluster, so this doesn't edit
- * the cluster: it generates new ones with a limit on every size, and looks for a shorter run that violates the same property.
+ * Shrinks the workload of a failure that fuzzing found. Only a scenario knows which properties go with which cluster,
+ * so this doesn't edit the cluster: it generates new ones with a limit on every size, and looks for a shorter run that
+ * violates the same property.
  */
 import { rules } from "@workbook/harness";
 import { Rng, type SampledViolation, type Simulation } from "@workbook/simulator";
@@ -16,8 +17,8 @@ export interface Reduction {
 }
 
 /**
- * The limit on sizes in each attempt. A token finds its cluster's properties again through its seed, which names the reduction, so stored
- * tokens depend on this list and on the numbering of the seeds.
+ * The limit on sizes in each attempt. A token finds its cluster's properties again through its seed, which names the
+ * reduction, so stored tokens depend on this list and on the numbering of the seeds.
  */
 const sizeLimits = [1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 6, 6, 3, 3, 3, 3, 4, 4, 8, 8, 12, 12];
 const runsPerAttempt = 20;
@@ -43,7 +44,10 @@ export function reductionOf(seed: number): Reduction | undefined {
   return { attempt, trial: Math.floor((seed % seedsPerAttempt) / runsPerAttempt) };
 }
 
-/** Generates an ordinary cluster with small sizes. Every other attempt keeps the failed trial's scenario, and the rest try each in turn. */
+/**
+ * Generates an ordinary cluster with small sizes. Every other attempt keeps the failed trial's scenario, and the rest
+ * try each in turn.
+ */
 export class SmallRng extends Rng {
   private readonly sizeLimit: number;
   private readonly turns: Rng;
@@ -63,7 +67,10 @@ export class SmallRng extends Rng {
   }
 }
 
-/** Simulates a reduction's cluster, with its options passed through `restrict`. Returns undefined if the grade was stopped. */
+/**
+ * Simulates a reduction's cluster, with its options passed through `restrict`. Returns undefined if the grade was
+ * stopped.
+ */
 type Attempt = (
   reduction: Reduction,
   restrict: (options: SimulationOptions) => SimulationOptions,

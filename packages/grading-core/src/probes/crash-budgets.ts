@@ -1,4 +1,7 @@
-/** Finds out which nodes may crash in an exercise. Each requirement's body runs with stub tools, which only note what its searches allow. */
+/**
+ * Finds out which nodes may crash in an exercise. Each requirement's body runs with stub tools, which only note what
+ * its searches allow.
+ */
 import type { Budget, Faults } from "@workbook/harness";
 import { acceptOneLineProperties, type EngineTools } from "../requirements/one-line-properties.ts";
 import type { RequirementBody } from "../requirements/test-case.ts";

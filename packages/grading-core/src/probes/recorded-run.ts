@@ -54,7 +54,9 @@ const maxExploredSteps = 300;
 export interface JudgedRun {
   /** `undefined` if no requirement checks the recorded property on a single run. */
   readonly verdict: RunVerdict | undefined;
-  /** The fault budgets of the search that checked the run, preferring one that found a violation. A simulation has none. */
+  /**
+   * The fault budgets of the search that checked the run, preferring one that found a violation. A simulation has none.
+   */
   readonly faults?: Faults | undefined;
   /** Present if the run came from a call of a function. @internal */
   readonly repeated?: RepeatedCall | undefined;
@@ -89,7 +91,10 @@ function judgeCall({ call, trace, todo }: RepeatedCall, { cluster }: RecordedRun
 /** Provides the stub tools, and collects the violations that they find. */
 class RunChecker {
   private readonly run: RecordedRun;
-  /** True to assume that the recorded property has been renamed. Any property that fails at the recorded step then counts as it. */
+  /**
+   * True to assume that the recorded property has been renamed. Any property that fails at the recorded step then
+   * counts as it.
+   */
   private readonly isRenamed: boolean;
   private readonly violations: TraceViolation[] = [];
   /** True once a search has checked the recorded property. */
@@ -187,7 +192,8 @@ class RunChecker {
     const { always = [], sometimes = [], possible = [], eventually = [] } = options;
     const isRecorded = ({ name }: Pick<Property, "name">) => name === violation?.property;
     const goals = [...sometimes, ...possible, ...eventually, ...endProperties.map((name) => ({ name }))];
-    // Older tokens record a waiting handler as a violation of its own, in place of the goal that it kept from being reached.
+    // Older tokens record a waiting handler as a violation of its own, in place of the goal that it kept from being
+    // reached.
     const isGoal = goals.some(isRecorded) || violation?.property === "never-settles";
     const checksFinalState = isGoal || this.isRenamed;
 

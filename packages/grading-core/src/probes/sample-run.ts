@@ -1,6 +1,6 @@
 /**
- * Finds a run in which a target's code prints, for a learner who has no failing run to look at. Each requirement's body runs with stub
- * tools, which take a few short random walks instead of searching.
+ * Finds a run in which a target's code prints, for a learner who has no failing run to look at. Each requirement's body
+ * runs with stub tools, which take a few short random walks instead of searching.
  */
 
 import {

@@ -1,6 +1,7 @@
 /**
- * Mutation testing of a learner's own tests: they should accept each of the course's correct protocols, and catch its mutants. The
- * terminal, the browser and class grading share this code. The result doesn't depend on the number of workers.
+ * Mutation testing of a learner's own tests: they should accept each of the course's correct protocols, and catch its
+ * mutants. The terminal, the browser and class grading share this code. The result doesn't depend on the number of
+ * workers.
  */
 import { stepsAfterStarts, type Trace } from "@workbook/harness";
 import { decodeToken } from "@workbook/token";
@@ -41,10 +42,15 @@ export interface JudgedTests<P, R = Trace> {
   readonly tests: readonly {
     /** True if the test accepts every correct protocol. Only such a test can catch a bug. */
     readonly isRight: boolean;
-    /** The record for the first correct protocol that the test does not accept; if it accepts all, for the reference. */
+    /**
+     * The record for the first correct protocol that the test does not accept; if it accepts all, for the reference.
+     */
     readonly record: TestRecord<R>;
   }[];
-  /** The number of correct protocols, and of those that every test accepts. A test that rejects the reference skips the rest. */
+  /**
+   * The number of correct protocols, and of those that every test accepts. A test that rejects the reference skips the
+   * rest.
+   */
   readonly right: { readonly accepted: number; readonly outOf: number };
   /** The number of buggy protocols, and of those that a test rejects. */
   readonly wrong: { readonly caught: number; readonly outOf: number };

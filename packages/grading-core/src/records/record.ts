@@ -14,8 +14,8 @@ import type { RequirementResult, SearchTime, Status } from "./report.ts";
 import { describeUnchecked } from "./unchecked-text.ts";
 
 /**
- * The cause of an error: the submission's process timed out or exited (`no-answer`), a search hit its bounds (`unfinished`), or
- * the requirement or the checker has a bug (`workbook`).
+ * The cause of an error: the submission's process timed out or exited (`no-answer`), a search hit its bounds
+ * (`unfinished`), or the requirement or the checker has a bug (`workbook`).
  */
 export type Fault = "no-answer" | "unfinished" | "workbook";
 
@@ -23,7 +23,10 @@ export type Fault = "no-answer" | "unfinished" | "workbook";
 export interface Verdict {
   readonly status: Status;
   readonly message: string;
-  /** A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or `internal-error`. */
+  /**
+   * A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or
+   * `internal-error`.
+   */
   readonly code?: string | undefined;
   /** The text that the message quotes, such as an exception. */
   readonly detail?: string | undefined;
@@ -59,7 +62,10 @@ export interface RequirementRecord extends RequirementResult {
   readonly unproved?: string | undefined;
   /** What it was meant to check and didn't, if it passed. That costs no points. @internal */
   readonly unchecked?: readonly Unchecked[] | undefined;
-  /** A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or `internal-error`. */
+  /**
+   * A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or
+   * `internal-error`.
+   */
   readonly code?: string | undefined;
   /** The text that the message quotes, such as an exception. */
   readonly detail?: string | undefined;

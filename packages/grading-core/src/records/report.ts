@@ -1,7 +1,10 @@
 /** The report of a grade, as `--json` writes it. */
 import * as z from "zod";
 
-/** The outcome of a requirement. Only `passed` and `failed` judge the learner's code; the message of an `error` names its cause. */
+/**
+ * The outcome of a requirement. Only `passed` and `failed` judge the learner's code; the message of an `error` names
+ * its cause.
+ */
 export const statusSchema = z.enum(["passed", "failed", "not-started", "error"]);
 /** The outcome of a requirement. */
 export type Status = z.infer<typeof statusSchema>;

@@ -7,7 +7,10 @@ export interface StackFrame {
   readonly column: number;
 }
 
-/** Maps a frame to a source line such as `exercises/00-warm-up/test/visible.test.ts:12`, or to `undefined` if no exercise has it. */
+/**
+ * Maps a frame to a source line such as `exercises/00-warm-up/test/visible.test.ts:12`, or to `undefined` if no
+ * exercise has it.
+ */
 export type FrameLocator = (frame: StackFrame) => string | undefined;
 
 let locateFrame: FrameLocator = () => undefined;
@@ -17,7 +20,10 @@ export function provideFrameLocator(locator: FrameLocator): void {
   locateFrame = locator;
 }
 
-/** The forms `at name (POSITION)` and `at POSITION` of V8, and `name@POSITION` of other engines. Callers that only await don't match. */
+/**
+ * The forms `at name (POSITION)` and `at POSITION` of V8, and `name@POSITION` of other engines. Callers that only await
+ * don't match.
+ */
 const framePattern = /^(?:\s+at (?!async )(?:[^(/\\]*\()?|[^@\s*]*@)(.+):(\d+):(\d+)\)?$/gm;
 
 /** The innermost line of an exercise's files that was running when the error, or its cause, was created. */

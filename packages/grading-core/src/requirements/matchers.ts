@@ -93,6 +93,9 @@ export interface ExplorationMatchers<R> {
   toHold(): R;
   /** Passes if the search reached this `sometimes` goal. */
   toReach(goal: string): R;
-  /** Passes if these nodes, in the cluster's order, wait forever in a nearest blocked state. The search must allow that by `mayBlock`. */
+  /**
+   * Passes if these nodes, in the cluster's order, wait forever in a nearest blocked state. The search must allow that
+   * by `mayBlock`.
+   */
   toBlock(nodes: readonly string[]): R;
 }

@@ -1,4 +1,7 @@
-/** Translates one-line properties, which are predicates on what the nodes have emitted and decided, into a monitor for the engine. */
+/**
+ * Translates one-line properties, which are predicates on what the nodes have emitted and decided, into a monitor for
+ * the engine.
+ */
 import {
   type Always,
   always,

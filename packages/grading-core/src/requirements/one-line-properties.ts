@@ -1,4 +1,7 @@
-/** Lets a requirement state its search as `@workbook/checker` does: with one-line properties, and with only the faults that it allows. */
+/**
+ * Lets a requirement state its search as `@workbook/checker` does: with one-line properties, and with only the faults
+ * that it allows.
+ */
 import { type Always, type Cluster, clusterMonitor, type Faults, type Goal, none } from "@workbook/harness";
 import { budgetNames } from "@workbook/harness/internal";
 import type {
@@ -25,7 +28,10 @@ export interface EngineTools extends Pick<RequirementTools, "survey" | "examine"
   ): ReturnType<RequirementTools["play"]>;
 }
 
-/** Emitted values are part of each state, so nodes that emit forever would fill the memory long before a search reaches its bound. */
+/**
+ * Emitted values are part of each state, so nodes that emit forever would fill the memory long before a search reaches
+ * its bound.
+ */
 const maxStoredValues = 2_000_000;
 
 /** Returns the tools that a requirement's body gets. */
@@ -77,7 +83,9 @@ interface MonitoredProperties {
   readonly eventually?: readonly Goal[];
 }
 
-/** Gives the one-line properties a shared monitor, and sorts them and all of `properties` into the lists of their kinds. */
+/**
+ * Gives the one-line properties a shared monitor, and sorts them and all of `properties` into the lists of their kinds.
+ */
 function addMonitors<Options extends StatedProperties>(
   cluster: Cluster,
   options: Options,

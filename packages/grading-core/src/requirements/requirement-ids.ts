@@ -6,7 +6,8 @@ export class RequirementIds {
   private readonly titles = new Map<string, string>();
 
   /**
-   * Adds a requirement, unless its file may be a learner's own test, which often begins as a copy of a visible requirement.
+   * Adds a requirement, unless its file may be a learner's own test, which often begins as a copy of a visible
+   * requirement.
    *
    * @returns an error message if its id is taken
    */

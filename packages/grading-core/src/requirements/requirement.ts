@@ -61,8 +61,9 @@ function validate({ title, options, body }: RequirementDefinition): void {
 }
 
 /**
- * Defines a run of the reference for a lesson to show: a script that succeeds, or a property that fails outside the exercise's assumptions.
- * It doesn't count toward any grade. Each demonstration has its own file in `grading/demonstrations/`, and the same name.
+ * Defines a run of the reference for a lesson to show: a script that succeeds, or a property that fails outside the
+ * exercise's assumptions. It doesn't count toward any grade. Each demonstration has its own file in
+ * `grading/demonstrations/`, and the same name.
  *
  * @param title the property that a reader might expect to hold
  * @param name the file's name without its extension, by which a lesson refers to the run

@@ -66,7 +66,10 @@ export async function runTestCase(
   return annotate(debrief && verdict.status === "passed" ? { ...record, debrief } : record, testCase);
 }
 
-/** Adds the code's slips to a failure, and the exercise's label table to a run, so that it reads the same wherever it is drawn. */
+/**
+ * Adds the code's slips to a failure, and the exercise's label table to a run, so that it reads the same wherever it is
+ * drawn.
+ */
 async function annotate(record: RequirementRecord, testCase: TestCase): Promise<RequirementRecord> {
   const { run, status, fault } = record;
   const isFailure = status === "failed" || fault === "unfinished";
@@ -154,8 +157,9 @@ function describeFinding({ violation, outcome, unreached }: SearchResult): strin
 }
 
 /**
- * An error that the graded code didn't cause. The message says so unless the requirement's author is reading: a requirement without points
- * is a learner's own test, and an instructor tries a new one on the reference, mutants and variants.
+ * An error that the graded code didn't cause. The message says so unless the requirement's author is reading: a
+ * requirement without points is a learner's own test, and an instructor tries a new one on the reference, mutants and
+ * variants.
  */
 function blameRequirement(
   { options, graded }: TestCase,

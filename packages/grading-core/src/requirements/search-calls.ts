@@ -1,4 +1,7 @@
-/** Watches how a requirement's body uses its tools, to find a search that it doesn't await, or a failure that it doesn't look at. */
+/**
+ * Watches how a requirement's body uses its tools, to find a search that it doesn't await, or a failure that it doesn't
+ * look at.
+ */
 import type { SearchResult } from "@workbook/harness";
 import { platform } from "../platform.ts";
 import type { SearchLog } from "../searches/search-log.ts";
@@ -47,7 +50,10 @@ export class SearchCalls {
     return Object.fromEntries(entries);
   }
 
-  /** Waits for the searches that the body has left running. Their callers never resume, or they would disturb the next requirement. */
+  /**
+   * Waits for the searches that the body has left running. Their callers never resume, or they would disturb the next
+   * requirement.
+   */
   async close(): Promise<void> {
     this.isClosed = true;
     await Promise.all(this.running.values());
@@ -71,8 +77,8 @@ export class SearchCalls {
   }
 
   /**
-   * Overlapping calls return in reverse order. So a helper that the body doesn't await is still waiting when the body ends, and can't throw
-   * where nothing would catch it.
+   * Overlapping calls return in reverse order. So a helper that the body doesn't await is still waiting when the body
+   * ends, and can't throw where nothing would catch it.
    */
   private async waitForLaterCalls(call: SearchCall): Promise<void> {
     for (;;) {

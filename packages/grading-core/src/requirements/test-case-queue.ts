@@ -1,4 +1,6 @@
-/** A work queue that distributes a grade's test cases among workers. The records don't depend on the number of workers. */
+/**
+ * A work queue that distributes a grade's test cases among workers. The records don't depend on the number of workers.
+ */
 import { sum } from "../numbers.ts";
 
 /** A Node.js process or a web worker that runs one test case at a time. */
@@ -15,7 +17,10 @@ export interface QueueOptions<Result> {
   readonly times: ReadonlyMap<string, number>;
   /** The names of the test cases to run first. */
   readonly urgent?: ReadonlySet<string>;
-  /** Test cases of a lower rank run earlier, and those of rank `Infinity` can wait. This doesn't change the order of reporting. */
+  /**
+   * Test cases of a lower rank run earlier, and those of rank `Infinity` can wait. This doesn't change the order of
+   * reporting.
+   */
   readonly rank?: ((index: number) => number) | undefined;
   /** Runs only the test case with this name. */
   readonly only?: string | undefined;
@@ -26,9 +31,10 @@ export interface QueueOptions<Result> {
 }
 
 /**
- * How a worker picks its next test case. `first` goes in order, so that the first verdict arrives early. `longest` is longest-job-first
- * scheduling, so that no worker is left alone with a slow test case at the end. If there are ranks, `longest` goes in order too while the
- * longest test case can wait, and `first` takes the longest once only those of rank `Infinity` are left.
+ * How a worker picks its next test case. `first` goes in order, so that the first verdict arrives early. `longest` is
+ * longest-job-first scheduling, so that no worker is left alone with a slow test case at the end. If there are ranks,
+ * `longest` goes in order too while the longest test case can wait, and `first` takes the longest once only those of
+ * rank `Infinity` are left.
  */
 export type PickOrder = "first" | "longest";
 

@@ -1,4 +1,7 @@
-/** A test case is one requirement applied to one target. This file also defines the tools that a requirement's body can call. */
+/**
+ * A test case is one requirement applied to one target. This file also defines the tools that a requirement's body can
+ * call.
+ */
 
 import type { Exploration, Survey } from "@workbook/explorer";
 import type { Always, Cluster, Faults, Goal, Message, Plain, SearchResult, Violation } from "@workbook/harness";
@@ -33,7 +36,10 @@ export interface RequirementOptions {
   readonly hint?: string;
 }
 
-/** The properties of a search. Each is a one-line property of `@workbook/checker`, or one with a monitor of `@workbook/harness`. */
+/**
+ * The properties of a search. Each is a one-line property of `@workbook/checker`, or one with a monitor of
+ * `@workbook/harness`.
+ */
 export interface StatedProperties {
   /** Properties of any kind. */
   readonly properties?: readonly (Property | Always | Goal)[];
@@ -63,13 +69,17 @@ interface StatedFuzzOptions extends Omit<FuzzOptions, "scenarios" | "draw"> {
   readonly draw?: (rng: Rng) => Stated<FuzzCase>;
 }
 
-/** The searches that a requirement's body can run. They run the code that is being graded: a learner's, the reference, or a mutant. */
+/**
+ * The searches that a requirement's body can run. They run the code that is being graded: a learner's, the reference,
+ * or a mutant.
+ */
 export interface RequirementTools {
   /**
    * Checks the properties in every schedule of a cluster of the learner's nodes, within the fault budgets.
    *
    * @param cluster built by a definition in the exercise's `given/cluster.ts`
-   * @param options the network, the fault budgets and the properties; see {@link explorer/exploration!ExploreOptions | ExploreOptions}
+   * @param options the network, the fault budgets and the properties; see
+   * {@link explorer/exploration!ExploreOptions | ExploreOptions}
    * @example
    * ```ts
    * import { requirement } from "@workbook/grading";
@@ -102,10 +112,12 @@ export interface RequirementTools {
   /** Tests a function, and reports the smallest call that fails. @internal */
   examine(cluster: Cluster, options: ExamineOptions | FunctionTest): Promise<Exploration>;
   /**
-   * Runs a cluster of the learner's nodes once for each seed, under virtual time. It is for clusters that are too large to explore.
+   * Runs a cluster of the learner's nodes once for each seed, under virtual time. It is for clusters that are too large
+   * to explore.
    *
    * @param cluster built by a definition in the exercise's `given/cluster.ts`
-   * @param options the seeds, the latency, the probabilities of faults and the properties; see {@link simulator/simulation!SimulateOptions
+   * @param options the seeds, the latency, the probabilities of faults and the properties; see {@link
+   * simulator/simulation!SimulateOptions
    * | SimulateOptions}
    * @example
    * ```ts
@@ -125,15 +137,16 @@ export interface RequirementTools {
   /**
    * Fuzzes the learner's nodes: simulates many generated clusters, small and large, under every kind of fault.
    *
-   * @param options `clusters` is how many to generate, and `scenarios` has named functions that each generate a cluster with its
-   * properties
+   * @param options `clusters` is how many to generate, and `scenarios` has named functions that each generate a cluster
+   * with its properties
    */
   fuzz(options: StatedFuzzOptions): Promise<Simulation>;
   /** @deprecated Use `fuzz`. @hidden */
   storm(options: StatedFuzzOptions): Promise<Simulation>;
   /**
-   * Checks that the learner's nodes never give up, and never rely on time. It loses messages on each link, and crashes and pauses each
-   * node, for longer than any number or duration in their code. Then the `eventually` goals must be reached.
+   * Checks that the learner's nodes never give up, and never rely on time. It loses messages on each link, and crashes
+   * and pauses each node, for longer than any number or duration in their code. Then the `eventually` goals must be
+   * reached.
    *
    * @param cluster a small one, because each of its messages and steps is the start of several runs
    * @param options the properties, and the faults that the rules don't allow, each with its reason
@@ -154,7 +167,8 @@ export interface RequirementTools {
    */
   outlast(cluster: Cluster, options: Stated<OutlastOptions>): Promise<Simulation>;
   /**
-   * Plays one schedule on a cluster of the learner's nodes, and keeps the run for a diagram. Only the script drops or duplicates messages.
+   * Plays one schedule on a cluster of the learner's nodes, and keeps the run for a diagram. Only the script drops or
+   * duplicates messages.
    *
    * @param cluster built by a definition in the exercise's `given/cluster.ts`
    * @param script the commands to carry out, in order, once all nodes have started

@@ -36,7 +36,8 @@ class PropertyViolated extends Error {
  * Plays a script, which the log counts as one search.
  *
  * @throws Refusal when the target's files cannot be loaded
- * @throws Error when a command is impossible, or the run breaks a rule or an invariant; the requirement then fails with this run
+ * @throws Error when a command is impossible, or the run breaks a rule or an invariant; the requirement then fails with
+ * this run
  */
 export async function playTarget(
   context: SearchContext,

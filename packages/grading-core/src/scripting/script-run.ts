@@ -75,8 +75,8 @@ export const commandSchema = z.discriminatedUnion("do", [
 export type Command = z.infer<typeof commandSchema>;
 
 /**
- * The schema of a command in a script for a submission's nodes. Such a script can also pick messages and timers, and drop and duplicate
- * messages.
+ * The schema of a command in a script for a submission's nodes. Such a script can also pick messages and timers, and
+ * drop and duplicate messages.
  */
 export const nodeCommandSchema = z.discriminatedUnion("do", [
   z.strictObject({
@@ -231,7 +231,9 @@ export class ScriptRun {
     throw new ScriptError(`${id} has no ${timer} that could fire${runningTimersText}`);
   }
 
-  /** The nodes on one side of a partition. The first node is always on the other side, so that each split has one name. */
+  /**
+   * The nodes on one side of a partition. The first node is always on the other side, so that each split has one name.
+   */
   private normalizeSide(side: readonly NodeId[]): NodeId[] {
     for (const id of side) this.requireNode(id);
 

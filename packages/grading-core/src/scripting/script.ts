@@ -1,4 +1,7 @@
-/** Plays a learner's script on the course's own nodes, for exercises whose answer is a schedule, and searches its continuations. */
+/**
+ * Plays a learner's script on the course's own nodes, for exercises whose answer is a schedule, and searches its
+ * continuations.
+ */
 import {
   type Choice,
   type Cluster,
@@ -92,8 +95,9 @@ export function brokenAtTheEnd(run: Run, choices: readonly Choice[], failure: Pr
 const maxContinuations = 20_000;
 
 /**
- * Searches breadth-first for a continuation in which a node still decides, without further faults or repairs. That refutes a script which
- * is meant to block all nodes. Each continuation is replayed as a run, because a monitor can't see whether the network is partitioned.
+ * Searches breadth-first for a continuation in which a node still decides, without further faults or repairs. That
+ * refutes a script which is meant to block all nodes. Each continuation is replayed as a run, because a monitor can't
+ * see whether the network is partitioned.
  *
  * @param cluster the one that the script was played on
  * @param network how messages are delivered

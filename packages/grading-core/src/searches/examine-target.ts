@@ -1,6 +1,6 @@
 /**
- * Grades exercises that ask for functions instead of protocols. A single node receives each question as a message, and emits its answer as
- * an observation. The trusted side then checks the answers.
+ * Grades exercises that ask for functions instead of protocols. A single node receives each question as a message, and
+ * emits its answer as an observation. The trusted side then checks the answers.
  */
 import type { Exploration } from "@workbook/explorer";
 import { type Cluster, describeCluster, type Executor, type Plain } from "@workbook/harness";

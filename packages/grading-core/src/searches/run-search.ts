@@ -8,8 +8,9 @@ import type { Search, SearchLog } from "./search-log.ts";
 import { withStepCache } from "./step-cache.ts";
 
 /**
- * The budget of a smoke run: executions of protocol code per requirement, states per search, and runs per simulation. Executions dominate
- * the time of a small search. Once a search has reached a `todo`, the requirement's remaining searches are skipped.
+ * The budget of a smoke run: executions of protocol code per requirement, states per search, and runs per simulation.
+ * Executions dominate the time of a small search. Once a search has reached a `todo`, the requirement's remaining
+ * searches are skipped.
  */
 export const smokeLimits = { executions: 100, states: 1_000, runs: 1 };
 
@@ -27,7 +28,10 @@ interface SearchPlan<R extends SearchResult> {
   readonly setting: string;
   readonly conditions: Search["conditions"];
   readonly scope: Search["scope"];
-  /** What to return if the search is skipped, because the grade selects another setting or a smoke run has used up its budget. */
+  /**
+   * What to return if the search is skipped, because the grade selects another setting or a smoke run has used up its
+   * budget.
+   */
   readonly ifSkipped: R;
   /** Finds the cluster in which the violation occurred, if there are several. */
   readonly brokenIn?: (result: R) => Cluster | undefined;
@@ -72,7 +76,8 @@ export async function runSearch<R extends SearchResult>(
 }
 
 /**
- * Opens an executor for a cluster of the target's nodes. It shares its step cache with earlier executors of the same cluster.
+ * Opens an executor for a cluster of the target's nodes. It shares its step cache with earlier executors of the same
+ * cluster.
  *
  * @throws Refusal when the target's files cannot be loaded
  */

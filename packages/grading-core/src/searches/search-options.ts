@@ -29,8 +29,8 @@ export interface FuzzOptions extends Partial<SimulationConfig> {
   /** The number of clusters. The first ones are small. */
   readonly clusters: number;
   /**
-   * What to test, by name. The scenarios take turns, each generating one cluster, and a failure names its scenario. A `sometimes` goal must be
-   * reached in at least one run.
+   * What to test, by name. The scenarios take turns, each generating one cluster, and a failure names its scenario. A
+   * `sometimes` goal must be reached in at least one run.
    */
   readonly scenarios?: Readonly<Record<string, (rng: Rng) => FuzzCase>>;
   /**
@@ -40,7 +40,10 @@ export interface FuzzOptions extends Partial<SimulationConfig> {
   readonly draw?: (rng: Rng) => FuzzCase;
 }
 
-/** Why a fault doesn't apply: one reason for the whole cluster, or one for each node or link (`a->b`). `*` stands for any node. */
+/**
+ * Why a fault doesn't apply: one reason for the whole cluster, or one for each node or link (`a->b`). `*` stands for
+ * any node.
+ */
 export type Exemption = string | Readonly<Record<string, string>>;
 
 /** What must hold however long a fault lasts, and the faults that the exercise's rules don't allow. */

@@ -1,12 +1,16 @@
 /**
- * The work that one requirement may spend on searches, and on the random runs that replace them. It's counted and not timed, so a grade is
- * the same on every machine. Running out of it fails nobody: the code is then tested and not proved.
+ * The work that one requirement may spend on searches, and on the random runs that replace them. It's counted and not
+ * timed, so a grade is the same on every machine. Running out of it fails nobody: the code is then tested and not
+ * proved.
  */
 import { type Exploration, type ExploreOptions, explore } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Executor, StepRequest } from "@workbook/harness";
 
-/** Searches are measured in states. A step of a node costs as much as this many, plus one for each input that it has to replay. */
+/**
+ * Searches are measured in states. A step of a node costs as much as this many, plus one for each input that it has to
+ * replay.
+ */
 const workPerStep = 20;
 
 /** For all searches, unless one of them sets a higher bound on its states. */
@@ -38,7 +42,10 @@ export class WorkBudget {
     return Math.max(this.scale * minSearchWork, share);
   }
 
-  /** The steps that one search may spend on a kind of run: half of what is left, because nobody knows how many searches will follow. */
+  /**
+   * The steps that one search may spend on a kind of run: half of what is left, because nobody knows how many searches
+   * will follow.
+   */
   allowSteps(kind: string, total: number): number {
     return (this.scale * total - this.countSteps(kind)) / 2;
   }
@@ -73,7 +80,8 @@ export async function exploreWithin(
   const share = Math.max(minWork, budget.allowSearch(bound?.states));
   const lastWork = budget.searched + share;
   const isStopped = () => isObsolete() || signal?.aborted === true;
-  // The signal is only polled between batches of steps, and one batch can be larger than all before it. Each execution is two steps.
+  // The signal is only polled between batches of steps, and one batch can be larger than all before it. Each execution
+  // is two steps.
   const executions = Math.max(Math.ceil(share / (2 * workPerStep)), budget.wasted > 0 ? 0 : executionsForReduction);
 
   const executor = new MeteredExecutor(options.executor, budget);

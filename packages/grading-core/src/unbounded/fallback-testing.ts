@@ -1,10 +1,10 @@
 /**
- * Random testing, the fallback for a search that was widened or hit its bound. An uncapped counter or backoff makes the state space
- * infinite, whether the code is correct or gives up at some limit. Only concrete runs that go past every limit in the code can tell the two
- * apart.
+ * Random testing, the fallback for a search that was widened or hit its bound. An uncapped counter or backoff makes the
+ * state space infinite, whether the code is correct or gives up at some limit. Only concrete runs that go past every
+ * limit in the code can tell the two apart.
  *
- * Many short runs (see `long-run.ts`) find the distinct ways to stall the cluster. Each stall is then extended past the numbers in the
- * code.
+ * Many short runs (see `long-run.ts`) find the distinct ways to stall the cluster. Each stall is then extended past the
+ * numbers in the code.
  */
 import type { Exploration, LongHistory } from "@workbook/explorer";
 import { type Cluster, playback, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
@@ -17,19 +17,34 @@ import type { Growth } from "./growth.ts";
 import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
 import { findWitness } from "./witness-search.ts";
 
-/** Short runs: how many, the timeouts in each one's stall, the steps of a requirement's runs, and those that each search gets anyway. */
+/**
+ * Short runs: how many, the timeouts in each one's stall, the steps of a requirement's runs, and those that each search
+ * gets anyway.
+ */
 const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
 /** Code with a possible limit gets this many times the runs and steps, to find the stall that reaches it. */
 const factorWithLimit = 4;
-/** A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have a limit. */
+/**
+ * A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have
+ * a limit.
+ */
 const spotCheck = { runs: 24, stalls: 2 };
 /** The further runs that look for a goal that no search has reached, whatever is left of the budget. */
 const witnessRuns = 600;
-/** Long stalls: the minimum and maximum number of timeouts in each, and the steps of a requirement's stalls of one length. */
+/**
+ * Long stalls: the minimum and maximum number of timeouts in each, and the steps of a requirement's stalls of one
+ * length.
+ */
 const longStalls = { minRounds: 150, maxRounds: 250_000, steps: 8_000 };
-/** The steps for the stalls that go past a limit in the code. They suffice for a dozen or more, except for the very longest. */
+/**
+ * The steps for the stalls that go past a limit in the code. They suffice for a dozen or more, except for the very
+ * longest.
+ */
 const limitSteps = { min: 100_000, perRound: 60, max: 1_500_000 };
-/** Code that reads the clock may have a time limit. A stall outlasts its longest duration, or else a minute, within this many timeouts. */
+/**
+ * Code that reads the clock may have a time limit. A stall outlasts its longest duration, or else a minute, within this
+ * many timeouts.
+ */
 const clockStalls = { rounds: 2_500, defaultMs: 60_000, minLimitMs: 10_000 };
 /** Starting a run takes as long as this many steps. */
 const stepsPerRun = 25;
@@ -53,7 +68,10 @@ export interface UnfinishedSearch {
   readonly signal: AbortSignal;
 }
 
-/** Tests the code of a search that did not finish. The result is `violated`, or else keeps its outcome and is marked as tested. */
+/**
+ * Tests the code of a search that did not finish. The result is `violated`, or else keeps its outcome and is marked as
+ * tested.
+ */
 export async function testRandomly(search: UnfinishedSearch): Promise<Exploration> {
   const { result, growth, code, signal } = search;
   const tester = new RandomTester(search);
@@ -167,7 +185,10 @@ class RandomTester {
     return failedRuns.sort((left, right) => countFailureSteps(left) - countFailureSteps(right))[0];
   }
 
-  /** Late messages get runs of their own, because they often end the stalls that the others look for. Returns the first that fails. */
+  /**
+   * Late messages get runs of their own, because they often end the stalls that the others look for. Returns the first
+   * that fails.
+   */
   async runLate(): Promise<LongRun | undefined> {
     if (!this.search.spec.deliverAfterRestart) return undefined;
 
@@ -266,7 +287,10 @@ async function showRun(options: RunOptions, run: LongRun): Promise<Violation> {
   return { property: failure.property, sentence: failure.sentence, choices, steps: stepsAfterStarts(choices), trace };
 }
 
-/** For each count in the code that may limit retries, the timeouts needed to exceed it. A retry may need two: call and backoff. */
+/**
+ * For each count in the code that may limit retries, the timeouts needed to exceed it. A retry may need two: call and
+ * backoff.
+ */
 function findRetryLimits({ code: { capacities = [] } }: UnfinishedSearch): number[] {
   return capacities.map((limit) => Math.ceil(2.3 * limit)).filter((rounds) => rounds <= longStalls.maxRounds);
 }

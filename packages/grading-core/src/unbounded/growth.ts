@@ -1,6 +1,6 @@
 /**
- * Diagnoses a search that didn't finish: finds a counter, a collection or a log that kept changing in a node's longest history.
- * It reports what it saw, and only if that went on for longer than a bounded protocol explains.
+ * Diagnoses a search that didn't finish: finds a counter, a collection or a log that kept changing in a node's longest
+ * history. It reports what it saw, and only if that went on for longer than a bounded protocol explains.
  */
 import type { LongHistory } from "@workbook/explorer";
 import { privateMark } from "@workbook/harness";
@@ -28,7 +28,10 @@ const maxKeyLength = 40;
 /** The ways to describe a change, from the most readable to the least. */
 const measures = ["number", "size", "text"] as const;
 
-/** Values that grow together can't be told apart by their history, so the names that programmers give them break the tie. */
+/**
+ * Values that grow together can't be told apart by their history, so the names that programmers give them break the
+ * tie.
+ */
 const bookkeepingName = /metric|stats|statistic|telemetry|total|sent|journal|histor|trace|audit|\blogs?\b/i;
 const retryName = /attempt|retr|round|tries|resend|backoff|delay|pause|wait/i;
 

@@ -1,6 +1,7 @@
 /**
- * One run of the random-testing fallback, in three phases: random steps with faults, a stall that forces a node to retry many times, and
- * recovery under a fair scheduler. A node that gives up during the stall leaves a goal unreached at the end.
+ * One run of the random-testing fallback, in three phases: random steps with faults, a stall that forces a node to
+ * retry many times, and recovery under a fair scheduler. A node that gives up during the stall leaves a goal unreached
+ * at the end.
  */
 import type { ExploreOptions } from "@workbook/explorer";
 import {
@@ -49,12 +50,18 @@ const faultRates = [0, 0.1, 0.3];
 const graceSteps = 40;
 /** A stall is identified by its last few timeouts, by which time it has settled into a cycle. */
 const describedRounds = 6;
-/** A doubled delay becomes `Infinity` after a thousand retries. That says nothing about the protocol, so a stall ends before it. */
+/**
+ * A doubled delay becomes `Infinity` after a thousand retries. That says nothing about the protocol, so a stall ends
+ * before it.
+ */
 const maxDelayMs = 1e290;
 
 export class LongRun {
   readonly walk: RandomWalk;
-  /** Describes the stall: the steps that repeat, and what could end it. Runs with equal descriptions test the same thing. */
+  /**
+   * Describes the stall: the steps that repeat, and what could end it. Runs with equal descriptions test the same
+   * thing.
+   */
   readonly stallSignature = new Set<string>();
   /** The number of timeouts in the stall. It is below the plan's if the cluster finished anyway. */
   rounds = 0;
@@ -104,7 +111,10 @@ export class LongRun {
     await this.recover((choice) => isSpontaneous(choice) || isRepair(choice), checks);
   }
 
-  /** Takes a random number of random steps. Faults are chosen by kind first, so that the many possible drops don't crowd out crashes. */
+  /**
+   * Takes a random number of random steps. Faults are chosen by kind first, so that the many possible drops don't crowd
+   * out crashes.
+   */
   private async injectFaults(): Promise<void> {
     const { walk, rng, plan, spec } = this;
     const rate = faultRates[plan.seed % faultRates.length]!;
@@ -128,8 +138,8 @@ export class LongRun {
   }
 
   /**
-   * Keeps the cluster from finishing: crashed nodes stay down, one node's timers may be late, and the messages from or to one node are lost
-   * where the search allows any number of losses.
+   * Keeps the cluster from finishing: crashed nodes stay down, one node's timers may be late, and the messages from or
+   * to one node are lost where the search allows any number of losses.
    */
   private async stall(): Promise<void> {
     const { walk, rng, plan } = this;
@@ -187,8 +197,8 @@ export class LongRun {
   }
 
   /**
-   * Takes random steps without faults. A goal may come and go, as "asks again" does. So the run fails only if a goal is unmet at quiescence,
-   * or stays unmet for far more steps than the stall took.
+   * Takes random steps without faults. A goal may come and go, as "asks again" does. So the run fails only if a goal is
+   * unmet at quiescence, or stays unmet for far more steps than the stall took.
    */
   private async recover(isAllowed: (choice: Choice) => boolean, checks: readonly GoalCheck[]): Promise<void> {
     const { walk, rng } = this;
@@ -243,8 +253,8 @@ function isSpontaneous(choice: Choice): boolean {
 }
 
 /**
- * Approximates a forgetless network by faults on a multiset. It drops messages only if early timeouts are unlimited, because otherwise no
- * timer could notice the loss.
+ * Approximates a forgetless network by faults on a multiset. It drops messages only if early timeouts are unlimited,
+ * because otherwise no timer could notice the loss.
  */
 function multisetFaults({ network, faults }: SearchSpec): Faults {
   if (network === "multiset") return faults;

@@ -1,6 +1,7 @@
 /**
- * Finds the parts of a node's state that grow without changing what it does, by pumping: the node gets the same message again and again, or
- * each of its retries times out. If its effects repeat and its state doesn't, what differs is a journal, a metric or a backoff's counter.
+ * Finds the parts of a node's state that grow without changing what it does, by pumping: the node gets the same message
+ * again and again, or each of its retries times out. If its effects repeat and its state doesn't, what differs is a
+ * journal, a metric or a backoff's counter.
  */
 import {
   canonical,
@@ -92,7 +93,10 @@ function isComparable({ mergeable, waiting, failure, todo }: StepResult): boolea
   return (mergeable || waiting !== undefined) && !failure && todo === undefined;
 }
 
-/** Repeats a step's message, or else lets the retries that follow the step fail, until the node's state repeats or it stops retrying. */
+/**
+ * Repeats a step's message, or else lets the retries that follow the step fail, until the node's state repeats or it
+ * stops retrying.
+ */
 export async function pump({ request, result }: Sample, executor: Executor, repeatsMessage: boolean): Promise<Pump> {
   const { node, history, input } = request;
   const inputs = [...history, input];

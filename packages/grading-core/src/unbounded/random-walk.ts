@@ -1,6 +1,6 @@
 /**
- * A random walk through the state space that a search would explore: the same choices, under the same fault budgets. The nodes stay alive
- * between steps, so a walk can be far longer than any run of a search.
+ * A random walk through the state space that a search would explore: the same choices, under the same fault budgets.
+ * The nodes stay alive between steps, so a walk can be far longer than any run of a search.
  */
 import { type Choice, type Cluster, type Faults, isCrashPoint, type LiveRun, prefixOf } from "@workbook/harness";
 import {
@@ -49,7 +49,8 @@ export class RandomWalk {
   /**
    * Takes one step.
    *
-   * @param crashAt if given, picks the number of effects after which the node crashes, and then the number of unforced records that survive
+   * @param crashAt if given, picks the number of effects after which the node crashes, and then the number of unforced
+   * records that survive
    */
   async take(choice: Choice, crashAt?: (limit: number) => number): Promise<void> {
     const location = locateChoice(this.model, choice);

@@ -1,9 +1,10 @@
 /**
- * Widening: once a requirement's searches get expensive, or one hits its bound, they stop telling apart the values that `pumping.ts` finds
- * growing. A node with a journal and a backoff then has about as many states as one without.
+ * Widening: once a requirement's searches get expensive, or one hits its bound, they stop telling apart the values that
+ * `pumping.ts` finds growing. A node with a journal and a backoff then has about as many states as one without.
  *
- * That's a guess, so a widened search proves nothing and convicts nobody. If it finds a violation, or an audit shows that a value does
- * matter, the exact search runs instead. If it finds nothing, random testing looks for what it may have hidden.
+ * That's a guess, so a widened search proves nothing and convicts nobody. If it finds a violation, or an audit shows
+ * that a value does matter, the exact search runs instead. If it finds nothing, random testing looks for what it may
+ * have hidden.
  */
 import type { Exploration, ExploreOptions, LongHistory } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
@@ -18,7 +19,10 @@ const firstCheck = 50_000;
 const workForCappedValues = 500_000;
 /** A search with less work of its own has taken too few kinds of steps to pump. */
 const minWorkToPump = 10_000;
-/** What a widened search has found is probably a bug, so the exact search gets this much, whatever is left of the budget. */
+/**
+ * What a widened search has found is probably a bug, so the exact search gets this much, whatever is left of the
+ * budget.
+ */
 const workToConfirm = 1_000_000;
 
 /** What a widened search ignores in the nodes of one class. */
@@ -33,7 +37,10 @@ interface WidenedResult {
   readonly isWidened: boolean;
 }
 
-/** What the searches of one requirement have learned about growth. Other requirements start afresh, so their order doesn't matter. */
+/**
+ * What the searches of one requirement have learned about growth. Other requirements start afresh, so their order
+ * doesn't matter.
+ */
 export class Widening {
   /** The pump that best shows why the searches are widened. */
   history: LongHistory | undefined;
@@ -97,7 +104,10 @@ export class Widening {
     return isObsolete() ? undefined : exploration;
   }
 
-  /** Pumps retries, and the messages that the search has seen twice. Only if something grows there, it pumps the other messages too. */
+  /**
+   * Pumps retries, and the messages that the search has seen twice. Only if something grows there, it pumps the other
+   * messages too.
+   */
   private async learn({ samples }: StepSampler, executor: Executor, provided: readonly string[]): Promise<void> {
     const ownSamples = [...samples.values()].filter(
       ({ request, result }) => !provided.includes(request.node) && !provided.includes(readClassName(result.fields)),

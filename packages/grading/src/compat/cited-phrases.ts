@@ -1,4 +1,7 @@
-/** Compatibility with stored runs, whose violations have no code. The table is frozen, and doesn't follow today's messages. */
+/**
+ * Compatibility with stored runs, whose violations have no code. The table is frozen, and doesn't follow today's
+ * messages.
+ */
 
 /** The codes of a citation row, and the phrase by which that row found a violation in released versions. */
 const citedPhrases: readonly (readonly [codes: readonly string[], phrase: string])[] = [

@@ -1,6 +1,6 @@
 /**
- * The former entry points `judge`, `nodes`, `submission` and `internal`, kept for programs that still import them. These are exactly the
- * names that were released: don't add any.
+ * The former entry points `judge`, `nodes`, `submission` and `internal`, kept for programs that still import them.
+ * These are exactly the names that were released: don't add any.
  */
 export {
   asSubmission,

@@ -22,7 +22,10 @@ export async function requireSandbox(): Promise<void> {
   );
 }
 
-/** Starts a worker that can read the built packages, the built tests and the installed libraries, and no other file of the course. */
+/**
+ * Starts a worker that can read the built packages, the built tests and the installed libraries, and no other file of
+ * the course.
+ */
 export function startConfinedWorker(root: string, packages: string, tests: readonly LoadedTest[]): WorkerProcess {
   const readOnly = (folder: string) => ["--ro-bind", folder, folder];
   const libraries = join(homeOf(root), "node_modules");
@@ -47,8 +50,8 @@ export function startConfinedWorker(root: string, packages: string, tests: reado
 }
 
 /**
- * Rejects imports from outside the tests' exercise, such as hidden requirements and solutions. The bundler runs outside the sandbox, so
- * each file is checked before it is read.
+ * Rejects imports from outside the tests' exercise, such as hidden requirements and solutions. The bundler runs outside
+ * the sandbox, so each file is checked before it is read.
  */
 export function restrictImports([file]: readonly string[]): Plugin {
   const testFolder = join(dirname(file!), sep);

@@ -1,5 +1,6 @@
 /**
- * Internal: starts a grade's first worker before the grader is loaded. Both take about as long, and can then do so side by side.
+ * Internal: starts a grade's first worker before the grader is loaded. Both take about as long, and can then do so side
+ * by side.
  *
  * @packageDocumentation
  */

@@ -25,7 +25,10 @@ export class FailureFinder {
       if (!this.lessons.has(exercise)) this.lessons.set(exercise, readLesson(root, exercise));
   }
 
-  /** A requirement's rank in the queue: by exercise, and then by step. Only the end of the grade waits for the last hidden ones. */
+  /**
+   * A requirement's rank in the queue: by exercise, and then by step. Only the end of the grade waits for the last
+   * hidden ones.
+   */
   rank(index: number): number {
     const requirement = this.requirements[index]!;
     const position = [...this.lessons.keys()].indexOf(requirement.exercise);

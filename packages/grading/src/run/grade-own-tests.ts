@@ -1,4 +1,7 @@
-/** Runs mutation testing in worker processes, for a learner's own tests or, in a sandbox, for those that a student has submitted. */
+/**
+ * Runs mutation testing in worker processes, for a learner's own tests or, in a sandbox, for those that a student has
+ * submitted.
+ */
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import {
@@ -89,7 +92,8 @@ export async function judgeHandedInTests(
 }
 
 /**
- * Copies the parts of an exercise that tests import, and adds the student's files without overwriting any of the course's.
+ * Copies the parts of an exercise that tests import, and adds the student's files without overwriting any of the
+ * course's.
  *
  * @returns an error for each file that was rejected
  */

@@ -12,8 +12,9 @@ import type { Retry } from "./retry-failure.ts";
 export type OnRecord = (record: RequirementRecord) => void;
 
 /**
- * Receives the one failure of an exercise that a report shows, as soon as it's known, with the exercise's records so far. That's after the
- * records of earlier exercises, and before the last of its own. If it cites no rule, the report may yet prefer a later step's that does.
+ * Receives the one failure of an exercise that a report shows, as soon as it's known, with the exercise's records so
+ * far. That's after the records of earlier exercises, and before the last of its own. If it cites no rule, the report
+ * may yet prefer a later step's that does.
  */
 export type OnFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => void;
 
@@ -23,7 +24,10 @@ export interface Slowness extends Pick<RequirementRecord, "exercise" | "target">
   readonly cause: string;
 }
 
-/** What a watch of one exercise tries first, to answer a save without waiting for the earlier steps. It never affects the records. */
+/**
+ * What a watch of one exercise tries first, to answer a save without waiting for the earlier steps. It never affects
+ * the records.
+ */
 export interface Preview {
   /** The failure that the watch showed last, whose run is replayed before any search. */
   readonly lastFailure: RequirementRecord | undefined;
@@ -41,7 +45,9 @@ export interface GradeRun {
   readonly errors: readonly string[];
   /** The results of the plain Vitest tests that a learner has written. They are worth no points. */
   readonly ownTests?: readonly { readonly name: string; readonly failure?: string | undefined }[] | undefined;
-  /** The ids of requirements whose cached records were reused in watch mode, because the code they cover is unchanged. */
+  /**
+   * The ids of requirements whose cached records were reused in watch mode, because the code they cover is unchanged.
+   */
   readonly remembered?: readonly string[];
 }
 

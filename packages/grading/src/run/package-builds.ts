@@ -1,4 +1,7 @@
-/** A cached build of the course's packages as plain JavaScript, for the workers. It imports little, so that a worker can start early. */
+/**
+ * A cached build of the course's packages as plain JavaScript, for the workers. It imports little, so that a worker can
+ * start early.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -18,7 +21,10 @@ export function cacheFolder(root: string): string {
   return join(root, "node_modules", ".cache", "workbook");
 }
 
-/** Builds the packages that exercises depend on, or reuses a cached build. Each is a file `NAME.mjs` in the returned folder. */
+/**
+ * Builds the packages that exercises depend on, or reuses a cached build. Each is a file `NAME.mjs` in the returned
+ * folder.
+ */
 export function buildPackages(root: string): Promise<string> {
   const names = listPackages(root);
   const entries = { ...programs, ...Object.fromEntries(names.map((name) => [name, `${scope}${name}`])) };
@@ -26,7 +32,10 @@ export function buildPackages(root: string): Promise<string> {
   return buildOnce(cache, JSON.stringify(entries), () => buildSources(root, entries, cache));
 }
 
-/** Returns a function that maps an import to the file name of its package's build, or to `undefined` for any other import. */
+/**
+ * Returns a function that maps an import to the file name of its package's build, or to `undefined` for any other
+ * import.
+ */
 export function createPackageResolver(root: string): (source: string) => string | undefined {
   const names = new Set(listPackages(root));
   return (source) => {
@@ -35,12 +44,16 @@ export function createPackageResolver(root: string): (source: string) => string 
   };
 }
 
-/** The folder names of the packages that exercises depend on. Every grade builds them all, so that only a source change invalidates the build. */
+/**
+ * The folder names of the packages that exercises depend on. Every grade builds them all, so that only a source change
+ * invalidates the build.
+ */
 function listPackages(root: string): string[] {
   const folders = readdirSync(join(root, "exercises"));
   const names = folders.flatMap((id) => readDependencies(join(root, "exercises", id, "package.json")));
   const workspaceNames = names.filter((name) => name.startsWith(scope)).map((name) => name.slice(scope.length));
-  // Only an exercise's Vitest configuration imports `course`. A requirement needs just three small functions of `checker`, so it bundles them.
+  // Only an exercise's Vitest configuration imports `course`. A requirement needs just three small functions of
+  // `checker`, so it bundles them.
   const isBuilt = (name: string) => !["course", "checker"].includes(name) && existsSync(join(root, "packages", name));
   return [...new Set(workspaceNames)].filter(isBuilt).sort();
 }

@@ -1,6 +1,6 @@
 /**
- * Incremental grading for watch mode, based on code coverage. A record stays valid as long as the code that ran for it is unchanged, so
- * editing a comment, or a function that didn't run, needs no new search.
+ * Incremental grading for watch mode, based on code coverage. A record stays valid as long as the code that ran for it
+ * is unchanged, so editing a comment, or a function that didn't run, needs no new search.
  */
 
 import type { Bundle } from "@workbook/compiler";

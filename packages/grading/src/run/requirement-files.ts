@@ -7,7 +7,10 @@ import { readSource } from "@workbook/compiler/target";
 import { type GradedTarget, type GradeSettings, locateRequirement } from "@workbook/grading-core";
 import { exerciseIds, readExercise } from "../exercise.ts";
 
-/** The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the requested demonstrations. */
+/**
+ * The files that a grade needs: exercise by exercise, visible requirements before hidden ones, then the requested
+ * demonstrations.
+ */
 export function requirementFiles({ root, targets }: Pick<GradeSettings, "root" | "targets">): string[] {
   const exercises = Object.keys(targets).length === 0 ? exerciseIds(root) : Object.keys(targets).sort();
   return exercises.flatMap((id) => {
@@ -39,8 +42,8 @@ export function ownTests(root: string, exerciseId: string): string[] {
 }
 
 /**
- * True unless a learner has added this file. An author may split the visible requirements among several files, so a file also counts if it
- * defines a requirement of the exercise's steps.
+ * True unless a learner has added this file. An author may split the visible requirements among several files, so a
+ * file also counts if it defines a requirement of the exercise's steps.
  */
 export function isCourseFile(root: string, file: string): boolean {
   const { exercise, visibility } = locateRequirement(file);

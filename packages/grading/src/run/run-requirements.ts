@@ -9,8 +9,10 @@ import { isCourseFile, isPlainTest, needsVitest, requirementFiles } from "./requ
  * Grades the targets that the settings name.
  *
  * @param onRecord receives each requirement's record as it finishes
- * @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements are skipped
- * @param early receives the failure to show before the grade ends, unless a requirement has to run in Vitest, and why a grade is slow
+ * @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements are
+ * skipped
+ * @param early receives the failure to show before the grade ends, unless a requirement has to run in Vitest, and why a
+ * grade is slow
  * @param preview what a watch tries first
  */
 export async function runRequirements(
@@ -39,7 +41,10 @@ export function runCourseRequirements(settings: GradeSettings, onRecord?: OnReco
   return runFiles(settings, files, onRecord);
 }
 
-/** Grades by the requirements of these files. Only the files that need Vitest run in it, because it takes a second to start. */
+/**
+ * Grades by the requirements of these files. Only the files that need Vitest run in it, because it takes a second to
+ * start.
+ */
 export async function runFiles(
   settings: GradeSettings,
   files: readonly string[],

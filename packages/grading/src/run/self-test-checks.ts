@@ -1,4 +1,7 @@
-/** The checks of the grader's self-test: what the records of each target must show. A check returns its problem, or `undefined`. */
+/**
+ * The checks of the grader's self-test: what the records of each target must show. A check returns its problem, or
+ * `undefined`.
+ */
 
 import {
   type Declared,
@@ -24,7 +27,10 @@ export interface CheckResult {
   readonly detail?: string | undefined;
 }
 
-/** A longer counterexample teaches little. In a strict exercise, a mutant may declare more steps if it has no shorter one. */
+/**
+ * A longer counterexample teaches little. In a strict exercise, a mutant may declare more steps if it has no shorter
+ * one.
+ */
 const defaultMaxSteps = 12;
 
 interface Check {

@@ -1,6 +1,7 @@
 /**
- * Internal: the grader's self-test, which is mutation testing of the exercises. The reference and every variant must get full points, the
- * starter must be "not started", every mutant must fail the requirement that it names, and every demonstration must produce its run.
+ * Internal: the grader's self-test, which is mutation testing of the exercises. The reference and every variant must
+ * get full points, the starter must be "not started", every mutant must fail the requirement that it names, and every
+ * demonstration must produce its run.
  *
  * @packageDocumentation
  */
@@ -36,8 +37,8 @@ export type SelfTestSettings = Omit<GradeSettings, "targets">;
 /**
  * Runs the self-test of some exercises.
  *
- * @param depth `quick` only smoke-runs the variants, simulates the reference with fewer seeds, and doesn't shrink failing runs; {@link
- * finishSelfTest} does the remainder
+ * @param depth `quick` only smoke-runs the variants, simulates the reference with fewer seeds, and doesn't shrink
+ * failing runs; {@link finishSelfTest} does the remainder
  */
 export async function runSelfTest(
   settings: SelfTestSettings,
@@ -115,8 +116,8 @@ function toRunFailure(detail: string): CheckResult {
 }
 
 /**
- * The targets to grade again: the reference on its sampled requirements, a mutant on the requirement that it must fail, and any other
- * target on all requirements.
+ * The targets to grade again: the reference on its sampled requirements, a mutant on the requirement that it must fail,
+ * and any other target on all requirements.
  */
 function listRemainingTargets(root: string, partialRecords: readonly RequirementRecord[]): GradedTarget[] {
   const mutants = readMutants(root, partialRecords[0]!.exercise).map(toMutantTarget);
@@ -135,7 +136,10 @@ function toMutantTarget({ name, fails, setting }: Declared<Mutant>): GradedTarge
   return { target: { kind: "mutant", name }, requirement: fails, setting };
 }
 
-/** A smoke run reaches a strict exercise's `todo`s. Any other starter may have a bug instead, which takes a whole search to find. */
+/**
+ * A smoke run reaches a strict exercise's `todo`s. Any other starter may have a bug instead, which takes a whole search
+ * to find.
+ */
 function toStarterTarget(root: string, id: string): GradedTarget {
   return { target: { kind: "starter" }, depth: readExercise(root, id).strict ? "glance" : "full" };
 }
@@ -161,8 +165,8 @@ function listTargets(root: string, id: string, isQuick: boolean): GradedTarget[]
 const maxSmokeMutants = 3;
 
 /**
- * Grades the reference, the starter and a few mutants by the visible requirements. All exercises are in one grade, so that they share
- * the processes in which V8 has already optimized the engine.
+ * Grades the reference, the starter and a few mutants by the visible requirements. All exercises are in one grade, so
+ * that they share the processes in which V8 has already optimized the engine.
  *
  * @param onResult receives the results of each exercise as soon as they are complete
  */

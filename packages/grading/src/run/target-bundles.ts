@@ -1,4 +1,6 @@
-/** Bundles a grade's targets once, in the parent, because a bundler in each worker would cost memory and startup time. */
+/**
+ * Bundles a grade's targets once, in the parent, because a bundler in each worker would cost memory and startup time.
+ */
 
 import { type Bundle, type BundleOptions, bundleSubmission } from "@workbook/compiler";
 import type { GradeSettings } from "@workbook/grading-core";
@@ -12,7 +14,9 @@ export interface TargetBundle {
   readonly refused?: Failure;
 }
 
-/** Bundles each exercise's target. An exercise with several targets, or with an internal error, is left to the workers. */
+/**
+ * Bundles each exercise's target. An exercise with several targets, or with an internal error, is left to the workers.
+ */
 export async function bundleTargets(settings: GradeSettings): Promise<TargetBundle[]> {
   const { root, targets, isRepeated = false } = settings;
   const debug = isDebugged(settings);

@@ -1,6 +1,7 @@
 /**
- * The entry point of a worker process. It loads the test files, reports their test cases, and runs one at a time on request. The settings
- * decide whether learner code runs here or in a child process. In watch mode, the same worker serves the next grade.
+ * The entry point of a worker process. It loads the test files, reports their test cases, and runs one at a time on
+ * request. The settings decide whether learner code runs here or in a child process. In watch mode, the same worker
+ * serves the next grade.
  */
 
 import { partsThatRan } from "@workbook/compiler";
@@ -50,7 +51,10 @@ export type WorkerRequest =
   | { readonly kind: "stop" }
   | { readonly kind: "end" };
 
-/** A record, and the indexes of the submission's functions that ran for it. These are unknown if the nodes ran in another process. */
+/**
+ * A record, and the indexes of the submission's functions that ran for it. These are unknown if the nodes ran in
+ * another process.
+ */
 export interface TestCaseResult {
   readonly record: RequirementRecord;
   readonly ran?: readonly number[] | undefined;
@@ -98,7 +102,8 @@ process.on("message", (message: WorkerRequest) => {
   // A search that was stopped ends before the next grade begins.
   queue = queue.then(() => handle(message));
 });
-// Ctrl-C reaches every process in the terminal. The parent shuts the grade down gracefully, and this process exits with it.
+// Ctrl-C reaches every process in the terminal. The parent shuts the grade down gracefully, and this process exits with
+// it.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => process.exit());
 receiveSlowness(({ exercise, graded }, cause) =>

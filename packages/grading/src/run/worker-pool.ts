@@ -12,8 +12,8 @@ import type { LoadedTest, TestCaseResult, WorkerRequest, WorkerResponse } from "
 const heapFlags = ["--min-semi-space-size=32", "--max-semi-space-size=32"];
 
 /**
- * On Node.js 20, the optimizing compiler takes a third of a worker's CPU time, often for functions that only one search uses. With a larger
- * budget, it waits until a function is hotter. Later versions don't have this flag.
+ * On Node.js 20, the optimizing compiler takes a third of a worker's CPU time, often for functions that only one search
+ * uses. With a larger budget, it waits until a function is hotter. Later versions don't have this flag.
  */
 const compilerFlags = process.versions.node.startsWith("20.") ? ["--interrupt-budget=250000"] : [];
 

@@ -13,7 +13,10 @@ export class Collector implements Reporter {
   private readonly signal: AbortSignal | undefined;
   private readonly removeVitestSigintListeners = keepCtrlC();
 
-  /** @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements are skipped */
+  /**
+   * @param signal stops the grade gracefully: the current search reports its coverage, and the remaining requirements
+   * are skipped
+   */
   constructor(onRecord: OnRecord = () => {}, signal?: AbortSignal) {
     this.onRecord = onRecord;
     this.signal = signal;
@@ -70,8 +73,8 @@ export class Collector implements Reporter {
 }
 
 /**
- * Keeps Vitest from handling Ctrl-C, because it would exit before the command could report anything. Call the returned function once Vitest
- * has started: it removes the SIGINT listeners that were added in between.
+ * Keeps Vitest from handling Ctrl-C, because it would exit before the command could report anything. Call the returned
+ * function once Vitest has started: it removes the SIGINT listeners that were added in between.
  */
 export function keepCtrlC(): () => void {
   const earlierListeners = process.listeners("SIGINT");

@@ -1,4 +1,7 @@
-/** The error message of a failed requirement in Vitest. It is plain text, so that terminals, editors and the UI all show the whole story. */
+/**
+ * The error message of a failed requirement in Vitest. It is plain text, so that terminals, editors and the UI all show
+ * the whole story.
+ */
 
 import type { Target } from "@workbook/compiler";
 import { toText } from "@workbook/diagram";
@@ -13,7 +16,10 @@ import { npmRun } from "../shell-folder.ts";
 const diagramSize = { width: 100, atMost: maxReportLines };
 const setupLabels = { setup: "Setup: ", input: "Input: ", note: "Note:  " };
 
-/** Says what went wrong, and draws the run. Below the run, it repeats the verdict, and cites the step, the rule and the first level of the hint. */
+/**
+ * Says what went wrong, and draws the run. Below the run, it repeats the verdict, and cites the step, the rule and the
+ * first level of the hint.
+ */
 export function describeFailure(root: string, record: RequirementRecord, target: Target): string {
   const { exercise, message, run, notes, trace } = record;
   if (failedToLoad(record)) return message;

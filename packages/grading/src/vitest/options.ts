@@ -33,15 +33,18 @@ export function gradeTestOptions(settings: GradeSettings): InlineConfig {
 }
 
 /**
- * Options that make a one-off grade start faster: all files share one process, and Vite's transforms are cached by content. They don't suit
- * a watch, during which files change.
+ * Options that make a one-off grade start faster: all files share one process, and Vite's transforms are cached by
+ * content. They don't suit a watch, during which files change.
  */
 export function onceOptions(settings: GradeSettings): InlineConfig {
   const fsModuleCachePath = join(cacheFolder(settings.root), "modules");
   return { isolate: false, experimental: { fsModuleCache: true, fsModuleCachePath } };
 }
 
-/** Patterns for the visible requirements, which are among the learner's own files, and for the hidden ones of the course. */
+/**
+ * Patterns for the visible requirements, which are among the learner's own files, and for the hidden ones of the
+ * course.
+ */
 function testPatterns({ root, targets }: GradeSettings): string[] {
   const exercises = Object.keys(targets);
   const ids = exercises.length === 0 ? ["*"] : exercises;
@@ -74,8 +77,8 @@ export function gradePlugins(settings: GradeSettings) {
 }
 
 /**
- * Vite resolves paths as the disk spells them. If Vitest was started from `c:\…` instead of `C:\…`, its workers would load it a second
- * time under that name, and find no tests (vitest-dev/vitest#10692).
+ * Vite resolves paths as the disk spells them. If Vitest was started from `c:\…` instead of `C:\…`, its workers would
+ * load it a second time under that name, and find no tests (vitest-dev/vitest#10692).
  */
 const canonicalVitestPath = {
   name: "canonical-vitest-path",
@@ -88,7 +91,9 @@ const canonicalVitestPath = {
 /** The files that learners write: their code, and their own tests. */
 const learnerFile = /[\\/]exercises[\\/][^\\/]+[\\/](src|test)[\\/](?!.*node_modules)[^?]+\.m?[jt]s$/;
 
-/** Exempts learners' own tests from the stubs, so that they import the real code. Their files may be saved as UTF-16. */
+/**
+ * Exempts learners' own tests from the stubs, so that they import the real code. Their files may be saved as UTF-16.
+ */
 function exemptLearnerFiles(stubs: ReturnType<typeof submissionStubs>): typeof stubs {
   return {
     ...stubs,
@@ -111,8 +116,9 @@ interface NativePackagesPlugin {
 }
 
 /**
- * A Vitest plugin that resolves the exercises' packages to their builds, which it starts immediately. Vitest's own transform turns each use
- * of an import into a function call, which would make a search of millions of steps take nearly twice as long.
+ * A Vitest plugin that resolves the exercises' packages to their builds, which it starts immediately. Vitest's own
+ * transform turns each use of an import into a function call, which would make a search of millions of steps take
+ * nearly twice as long.
  */
 export function nativePackages(root: string): NativePackagesPlugin {
   const resolveBuild = createPackageResolver(root);
@@ -127,7 +133,8 @@ export function nativePackages(root: string): NativePackagesPlugin {
     enforce: "pre",
     async configureVitest({ experimental_defineCacheKeyGenerator: defineCacheKey }) {
       const folder = await building;
-      // Vitest caches its rewritten tests, which contain the paths of these builds. So the cache key has to change with the builds.
+      // Vitest caches its rewritten tests, which contain the paths of these builds. So the cache key has to change with
+      // the builds.
       defineCacheKey(() => folder);
     },
     async resolveId(source) {

@@ -1,8 +1,9 @@
 /**
  * Turns requirements into Vitest tests. Only Vitest's workers load this file.
  *
- * In an exercise's own project, `visible.test.ts` stands for the whole exercise: it has a suite for each step of the lesson. The hidden
- * requirements follow in a suite of their own, because they may need later steps and must not keep an earlier one red.
+ * In an exercise's own project, `visible.test.ts` stands for the whole exercise: it has a suite for each step of the
+ * lesson. The hidden requirements follow in a suite of their own, because they may need later steps and must not keep
+ * an earlier one red.
  */
 
 import { basename } from "node:path";
@@ -67,13 +68,16 @@ const registrations: Registration[] = [];
 const ids = new RequirementIds();
 /** The file of hidden requirements that is being loaded. */
 let loadingFile: string | undefined;
-/** By graded target, the index of the first suite with a requirement that didn't pass: the step that the learner is at. */
+/**
+ * By graded target, the index of the first suite with a requirement that didn't pass: the step that the learner is at.
+ */
 const openSuites = new Map<string, number>();
 
 expect.extend(matchers);
 receiveRequirements(register);
 
-// Ctrl-C reaches every process in the terminal. The parent shuts the grade down gracefully, and this process exits with it.
+// Ctrl-C reaches every process in the terminal. The parent shuts the grade down gracefully, and this process exits with
+// it.
 process.on("SIGINT", () => {});
 process.on("disconnect", () => process.exit());
 
@@ -122,7 +126,10 @@ async function loadHidden(root: string, exercise: string): Promise<void> {
   loadingFile = undefined;
 }
 
-/** Vitest marks a suite as passed if its tests were skipped at run time. An unstarted step must not turn green, so it counts as skipped. */
+/**
+ * Vitest marks a suite as passed if its tests were skipped at run time. An unstarted step must not turn green, so it
+ * counts as skipped.
+ */
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads the names of fixtures from this pattern
 function skipUnlessDecided({}, suite: Readonly<RunnerTestSuite>): void {
   const states = suite.tasks.map((task: RunnerTask) => task.result?.state);

@@ -1,14 +1,20 @@
-/** What the harness needs from its host (Node.js or a browser). It's injected, so that the harness itself uses no Node.js API. */
+/**
+ * What the harness needs from its host (Node.js or a browser). It's injected, so that the harness itself uses no
+ * Node.js API.
+ */
 
-/** Drains the microtask queue. Waiting for a fixed number of ticks wouldn't work, because learner code can chain any number of `await`s. */
+/**
+ * Drains the microtask queue. Waiting for a fixed number of ticks wouldn't work, because learner code can chain any
+ * number of `await`s.
+ */
 export interface HostEnvironment {
   /** Resolves when every continuation that can run has run. */
   settle(): Promise<void>;
   /** Like `settle`, but also returns the unhandled rejections that occurred in the meantime. */
   rejections(): Promise<readonly unknown[]>;
   /**
-   * Starts watching for promise activity, so that a step that neither creates nor settles a promise can finish synchronously. If the host
-   * can't watch promises, it omits this, and every step waits.
+   * Starts watching for promise activity, so that a step that neither creates nor settles a promise can finish
+   * synchronously. If the host can't watch promises, it omits this, and every step waits.
    */
   watchPromises?(): PromiseWatch;
 }
@@ -22,7 +28,8 @@ export interface PromiseWatch {
 }
 
 /**
- * Creates a host environment for any platform with macrotasks, such as a web worker. Unhandled rejections are left to the host.
+ * Creates a host environment for any platform with macrotasks, such as a web worker. Unhandled rejections are left to
+ * the host.
  *
  * @param post runs a task after all microtasks: a message channel's turn, or `setImmediate`
  */
@@ -35,8 +42,8 @@ export function macrotaskEnvironment(post: (task: () => void) => void): HostEnvi
   return { settle, rejections };
 }
 
-// A fallback for hosts without promise hooks, such as browsers. The harness sets a flag whenever it creates, settles or receives a promise,
-// and instrumented code sets it on entering a function that may create one.
+// A fallback for hosts without promise hooks, such as browsers. The harness sets a flag whenever it creates, settles or
+// receives a promise, and instrumented code sets it on entering a function that may create one.
 
 let hasPromiseActivity = false;
 

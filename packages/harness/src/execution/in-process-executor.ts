@@ -1,9 +1,9 @@
 /**
- * Runs nodes in this process by deterministic replay. A node's objects are never cloned: to restore a state, the executor creates a new
- * instance and replays its input history.
+ * Runs nodes in this process by deterministic replay. A node's objects are never cloned: to restore a state, the
+ * executor creates a new instance and replays its input history.
  *
- * Isolation is optimistic. A batch of requests runs on shared modules, and only afterwards does the executor check that it changed neither
- * those modules nor a built-in object. If it did, the batch is rerun with stricter isolation.
+ * Isolation is optimistic. A batch of requests runs on shared modules, and only afterwards does the executor check that
+ * it changed neither those modules nor a built-in object. If it did, the batch is rerun with stricter isolation.
  */
 
 import { createChoiceError } from "../model/choice-error.ts";
@@ -22,8 +22,9 @@ import { type IntrinsicsCheck, restoreIntrinsics } from "./intrinsics.ts";
 import { type Evaluation, Modules, type Source } from "./source.ts";
 
 /**
- * Creates an executor that runs nodes in this process. Each node behaves as if it had its own modules, kept across requests unless a
- * request asks for fresh ones. In practice, one evaluation is shared for as long as no step changes it.
+ * Creates an executor that runs nodes in this process. Each node behaves as if it had its own modules, kept across
+ * requests unless a request asks for fresh ones. In practice, one evaluation is shared for as long as no step changes
+ * it.
  *
  * @throws Refusal (from `execute`) when the source cannot be evaluated
  */
@@ -77,8 +78,9 @@ export function inProcessExecutor(source: Source, host: HostEnvironment): LiveEx
 /**
  * Skips redundant determinism audits. An audit reruns a request in fresh modules.
  *
- * If a node's modules are fully inspectable and unchanged, state can leak between executions only through the values that the cluster
- * passes to the node. The node's start depends on those values, so replaying the start once per batch is enough to detect a leak.
+ * If a node's modules are fully inspectable and unchanged, state can leak between executions only through the values
+ * that the cluster passes to the node. The node's start depends on those values, so replaying the start once per batch
+ * is enough to detect a leak.
  */
 class AuditSkipper {
   private isTrusted = true;
@@ -122,7 +124,9 @@ class AuditSkipper {
     });
   }
 
-  /** Records the baseline for nodes that ran for the first time, by starting each in its own modules and in fresh ones. */
+  /**
+   * Records the baseline for nodes that ran for the first time, by starting each in its own modules and in fresh ones.
+   */
   private async recordBaselines(requests: readonly StepRequest[]): Promise<void> {
     const newRequests = requests.filter(({ node }) => !this.baselines.has(node));
     const newStarts = new Map(newRequests.map((request) => [request.node, toStartRequest(request)]));
@@ -183,7 +187,10 @@ async function executeAll(
   return results;
 }
 
-/** Checks the built-in objects once, after the whole batch. If one was changed, the results are void and this returns `undefined`. */
+/**
+ * Checks the built-in objects once, after the whole batch. If one was changed, the results are void and this returns
+ * `undefined`.
+ */
 async function checkAfterBatch(
   check: IntrinsicsCheck,
   execution: Promise<StepResult[]>,
@@ -225,8 +232,8 @@ class SharedPromiseWatch {
  * Begins a live run whose nodes are in this process.
  *
  * @param evaluationFor the modules of a node's next incarnation
- * @param startedNodes the nodes that have started in any run. Built-in objects are checked only on a node's first start, because a node
- * that modifies them does so then
+ * @param startedNodes the nodes that have started in any run. Built-in objects are checked only on a node's first
+ * start, because a node that modifies them does so then
  */
 function beginLiveRun(
   evaluationFor: (node: NodeId) => Evaluation,
@@ -261,8 +268,8 @@ function beginLiveRun(
 }
 
 /**
- * Creates an executor for debugging: it keeps its nodes alive, so each step runs exactly once. It serves a single run, whose steps must be
- * requested in order, so that each request's history is the inputs requested before it.
+ * Creates an executor for debugging: it keeps its nodes alive, so each step runs exactly once. It serves a single run,
+ * whose steps must be requested in order, so that each request's history is the inputs requested before it.
  *
  * @throws Refusal (from `execute`) when the source cannot be evaluated
  */

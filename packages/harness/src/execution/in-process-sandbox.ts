@@ -1,6 +1,6 @@
 /**
- * The in-process sandbox. It shadows nondeterministic globals, meters loop iterations and memory, and captures console output. It catches
- * honest bugs and is no security boundary: the `sandbox` package confines untrusted code.
+ * The in-process sandbox. It shadows nondeterministic globals, meters loop iterations and memory, and captures console
+ * output. It catches honest bugs and is no security boundary: the `sandbox` package confines untrusted code.
  */
 
 import { NoAnswer } from "../model/executor.ts";
@@ -9,9 +9,15 @@ import { inspect } from "./inspect.ts";
 import type { PathRecorder } from "./path-recorder.ts";
 import { type Failure, Refusal } from "./rules.ts";
 
-/** The maximum number of loop iterations and function calls in one step. A step that exceeds it counts as an infinite loop. */
+/**
+ * The maximum number of loop iterations and function calls in one step. A step that exceeds it counts as an infinite
+ * loop.
+ */
 export const stepLimit = 200_000;
-/** The iterations that a step still gets after it has broken a rule. Its result is already decided, so there's no point in waiting longer. */
+/**
+ * The iterations that a step still gets after it has broken a rule. Its result is already decided, so there's no point
+ * in waiting longer.
+ */
 const graceTicks = 10_000;
 /** Limits on the output that is captured per step. */
 const maxLines = 200;
@@ -24,7 +30,10 @@ const noOutput: readonly string[] = Object.freeze([]);
 /** The console methods whose output is captured. The others are allowed, but print nothing. */
 const printMethods = ["log", "info", "debug", "warn", "error", "trace", "table", "dir", "group"];
 
-/** The megabytes of new values that one step may retain. A browser runs one grading worker per core, and they all share one heap. */
+/**
+ * The megabytes of new values that one step may retain. A browser runs one grading worker per core, and they all share
+ * one heap.
+ */
 const maxMegabytes = 256;
 
 /** The longest array that V8 allocates before it's filled. */
@@ -98,7 +107,9 @@ export class Sandbox {
     this.assertWithinLimits("");
   };
 
-  /** Meters the memory of a new value, and returns the value. The instrumented source calls it wherever it stores one. */
+  /**
+   * Meters the memory of a new value, and returns the value. The instrumented source calls it wherever it stores one.
+   */
   readonly weigh = <T>(value: T): T => {
     if (!this.clock) return value;
 
@@ -183,7 +194,10 @@ export class Sandbox {
   }
 }
 
-/** A lower bound on a value's size in bytes; 0 for small values, and for those that only built-in functions can make large. */
+/**
+ * A lower bound on a value's size in bytes; 0 for small values, and for those that only built-in functions can make
+ * large.
+ */
 function estimateBytes(value: unknown): number {
   if (typeof value === "string") return value.length;
   if (typeof value !== "object") return 0;

@@ -1,6 +1,7 @@
 /**
- * An incarnation is one lifetime of a node, from a start to a crash. It takes inputs and records effects. Synchronous and `async` handlers
- * run the same way: a step ends when the microtask queue is empty, whether the handlers have finished or are suspended.
+ * An incarnation is one lifetime of a node, from a start to a crash. It takes inputs and records effects. Synchronous
+ * and `async` handlers run the same way: a step ends when the microtask queue is empty, whether the handlers have
+ * finished or are suspended.
  */
 
 import type { CallId, Effect, Input } from "../model/effect.ts";
@@ -117,8 +118,8 @@ export class Incarnation {
   }
 
   /**
-   * Takes a step and returns only its effects. It's synchronous if the watch saw no promise activity, because then no continuation is
-   * pending.
+   * Takes a step and returns only its effects. It's synchronous if the watch saw no promise activity, because then no
+   * continuation is pending.
    *
    * @param check checks the shared built-in objects after a start
    */

@@ -1,7 +1,8 @@
 /**
- * Detects and undoes changes to JavaScript's built-in objects (prototype pollution) by comparing them with a snapshot. All code in a
- * process shares them, so a node that changes one also affects the network, the properties and every other node. A full check takes longer
- * than most steps, but one check can cover many steps as long as none of their results is used before it.
+ * Detects and undoes changes to JavaScript's built-in objects (prototype pollution) by comparing them with a snapshot.
+ * All code in a process shares them, so a node that changes one also affects the network, the properties and every
+ * other node. A full check takes longer than most steps, but one check can cover many steps as long as none of their
+ * results is used before it.
  *
  * This file calls only built-in functions that it saved at load time, because any other could have been replaced.
  */
@@ -45,8 +46,8 @@ export function differenceIn({ name, object, prototype, keys, fields }: SavedObj
 }
 
 /**
- * Compares a field with its snapshot. This runs after every step, and reading a value is an order of magnitude faster than reading its
- * descriptor.
+ * Compares a field with its snapshot. This runs after every step, and reading a value is an order of magnitude faster
+ * than reading its descriptor.
  */
 function isUnchanged(object: object, key: string | symbol, field: PropertyDescriptor): boolean {
   const isDataProperty = field.get === undefined && field.set === undefined;
@@ -73,7 +74,9 @@ function isAmong(key: string | symbol, keys: readonly (string | symbol)[]): bool
   return false;
 }
 
-/** Undoes all changes. Added keys go first, because one on `Object.prototype` could affect the `defineProperty` calls. */
+/**
+ * Undoes all changes. Added keys go first, because one on `Object.prototype` could affect the `defineProperty` calls.
+ */
 export function restoreObject({ object, prototype, keys, fields }: SavedObject): void {
   const addedKeys = findAddedKeys(object, keys);
   for (let index = 0; index < addedKeys.length; index++) deleteProperty(object, addedKeys[index]!);
@@ -171,9 +174,9 @@ export function restoreIntrinsics(): string | undefined {
 export type IntrinsicsCheck = () => string | undefined;
 
 /**
- * Makes a cheaper check for code that never refers to a built-in object by name. Such code can still reach `Object.prototype` and `Object`
- * through a key in its data, such as `"__proto__"`, so every check covers those two. A name can also be computed, so one check in 64 covers
- * everything, and every check does once a change has been found.
+ * Makes a cheaper check for code that never refers to a built-in object by name. Such code can still reach
+ * `Object.prototype` and `Object` through a key in its data, such as `"__proto__"`, so every check covers those two. A
+ * name can also be computed, so one check in 64 covers everything, and every check does once a change has been found.
  */
 export function rareCheck(): IntrinsicsCheck {
   let isTrusted = true;
@@ -203,7 +206,10 @@ export function restoreAwaiting(): string | undefined {
 const promiseClass = Promise;
 const { then } = Promise.prototype;
 
-/** Tests only what an `await` itself reads. That's enough in a replay, because the step got a full check when it first ran. */
+/**
+ * Tests only what an `await` itself reads. That's enough in a replay, because the step got a full check when it first
+ * ran.
+ */
 export function canAwait(): boolean {
   const { prototype } = promiseClass;
   const keepsClass = prototype.constructor === promiseClass && promiseClass[Symbol.species] === promiseClass;
@@ -254,8 +260,8 @@ const snapshots: readonly SavedObject[] = [
 ];
 
 /**
- * Freezes the functions in the built-in objects, such as `Array.prototype.map`: there are too many to check each for changes. Called once
- * in each process that runs learner code.
+ * Freezes the functions in the built-in objects, such as `Array.prototype.map`: there are too many to check each for
+ * changes. Called once in each process that runs learner code.
  */
 export function closeIntrinsics(): void {
   const descriptors = snapshots.flatMap(({ fields }) => fields);

@@ -135,8 +135,8 @@ function checkDecision({ id, local }: ContextBase, decision: "commit" | "abort")
 }
 
 /**
- * The maximum number of effects in one step: enough for a restart to resume 500 orders with ten effects each, yet low enough to catch a
- * runaway handler quickly.
+ * The maximum number of effects in one step: enough for a restart to resume 500 orders with ten effects each, yet low
+ * enough to catch a runaway handler quickly.
  */
 const maxEffects = 5000;
 
@@ -157,8 +157,8 @@ export function assertMayAct(running: boolean, effects: number): void {
 }
 
 /**
- * The `records` property of a log. All logs share one getter, because V8 would keep a per-log getter, and with it the node, alive until a
- * major garbage collection.
+ * The `records` property of a log. All logs share one getter, because V8 would keep a per-log getter, and with it the
+ * node, alive until a major garbage collection.
  */
 class RecordsGetter extends PrivateFieldStamper {
   readonly #read: () => readonly Plain[];
@@ -243,7 +243,8 @@ export function settlePending(
 }
 
 /**
- * A counter-based PRNG: returns the n-th number of a seed's sequence, in [0, 1). It's FNV-1a followed by MurmurHash3's finalizer.
+ * A counter-based PRNG: returns the n-th number of a seed's sequence, in [0, 1). It's FNV-1a followed by MurmurHash3's
+ * finalizer.
  *
  * @param seed names the sequence
  * @param n counts from 0

@@ -1,6 +1,6 @@
 /**
- * The rules that node code must follow, and the errors that it gets otherwise. Each message names the broken rule and says what to write
- * instead, so the learner never has to read a stack trace of the harness.
+ * The rules that node code must follow, and the errors that it gets otherwise. Each message names the broken rule and
+ * says what to write instead, so the learner never has to read a stack trace of the harness.
  */
 
 /** The rules of the simulated world, by name. */
@@ -59,10 +59,11 @@ export class NotImplemented extends Error {
 }
 
 /**
- * Marks code in a starter that you have yet to write. A requirement that reaches it is reported as "not started", which is neither a
- * failure nor an error.
+ * Marks code in a starter that you have yet to write. A requirement that reaches it is reported as "not started", which
+ * is neither a failure nor an error.
  *
- * @param question a prompt to think about before you write the code, beginning with the part's number: "2b: who may decide now?"
+ * @param question a prompt to think about before you write the code, beginning with the part's number: "2b: who may
+ * decide now?"
  * @throws NotImplemented always
  */
 export function todo(question: string): never {

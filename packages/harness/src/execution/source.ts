@@ -18,7 +18,10 @@ export interface Evaluation {
   readonly answersAtOnce?: boolean | undefined;
   /** True to reject the arguments that a context would otherwise ignore. */
   readonly strict?: boolean;
-  /** Makes the getter of `ctx.log.records`. By default, a node reads the frozen log itself, which is fast however long the log is. */
+  /**
+   * Makes the getter of `ctx.log.records`. By default, a node reads the frozen log itself, which is fast however long
+   * the log is.
+   */
   readonly createLogReader?: (local: LocalState) => () => readonly Plain[];
   /** Calls the handler of a message, which has this name. By default, it gets the sender and the message. */
   readonly invoke?: (handler: (...args: unknown[]) => unknown, from: NodeId, message: Message, name: string) => unknown;
@@ -52,7 +55,10 @@ export interface Renewal {
   renewed(): Evaluation;
   /** Returns whether the modules are as they were after their evaluation. */
   isUntouched(): boolean;
-  /** The index of an object among the modules' objects, which is the same in every evaluation; `undefined` for any other object. */
+  /**
+   * The index of an object among the modules' objects, which is the same in every evaluation; `undefined` for any other
+   * object.
+   */
   placeOf(object: object): number | undefined;
 }
 
@@ -89,7 +95,10 @@ export class Modules {
   /** True if unchanged modules may be reused for fresh requests and for other nodes. */
   readonly isReusable: boolean;
   private readonly byNode = new Map<NodeId, Evaluation>();
-  /** The modules that all nodes and fresh requests share optimistically, until {@link Modules.areUnchanged} validates them. */
+  /**
+   * The modules that all nodes and fresh requests share optimistically, until {@link Modules.areUnchanged} validates
+   * them.
+   */
   private sharedModules: Renewal | undefined;
   private hasEvaluated = false;
   private readonly source: Source;

@@ -1,4 +1,7 @@
-/** Rejects the arguments that a context would ignore, for code that nothing type-checks. A misspelled timeout would hide every retry. */
+/**
+ * Rejects the arguments that a context would ignore, for code that nothing type-checks. A misspelled timeout would hide
+ * every retry.
+ */
 
 import type { Context } from "../nodes/context.ts";
 import { noteCaptures } from "./captures.ts";

@@ -1,4 +1,7 @@
-/** The adversary's choices: which ones are enabled in a state under given fault budgets, and how each is applied to the model. */
+/**
+ * The adversary's choices: which ones are enabled in a state under given fault budgets, and how each is applied to the
+ * model.
+ */
 
 import type { NodeId } from "../nodes/plain.ts";
 import { budgetsOf } from "../spec/faults.ts";
@@ -13,11 +16,11 @@ import { eventsAt, isNodeEvent } from "./node-changes.ts";
 import { canHappen, nodeEvents } from "./node-events.ts";
 
 /**
- * The choices that are enabled in a state. All nodes start first, in order. Crashes inside a step aren't listed, because the step's effects
- * aren't known yet.
+ * The choices that are enabled in a state. All nodes start first, in order. Crashes inside a step aren't listed,
+ * because the step's effects aren't known yet.
  *
- * @param isQuiet true if nothing can be delivered any more, so that no timer is early. On a forgetless network the caller must find out, by
- * trying whether a delivery still changes something
+ * @param isQuiet true if nothing can be delivered any more, so that no timer is early. On a forgetless network the
+ * caller must find out, by trying whether a delivery still changes something
  */
 export function choicesOf(model: ClusterModel, budgets: FaultBudgets, isQuiet = model.isQuiet): Choice[] {
   const unstartedNode = model.nodes.find(({ status }) => status === "waiting");
@@ -86,7 +89,10 @@ function distinctMessages(flight: Iterable<MessageInFlight>): MessageInFlight[] 
 /** The timers of a node that may be due next. */
 type DueTimers = (local: LocalState) => ReturnType<LocalState["expirable"]>;
 
-/** The timers, sleeps and calls that may expire next, and the requests that may be retransmitted because they or their replies were lost. */
+/**
+ * The timers, sleeps and calls that may expire next, and the requests that may be retransmitted because they or their
+ * replies were lost.
+ */
 function listEnabledExpiries(model: ClusterModel, node: ModelNode, isQuiet: boolean, dueTimers: DueTimers): Choice[] {
   if (node.status !== "up") return [];
 
@@ -116,8 +122,8 @@ export function expiryChoice(node: NodeId, input: Expiry, early: boolean): Choic
 const maxNodesForAllSplits = 12;
 
 /**
- * All ways to partition the nodes in two; in a large cluster, only those that isolate one node. The first node always stays on the same
- * side, so that no partition is listed twice.
+ * All ways to partition the nodes in two; in a large cluster, only those that isolate one node. The first node always
+ * stays on the same side, so that no partition is listed twice.
  */
 function listPartitions({ nodes }: ClusterModel): Choice[] {
   const [, ...others] = nodes.map(({ id }) => id);
@@ -139,8 +145,8 @@ export function givesTurn(choice: Choice): choice is TurnChoice {
 }
 
 /**
- * Returns whether the system can make this choice by itself, without a fault or a repair. An early timeout isn't a network fault, so it
- * counts.
+ * Returns whether the system can make this choice by itself, without a fault or a repair. An early timeout isn't a
+ * network fault, so it counts.
  */
 export function isProgress(choice: Choice): boolean {
   return choice.kind !== "heal" && budgetsOf(choice).every((name) => name === "timeouts");
@@ -221,8 +227,8 @@ function beginExpiry(model: ClusterModel, choice: ExpiryChoice): Turn {
 }
 
 /**
- * Returns whether a choice is a timeout that has waited for every message to arrive, including those to nodes that are down. In a timed
- * run, each message has its own latency instead.
+ * Returns whether a choice is a timeout that has waited for every message to arrive, including those to nodes that are
+ * down. In a timed run, each message has its own latency instead.
  */
 export function isTimeoutAtRest(model: ClusterModel, choice: Choice): boolean {
   const isRegularTimeout = "early" in choice && !choice.early;

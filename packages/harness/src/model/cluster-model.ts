@@ -1,6 +1,7 @@
 /**
- * The reference semantics of a cluster: what the network, a crash, a restart and a partition do. It's written for clarity rather than
- * speed. Runs, simulations and the lists of enabled choices use it, and tests check the explorer's integer encoding against it.
+ * The reference semantics of a cluster: what the network, a crash, a restart and a partition do. It's written for
+ * clarity rather than speed. Runs, simulations and the lists of enabled choices use it, and tests check the explorer's
+ * integer encoding against it.
  */
 
 import type { NodeId } from "../nodes/plain.ts";
@@ -76,10 +77,12 @@ export class ClusterModel {
   }
 
   /**
-   * Applies a node's step: its effects happen in order, and its messages are sent. A call that was answered or timed out ends.
+   * Applies a node's step: its effects happen in order, and its messages are sent. A call that was answered or timed
+   * out ends.
    *
    * @param effects the node's effects; if it crashes in this step, only those before the crash
-   * @param crash crashes the node after these effects. It gets the number of unforced records, and returns how many survive
+   * @param crash crashes the node after these effects. It gets the number of unforced records, and returns how many
+   * survive
    * @returns the messages that were sent
    */
   react(
@@ -100,8 +103,9 @@ export class ClusterModel {
   }
 
   /**
-   * Crashes a node. It loses its memory, timers and calls, and its unforced records except for the first `survivors`. A `multiset` network
-   * holds back the messages in flight to the node. Messages that the node has already sent still arrive.
+   * Crashes a node. It loses its memory, timers and calls, and its unforced records except for the first `survivors`. A
+   * `multiset` network holds back the messages in flight to the node. Messages that the node has already sent still
+   * arrive.
    *
    * @param effects the node's effects in this step: their messages were sent before the crash
    */
@@ -146,7 +150,9 @@ export class ClusterModel {
     return this.flight.send({ from: node.id, to: pending.to, kind: "request", body: pending.message, call });
   }
 
-  /** A partition separates some nodes from the others. A `multiset` network loses the messages between the two sides. */
+  /**
+   * A partition separates some nodes from the others. A `multiset` network loses the messages between the two sides.
+   */
   partition(side: readonly NodeId[]): void {
     for (const node of this.nodes) node.side = side.includes(node.id);
     this.split = true;
@@ -164,7 +170,10 @@ export class ClusterModel {
     return to.status === "up" && from.side === to.side;
   }
 
-  /** Returns whether a timer that expires now at a node is early: a message is in flight, and no pause accounts for the delay. */
+  /**
+   * Returns whether a timer that expires now at a node is early: a message is in flight, and no pause accounts for the
+   * delay.
+   */
   isEarly(node: ModelNode, isQuiet = this.isQuiet): boolean {
     if (this.hasPausedNode) return !isQuiet;
     return node.leeway === 0 && !(isQuiet && this.isIdle);
@@ -194,8 +203,9 @@ export class ClusterModel {
   }
 
   /**
-   * A paused node takes no input, so its messages and timers wait. Meanwhile, the other nodes' timers expire any number of times.
-   * When the node resumes, its own timers are overdue, and they interleave in any order with the messages that waited.
+   * A paused node takes no input, so its messages and timers wait. Meanwhile, the other nodes' timers expire any number
+   * of times. When the node resumes, its own timers are overdue, and they interleave in any order with the messages
+   * that waited.
    */
   private updateOverdueTimers(node: ModelNode): void {
     if (node.status === "down") return;
@@ -206,7 +216,10 @@ export class ClusterModel {
     if (node.status === "paused") node.leeway = node.local.expirable().length;
   }
 
-  /** True if no message is in flight, not even to a paused node. A forgetless network keeps all messages, so there this is always true. */
+  /**
+   * True if no message is in flight, not even to a paused node. A forgetless network keeps all messages, so there this
+   * is always true.
+   */
   private get isIdle(): boolean {
     return this.network === "forgetless" || this.flight.size === 0;
   }

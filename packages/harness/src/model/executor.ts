@@ -1,6 +1,6 @@
 /**
- * The interface between the trusted side, which owns the network, clock, disk and score, and the side that runs learner code. Every request
- * asks the same thing: after this history, what are the node's effects on this input?
+ * The interface between the trusted side, which owns the network, clock, disk and score, and the side that runs learner
+ * code. Every request asks the same thing: after this history, what are the node's effects on this input?
  */
 
 import type { Failure } from "../execution/rules.ts";
@@ -13,7 +13,9 @@ export interface StepRequest {
   /** The inputs since this incarnation began, its start first; empty when `input` is the start. */
   readonly history: readonly Input[];
   readonly input: Input;
-  /** Requests freshly evaluated modules, so that an audit's second run can't see module-level state left by the first. */
+  /**
+   * Requests freshly evaluated modules, so that an audit's second run can't see module-level state left by the first.
+   */
   readonly fresh?: boolean | undefined;
   /** Requests a comparison with the fields before the step, which costs one more serialization of all fields. */
   readonly compares?: boolean | undefined;
@@ -25,8 +27,8 @@ export interface StepResult {
   /** The node's fields after the step, serialized so that equal text means equal data, including order and aliasing. */
   readonly fields: string;
   /**
-   * The part of the node's state that can still affect its behavior, according to the compiler's static analysis. The search audits that
-   * analysis. Omitted if all of `fields` and the clock matter.
+   * The part of the node's state that can still affect its behavior, according to the compiler's static analysis. The
+   * search audits that analysis. Omitted if all of `fields` and the clock matter.
    */
   readonly effective?: Pick<StepResult, "fields" | "readsClock"> | undefined;
   /** True if `fields` and `identity` are the node's whole state, and it waits for nothing. */
@@ -42,7 +44,10 @@ export interface StepResult {
   readonly proof?: string | undefined;
   /** True if the node's modules have changed, or can't be inspected. Then only its history identifies its state. */
   readonly hasModuleState?: boolean | undefined;
-  /** True if the request has `compares`, no field changed, and no opaque value in a field, such as a resolver, was replaced. */
+  /**
+   * True if the request has `compares`, no field changed, and no opaque value in a field, such as a resolver, was
+   * replaced.
+   */
   readonly unchanged: boolean;
   /** The names of the handlers that have started but not finished. */
   readonly suspended: readonly string[];
@@ -93,8 +98,8 @@ export function resultsEqual(left: StepResult, right: StepResult): boolean {
 }
 
 /**
- * Thrown when an execution runs out of time or memory. That is neither a pass nor a failure, because another machine might have finished
- * it. Infinite loops are detected by counting iterations, not by this limit.
+ * Thrown when an execution runs out of time or memory. That is neither a pass nor a failure, because another machine
+ * might have finished it. Infinite loops are detected by counting iterations, not by this limit.
  */
 export class NoAnswer extends Error {
   /** A stable name for the cause, such as `timed-out`, if the executor knows it. */
@@ -109,8 +114,9 @@ export interface Executor {
   close?(): Promise<void>;
 }
 
-// Live runs keep nodes alive between steps. An ordinary executor replays a node's history for each request, which suits a search. In a live
-// run, each incarnation is one instance that takes its inputs in order, so a million events cost a million steps.
+// Live runs keep nodes alive between steps. An ordinary executor replays a node's history for each request, which suits
+// a search. In a live run, each incarnation is one instance that takes its inputs in order, so a million events cost a
+// million steps.
 
 /** The effects of one input on a node. Its fields are left out, since a live run never compares local states. */
 export interface LiveStep {
@@ -126,8 +132,8 @@ export interface LiveStep {
 /** One run of a cluster's nodes. No node has started when it begins. */
 export interface LiveRun {
   /**
-   * Gives a node its next input. A start begins a new incarnation, and discards the one before it. The result is synchronous if the step
-   * touched no promise and the node is in this process.
+   * Gives a node its next input. A start begins a new incarnation, and discards the one before it. The result is
+   * synchronous if the step touched no promise and the node is in this process.
    */
   step(node: NodeId, input: Input): LiveStep | Promise<LiveStep>;
   /** Ends the run and releases its nodes. */
@@ -136,7 +142,9 @@ export interface LiveRun {
 
 /** Options of a live run. */
 export interface LiveOptions {
-  /** Re-evaluates the modules for every incarnation, so that no module-level variable survives a crash. Audits use this. */
+  /**
+   * Re-evaluates the modules for every incarnation, so that no module-level variable survives a crash. Audits use this.
+   */
   readonly fresh?: boolean;
   /** The run is one of many similar ones, so the executor may reuse the results of their steps. Shrinking uses this. */
   readonly reusesSteps?: boolean;
@@ -145,8 +153,8 @@ export interface LiveOptions {
 /** An executor that can also keep nodes alive. */
 export interface LiveExecutor extends Executor {
   /**
-   * Begins a run. Several runs may go on at once, each with its own nodes. They share a node's modules, evaluated once, unless `fresh` is
-   * set.
+   * Begins a run. Several runs may go on at once, each with its own nodes. They share a node's modules, evaluated once,
+   * unless `fresh` is set.
    * @throws Refusal when the source cannot be evaluated, here or at a node's start
    */
   begin(options?: LiveOptions): LiveRun;

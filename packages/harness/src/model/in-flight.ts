@@ -66,7 +66,10 @@ export interface InFlightOptions {
   readonly lost: (message: MessageInFlight) => void;
 }
 
-/** The messages in flight in one run. A `multiset` network delivers each of them once; a `forgetless` network keeps them all. */
+/**
+ * The messages in flight in one run. A `multiset` network delivers each of them once; a `forgetless` network keeps them
+ * all.
+ */
 export class InFlight {
   /** The current time, in steps or in milliseconds of virtual time, depending on the run. */
   now = 0;
@@ -121,7 +124,10 @@ export class InFlight {
     return this.get(number).envelope;
   }
 
-  /** Finds a message's number by its content. Prefers the newest undelivered match, and otherwise takes the newest match. */
+  /**
+   * Finds a message's number by its content. Prefers the newest undelivered match, and otherwise takes the newest
+   * match.
+   */
   numberOf(envelope: Envelope): number {
     const key = envelopeKey(envelope);
     const matches = [...this.all()].filter((message) => envelopeKey(message.envelope) === key);
@@ -177,7 +183,9 @@ export class InFlight {
     return lost;
   }
 
-  /** Loses the messages that cannot arrive because their receiver is down or cut off. A forgetless network keeps them. */
+  /**
+   * Loses the messages that cannot arrive because their receiver is down or cut off. A forgetless network keeps them.
+   */
   loseUnreachable(): void {
     for (const message of this.held) if (isCutOff(message)) this.held.delete(message);
     for (const message of this.all()) this.loseIfUnreachable(message);

@@ -1,6 +1,6 @@
 /**
- * Late messages: those that are in flight when their receiver crashes, and arrive after its restart. The model holds them back, and the
- * restart says which of them are late. The others arrived while the node was down, and are lost.
+ * Late messages: those that are in flight when their receiver crashes, and arrive after its restart. The model holds
+ * them back, and the restart says which of them are late. The others arrived while the node was down, and are lost.
  */
 import type { Choice } from "../spec/trace.ts";
 import { isTimeoutAtRest } from "./choices.ts";
@@ -14,14 +14,19 @@ export function hasLateMessages(choices: readonly Choice[]): boolean {
   return choices.some((choice) => choice.kind === "restart" && choice.late !== undefined);
 }
 
-/** The held messages that a search may still deliver: they were in flight at the crash, and their receiver can restart. */
+/**
+ * The held messages that a search may still deliver: they were in flight at the crash, and their receiver can restart.
+ */
 export function listLateCandidates({ flight }: ClusterModel, budgets: FaultBudgets): MessageInFlight[] {
   return [...flight.held].filter(
     ({ number, to }) => number < to.sentBeforeCrash && budgets.has("restarts", { node: to.id }),
   );
 }
 
-/** Adds the variants of these choices in which a held message is still in flight: restarts before it arrives, and early timeouts. */
+/**
+ * Adds the variants of these choices in which a held message is still in flight: restarts before it arrives, and early
+ * timeouts.
+ */
 export function addLateChoices(choices: readonly Choice[], model: ClusterModel, budgets: FaultBudgets): Choice[] {
   const candidates = listLateCandidates(model, budgets);
 
@@ -41,7 +46,8 @@ export function addLateChoices(choices: readonly Choice[], model: ClusterModel, 
 }
 
 /**
- * All ways to pick the late ones among a node's held messages, beginning with none. Within a queue, the older messages are lost first.
+ * All ways to pick the late ones among a node's held messages, beginning with none. Within a queue, the older messages
+ * are lost first.
  *
  * @param queueOf identifies a FIFO link, or else the copies of one message, which are interchangeable
  */

@@ -1,6 +1,6 @@
 /**
- * The node lifecycle as a state machine: a table of everything that can happen to a node from outside. Diagrams, tokens, scripts, searches
- * and simulations are all driven by this table.
+ * The node lifecycle as a state machine: a table of everything that can happen to a node from outside. Diagrams,
+ * tokens, scripts, searches and simulations are all driven by this table.
  */
 
 /** The appearance of an event in a diagram. */

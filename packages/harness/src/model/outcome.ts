@@ -1,6 +1,6 @@
 /**
- * Applies a node's step to the harness's state, and derives the events that an observer sees. Searches, replays and simulations all share
- * this definition.
+ * Applies a node's step to the harness's state, and derives the events that an observer sees. Searches, replays and
+ * simulations all share this definition.
  */
 
 import type { NodeId, Plain } from "../nodes/plain.ts";
@@ -17,7 +17,9 @@ export interface StepOutcome {
   readonly crashed: boolean;
 }
 
-/** A crash inside a step: the number of effects before it, and the number of unforced records that survive by chance. */
+/**
+ * A crash inside a step: the number of effects before it, and the number of unforced records that survive by chance.
+ */
 export interface CrashInside {
   readonly afterEffects: number;
   readonly survivors: number;
@@ -148,7 +150,10 @@ export function observedEffect(node: NodeId, local: LocalState, effect: Effect):
   }
 }
 
-/** The events of one forced write, in which all records reach stable storage together. Without a record, nothing is written. */
+/**
+ * The events of one forced write, in which all records reach stable storage together. Without a record, nothing is
+ * written.
+ */
 function forceEvents(node: NodeId, records: readonly Plain[]): Observed[] {
   if (records.length === 0) return [];
   return [...records.map((record) => stableEvent(node, record)), { kind: "force", node }];

@@ -1,4 +1,7 @@
-/** Executes one run step by step: applies choices to the cluster model, asks the nodes for their effects, and records a trace. */
+/**
+ * Executes one run step by step: applies choices to the cluster model, asks the nodes for their effects, and records a
+ * trace.
+ */
 
 import type { NodeId } from "../nodes/plain.ts";
 import type { Cluster } from "../spec/cluster.ts";

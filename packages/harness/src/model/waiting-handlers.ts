@@ -1,8 +1,13 @@
-/** A handler that still waits at the end of a run is only state, like an entry in a Map. But it may explain why a goal was missed. */
+/**
+ * A handler that still waits at the end of a run is only state, like an entry in a Map. But it may explain why a goal
+ * was missed.
+ */
 import type { PropertyFailure } from "../spec/property-failure.ts";
 import type { ClusterModel } from "./cluster-model.ts";
 
-/** Adds a waiting handler to the message about a missed goal, if the run has come to rest so that nothing can resume it. */
+/**
+ * Adds a waiting handler to the message about a missed goal, if the run has come to rest so that nothing can resume it.
+ */
 export function nameWaitingHandler<F extends PropertyFailure>(failure: F, { nodes, flight }: ClusterModel): F {
   const runningNodes = nodes.filter(({ status }) => status === "up");
   const isAtRest = flight.size === 0 && runningNodes.every(({ local }) => local.timers.length === 0);

@@ -10,8 +10,8 @@ import type { NodeId, Plain } from "./plain.ts";
 export type Decision = "commit" | "abort";
 
 /**
- * The result of a call. A timeout doesn't mean that the request wasn't processed: the outcome is indefinite, and this type makes you handle
- * that case.
+ * The result of a call. A timeout doesn't mean that the request wasn't processed: the outcome is indefinite, and this
+ * type makes you handle that case.
  */
 export type CallResult<Reply = unknown> =
   /** The reply arrived. */
@@ -29,21 +29,25 @@ export type CallResult<Reply = unknown> =
 
 /** The timeout and retry policy of a call. */
 export interface CallOptions {
-  /** The timeout in milliseconds of virtual time, after which the outcome is indefinite. Without one, the call waits forever. */
+  /**
+   * The timeout in milliseconds of virtual time, after which the outcome is indefinite. Without one, the call waits
+   * forever.
+   */
   readonly timeoutMs?: number;
   /** Makes the harness retransmit the request, at its own pace, until a reply arrives or the call ends. */
   readonly retry?: "until-reply";
 }
 
 /**
- * Stable storage. A forced record survives every crash; a record that was written but not forced may be lost. [Lampson-Sturgis]
+ * Stable storage. A forced record survives every crash; a record that was written but not forced may be lost.
+ * [Lampson-Sturgis]
  *
  * @typeParam R the type of its records
  */
 export interface Log<R = Plain> {
   /**
-   * All records in the log, including those that this node has written but not yet forced. Changing one never changes the log: they're
-   * frozen in the course, and copies in `@workbook/checker`.
+   * All records in the log, including those that this node has written but not yet forced. Changing one never changes
+   * the log: they're frozen in the course, and copies in `@workbook/checker`.
    *
    * @example Recover a field after a crash
    * ```ts
@@ -68,8 +72,8 @@ export interface Log<R = Plain> {
    */
   write(record: R): void;
   /**
-   * Appends the record, and forces it and all earlier records to stable storage. Without an argument, forces the records that are already
-   * buffered.
+   * Appends the record, and forces it and all earlier records to stable storage. Without an argument, forces the
+   * records that are already buffered.
    *
    * @param record plain data, which is copied
    * @example Make a promise durable before you send it
@@ -96,8 +100,8 @@ export interface Log<R = Plain> {
 }
 
 /**
- * A node's interface to the outside world. Each call of `send`, `call`, `log.write`, `log.force`, `log.compact`, `decide` or `emit` is one
- * effect, and the node can crash between any two effects.
+ * A node's interface to the outside world. Each call of `send`, `call`, `log.write`, `log.force`, `log.compact`,
+ * `decide` or `emit` is one effect, and the node can crash between any two effects.
  *
  * @typeParam M the messages that this node sends
  * @typeParam R the records of its log
@@ -171,12 +175,13 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
   send(to: NodeId, message: M): void;
   /**
    * Sends a request and waits for the reply, which is the return value of the receiver's handler. If the request is a
-   * {@link harness/message!RequestFor | RequestFor}, the reply has the type that it declares. Otherwise, you can give the type yourself:
-   * `ctx.call<Receipt>(…)`.
+   * {@link harness/message!RequestFor | RequestFor}, the reply has the type that it declares. Otherwise, you can give
+   * the type yourself: `ctx.call<Receipt>(…)`.
    *
    * @param to the receiver's id
    * @param request plain data, whose `type` selects the handler
-   * @param options the timeout, and whether to retransmit. By default, the request is sent once and the call waits forever.
+   * @param options the timeout, and whether to retransmit. By default, the request is sent once and the call waits
+   * forever.
    * @example After a timeout, the charge may or may not have happened
    * ```ts
    * async onOrder(): Promise<void> {
@@ -192,8 +197,8 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
     options?: CallOptions,
   ): Promise<CallResult<Reply & ReplyTo<Extract<M, { readonly type: Request["type"] }>>>>;
   /**
-   * Starts a named timer that expires after `ms` milliseconds of virtual time, or restarts it if it's already running. When it expires, the
-   * harness calls the node's `onTimer` with its name.
+   * Starts a named timer that expires after `ms` milliseconds of virtual time, or restarts it if it's already running.
+   * When it expires, the harness calls the node's `onTimer` with its name.
    *
    * @param name identifies the timer within this node
    * @param ms the delay. The timer fires only once.
@@ -260,7 +265,8 @@ export interface Context<M extends Message = Message, R = Plain, T extends strin
    */
   emit(observation: Plain): void;
   /**
-   * Returns the virtual time in milliseconds. During model checking, it can return 0 where the value only determines the length of a delay.
+   * Returns the virtual time in milliseconds. During model checking, it can return 0 where the value only determines
+   * the length of a delay.
    *
    * @example Sleep until the next full second
    * ```ts

@@ -31,8 +31,8 @@ export interface Message {
 declare const replyType: unique symbol;
 
 /**
- * A request that declares the type of its reply. {@link harness/context!Context.call | ctx.call} then resolves with a reply of that type,
- * and the handler must return it.
+ * A request that declares the type of its reply. {@link harness/context!Context.call | ctx.call} then resolves with a
+ * reply of that type, and the handler must return it.
  *
  * @example The reply to a charge is a balance
  * ```ts

@@ -19,7 +19,10 @@ export type Answered<M> = ReplyTo<M> | Promise<ReplyTo<M>>;
  * @typeParam T the names of the node's timers
  */
 export interface Lifecycle<T extends string = string> {
-  /** Called when the node first starts, and again on every restart after a crash. Fields are volatile: only `ctx.log` survives. */
+  /**
+   * Called when the node first starts, and again on every restart after a crash. Fields are volatile: only `ctx.log`
+   * survives.
+   */
   onStart?(): Handled;
   /**
    * Called when a timer that was set with `ctx.setTimer` has expired.
@@ -30,8 +33,9 @@ export interface Lifecycle<T extends string = string> {
 }
 
 /**
- * A role, with one handler for each message type that it receives, so that a missing handler is a type error. A `vote` message goes to
- * `onVote(from, message)`. If the message was sent with `ctx.call`, the handler's return value is the reply.
+ * A role, with one handler for each message type that it receives, so that a missing handler is a type error. A `vote`
+ * message goes to `onVote(from, message)`. If the message was sent with `ctx.call`, the handler's return value is the
+ * reply.
  *
  * @typeParam M the messages that this node receives
  * @typeParam T the names of its timers

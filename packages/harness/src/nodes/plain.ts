@@ -1,6 +1,6 @@
 /**
- * Plain data is the only thing that may cross a node's boundary, in a message, a log record, an observation or a cluster's parameters. A
- * value that can't be serialized is rejected here, with the path to the offending field.
+ * Plain data is the only thing that may cross a node's boundary, in a message, a log record, an observation or a
+ * cluster's parameters. A value that can't be serialized is rejected here, with the path to the offending field.
  */
 import { Refusal } from "../execution/rules.ts";
 
@@ -174,7 +174,8 @@ function formatCount(count: number): string {
 }
 
 /**
- * Serializes plain data as canonical JSON, with sorted keys and no whitespace. Two values are equal if their canonical texts are.
+ * Serializes plain data as canonical JSON, with sorted keys and no whitespace. Two values are equal if their canonical
+ * texts are.
  *
  * @param value any plain data; `undefined` is written as `null`
  */
@@ -185,7 +186,8 @@ export function canonical(value: Plain | undefined): string {
   if (value === null || typeof value !== "object") return JSON.stringify(value);
 
   let text = "";
-  // Plain loops, because a search serializes hundreds of thousands of values, and `map` with `join` takes twice as long.
+  // Plain loops, because a search serializes hundreds of thousands of values, and `map` with `join` takes twice as
+  // long.
   if (isArray(value)) {
     for (let index = 0; index < value.length; index++)
       text += index === 0 ? canonical(value[index]) : `,${canonical(value[index])}`;
@@ -226,7 +228,10 @@ function isObjectOrArray(value: Plain | undefined): value is Extract<Plain, obje
 
 const keepsKeyOrder = new WeakSet<object>();
 
-/** Makes `canonical` leave the keys of this data unsorted, so that a search tells it from equal data with another order of keys. */
+/**
+ * Makes `canonical` leave the keys of this data unsorted, so that a search tells it from equal data with another order
+ * of keys.
+ */
 export function keepKeyOrder(value: unknown): void {
   if (typeof value !== "object" || value === null) return;
   keepsKeyOrder.add(value);

@@ -14,13 +14,15 @@ export interface ClusterShape {
   /** The maximum number of loop iterations and function calls in one step. Default: 200,000. */
   readonly stepLimit?: number;
   /**
-   * Set this if every callee replies within the same step. Call ids are then reused, so a node can keep calling and still return to a
-   * visited state. Otherwise reuse would be unsafe, because a late reply could match the wrong call.
+   * Set this if every callee replies within the same step. Call ids are then reused, so a node can keep calling and
+   * still return to a visited state. Otherwise reuse would be unsafe, because a late reply could match the wrong call.
    */
   readonly answersAtOnce?: boolean;
   /** Groups of nodes that differ only in their names. Symmetry reduction uses them. */
   readonly interchangeable?: readonly (readonly NodeId[])[];
-  /** How diagrams label and narrate the messages and effects. An exercise has its table in `given/labels.json` instead. */
+  /**
+   * How diagrams label and narrate the messages and effects. An exercise has its table in `given/labels.json` instead.
+   */
   readonly labels?: LabelTable | undefined;
 }
 
@@ -35,8 +37,8 @@ export interface Cluster extends ClusterShape {
 }
 
 /**
- * Names the n-th of several nodes, such as `p1`. If the parameters include a list `numbers`, the n-th name uses its n-th entry. That lets a
- * search find out whether a protocol confuses p1 with p10 without running ten nodes.
+ * Names the n-th of several nodes, such as `p1`. If the parameters include a list `numbers`, the n-th name uses its
+ * n-th entry. That lets a search find out whether a protocol confuses p1 with p10 without running ten nodes.
  */
 export type Naming = (prefix: string, nth: number) => NodeId;
 
@@ -58,8 +60,9 @@ const variants: readonly ((stem: string, nth: number) => string)[] = [
 ];
 
 /**
- * Returns one of a series of confusable names: `order-1`, `ORDER-1`, `order-10 b`, `order-01`, and so on. They are prefixes or suffixes of
- * each other, contain separators, or differ only in case, in a space, or in the last of many characters. No two are equal.
+ * Returns one of a series of confusable names: `order-1`, `ORDER-1`, `order-10 b`, `order-01`, and so on. They are
+ * prefixes or suffixes of each other, contain separators, or differ only in case, in a space, or in the last of many
+ * characters. No two are equal.
  *
  * @param stem in lower case
  * @param index counted from 0

@@ -1,6 +1,6 @@
 /**
- * Compatibility with text that has no code: the violations in stored traces and tokens, and goals whose `missing` returns a bare string.
- * The patterns are frozen, and don't follow today's messages.
+ * Compatibility with text that has no code: the violations in stored traces and tokens, and goals whose `missing`
+ * returns a bare string. The patterns are frozen, and don't follow today's messages.
  */
 import type { Diagnosis } from "./property.ts";
 import type { TraceViolation } from "./trace.ts";
@@ -22,7 +22,8 @@ const verbPattern =
   /\b(never|still|forever|is|are|was|were|has|have|(is|has|does|ca|wo)n't|can|cannot|does|(wait|stay|remain|keep|hold|get|lack)s?)\b/;
 
 /**
- * A bare string may be a full clause, such as "p2 never decides", or a fragment, such as "an answer". Only a verb tells them apart.
+ * A bare string may be a full clause, such as "p2 never decides", or a fragment, such as "an answer". Only a verb tells
+ * them apart.
  *
  * @param verdict the clause that introduces a fragment
  */

@@ -1,6 +1,6 @@
 /**
- * What a sentence calls each kind of fault. A search's setting, such as `multiset, 1 drop`, has the shorter nouns of `faults.ts` instead,
- * which can't be reworded, because a setting is an identifier.
+ * What a sentence calls each kind of fault. A search's setting, such as `multiset, 1 drop`, has the shorter nouns of
+ * `faults.ts` instead, which can't be reworded, because a setting is an identifier.
  */
 import type { BudgetName } from "./faults.ts";
 

@@ -4,8 +4,8 @@ import { inflect } from "./plural.ts";
 import type { Choice, CrashCuts, Network } from "./trace.ts";
 
 /**
- * A fault budget: one number for the whole cluster, or one for each named node or link. Links are written `coordinator->p1`. Nodes and
- * links that aren't listed get 0.
+ * A fault budget: one number for the whole cluster, or one for each named node or link. Links are written
+ * `coordinator->p1`. Nodes and links that aren't listed get 0.
  */
 export type Budget = number | Readonly<Record<string, number>>;
 
@@ -20,8 +20,8 @@ export interface Faults {
   /** Duplicated messages, per link when named. */
   readonly duplicates: Budget;
   /**
-   * Timers, sleeps and calls that expire while a message can still be delivered, per node when named. With 0, the system is synchronous:
-   * timeouts are perfect failure detectors. `Infinity` needs the forgetless network.
+   * Timers, sleeps and calls that expire while a message can still be delivered, per node when named. With 0, the
+   * system is synchronous: timeouts are perfect failure detectors. `Infinity` needs the forgetless network.
    */
   readonly timeouts: Budget;
   /** Network partitions, each of which splits the cluster in two and may heal later. */
@@ -37,11 +37,15 @@ export const none: Faults = { crashes: 0, restarts: 0, drops: 0, duplicates: 0, 
 export interface Conditions {
   /** How messages are delivered: each of them once, or any number of times. */
   readonly network: Network;
-  /** Makes each link of a `multiset` network deliver in the order of sending. Only a search without symmetry reduction supports it. @internal */
+  /**
+   * Makes each link of a `multiset` network deliver in the order of sending. Only a search without symmetry reduction
+   * supports it.
+   * @internal
+   */
   readonly fifo?: boolean;
   /**
-   * Charges a timer without effects, such as the timeout of a finished request, and the timer that had to wait for it, as one early
-   * timeout. Only a search without symmetry reduction supports it. @internal
+   * Charges a timer without effects, such as the timeout of a finished request, and the timer that had to wait for it,
+   * as one early timeout. Only a search without symmetry reduction supports it. @internal
    */
   readonly refundsStaleTimers?: boolean;
   /** How many faults of each kind the adversary may cause in one run. */
@@ -49,16 +53,22 @@ export interface Conditions {
   /** Where a node may crash. Default: between any two effects. */
   readonly crashCuts?: CrashCuts;
   /**
-   * Tries both fates of a message that is in flight when its receiver crashes: it's lost, or it arrives after the restart. Otherwise, a
-   * `multiset` network always loses it. In a requirement, the default comes from `exercise.json`.
+   * Tries both fates of a message that is in flight when its receiver crashes: it's lost, or it arrives after the
+   * restart. Otherwise, a `multiset` network always loses it. In a requirement, the default comes from `exercise.json`.
    */
   readonly deliverAfterRestart?: boolean | undefined;
-  /** How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a difference. */
+  /**
+   * How many timers of other nodes may fire while messages wait for a paused node. Default: as many as make a
+   * difference.
+   */
   readonly maxTimeoutsPerPause?: number | undefined;
 }
 
 interface FaultKind {
-  /** The choice that causes this fault. An early timeout has none of its own: it's a flag on an expiring timer, sleep or call. */
+  /**
+   * The choice that causes this fault. An early timeout has none of its own: it's a flag on an expiring timer, sleep or
+   * call.
+   */
   readonly choice?: Choice["kind"];
   /** The name of one such fault in a report. */
   readonly noun: string;
@@ -69,8 +79,8 @@ interface FaultKind {
 }
 
 /**
- * All kinds of faults, by the names of their budgets. A restart costs nothing, because it repairs. Code that treats each kind differently
- * uses a `Record<BudgetName, …>`, so that the type checker points to it when a kind is added.
+ * All kinds of faults, by the names of their budgets. A restart costs nothing, because it repairs. Code that treats
+ * each kind differently uses a `Record<BudgetName, …>`, so that the type checker points to it when a kind is added.
  */
 export const faultKinds = {
   crashes: { choice: "crash", noun: "crash", at: "node", cost: 1 },
@@ -104,7 +114,10 @@ export function isLinkFault(kind: Choice["kind"]): boolean {
   return budget !== undefined && faultKinds[budget].at === "link";
 }
 
-/** A fault that happens to a node between two steps, such as a pause. Crashes aren't included, because they can also happen inside a step. */
+/**
+ * A fault that happens to a node between two steps, such as a pause. Crashes aren't included, because they can also
+ * happen inside a step.
+ */
 export type NodeFault = Extract<(typeof faultKinds)[BudgetName], { readonly choice: PlainEventName }>["choice"];
 
 /** All such faults. */
@@ -137,7 +150,10 @@ export function describeConditions({ network, faults, crashCuts }: Conditions): 
   return [network, ...(crashCuts === "handlers" ? ["atomic handlers"] : []), ...budgets].join(", ");
 }
 
-/** The condition to add to that line for a search that has restarts, but loses every message in flight to a crashed node. */
+/**
+ * The condition to add to that line for a search that has restarts, but loses every message in flight to a crashed
+ * node.
+ */
 export function describeCrashLoss({ network, faults, deliverAfterRestart }: Conditions): string {
   const hasRestarts = isAllowed(faults.crashes) && isAllowed(faults.restarts);
   return hasRestarts && network === "multiset" && !deliverAfterRestart ? ", no delivery after a restart" : "";

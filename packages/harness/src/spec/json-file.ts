@@ -1,4 +1,7 @@
-/** Internal: parses the JSON files that authors write, and reports each problem with its line. A recursive descent parser finds the lines. */
+/**
+ * Internal: parses the JSON files that authors write, and reports each problem with its line. A recursive descent
+ * parser finds the lines.
+ */
 import * as z from "zod";
 
 /** The keys and indexes that lead to a value. */

@@ -29,7 +29,10 @@ export const labelTableSchema = z.strictObject({
   nodes: z.record(z.string(), z.string()).optional(),
   /** The nodes that run only the course's code, by class or by name. Reports don't list the changes of their fields. */
   provided: z.array(z.string()).optional(),
-  /** The classes of provided nodes that misbehave on purpose, or stand in for a learner's node. Each entry completes "It's scripted to …". */
+  /**
+   * The classes of provided nodes that misbehave on purpose, or stand in for a learner's node. Each entry completes
+   * "It's scripted to …".
+   */
   scripted: z.record(z.string(), z.string()).optional(),
   /** For a type of message from provided nodes, the paths of the fields that a report lists as the run's input. */
   inputs: z.record(z.string(), z.array(z.string())).optional(),
@@ -37,29 +40,41 @@ export const labelTableSchema = z.strictObject({
   messages: section,
   /** The wording of log records, by their `type`. `*` is for any that has no entry. */
   records: section,
-  /** The wording of what nodes pass to `ctx.emit`, by its `type`. A string is its own key, and numbers have the key `number`. */
+  /**
+   * The wording of what nodes pass to `ctx.emit`, by its `type`. A string is its own key, and numbers have the key
+   * `number`.
+   */
   emits: section,
   /** The wording of timers that fire, by their names. `*` is for any that has no entry. */
   timers: section,
-  /** The label on the step that violates a property, by the property's name. Its rules are applied to the failure's message. */
+  /**
+   * The label on the step that violates a property, by the property's name. Its rules are applied to the failure's
+   * message.
+   */
   violations: section,
   /** The fields that are never used to tell two values apart. */
   ignore: z.array(z.string()).optional(),
-  /** The fields and timers that provided code adds to a learner's own. Generic labels and lists of changes leave them out. */
+  /**
+   * The fields and timers that provided code adds to a learner's own. Generic labels and lists of changes leave them
+   * out.
+   */
   plumbing: z.array(z.string()).optional(),
   /** The tables that diagrams draw of each class of nodes. The compiler copies them from `given/tables.json`. */
   tables: z.json().optional(),
 });
 /**
- * How diagrams label and narrate messages, log records, observations and timers, each by its `type` or name. Whatever the table doesn't
- * cover gets a generic label.
+ * How diagrams label and narrate messages, log records, observations and timers, each by its `type` or name. Whatever
+ * the table doesn't cover gets a generic label.
  *
  * @example
  * ```ts
  * import type { LabelTable } from "@workbook/harness";
  *
  * const labels: LabelTable = {
- *   messages: { found: "found {balance}", vote: { label: "vote {vote}", noun: "a {vote} vote", verb: "votes {vote}" } },
+ *   messages: {
+ *     found: "found {balance}",
+ *     vote: { label: "vote {vote}", noun: "a {vote} vote", verb: "votes {vote}" },
+ *   },
  * };
  * ```
  */

@@ -63,7 +63,10 @@ function diagnoseGoal(goal: Goal, state: unknown, heldEarlier: boolean): Diagnos
   return { code: "undecided", sentence, nodes: undecided };
 }
 
-/** Returns whether a goal was true at some point of a run. A claim about the nodes that are up doesn't count before one has started. */
+/**
+ * Returns whether a goal was true at some point of a run. A claim about the nodes that are up doesn't count before one
+ * has started.
+ */
 export function hasHeld({ monitor, reached }: Goal, nodes: readonly NodeId[], events: readonly Observed[]): boolean {
   const holds = (state: unknown) => {
     try {

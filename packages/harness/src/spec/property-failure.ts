@@ -18,7 +18,10 @@ export function checkInvariant({ name, check, diagnose }: Always, state: unknown
   return { property: name, sentence, code: "invariant-violated", ...detailsOf(diagnosis) };
 }
 
-/** The diagnosis that belongs to a message. A copy of a property may have replaced `check` or `missing`, and kept `diagnose`. */
+/**
+ * The diagnosis that belongs to a message. A copy of a property may have replaced `check` or `missing`, and kept
+ * `diagnose`.
+ */
 export function matchDiagnosis(
   result: Diagnosis | string | false | undefined,
   sentence: string,

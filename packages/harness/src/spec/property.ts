@@ -1,7 +1,7 @@
 /**
- * Properties: invariants that must always hold, and goals that must be reachable or must be reached. A property is a predicate on the state
- * of a monitor. A monitor is a deterministic fold over the events that a global observer sees, so its state can be part of the model
- * checker's global state.
+ * Properties: invariants that must always hold, and goals that must be reachable or must be reached. A property is a
+ * predicate on the state of a monitor. A monitor is a deterministic fold over the events that a global observer sees,
+ * so its state can be part of the model checker's global state.
  */
 import type { Decision } from "../nodes/context.ts";
 import type { NodeId, Plain } from "../nodes/plain.ts";
@@ -53,7 +53,10 @@ export type Observed =
     }
   /** A record reached stable storage: it was forced, or it happened to survive a crash. */
   | { readonly kind: "stable"; readonly node: NodeId; readonly record: Plain }
-  /** One forced write, by `log.force` or `log.compact`, however many records it made stable; none if there was nothing to write. */
+  /**
+   * One forced write, by `log.force` or `log.compact`, however many records it made stable; none if there was nothing
+   * to write.
+   */
   | { readonly kind: "force"; readonly node: NodeId }
   /** The log was replaced. */
   | {
@@ -110,7 +113,8 @@ export interface Monitor<S> {
       /** The time of the event. */
       readonly nowMs: number;
       /**
-       * The last time at which a node was down or paused, or one of its timers was late. Count the node's deadlines from then on.
+       * The last time at which a node was down or paused, or one of its timers was late. Count the node's deadlines
+       * from then on.
        *
        * @param node the id of any node of the cluster
        */
@@ -120,7 +124,8 @@ export interface Monitor<S> {
 }
 
 /**
- * What a property can return instead of a bare message. Citations and diagrams use its other fields, so the message can be reworded freely.
+ * What a property can return instead of a bare message. Citations and diagrams use its other fields, so the message can
+ * be reworded freely.
  */
 export interface Diagnosis {
   /** A stable name for this way of failing, in kebab case, such as `action-twice`. */
@@ -130,8 +135,8 @@ export interface Diagnosis {
   /** The nodes that are wrong or stuck. */
   readonly nodes?: readonly NodeId[] | undefined;
   /**
-   * Instead of `nodes`, if the bug may be elsewhere: the nodes whose behavior the message describes, which can be none. Reports cite their
-   * code. Without either list, diagrams look for nodes' names in the message.
+   * Instead of `nodes`, if the bug may be elsewhere: the nodes whose behavior the message describes, which can be none.
+   * Reports cite their code. Without either list, diagrams look for nodes' names in the message.
    */
   readonly subjects?: readonly NodeId[] | undefined;
   /** The values that tell failures with this code apart. */
@@ -143,8 +148,8 @@ interface Named {
   /** How reports refer to the property, such as "AC1 agreement". */
   readonly name: string;
   /**
-   * The name in stored data, such as an instructor's comments on a failure. By default, it is `name`. Give a property that you rename its
-   * old name as its id: `{ ...always("new name", check), id: "old name" }`.
+   * The name in stored data, such as an instructor's comments on a failure. By default, it is `name`. Give a property
+   * that you rename its old name as its id: `{ ...always("new name", check), id: "old name" }`.
    */
   readonly id?: string;
 }
@@ -164,13 +169,14 @@ export interface Always extends Named {
 }
 
 /**
- * A reachability or liveness goal. `sometimes`: some reachable state satisfies it, or else the search is vacuous. `possible`: once faults
- * stop, it can be reached from every state. `eventually`: once faults stop, every fair run reaches it.
+ * A reachability or liveness goal. `sometimes`: some reachable state satisfies it, or else the search is vacuous.
+ * `possible`: once faults stop, it can be reached from every state. `eventually`: once faults stop, every fair run
+ * reaches it.
  */
 export interface Goal extends Named {
   /**
-   * Whether some run must reach the goal (`sometimes`), it must stay reachable (`possible`), or every fair run must reach it
-   * (`eventually`).
+   * Whether some run must reach the goal (`sometimes`), it must stay reachable (`possible`), or every fair run must
+   * reach it (`eventually`).
    */
   readonly kind: "sometimes" | "possible" | "eventually";
   /** Folds the observed events into the state that `reached` receives. */
@@ -178,8 +184,8 @@ export interface Goal extends Named {
   /** Returns whether a state satisfies the goal. */
   readonly reached: (state: unknown) => boolean;
   /**
-   * Says who is stuck, and on what, in a state that does not satisfy the goal. Return a full clause, such as "p2 never decides": the
-   * failure's message begins with it.
+   * Says who is stuck, and on what, in a state that does not satisfy the goal. Return a full clause, such as "p2 never
+   * decides": the failure's message begins with it.
    */
   readonly missing?: (state: unknown) => string | undefined;
   /** Like `missing`, but with the code and the data, where the goal has them. */
@@ -260,7 +266,8 @@ function toMessage<Other>(result: Diagnosis | Other): string | Other {
  * Declares an invariant, which must hold in every reachable state.
  *
  * @param name the property's name, prefixed with its label from the literature if it has one: "AC1 agreement"
- * @param check returns the error message for the learner, or a {@link Diagnosis}, if the invariant is violated, and otherwise `false` or `undefined`
+ * @param check returns the error message for the learner, or a {@link Diagnosis}, if the invariant is violated, and
+ * otherwise `false` or `undefined`
  * @example
  * ```ts
  * import { always, decisions } from "@workbook/harness";
@@ -277,7 +284,8 @@ export function always(name: string, check: Check<ClusterView>): Always;
  *
  * @param name how reports refer to the property
  * @param monitor folds the observed events into the state to check
- * @param check returns the error message for the learner, or a {@link Diagnosis}, if the invariant is violated, and otherwise `false` or `undefined`
+ * @param check returns the error message for the learner, or a {@link Diagnosis}, if the invariant is violated, and
+ * otherwise `false` or `undefined`
  */
 export function always<S>(name: string, monitor: Monitor<S>, check: Check<S>): Always;
 export function always<S>(name: string, ...rest: [Check<ClusterView>] | [Monitor<S>, Check<S>]): Always {
@@ -294,8 +302,8 @@ export function always<S>(name: string, ...rest: [Check<ClusterView>] | [Monitor
 }
 
 /**
- * Marks an invariant whose violations are permanent: every state after a violation violates it too. A single check at the end of a long run
- * then shows whether it was ever violated.
+ * Marks an invariant whose violations are permanent: every state after a violation violates it too. A single check at
+ * the end of a long run then shows whether it was ever violated.
  *
  * @param invariant one that {@link always} has declared
  */
@@ -347,7 +355,8 @@ function createGoalFactory(kind: Goal["kind"]) {
  */
 export const sometimes = createGoalFactory("sometimes");
 /**
- * Declares a goal that must remain reachable: once faults stop, some continuation of every reachable state satisfies it.
+ * Declares a goal that must remain reachable: once faults stop, some continuation of every reachable state satisfies
+ * it.
  *
  * @function
  * @example
@@ -366,7 +375,9 @@ export const possible = createGoalFactory("possible");
  * ```ts
  * import { eventually } from "@workbook/harness";
  *
- * export const allDecide = eventually("a decision by every node", ({ nodes }) => nodes.every(({ decision }) => !!decision));
+ * export const allDecide = eventually("a decision by every node", ({ nodes }) =>
+ *   nodes.every(({ decision }) => !!decision),
+ * );
  * ```
  */
 export const eventually = createGoalFactory("eventually");

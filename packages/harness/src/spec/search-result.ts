@@ -21,7 +21,10 @@ export interface Violation {
   readonly sentence: string;
   /** The adversary's choices, starts included. */
   readonly choices: readonly Choice[];
-  /** The number of choices after the plain starts at the beginning. Of a liveness failure, only the stem counts, and not what follows it. */
+  /**
+   * The number of choices after the plain starts at the beginning. Of a liveness failure, only the stem counts, and not
+   * what follows it.
+   */
   readonly steps: number;
   /** The run, step by step, with each step's effects and the resulting state. Diagrams are drawn from it. */
   readonly trace: Trace;
@@ -30,8 +33,8 @@ export interface Violation {
 /** The result of a search. */
 export interface SearchResult {
   /**
-   * `exhausted`: the search saw every state within the bounds. `held`: no property broke in the sample. `bounded`: the search reached its
-   * limit first. `stopped`: the caller ended it. The last two are neither pass nor fail.
+   * `exhausted`: the search saw every state within the bounds. `held`: no property broke in the sample. `bounded`: the
+   * search reached its limit first. `stopped`: the caller ended it. The last two are neither pass nor fail.
    */
   readonly outcome: "exhausted" | "held" | "violated" | "bounded" | "stopped";
   /** The cluster and the conditions in one line; names this search among those of a requirement. */
@@ -48,7 +51,10 @@ export interface SearchResult {
   readonly todos: readonly string[];
   /** @deprecated The `notes` name the value that keeps a search from finishing. @hidden */
   readonly growth?: string | undefined;
-  /** True if the search stopped at its bound or ignored values that grow, and the grader then tested the code with long random runs, which it passed. */
+  /**
+   * True if the search stopped at its bound or ignored values that grow, and the grader then tested the code with long
+   * random runs, which it passed.
+   */
   readonly tested?: boolean | undefined;
   /** If it was `tested`: what that means for the reader, and why the search didn't finish. */
   readonly unproved?: string | undefined;

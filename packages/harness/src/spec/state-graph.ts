@@ -1,11 +1,14 @@
 /**
- * Skeen's reachable state graph of a protocol, which shows which local states can occur together. [Skeen81] The graph is plain data, so
- * analyzing it needs neither nodes nor a search.
+ * Skeen's reachable state graph of a protocol, which shows which local states can occur together. [Skeen81] The graph
+ * is plain data, so analyzing it needs neither nodes nor a search.
  */
 import type { Decision } from "../nodes/context.ts";
 import type { NodeId } from "../nodes/plain.ts";
 
-/** A local state: everything that one node knows at one time. It's the same state in every run in which the node knows the same. */
+/**
+ * A local state: everything that one node knows at one time. It's the same state in every run in which the node knows
+ * the same.
+ */
 export interface NodeState {
   /** The id of the node that is in this state. */
   readonly node: NodeId;

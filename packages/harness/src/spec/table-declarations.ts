@@ -1,6 +1,7 @@
 /**
- * Table declarations: plain data that tells diagrams how to draw a node's state. docs/instructors/exercise-reference.md explains them. The label table carries them
- * as opaque JSON, so that a page that draws no tables doesn't load this schema.
+ * Table declarations: plain data that tells diagrams how to draw a node's state. docs/instructors/exercise-reference.md
+ * explains them. The label table carries them as opaque JSON, so that a page that draws no tables doesn't load this
+ * schema.
  */
 import * as z from "zod";
 import { parseJsonFile } from "./json-file.ts";
@@ -14,13 +15,19 @@ const tableSchema = z.strictObject({
   title: z.string().min(1),
   /** The only node of the class that has this table. */
   node: z.string().optional(),
-  /** The path of a list, a map or an object, whose items become the rows. `$log` is the node's log. Without it, the node is the only row. */
+  /**
+   * The path of a list, a map or an object, whose items become the rows. `$log` is the node's log. Without it, the node
+   * is the only row.
+   */
   rows: z.string().optional(),
   /** A template. The items for which it yields the same text become one row, in which the later fields win. */
   merge: z.string().optional(),
   /** Makes one row of those with the same first cell, by adding up their other cells. */
   sum: z.boolean().optional(),
-  /** The types of the requests that only read the table. A picture notes the row that they find, and not that they store nothing. */
+  /**
+   * The types of the requests that only read the table. A picture notes the row that they find, and not that they store
+   * nothing.
+   */
   readBy: z.array(z.string()).optional(),
   /** The templates of the cells, by the column's heading. The first one that fits wins. */
   columns: z
@@ -57,7 +64,10 @@ export function selectTables({ provided, reference }: TablesFile, isReference: b
   return { ...provided, ...(isReference && reference) };
 }
 
-/** Reads the `tables` section of a label table. A trace can come from anywhere, so a section that isn't valid declares nothing. */
+/**
+ * Reads the `tables` section of a label table. A trace can come from anywhere, so a section that isn't valid declares
+ * nothing.
+ */
 export function readTablesSection(section: unknown): TablesByClass {
   return tablesByClassSchema.safeParse(section).data ?? {};
 }

@@ -1,6 +1,6 @@
 /**
- * A trace lists the steps of a run, each with its effects and the resulting local state. That's enough to draw, replay and check the run.
- * Only the harness creates traces, and node code never sees one.
+ * A trace lists the steps of a run, each with its effects and the resulting local state. That's enough to draw, replay
+ * and check the run. Only the harness creates traces, and node code never sees one.
  */
 import * as z from "zod";
 import { plainEventNames } from "../model/node-events.ts";
@@ -14,8 +14,8 @@ const messageNumber = z.number().int().nonnegative();
 /** The kinds of networks. */
 export const networkSchema = z.enum(["multiset", "forgetless"]);
 /**
- * A `multiset` network delivers each message once, in any order. A `forgetless` network never removes a message, which models unbounded
- * loss, duplication and reordering.
+ * A `multiset` network delivers each message once, in any order. A `forgetless` network never removes a message, which
+ * models unbounded loss, duplication and reordering.
  */
 export type Network = z.infer<typeof networkSchema>;
 
@@ -24,7 +24,10 @@ export const crashCutsSchema = z.enum(["effects", "handlers"]);
 /** `effects`: between any two effects. `handlers`: only between handlers, so that each handler is one atomic step. */
 export type CrashCuts = z.infer<typeof crashCutsSchema>;
 
-/** A crash inside a step: the number of effects before it, and the number of unforced records that reached stable storage. */
+/**
+ * A crash inside a step: the number of effects before it, and the number of unforced records that reached stable
+ * storage.
+ */
 const crashInside = z.object({
   afterEffects: z.number().int().nonnegative(),
   survivors: z.number().int().nonnegative(),
@@ -133,7 +136,10 @@ export const traceStepSchema = z.object({
   printed: z.array(z.string()),
   /** The rule of the harness that the node broke in this step. */
   failure: z.string().optional(),
-  /** Where the step entered the node's own code, such as `coordinator.ts:31`, and the text of that line. Present in replays. */
+  /**
+   * Where the step entered the node's own code, such as `coordinator.ts:31`, and the text of that line. Present in
+   * replays.
+   */
   code: z.object({ place: z.string(), text: z.string() }).optional(),
   /** The lines of the node's own code that the step ran, by function. Present in replays. */
   path: z.array(pathLineSchema).optional(),
@@ -166,9 +172,15 @@ export const violationSchema = z.object({
   citedSteps: z.array(z.number().int().nonnegative()).readonly().optional(),
   /** Nodes that wait forever, and what each of them waits for, when the violation is one of liveness. */
   waits: z.array(z.object({ node: nodeId, for: z.string() })).optional(),
-  /** How a goal was missed: the run is `stuck` without it, or no run reaches it (`unreached`). Absent for other violations, and in older traces. */
+  /**
+   * How a goal was missed: the run is `stuck` without it, or no run reaches it (`unreached`). Absent for other
+   * violations, and in older traces.
+   */
   kind: z.enum(["stuck", "unreached"]).optional(),
-  /** The index of the step that loses a goal, if the run goes on to show what follows. The steps up to it are the run's stem. */
+  /**
+   * The index of the step that loses a goal, if the run goes on to show what follows. The steps up to it are the run's
+   * stem.
+   */
   stuckAt: z.number().int().nonnegative().optional(),
   /** The index of the first step of one turn of a loop that can repeat forever. The turn runs to the last step. */
   loopFrom: z.number().int().nonnegative().optional(),

@@ -10,12 +10,18 @@ export function parseState(text: string): StateTree {
   }
 }
 
-/** The class of a node, or "" for an object literal. It reads only the start of the text, so it's cheap enough for every step. */
+/**
+ * The class of a node, or "" for an object literal. It reads only the start of the text, so it's cheap enough for every
+ * step.
+ */
 export function readClassName(text: string): string {
   return /^([^\s{<]+) \{/.exec(text)?.[1] ?? "";
 }
 
-/** Whether a state may hold a function whose captures are unknown. It's cheap enough for every step, but a string can fool it. */
+/**
+ * Whether a state may hold a function whose captures are unknown. It's cheap enough for every step, but a string can
+ * fool it.
+ */
 export function mayHoldOpaqueFunction(text: string): boolean {
   return text.includes("<function>");
 }

@@ -1,6 +1,6 @@
 /**
- * Prints a node's state: `Shard { rows: Map {"x" → 1}, seen: Set {2} }`. Equal text means equal data, including insertion order and
- * aliasing. Traces and tables store this text, so its format can't change.
+ * Prints a node's state: `Shard { rows: Map {"x" → 1}, seen: Set {2} }`. Equal text means equal data, including
+ * insertion order and aliasing. Traces and tables store this text, so its format can't change.
  */
 import { quote } from "../nodes/plain.ts";
 import type { Closure, StateEntry, StateField, StateObject, StateTree } from "./state-tree.ts";

@@ -1,6 +1,7 @@
 /**
- * A node's state as a tree. `execution/fields.ts` builds it from the live objects, and `print-state.ts` turns it into the text that
- * identifies the state in a search and is stored in a trace. Code that looks inside such a text gets the tree back from `parse-state.ts`.
+ * A node's state as a tree. `execution/fields.ts` builds it from the live objects, and `print-state.ts` turns it into
+ * the text that identifies the state in a search and is stored in a trace. Code that looks inside such a text gets the
+ * tree back from `parse-state.ts`.
  */
 
 export type StateTree =
@@ -66,7 +67,10 @@ interface Subtree {
   readonly value: StateTree;
 }
 
-/** The tree and everything in it, in preorder. An object's captured variables come first, then its elements, and then its fields. */
+/**
+ * The tree and everything in it, in preorder. An object's captured variables come first, then its elements, and then
+ * its fields.
+ */
 export function listSubtrees(tree: StateTree): Subtree[] {
   const subtrees: Subtree[] = [];
   const visit = (subtree: Subtree) => {
@@ -88,7 +92,10 @@ function listElements(tree: StateTree): readonly StateTree[] {
   return "items" in tree ? tree.items : [];
 }
 
-/** Copies a value, and replaces its direct children in the order of `listSubtrees`. `replace` also gets the key of a member. */
+/**
+ * Copies a value, and replaces its direct children in the order of `listSubtrees`. `replace` also gets the key of a
+ * member.
+ */
 export function mapChildren(tree: StateTree, replace: (child: StateTree, key?: string) => StateTree): StateTree {
   if (!isStateObject(tree)) return tree;
 
@@ -103,7 +110,10 @@ export function mapChildren(tree: StateTree, replace: (child: StateTree, key?: s
   return copy;
 }
 
-/** Replaces the values of the members with these keys by `_`, at any depth. That can remove objects, so aliases are renumbered. */
+/**
+ * Replaces the values of the members with these keys by `_`, at any depth. That can remove objects, so aliases are
+ * renumbered.
+ */
 export function blankMembers(tree: StateTree, keys: ReadonlySet<string>): StateTree {
   const newAliases: StateTree[] = [];
   let keptCount = 0;

@@ -1,6 +1,7 @@
 /**
  * Single-decree Paxos: the acceptor, which forces before it answers, and just enough of a leader to question it.
- * The first phase of ballot 0 is left out, as in Paxos Commit: no acceptor can have accepted a value before. [Lamport98, GL06]
+ * The first phase of ballot 0 is left out, as in Paxos Commit: no acceptor can have accepted a value before.
+ * [Lamport98, GL06]
  *
  * @module-tag thorough
  */

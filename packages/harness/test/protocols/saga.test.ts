@@ -1,7 +1,7 @@
 /**
  * A saga as one `async` function: three calls, and for each a compensation. [GMS87]
- * A call without an answer may have been carried out or not, or may yet be: the type of its result makes the saga say what
- * it does then. Simplified: the saga itself does not crash.
+ * A call without an answer may have been carried out or not, or may yet be: the type of its result makes the saga say
+ * what it does then. Simplified: the saga itself does not crash.
  */
 import {
   always,

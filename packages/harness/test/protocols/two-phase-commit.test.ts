@@ -1,6 +1,6 @@
 /**
- * Two-phase commit with a log, in handlers. Each record is forced before the message that relies on it. [Gray78, BHG87 ch. 7]
- * Simplified: one transaction, and a log that is never truncated.
+ * Two-phase commit with a log, in handlers. Each record is forced before the message that relies on it.
+ * [Gray78, BHG87 ch. 7] Simplified: one transaction, and a log that is never truncated.
  */
 import {
   type Context,

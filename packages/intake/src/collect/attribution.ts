@@ -156,14 +156,19 @@ function toOwners(match: Identified, by?: MatchKind): Owners {
     : { students: [match.student], by: by ?? match.by };
 }
 
-/** Finds the login after an assignment's title. Both can contain underscores, but a login has no spaces and isn't all digits. */
+/**
+ * Finds the login after an assignment's title. Both can contain underscores, but a login has no spaces and isn't all
+ * digits.
+ */
 function extractLogin(who: string): string {
   const [first = "", ...parts] = who.split("_");
   const start = parts.findLastIndex((part, at) => at < parts.length - 1 && (/\s/.test(part) || /^\d+$/.test(part)));
   return parts.length === 0 ? first : parts.slice(start + 1).join("_");
 }
 
-/** Removes GitHub Classroom's assignment prefix: either all siblings share it, or the parent folder is named after it. */
+/**
+ * Removes GitHub Classroom's assignment prefix: either all siblings share it, or the parent folder is named after it.
+ */
 function stripAssignmentPrefix(path: string, stem: string): string {
   if (!isAbsolute(path)) return stem;
   const [, slug] = /^(.+)-submissions$/.exec(basename(dirname(path))) ?? [];
@@ -183,7 +188,10 @@ export function findNamedStudents(names: readonly string[], context: MatchContex
   return unique(owners.flatMap(({ students, by }) => (by === "number" ? [] : students)));
 }
 
-/** Rejects uploads from other people with a student's name: their platform number differs, or their name parts are in the wrong order. */
+/**
+ * Rejects uploads from other people with a student's name: their platform number differs, or their name parts are in
+ * the wrong order.
+ */
 export function rejectNameCollisions(items: readonly Attribution[], context: MatchContext): Attribution[] {
   const sources = items.filter(isSource);
   const unmatched = items.filter(isUnmatched);

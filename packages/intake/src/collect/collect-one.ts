@@ -1,4 +1,7 @@
-/** Collects one student's submission for one task: ranks the candidates in all sources, and takes the newest complete attempt. */
+/**
+ * Collects one student's submission for one task: ranks the candidates in all sources, and takes the newest complete
+ * attempt.
+ */
 
 import { isInside } from "@workbook/launcher/internal/files";
 import type { ClassFolder } from "../class-folder.ts";
@@ -119,7 +122,10 @@ function toAttempt({ location, hash, files, lacks, leftOut, time, problems, edit
   return lacks.length === 0 ? attempt : { ...attempt, lacks };
 }
 
-/** Handles sources without work. Earlier work is kept, because each assignment has its own download, and this may be another's. */
+/**
+ * Handles sources without work. Earlier work is kept, because each assignment has its own download, and this may be
+ * another's.
+ */
 function emptySubmission(
   request: CollectRequest & { source: string },
   problems: Problem[],
@@ -149,7 +155,10 @@ function keepEarlier(earlier: CollectedSubmission, problems: readonly Problem[])
   };
 }
 
-/** Explains why new work doesn't replace earlier work: a student may resubmit one file, or upload the whole course for the next task. */
+/**
+ * Explains why new work doesn't replace earlier work: a student may resubmit one file, or upload the whole course for
+ * the next task.
+ */
 function explainIfWorse(
   earlier: Attempt,
   { location, lacks, isStarter, hash }: Candidate,
@@ -233,7 +242,10 @@ async function readCandidate(
   return { ...selection, location, edition, time };
 }
 
-/** Reads a repository as it was at the deadline, if the student has changed or deleted the work since. That's an attempt of its own. */
+/**
+ * Reads a repository as it was at the deadline, if the student has changed or deleted the work since. That's an attempt
+ * of its own.
+ */
 async function readTimelyCommit(location: WorkLocation, latest: Candidate | undefined, request: CollectRequest) {
   const firstLateMs = findFirstLateMs(request.deadline);
   const isUnchanged = Date.parse(latest?.time.handedIn ?? "") < firstLateMs;
@@ -283,8 +295,8 @@ async function findCopies(
 }
 
 /**
- * Drops work from other people with the student's name, who have different platform numbers. If the roster has none of the numbers, all of
- * it is dropped.
+ * Drops work from other people with the student's name, who have different platform numbers. If the roster has none of
+ * the numbers, all of it is dropped.
  * @param problems receives the reason
  */
 function dropNamesakes(student: string, candidates: Candidate[], problems: Problem[]): Candidate[] {
@@ -311,7 +323,10 @@ function addFinishedFiles(work: Candidate, starter: Starter): Candidate {
   return { ...work, ...summarizeFiles(new Map([...starter, ...work.contents]), starter) };
 }
 
-/** Ranks complete work first, then incomplete work, then the unchanged starter, which any upload of the whole course contains. */
+/**
+ * Ranks complete work first, then incomplete work, then the unchanged starter, which any upload of the whole course
+ * contains.
+ */
 function rankOf({ contents, isStarter, lacks }: Candidate): number {
   if (contents.size === 0) return 3;
   if (isStarter) return 2;
@@ -337,7 +352,10 @@ function newestFirst(a: Candidate, b: Candidate): number {
   return compare("attempt") || compare("number") || (isSameRepository && lastCommitFirst) || time(b) - time(a);
 }
 
-/** Adds missing files to the best part, where the other parts agree on their contents. Returns `undefined` if nothing is added. */
+/**
+ * Adds missing files to the best part, where the other parts agree on their contents. Returns `undefined` if nothing is
+ * added.
+ */
 function mergeParts([work, ...others]: readonly Candidate[], starter: Starter): Candidate | undefined {
   if (!work?.contents.size) return undefined;
 

@@ -1,4 +1,6 @@
-/** Collects a class: copies the source files of each submission and reports all other files. It never runs student code. */
+/**
+ * Collects a class: copies the source files of each submission and reports all other files. It never runs student code.
+ */
 
 import { existsSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
@@ -29,13 +31,15 @@ import { revertMisattributed } from "./stored-attempts.ts";
 import { readDroppedStudents, readPlatformNumbers } from "./stored-tables.ts";
 
 /**
- * Collects the submissions of a class. `collected.json` then lists the files that were taken and those that were left out.
+ * Collects the submissions of a class. `collected.json` then lists the files that were taken and those that were left
+ * out.
  *
  * @param dir the class directory
  * @param from a folder of submissions, or an archive downloaded from a platform
  * @param onStudent receives the id of each student before the student's work is read
  * @param defaultTask the default task, by number or id, for work whose name doesn't identify one
- * @param isAssignment true if the download is from the platform's assignment for `defaultTask`, so nothing in it counts for another task
+ * @param isAssignment true if the download is from the platform's assignment for `defaultTask`, so nothing in it counts
+ * for another task
  * @throws Error when the settings or the roster are invalid; the class is then unchanged
  */
 export async function collectClass(
@@ -151,7 +155,10 @@ function omitDropped(unmatched: readonly Unmatched[], context: CollectContext, p
   });
 }
 
-/** Reads the students with their groups for a task. Groups change during a course, so a list for a later task is the last resort. */
+/**
+ * Reads the students with their groups for a task. Groups change during a course, so a list for a later task is the
+ * last resort.
+ */
 function readGroups(folder: ClassFolder, task = "99"): KnownStudent[] {
   const hasGroups = (students: KnownStudent[]) => students.some(({ groups }) => groups?.some(Boolean));
   const students = knownStudents(folder.roster);
@@ -305,7 +312,10 @@ function isReassigned(student: string, source: string, { byPath }: DownloadScan)
   return enclosingItems.length > 0 && !enclosingItems.some((one) => isSource(one) && one.student === student);
 }
 
-/** Marks a missing submission as refused if unmatched work might be this student's. Otherwise the student would get a zero. */
+/**
+ * Marks a missing submission as refused if unmatched work might be this student's. Otherwise the student would get a
+ * zero.
+ */
 function refuseIfUnmatched(
   entry: CollectedSubmission,
   unmatched: readonly Unmatched[],
@@ -328,7 +338,10 @@ function refuseIfUnmatched(
   };
 }
 
-/** Whether a download can count for a task. An archive has both code and tests, but may have been submitted for only one of them. */
+/**
+ * Whether a download can count for a task. An archive has both code and tests, but may have been submitted for only one
+ * of them.
+ */
 function canHold(task: string, { told: defaultTask, ofClass }: TaskCatalog, settings: ClassSettings): boolean {
   if (!ofClass.includes(exerciseOf(task))) return false;
   if (defaultTask === undefined || defaultTask === task) return true;

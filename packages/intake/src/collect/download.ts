@@ -1,6 +1,6 @@
 /**
- * Unpacks a platform's downloads into temporary folders for the duration of a collection. Files that can't be student work are created
- * empty, so only their names remain.
+ * Unpacks a platform's downloads into temporary folders for the duration of a collection. Files that can't be student
+ * work are created empty, so only their names remain.
  */
 
 import { createWriteStream, mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Finds the collected submissions that someone has edited in the class's folder, where the next collection replaces them. */
+/**
+ * Finds the collected submissions that someone has edited in the class's folder, where the next collection replaces
+ * them.
+ */
 
 import { existsSync } from "node:fs";
 import type { ClassFolder } from "../class-folder.ts";

@@ -7,8 +7,8 @@ import { fileNameOf } from "./file-names.ts";
 const maxBytes = 64 * 1024;
 
 /**
- * Reads the record next to the work's folder. It's empty for work that is laid out as version 0.1.0 left it, which wrote no record, and
- * `undefined` if nothing can be said, as for loose files and for a format of a later version.
+ * Reads the record next to the work's folder. It's empty for work that is laid out as version 0.1.0 left it, which
+ * wrote no record, and `undefined` if nothing can be said, as for loose files and for a format of a later version.
  */
 export async function readEdition(
   entries: readonly Entry[],

@@ -50,7 +50,10 @@ export interface GitHistory {
 /** The limit per source. */
 export const maxEntries = 5_000;
 
-/** Limits for an archived submission: bytes per file, bytes kept in memory, bytes unpacked, and names including `node_modules`. */
+/**
+ * Limits for an archived submission: bytes per file, bytes kept in memory, bytes unpacked, and names including
+ * `node_modules`.
+ */
 const maxFileBytes = 32 * 2 ** 20;
 const maxKeptBytes = 64 * 2 ** 20;
 const maxUnpackedBytes = 2 ** 30;

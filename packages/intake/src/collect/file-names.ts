@@ -51,7 +51,10 @@ export function isGiven(path: string): boolean {
   return /(^|\/)(starter|given|test|grading|solutions|hints|feedback attachment\(s\))(\/|$)/i.test(path);
 }
 
-/** Whether the collector skips a path. Dotfiles belong to tools: `.git`, `._coordinator.ts`, or `.history` with hundreds of old versions. */
+/**
+ * Whether the collector skips a path. Dotfiles belong to tools: `.git`, `._coordinator.ts`, or `.history` with hundreds
+ * of old versions.
+ */
 export function isIgnored(path: string): boolean {
   return /(^|\/)(\.[^./]|(node_modules|__macosx|\$recycle\.bin|thumbs\.db|desktop\.ini)(\/|$))/i.test(path);
 }
@@ -69,8 +72,8 @@ const unsafePaths: readonly (readonly [pattern: RegExp, problem: Problem])[] = [
 export const checkPath = (path: string) => unsafePaths.find(([pattern]) => pattern.test(path))?.[1];
 
 /**
- * Converts `\` to `/`, because some unpackers treat a Windows path as a single name. After an escaped byte it is left alone: in Shift-JIS
- * it can be the second byte of a character.
+ * Converts `\` to `/`, because some unpackers treat a Windows path as a single name. After an escaped byte it is left
+ * alone: in Shift-JIS it can be the second byte of a character.
  */
 export function normalizeSeparators(name: string): string {
   return name.includes("/") ? name : name.replace(/(?<![\udc80-\udcff])\\/g, "/");

@@ -1,6 +1,6 @@
 /**
- * Finds the sources of a class by walking a folder, its containers and nested downloads. A container is a folder or archive that isn't a
- * submission itself, but holds the work of several students under their own names.
+ * Finds the sources of a class by walking a folder, its containers and nested downloads. A container is a folder or
+ * archive that isn't a submission itself, but holds the work of several students under their own names.
  */
 
 import { basename, join, relative } from "node:path";
@@ -43,7 +43,8 @@ export async function findSources(top: string, inputPath: string, search: Search
   const items = await scanRecursively(top, [basename(inputPath)], search);
   if (items.some(isSource)) return [...flagSharedDates(items.filter(isSource)), ...items.filter(isUnmatched)];
 
-  // The path may itself be one student's resubmission. A bare number doesn't count, because it could be an assignment's.
+  // The path may itself be one student's resubmission. A bare number doesn't count, because it could be an
+  // assignment's.
   const namesStudent = ["name", "whole", "group"].includes(findOwners(inputPath, search).by);
   const ownSources = namesStudent ? attributeByName(inputPath, [], search).filter((one) => "student" in one) : [];
   return ownSources.length > 0 ? ownSources.map((one) => ({ ...one, isEmailed: !one.isDownload })) : items;
@@ -140,7 +141,8 @@ function isContainer(path: string, context: MatchContext, siblings: Siblings, de
   const children = listVisible(path).map((name) => join(path, name));
   if (children.includes(join(path, gradescopeMetadataFile))) return true;
 
-  // Instructors sometimes sort a platform's uploads into per-student folders. The upload names still identify the attempts.
+  // Instructors sometimes sort a platform's uploads into per-student folders. The upload names still identify the
+  // attempts.
   const isSorted = children.length > 0 && children.every(isUpload);
   const fitsFolder = (student: string) => by === "nobody" || students.includes(student);
   if (isSorted && findNamedStudents(children, context).every(fitsFolder)) return true;

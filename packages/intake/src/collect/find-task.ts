@@ -1,4 +1,7 @@
-/** Heuristics that find the folder with a task's files in a submission, without ever mistaking another task's work for it. */
+/**
+ * Heuristics that find the folder with a task's files in a submission, without ever mistaking another task's work for
+ * it.
+ */
 
 import { grouped, unique } from "../lists.ts";
 import type { Problem } from "../problems/problem.ts";

@@ -16,7 +16,10 @@ const safeEnv = { GIT_CONFIG_NOSYSTEM: "1", GIT_TERMINAL_PROMPT: "0", GIT_NO_LAZ
 
 let home: string | undefined;
 
-/** Creates a HOME whose config lets Git read other users' repositories. Before 2.38, `safe.directory` is ignored on the command line. */
+/**
+ * Creates a HOME whose config lets Git read other users' repositories. Before 2.38, `safe.directory` is ignored on the
+ * command line.
+ */
 function ensureGitHome(): string {
   if (home !== undefined && existsSync(home)) return home;
 
@@ -99,7 +102,10 @@ async function describeOtherRefs(dir: string, commit: string, entries: readonly 
   ];
 }
 
-/** Lists the local and remote branches that have commits of their own. `origin/HEAD` is only another name for one of them. */
+/**
+ * Lists the local and remote branches that have commits of their own. `origin/HEAD` is only another name for one of
+ * them.
+ */
 async function listUnmerged(dir: string, commit: string): Promise<{ branch: string; tip: string }[]> {
   const format = "--format=%(objectname) %(refname:short) %(symref)";
   const lines = await gitText(dir, "for-each-ref", `--no-merged=${commit}`, format, "refs/heads", "refs/remotes");
@@ -115,7 +121,10 @@ const maxPaths = 100;
 /** The latest time that a `Date` can hold. A commit can claim any time. */
 const maxDateMs = 8.64e15;
 
-/** Finds the branches whose sources in a folder differ from the commit's, and were changed no earlier. A squashed branch doesn't differ. */
+/**
+ * Finds the branches whose sources in a folder differ from the commit's, and were changed no earlier. A squashed branch
+ * doesn't differ.
+ */
 async function findNewerBranches(dir: string, commit: string, folder: string): Promise<Problem[]> {
   const branches = await listUnmerged(dir, commit);
   const distinct = branches.filter((one) => one === branches.find(({ tip }) => tip === one.tip));

@@ -1,4 +1,7 @@
-/** Determines submission times. A platform's timestamp takes precedence over file dates, and uncertainty never costs a student points. */
+/**
+ * Determines submission times. A platform's timestamp takes precedence over file dates, and uncertainty never costs a
+ * student points.
+ */
 
 import { dirname } from "node:path";
 import type { ClassSettings } from "../class-settings.ts";

@@ -1,4 +1,7 @@
-/** Tells the files that a student wrote from those that the course gave them, whose dates change with every update of the course. */
+/**
+ * Tells the files that a student wrote from those that the course gave them, whose dates change with every update of
+ * the course.
+ */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 /**
- * Record linkage: matches a name, an upload or a gradebook row to a student, by one rule for all platforms. An exact id, login or email
- * wins, then an exact full name that is unique in the class. Partial names never match, and conflicting evidence matches nobody. A "mark"
- * is any unique identifier: an id, a login or an email address.
+ * Record linkage: matches a name, an upload or a gradebook row to a student, by one rule for all platforms. An exact
+ * id, login or email wins, then an exact full name that is unique in the class. Partial names never match, and
+ * conflicting evidence matches nobody. A "mark" is any unique identifier: an id, a login or an email address.
  */
 
 import { grouped, unique } from "../lists.ts";
@@ -13,8 +13,8 @@ import { isParticipant, normalizeId } from "../read/student-id.ts";
 import type { KnownStudent, Student } from "../roster.ts";
 
 /**
- * How a student was matched: by `name`, by a mark that is the `whole` text, or by a `mark` among other words. In the last case, a short
- * `number` could also be a task or section number.
+ * How a student was matched: by `name`, by a mark that is the `whole` text, or by a `mark` among other words. In the
+ * last case, a short `number` could also be a task or section number.
  */
 export type MatchKind = "name" | "whole" | "mark" | "number";
 
@@ -28,7 +28,10 @@ export interface Person {
   readonly name: string;
   /** Cells that may hold an id, a login or an email address. */
   readonly marks?: readonly string[];
-  /** The platform's own numbers. One may equal a student id by chance, so it counts only together with the student's name. */
+  /**
+   * The platform's own numbers. One may equal a student id by chance, so it counts only together with the student's
+   * name.
+   */
   readonly numbers?: readonly string[];
 }
 
@@ -63,7 +66,10 @@ export class People {
   readonly #byId: Index;
   readonly #byName: Index;
   readonly #byMark: Index;
-  /** By the local part of the email address. That is often a login but also often a common word, so it counts only on its own. */
+  /**
+   * By the local part of the email address. That is often a login but also often a common word, so it counts only on
+   * its own.
+   */
   readonly #byMailbox: Index;
   readonly #byWord: Index;
   readonly #byGroup: Index;
@@ -144,7 +150,8 @@ export class People {
   }
 
   /**
-   * Whether a name has the student's name parts in the wrong order, and so may be someone else's: Lee Ann instead of Ann Lee.
+   * Whether a name has the student's name parts in the wrong order, and so may be someone else's: Lee Ann instead of
+   * Ann Lee.
    * @param isFamilyFirst whether the platform writes the family name first
    */
   isTurned(id: string, name: string, isFamilyFirst: boolean): boolean {
@@ -207,7 +214,8 @@ export class People {
 
     const isInRun = (at: number) => runs.some(({ from, to }) => from <= at && at < to);
     const rest = words.filter((word, at) => !isInRun(at) && (!fillerWord.test(word) || hasConflictingId(only, [word])));
-    // A login can contain dashes but no other punctuation. Extra words don't contradict an email address, or a login if the roster has no name.
+    // A login can contain dashes but no other punctuation. Extra words don't contradict an email address, or a login if
+    // the roster has no name.
     const tokens = rawText.split(/[^\p{L}\p{M}\p{N}.@-]+/u);
     rest.push(...tokens.filter((part) => part.includes("@") && hasConflictingId(only, [part])));
     const parts = tokens.filter((part) => only.marks.includes(normalizeWords(part)));
@@ -237,7 +245,8 @@ export class People {
   }
 
   /**
-   * Lists the students whose work this could be, because it contains part of their name. They get an empty grade instead of a zero.
+   * Lists the students whose work this could be, because it contains part of their name. They get an empty grade
+   * instead of a zero.
    * @param isNameless true if the text has no name, so it could be anyone's
    */
   perhaps(text: string, isNameless = false): string[] {
@@ -277,7 +286,10 @@ function rejectConflict(name: IndexedStudent, mark: IndexedStudent): Identified 
   return storeReason({ code: "two-students", id: name.id, name: name.name, otherId: mark.id, otherName: mark.name });
 }
 
-/** Whether `others` has a different mark of the same kind as the student's: a number of equal length, or an address in the same domain. */
+/**
+ * Whether `others` has a different mark of the same kind as the student's: a number of equal length, or an address in
+ * the same domain.
+ */
 function hasConflictingId({ marks }: IndexedStudent, others: readonly string[]): boolean {
   const kindOf = (mark: string) => (/^\d{4,}$/.test(mark) && !/^(19|20)\d\d$/.test(mark) ? mark.length : undefined);
   return others.some((other) => {
@@ -305,7 +317,10 @@ function isCompatibleName(left: string, right: string): boolean {
   return a.every((word) => b.includes(word)) || b.every((word) => a.includes(word));
 }
 
-/** Lists all rotations of a name, since a multi-word family name can come first or last, plus German spellings (Mueller for Müller). */
+/**
+ * Lists all rotations of a name, since a multi-word family name can come first or last, plus German spellings (Mueller
+ * for Müller).
+ */
 function listNameVariants(name: string): string[] {
   const german = name.normalize("NFD").replace(/(?<=[aou])\u0308(?!\p{M})/giu, "e");
   const rotations = (words: string[]) =>

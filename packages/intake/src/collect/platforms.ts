@@ -1,4 +1,7 @@
-/** Learning platforms: how each names its uploads and its gradebook columns. Supporting another one means adding a row to the table. */
+/**
+ * Learning platforms: how each names its uploads and its gradebook columns. Supporting another one means adding a row
+ * to the table.
+ */
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +12,9 @@ import { diskPath } from "../read/path-encoding.ts";
 
 /** A platform's gradebook, with a column for each assignment. */
 export interface GradebookForm {
-  /** Matches an assignment's column header, capturing its `title` and, if present, `outOf` and the `shown` grade format. */
+  /**
+   * Matches an assignment's column header, capturing its `title` and, if present, `outOf` and the `shown` grade format.
+   */
   readonly assignment: RegExp;
   /** The platform's name for the grade format that shows points. */
   readonly points: string;
@@ -19,7 +24,10 @@ export interface GradebookForm {
   readonly limits?: string;
   /** The column with the platform's own user number, which may equal another student's id by chance. */
   readonly ownNumber?: string;
-  /** The separators that the platform's import accepts, in UTF-8 only. If absent, it accepts the format that it exported. */
+  /**
+   * The separators that the platform's import accepts, in UTF-8 only. If absent, it accepts the format that it
+   * exported.
+   */
   readonly reads?: readonly string[];
 }
 
@@ -32,7 +40,10 @@ interface LmsPlatform {
 
 /** The supported platforms. Commands refer to a gradebook by its key. */
 export const platforms = {
-  /** `Assignment: Quiz (Real)`, or `Quiz (Real)` for an item that only the gradebook has. The words depend on the language. */
+  /**
+   * `Assignment: Quiz (Real)`, or `Quiz (Real)` for an item that only the gradebook has. The words depend on the
+   * language.
+   */
   moodle: {
     name: "Moodle",
     uploads: [/^(?<who>.+)_assignsubmission_[a-z]+_?(?<upload>.*)$/],
@@ -73,7 +84,10 @@ export const platforms = {
     // A name with a login, or those of a group: `Lee, Ann(alee); Ek, Bo(bek)`.
     uploads: [/^(?<who>[^()]+,[^()]*(?<! )\([^()]+\)(?:; .+\))?)(?:_Submission attachment\(s\)_(?<upload>.+))?$/],
   },
-  /** Canvas identifies an assignment by the number after its name, and computes totals itself [lib/gradebook_importer.rb of github.com/instructure/canvas-lms]. */
+  /**
+   * Canvas identifies an assignment by the number after its name, and computes totals itself [lib/gradebook_importer.rb
+   * of github.com/instructure/canvas-lms].
+   */
   canvas: {
     name: "Canvas",
     // A name, an optional late marker, the user's number, the file's number, and the file's name.

@@ -107,7 +107,10 @@ function reportEmptyFiles(contents: ReadonlyMap<string, Buffer>, starter: Starte
   ];
 }
 
-/** Some Windows editors save UTF-16, which compilers don't read. Without a byte order mark, the zero bytes in ASCII reveal it. */
+/**
+ * Some Windows editors save UTF-16, which compilers don't read. Without a byte order mark, the zero bytes in ASCII
+ * reveal it.
+ */
 function toUtf8(content: Buffer): Buffer {
   const [first, second] = content;
   const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);

@@ -1,4 +1,7 @@
-/** A source is a folder, archive or repository attributed to a student. Opening it yields a location for it and for each nested archive. */
+/**
+ * A source is a folder, archive or repository attributed to a student. Opening it yields a location for it and for each
+ * nested archive.
+ */
 
 import { basename, join } from "node:path";
 import { type Problem, ProblemError, storeProblems, toProblem } from "../problems/problem.ts";

@@ -69,7 +69,9 @@ export function matchStarterFile(name: string, starter: Starter | ReadonlySet<st
   return [...starter.keys()].find((path) => normalizeKey(stemOf(path)) === key);
 }
 
-/** Finds the only file of the starter whose name is part of another name: `coordinator_final.ts`, `src/coordinator.ts`. */
+/**
+ * Finds the only file of the starter whose name is part of another name: `coordinator_final.ts`, `src/coordinator.ts`.
+ */
 function guessStarterFile(name: string, starter: Starter): string | undefined {
   const words = normalizeWords(stemOf(name));
   const matches = [...starter.keys()].filter((file) => containsPhrase(normalizeWords(stemOf(file)), words));

@@ -46,7 +46,8 @@ export function listAttempts({ student, task, status, attempts = [], ...latest }
 }
 
 /**
- * Rolls a misattributed submission back to the last attempt that was attributed correctly, and restores that attempt's files.
+ * Rolls a misattributed submission back to the last attempt that was attributed correctly, and restores that attempt's
+ * files.
  *
  * @param isMisattributed whether work from a source was collected by mistake
  * @returns `undefined` if there is no such attempt, or its files are gone
@@ -74,7 +75,9 @@ export function revertMisattributed(
   return { student, task, status, ...last, ...(attempts.length > 0 && { attempts }) };
 }
 
-/** Replaces a folder's files only if they differ, because comparing thousands of files is faster than rewriting them. */
+/**
+ * Replaces a folder's files only if they differ, because comparing thousands of files is faster than rewriting them.
+ */
 export function syncFolder(dir: string, contents: ReadonlyMap<string, Buffer>): void {
   const isUpToDate = isDeepStrictEqual(contentsOf(dir), contents);
   if (!isUpToDate) writeFolder(dir, contents);

@@ -1,7 +1,8 @@
 /**
- * Splits a student's uploads into attempts when an instructor has unpacked several downloads into one folder. Blackboard and Brightspace
- * put the attempt's time in the name. Canvas only numbers the files, so we partition the sequence greedily from both ends, starting a new
- * attempt at each repeated file, and settle differences by the widest gap in the numbers.
+ * Splits a student's uploads into attempts when an instructor has unpacked several downloads into one folder.
+ * Blackboard and Brightspace put the attempt's time in the name. Canvas only numbers the files, so we partition the
+ * sequence greedily from both ends, starting a new attempt at each repeated file, and settle differences by the widest
+ * gap in the numbers.
  */
 
 import { basename, dirname } from "node:path";
@@ -15,7 +16,8 @@ import { matchStarterFile } from "./starter.ts";
 const minGapRatio = 4;
 
 /**
- * Assigns each source to an attempt, and merges each attempt's loose files into one source. Different folders stay apart.
+ * Assigns each source to an attempt, and merges each attempt's loose files into one source. Different folders stay
+ * apart.
  * @param names names of the files that students submit
  */
 export function groupIntoAttempts(sources: readonly Source[], names: ReadonlySet<string>): Source[] {
@@ -84,7 +86,10 @@ function findAttemptStarts(uploads: readonly NumberedUpload[]): number[] | undef
   return starts.every((start) => start !== undefined) ? starts : undefined;
 }
 
-/** Makes each attempt as long as possible. No file appears twice in one, and Canvas marks all of its files as late or none. */
+/**
+ * Makes each attempt as long as possible. No file appears twice in one, and Canvas marks all of its files as late or
+ * none.
+ */
 function splitGreedily(uploads: readonly NumberedUpload[]): number[] {
   const starts: number[] = [];
   let names = new Set<string>();

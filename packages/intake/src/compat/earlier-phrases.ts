@@ -1,4 +1,7 @@
-/** The phrases in which the earliest releases stored problems, each with the one in `stored-sentences.ts`. The list is closed. */
+/**
+ * The phrases in which the earliest releases stored problems, each with the one in `stored-sentences.ts`. The list is
+ * closed.
+ */
 
 /** A longer phrase comes before any phrase that it contains. */
 export const earlierPhrases: readonly (readonly [earlier: string, later: string])[] = [

@@ -1,7 +1,10 @@
 /** Old names of exports and exercises, kept so that released programs and existing classes still work. */
 import { saveFile } from "../files.ts";
 
-/** Titles from earlier releases, by exercise. Instructors have named assignments after them, and used them in `class.json`. */
+/**
+ * Titles from earlier releases, by exercise. Instructors have named assignments after them, and used them in
+ * `class.json`.
+ */
 export const formerTitles: Readonly<Record<string, readonly string[]>> = {
   "03-three-phase-commit": ["Three-phase commit"],
   "04-saga": ["Sagas: undo instead of lock"],

@@ -1,6 +1,7 @@
 /**
- * Released versions stored a problem only as a sentence. This file gives such a sentence its code and data when it is read. The templates
- * record what those versions wrote, so don't change them when you reword a message, and add none for a new code.
+ * Released versions stored a problem only as a sentence. This file gives such a sentence its code and data when it is
+ * read. The templates record what those versions wrote, so don't change them when you reword a message, and add none
+ * for a new code.
  */
 import { memoize } from "../lists.ts";
 import type { Problem, ProblemCode } from "../problems/problem.ts";

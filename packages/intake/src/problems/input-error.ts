@@ -1,4 +1,7 @@
-/** The errors for an instructor's own files, such as the roster and the settings. They end a command, so nothing stores them. */
+/**
+ * The errors for an instructor's own files, such as the roster and the settings. They end a command, so nothing stores
+ * them.
+ */
 
 type InputErrorCode =
   | "no-file"

@@ -1,6 +1,6 @@
 /**
- * Every problem that the collector reports: its code, its data, and its message. Codes and the names of their data are stored, so they
- * never change. The messages may, because nothing parses them.
+ * Every problem that the collector reports: its code, its data, and its message. Codes and the names of their data are
+ * stored, so they never change. The messages may, because nothing parses them.
  */
 
 /** What happened, and then what the instructor can do or should know. Students see only the first part. */

@@ -6,7 +6,10 @@ export type ProblemCode = keyof typeof messages;
 
 type Data<Code extends ProblemCode> = Parameters<(typeof messages)[Code]> extends [infer First] ? First : unknown;
 
-/** Something that the collector reports. `at` is the path of the source that it is about, and `cause` a problem that explains it. */
+/**
+ * Something that the collector reports. `at` is the path of the source that it is about, and `cause` a problem that
+ * explains it.
+ */
 export type Problem = {
   [Code in ProblemCode]: { readonly code: Code; readonly at?: string; readonly cause?: Problem } & Readonly<
     Omit<Data<Code>, "cause">

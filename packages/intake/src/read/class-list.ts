@@ -1,4 +1,7 @@
-/** Extracts students from a parsed class list: picks the id column, builds names, and skips totals, staff and other non-student rows. */
+/**
+ * Extracts students from a parsed class list: picks the id column, builds names, and skips totals, staff and other
+ * non-student rows.
+ */
 
 import { createInputError } from "../problems/input-error.ts";
 import { allRoles, idRoles, nameRoles, type Role } from "./column-headers.ts";
@@ -194,8 +197,8 @@ const hisMarker = /^(start|end)HISsheet$/i;
 const isBlank = (cells: readonly string[]) => cells.every((cell) => /^(:?[-+]+:?)?$/.test(cell));
 
 /**
- * Whether a row is a total. Its label is either in a name column, with at most a row count or an average as the id, or in an id column next
- * to a number.
+ * Whether a row is a total. Its label is either in a name column, with at most a row count or an average as the id, or
+ * in an id column next to a number.
  */
 function isTotal(idCells: readonly string[], names: readonly string[], above: readonly Row[]): boolean {
   const isEmpty = (cells: readonly string[]) => cells.every((cell) => /^[\d.,%]*$/.test(cell));

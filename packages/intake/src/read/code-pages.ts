@@ -1,4 +1,7 @@
-/** Heuristic charset detection for legacy code pages: decodes with each one, and scores how plausible the non-ASCII words are. */
+/**
+ * Heuristic charset detection for legacy code pages: decodes with each one, and scores how plausible the non-ASCII
+ * words are.
+ */
 
 import iconv from "iconv-lite";
 import { roleOf } from "./column-headers.ts";

@@ -122,7 +122,10 @@ function withZone(time: string, text: string): ClockTime | undefined {
   return isKnown ? { time, zone } : undefined;
 }
 
-/** Dates in numbers, and in words, as platforms show them: `1 December 2026, 11:59 PM`, `Dec 1, 2026 at 11:59pm`, `1-Dec-2026`. */
+/**
+ * Dates in numbers, and in words, as platforms show them: `1 December 2026, 11:59 PM`, `Dec 1, 2026 at 11:59pm`,
+ * `1-Dec-2026`.
+ */
 const datePatterns = [
   /^(?<year>[1-9]\d{3})(?<sign>[-/.])\s?(?<month>\d\d?)\k<sign>\s?(?<day>\d\d?)(?!\d)\.?(?<rest>.*)$/u,
   /^(?<year>[1-9]\d{3})[年년]\s*(?<month>\d\d?)[月월]\s*(?<day>\d\d?)[日일](?<rest>.*)$/u,
@@ -146,7 +149,8 @@ function parseDateAfterWeekday(text: string) {
 }
 
 /**
- * Parses a leading date into all the ISO days that it can mean, plus the rest of the text. Returns `undefined` if there is none.
+ * Parses a leading date into all the ISO days that it can mean, plus the rest of the text. Returns `undefined` if there
+ * is none.
  * @throws Error when there is no such day
  */
 function parseDate(text: string) {
@@ -169,7 +173,10 @@ const languages = [
   ...["ru", "uk", "el", "ca", "sl", "bg", "et", "lv", "lt", "is", "id"],
 ];
 
-/** Finds the months, from 1 to 12, that a name or its abbreviation can mean: `listopad` is October in Croatian, and November in Polish. */
+/**
+ * Finds the months, from 1 to 12, that a name or its abbreviation can mean: `listopad` is October in Croatian, and
+ * November in Polish.
+ */
 export function monthsNamed(name: string): number[] {
   return lookUpName("month", normalizeName(name) === "sept" ? "sep" : name);
 }

@@ -1,4 +1,7 @@
-/** A lenient parser for hand-written JSON. It accepts comments, trailing commas and other quotes, and reports errors by line. */
+/**
+ * A lenient parser for hand-written JSON. It accepts comments, trailing commas and other quotes, and reports errors by
+ * line.
+ */
 
 import { existsSync, readFileSync } from "node:fs";
 import { getNodeValue, type Node, type ParseError, parseTree, printParseErrorCode } from "jsonc-parser";
@@ -9,7 +12,8 @@ import { type Log, logToStderr, readText } from "./text.ts";
 
 /**
  * Reads a JSON file.
- * @throws Error when the file is missing, isn't JSON, or doesn't fit the schema; the message gives the file, the line and the path
+ * @throws Error when the file is missing, isn't JSON, or doesn't fit the schema; the message gives the file, the line
+ * and the path
  */
 export function readData<Schema extends z.ZodType>(file: string, schema: Schema): z.output<Schema> {
   // Most files are machine-written and a class can have thousands, so try the fast parser first.

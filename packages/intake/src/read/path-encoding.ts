@@ -1,6 +1,6 @@
 /**
- * File names that aren't UTF-8. As with Python's `surrogateescape`, each such byte is held as a lone surrogate, so that paths round-trip.
- * The encoding is guessed only to display or match a name.
+ * File names that aren't UTF-8. As with Python's `surrogateescape`, each such byte is held as a lone surrogate, so that
+ * paths round-trip. The encoding is guessed only to display or match a name.
  */
 
 import { isUtf8 } from "node:buffer";

@@ -26,7 +26,9 @@ const sections: readonly (readonly [section: string, names: readonly string[]])[
 /** Keys used as comments or to disable a setting, because JSON has no comments. */
 const commentKey = /^(_|#|\/\/)/;
 
-/** A strict object schema that ignores case, dashes and underscores in keys. A setting without a default may be `null`. */
+/**
+ * A strict object schema that ignores case, dashes and underscores in keys. A setting without a default may be `null`.
+ */
 export function settingsObject<Shape extends z.core.$ZodLooseShape>(shape: Shape, wrongType?: string) {
   const validKeys = Object.keys(shape);
   return z.preprocess(

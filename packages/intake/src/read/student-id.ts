@@ -25,8 +25,8 @@ const participant =
 export const isParticipant = (cell: string) => participant.test(cell);
 
 /**
- * Removes Brightspace's `#`, Banner's `@`, a spreadsheet's apostrophe, a data frame's `.0`, and the domain of a login or email address. An
- * id names a folder, so separators become dashes: `CS/2026/17` becomes `CS-2026-17`.
+ * Removes Brightspace's `#`, Banner's `@`, a spreadsheet's apostrophe, a data frame's `.0`, and the domain of a login
+ * or email address. An id names a folder, so separators become dashes: `CS/2026/17` becomes `CS-2026-17`.
  */
 export function normalizeId(cell: string): string {
   const id = cell

@@ -1,4 +1,6 @@
-/** CSV dialect sniffing: parses a text with every separator and layout, and picks the line with the most known headers. */
+/**
+ * CSV dialect sniffing: parses a text with every separator and layout, and picks the line with the most known headers.
+ */
 
 import { CsvError, parse } from "csv-parse/sync";
 import { grouped } from "../lists.ts";

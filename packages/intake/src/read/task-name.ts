@@ -12,7 +12,10 @@ const loadTitles = memoize<void, ReadonlyMap<string, string>>(() => {
   return new Map(exerciseIds(root).map((task) => [task, readExercise(root, task).title]));
 });
 
-/** The names of each task: its id with and without the number, and its current and former titles, in full and on either side of a colon. */
+/**
+ * The names of each task: its id with and without the number, and its current and former titles, in full and on either
+ * side of a colon.
+ */
 const loadTaskNames = memoize<void, ReadonlyMap<string, readonly string[]>>(() => {
   const namesOf = (task: string, title: string) => [
     task,
@@ -22,7 +25,10 @@ const loadTaskNames = memoize<void, ReadonlyMap<string, readonly string[]>>(() =
   return new Map([...loadTitles()].map(([task, title]) => [task, namesOf(task, title).map(normalizeWords)]));
 });
 
-/** The exercise of a task. The tests that students write for an exercise can be a task of their own: `01-two-phase-commit-tests`. */
+/**
+ * The exercise of a task. The tests that students write for an exercise can be a task of their own:
+ * `01-two-phase-commit-tests`.
+ */
 export function exerciseOf(task: string): string {
   return task.replace(/-tests$/, "");
 }
@@ -37,7 +43,10 @@ export function shortNameOf(task: string): string {
   return abbreviateId(exerciseOf(task), [...loadTaskNames().keys()]);
 }
 
-/** Whether two exercises have the same number or the same title, as an instructor's own and a later one of the course can. */
+/**
+ * Whether two exercises have the same number or the same title, as an instructor's own and a later one of the course
+ * can.
+ */
 function areNamesakes(left: string, right: string): boolean {
   return left.slice(0, 2) === right.slice(0, 2) || loadTitles().get(left) === loadTitles().get(right);
 }
@@ -45,7 +54,8 @@ function areNamesakes(left: string, right: string): boolean {
 /**
  * Finds the id of a task by its name, such as `1`, `01`, `Two-phase commit` or `01-tests`.
  *
- * @param ofClass the class's tasks. A number or title that several exercises share names one only if it's unique among these.
+ * @param ofClass the class's tasks. A number or title that several exercises share names one only if it's unique among
+ * these.
  */
 export function taskCalled(name: string, ofClass: readonly string[] = []): string | undefined {
   const matches = listTasksCalled(name);
@@ -86,10 +96,11 @@ export function taskNamed(_root: string, name: string, ofClass: readonly string[
 }
 
 /**
- * Finds the task whose title appears in a text. The longest match wins if it contains all the others: _Three-phase commit_ is part of
- * _Termination and recovery in three-phase commit_.
+ * Finds the task whose title appears in a text. The longest match wins if it contains all the others: _Three-phase
+ * commit_ is part of _Termination and recovery in three-phase commit_.
  *
- * @param ofClass the class's tasks, which hide their namesakes. If they include the exercise's tests, the word _tests_ in the text selects those.
+ * @param ofClass the class's tasks, which hide their namesakes. If they include the exercise's tests, the word _tests_
+ * in the text selects those.
  */
 export function taskWithin(text: string, ofClass: readonly string[] = []) {
   const words = normalizeWords(text);
@@ -122,7 +133,10 @@ export function findTaskByTitle(name: string, tasks: readonly string[]): string 
   return tasks.find((task) => task === titleMatch) ?? findTaskByNumber(name, tasks);
 }
 
-/** Matches `Task 1`, `Exercise 1` and `task01.zip`. If a name has both words, as in `Exercise 2, Task 1`, the task's number wins. */
+/**
+ * Matches `Task 1`, `Exercise 1` and `task01.zip`. If a name has both words, as in `Exercise 2, Task 1`, the task's
+ * number wins.
+ */
 function findTaskByNumber(name: string, tasks: readonly string[]): string | undefined {
   const numberAfter = (word: string) =>
     new RegExp(`(?<![\\p{L}\\p{N}])${word}[^\\p{L}\\p{N}]*(\\d+)(?![\\p{L}\\p{N}])`, "iu").exec(name)?.[1];
@@ -134,8 +148,8 @@ function findTaskByNumber(name: string, tasks: readonly string[]): string | unde
 export type TaskFinder = (path: string) => string | undefined;
 
 /**
- * Returns a function that finds the task of a path within a submission, where a folder may have just the title or number:
- * `two-phase-commit`, `01`. It caches by folder, because whole projects have thousands of files.
+ * Returns a function that finds the task of a path within a submission, where a folder may have just the title or
+ * number: `two-phase-commit`, `01`. It caches by folder, because whole projects have thousands of files.
  */
 export function createTaskFinder(courseTasks: readonly string[], ofClass: readonly string[]): TaskFinder {
   const taskOf = (part: string) => {

@@ -1,4 +1,7 @@
-/** Reads user-supplied text files: detects the encoding, repairs double encoding, and rejects binary formats with advice. */
+/**
+ * Reads user-supplied text files: detects the encoding, repairs double encoding, and rejects binary formats with
+ * advice.
+ */
 
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
@@ -121,8 +124,8 @@ function quoteSample(text: string): string {
 }
 
 /**
- * Looks for the file under a similar name: Windows hides extensions (`class.json.txt`), Linux is case-sensitive, and browsers number
- * downloads (`roster (1).csv`).
+ * Looks for the file under a similar name: Windows hides extensions (`class.json.txt`), Linux is case-sensitive, and
+ * browsers number downloads (`roster (1).csv`).
  */
 function suggestSimilarFile(file: string): string {
   const fileName = basename(file).toLowerCase();

@@ -1,4 +1,6 @@
-/** Time zones and lateness: parses zone names, and counts calendar days after a deadline across daylight saving changes. */
+/**
+ * Time zones and lateness: parses zone names, and counts calendar days after a deadline across daylight saving changes.
+ */
 
 import { DateTime, IANAZone } from "luxon";
 import { memoize, unique } from "../lists.ts";
@@ -74,7 +76,10 @@ const abbreviations = `
   .split(",")
   .map((entry) => entry.trim().split(" ") as [name: string, offset: string, zone: string]);
 
-/** Abbreviations that are safe as zone names. Others that the runtime accepts lack daylight saving time or mean another country. */
+/**
+ * Abbreviations that are safe as zone names. Others that the runtime accepts lack daylight saving time or mean another
+ * country.
+ */
 const unambiguousAbbreviation = /^(UTC|UCT|GMT|CET|MET|EET|WET|PRC|ROC|ROK)$/i;
 
 /** Lists the zones that an abbreviation such as CST can mean, each with its UTC offset. */

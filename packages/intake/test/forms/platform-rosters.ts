@@ -1,7 +1,10 @@
 /** Class lists as learning platforms export them, each with the class that a person reads in it. */
 import iconv from "iconv-lite";
 
-/** One file: its description, its contents, its students or its rejection, and whether it gets a warning. The messages are in snapshots. */
+/**
+ * One file: its description, its contents, its students or its rejection, and whether it gets a warning. The messages
+ * are in snapshots.
+ */
 export type Form = readonly [what: string, file: string | Buffer, read: string | typeof rejected, told?: "warns"];
 
 /** Stands for the students of a list that is an error. */

@@ -31,7 +31,9 @@ export interface ScheduleResult {
 const abortCodes: readonly unknown[] = ["40001", "40P01"];
 const pollMs = 2;
 
-/** Runs a schedule. While a transaction waits for a lock, its later steps wait too, and the other transactions continue. */
+/**
+ * Runs a schedule. While a transaction waits for a lock, its later steps wait too, and the other transactions continue.
+ */
 export function runOnServer(address: Address, schedule: Schedule): Promise<ScheduleResult> {
   return withSessions(async (open) => {
     const watcher = await open(address);

@@ -1,5 +1,6 @@
 /**
- * The trial of exercise 16: runs a target's schedules at each isolation level, on the course's model and, if available, on real servers.
+ * The trial of exercise 16: runs a target's schedules at each isolation level, on the course's model and, if available,
+ * on real servers.
  */
 import { type Level, levels } from "@workbook/16-isolation-levels/given/history.ts";
 import { type Anomaly, anomalies, evidenceOf } from "@workbook/16-isolation-levels/given/model.ts";

@@ -1,5 +1,6 @@
 /**
- * The database of exercise 17 in PostgreSQL. Each request of the relay is one statement, and each transaction of the shop has a session.
+ * The database of exercise 17 in PostgreSQL. Each request of the relay is one statement, and each transaction of the
+ * shop has a session.
  */
 import type { Removal } from "@workbook/17-outbox/given/database.ts";
 import type { Commit, Commits, Done, Row, Rows, Statement } from "@workbook/17-outbox/given/messages.ts";

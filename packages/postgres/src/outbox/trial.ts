@@ -1,4 +1,7 @@
-/** The trial of exercise 17: the relay and the consumer work on a real outbox, and each is crashed after each of its effects. */
+/**
+ * The trial of exercise 17: the relay and the consumer work on a real outbox, and each is crashed after each of its
+ * effects.
+ */
 import type { Scenario } from "@workbook/17-outbox/given/scripts.ts";
 import { inChild, type Target } from "@workbook/grading";
 import type { CrashPoint } from "@workbook/harness";
@@ -49,7 +52,8 @@ export const runOutboxTrial: DatabaseTrial["run"] = async ({
 };
 
 /**
- * Runs the relay and the consumer in a child process, as grading does. PostgreSQL stands in for their cluster's database node.
+ * Runs the relay and the consumer in a child process, as grading does. PostgreSQL stands in for their cluster's
+ * database node.
  * @throws NotStarted when a node reaches a `todo`
  */
 export async function tryOutbox({ root, target, signal, ...environment }: OutboxOptions): Promise<OutboxResult[]> {

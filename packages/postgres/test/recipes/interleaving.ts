@@ -1,8 +1,9 @@
 /**
  * A seeded random scheduler for the statements of several clients, on a real server.
  *
- * It sends one statement at a time, and goes on when that has finished or `pg_blocking_pids` shows that it waits. While a client waits,
- * only those that it waits for may run. So two waiters never race for a freed lock, and the seed alone decides the run.
+ * It sends one statement at a time, and goes on when that has finished or `pg_blocking_pids` shows that it waits. While
+ * a client waits, only those that it waits for may run. So two waiters never race for a freed lock, and the seed alone
+ * decides the run.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Rng } from "@workbook/simulator";
@@ -14,7 +15,10 @@ import type { Session, SessionPool } from "./sessions.ts";
 const pollMs = 5;
 const maxSteps = 1_000;
 const lossProbability = 0.08;
-/** The chance that the same client runs again. Low values give races, and high ones let a whole transaction overtake another. */
+/**
+ * The chance that the same client runs again. Low values give races, and high ones let a whole transaction overtake
+ * another.
+ */
 const stickinesses = [0, 0.6, 0.9];
 
 interface Client {
@@ -80,8 +84,9 @@ export class Interleaving {
   }
 
   /**
-   * The client gets an error, and goes on in another session. The server hasn't noticed yet, so the old session keeps its locks, and may
-   * still receive the statement. Later it rolls back what's open, as the server does when a socket closes.
+   * The client gets an error, and goes on in another session. The server hasn't noticed yet, so the old session keeps
+   * its locks, and may still receive the statement. Later it rolls back what's open, as the server does when a socket
+   * closes.
    */
   private loseConnection(client: Client): void {
     const script = abandon(this.rng.happens(0.5) ? String(client.next.value) : undefined);

@@ -18,7 +18,10 @@ export const versionCheck: Recipe = { sql: readSnippet(page, "documents"), creat
 /** As in the snippet's first row. */
 const firstQuantity = 10;
 
-/** The statement isn't idempotent, so a client that loses its connection doesn't retry, and its change may or may not have happened. */
+/**
+ * The statement isn't idempotent, so a client that loses its connection doesn't retry, and its change may or may not
+ * have happened.
+ */
 function createOrders([take = []]: readonly string[][], rng: Rng): Scenario {
   const changes = { done: [] as number[], unknown: [] as number[], refused: [] as number[] };
 

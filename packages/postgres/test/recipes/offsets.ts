@@ -16,7 +16,10 @@ interface Partition {
   readonly records: readonly { readonly offset: number; readonly amount: number }[];
 }
 
-/** A consumer starts over only after another has applied a record, or a connection is lost, so a correct one needs fewer. */
+/**
+ * A consumer starts over only after another has applied a record, or a connection is lost, so a correct one needs
+ * fewer.
+ */
 const maxRestarts = 8;
 
 export const offsets: Recipe = { sql: readSnippet("docs/EXACTLY-ONCE-IN-KAFKA.md", "offsets"), createScenario };

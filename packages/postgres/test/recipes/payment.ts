@@ -68,7 +68,10 @@ function* pay(transaction: readonly string[], request: Request): Script<string> 
   }
 }
 
-/** The unrelated writes: it opens one account, and pays into the other. The new account shows a retry that both are done. */
+/**
+ * The unrelated writes: it opens one account, and pays into the other. The new account shows a retry that both are
+ * done.
+ */
 function* addMoney(): Script {
   const depositOnce = `WITH opened AS (INSERT INTO accounts VALUES (${newAccount}, ${deposit}) ON CONFLICT DO NOTHING RETURNING 1)
     UPDATE accounts SET balance = balance + ${deposit} FROM opened WHERE id = ${openAccount}`;

@@ -37,8 +37,8 @@ export interface Reply {
 }
 
 /**
- * Sends the statements one by one. A write outside of a transaction gets its own, with a separate `COMMIT`. That has the effect of
- * autocommit, but lets other clients run while the write holds its locks.
+ * Sends the statements one by one. A write outside of a transaction gets its own, with a separate `COMMIT`. That has
+ * the effect of autocommit, but lets other clients run while the write holds its locks.
  */
 export function* execute(statements: readonly string[], parameters: Values = {}): Script<Reply> {
   const isTransaction = statements[0]?.startsWith("BEGIN");

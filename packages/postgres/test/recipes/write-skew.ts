@@ -1,4 +1,6 @@
-/** The two cures for the doctors' write skew, against rule 7 of exercise 16: the result is that of some serial order. */
+/**
+ * The two cures for the doctors' write skew, against rule 7 of exercise 16: the result is that of some serial order.
+ */
 import type { Rng } from "@workbook/simulator";
 import { readInlineSql } from "./pages.ts";
 import { type Recipe, requireRule, type Scenario } from "./recipe.ts";

@@ -71,7 +71,9 @@ export const levels = [
 /** An isolation level. A history satisfies it if it has no anomaly that the level forbids. */
 export type IsolationLevel = (typeof levels)[number];
 
-/** Whether a level permits an anomaly. Snapshot isolation permits write skew, whose two anti-dependencies are adjacent. */
+/**
+ * Whether a level permits an anomaly. Snapshot isolation permits write skew, whose two anti-dependencies are adjacent.
+ */
 export function permits(level: IsolationLevel, name: AnomalyName): boolean {
   if (level === "strict serializability") return false;
   if (name.endsWith("-real-time") || name.endsWith("-session")) return true;

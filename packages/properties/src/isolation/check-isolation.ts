@@ -1,9 +1,11 @@
 /**
- * An isolation checker in the style of Elle: infer the version order of each key, build Adya's dependency graph, and look for cycles. It
- * reports the most severe cycle of each strongly connected component, and at most one cycle of each kind. [Adya99, Elle20]
+ * An isolation checker in the style of Elle: infer the version order of each key, build Adya's dependency graph, and
+ * look for cycles. It reports the most severe cycle of each strongly connected component, and at most one cycle of each
+ * kind. [Adya99, Elle20]
  *
- * The check is sound: every reported anomaly happened. Lists reveal their version order, so no cycle among them is missed. For registers,
- * the order is known only as far as the store or the clients reveal it. Without anomalies, the time is roughly linear in the history.
+ * The check is sound: every reported anomaly happened. Lists reveal their version order, so no cycle among them is
+ * missed. For registers, the order is known only as far as the store or the clients reveal it. Without anomalies, the
+ * time is roughly linear in the history.
  */
 import { type Anomaly, type DirectName, type Edge, type IsolationLevel, levels, permits } from "./anomaly.ts";
 import { buildDependencyGraph, type Cycle, dependencyOf, findCycles } from "./cycles.ts";
@@ -12,7 +14,10 @@ import { collectVersions, isWrite, orderVersions, type Versions, valuesRead } fr
 
 /** The verdict on a history. */
 export interface IsolationVerdict {
-  /** The anomalies that were found, such as aborted reads and dependency cycles, whether or not a given level permits them. */
+  /**
+   * The anomalies that were found, such as aborted reads and dependency cycles, whether or not a given level permits
+   * them.
+   */
   readonly anomalies: readonly Anomaly[];
   /** The levels that the history satisfies, strongest first. */
   readonly keeps: readonly IsolationLevel[];
@@ -99,7 +104,10 @@ function applyOperation(knowledge: KeyKnowledge | undefined, operation: Operatio
   return { ...(knowledge ?? {}), written: [...(knowledge?.written ?? []), operation.value], writes };
 }
 
-/** Finds a read of a value that the transaction writes only later, or of values out of the order in which their writer wrote them. */
+/**
+ * Finds a read of a value that the transaction writes only later, or of values out of the order in which their writer
+ * wrote them.
+ */
 function checkReadOrder(reader: Transaction, operation: Read, versions: Versions, writes: number): Anomaly | undefined {
   const ranks = new Map<Transaction, number>();
   for (const value of operation.kind === "list" ? operation.values : []) {
@@ -136,7 +144,10 @@ function checkInternalConsistency(
   return { name: "internal", sentence, transactions: [reader.id] };
 }
 
-/** Finds a read of a duplicate, unwritten, aborted (G1a) or intermediate (G1b) value. Also records the reader of the version. */
+/**
+ * Finds a read of a duplicate, unwritten, aborted (G1a) or intermediate (G1b) value. Also records the reader of the
+ * version.
+ */
 function checkVisibility(reader: Transaction, operation: Read, versions: Versions): Anomaly | undefined {
   const values = valuesRead(operation);
   const { id } = reader;

@@ -1,6 +1,7 @@
 /**
- * Adya's dependency graph (the direct serialization graph, plus session and real-time edges) and its cycles, each of which is an anomaly.
- * Tarjan's algorithm finds the strongly connected components, and breadth-first search a short cycle in each. [Adya99, Elle20]
+ * Adya's dependency graph (the direct serialization graph, plus session and real-time edges) and its cycles, each of
+ * which is an anomaly. Tarjan's algorithm finds the strongly connected components, and breadth-first search a short
+ * cycle in each. [Adya99, Elle20]
  */
 import type { CycleName, Dependency, TimedCycleName } from "./anomaly.ts";
 import type { History, Transaction } from "./history.ts";
@@ -56,7 +57,8 @@ function addSessionEdges(transactions: readonly Transaction[], add: AddEdge): vo
 }
 
 /**
- * Adds the transitive reduction of the real-time order, so that a transaction has only as many edges as there are concurrent transactions.
+ * Adds the transitive reduction of the real-time order, so that a transaction has only as many edges as there are
+ * concurrent transactions.
  */
 function addRealTimeEdges(transactions: readonly Transaction[], add: AddEdge): void {
   const timedTransactions = transactions.filter(
@@ -184,8 +186,8 @@ export function dependencyOf({ bit }: OutEdge): Dependency {
 }
 
 /**
- * Tarjan's algorithm, over the edge types in `mask`. It is iterative because a history may be one long chain, and it leaves out
- * components of a single transaction.
+ * Tarjan's algorithm, over the edge types in `mask`. It is iterative because a history may be one long chain, and it
+ * leaves out components of a single transaction.
  */
 function findStrongComponents(graph: DependencyGraph, mask: number): number[][] {
   const index = new Int32Array(graph.length).fill(-1);

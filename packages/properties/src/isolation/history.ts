@@ -46,7 +46,8 @@ export interface History<V = Value> {
   /** All transactions, including those that aborted or whose outcome is unknown. */
   readonly transactions: readonly Transaction<V>[];
   /**
-   * The version order of each register, if the store reports it. Otherwise it is inferred from what transactions read before they wrote.
+   * The version order of each register, if the store reports it. Otherwise it is inferred from what transactions read
+   * before they wrote.
    */
   readonly versions?: Readonly<Record<string, readonly V[]>>;
 }

@@ -1,4 +1,7 @@
-/** Infers the version order of each key, and each version's writer and readers, as far as the history reveals them. [Elle20] */
+/**
+ * Infers the version order of each key, and each version's writer and readers, as far as the history reveals them.
+ * [Elle20]
+ */
 
 import type { Anomaly } from "./anomaly.ts";
 import type { History, Operation, Transaction, Value } from "./history.ts";
@@ -78,7 +81,8 @@ export function valuesRead(
   return operation.kind === "list" ? operation.values : [operation.value];
 }
 
-// The version order of a list is its longest read. For a register, the store reports it, or it follows from read-then-write pairs.
+// The version order of a list is its longest read. For a register, the store reports it, or it follows from
+// read-then-write pairs.
 
 /** Orders the versions of all keys. Returns the reads that fit no order, and lost updates. */
 export function orderVersions(history: History, keys: ReadonlyMap<string, Versions>): Anomaly[] {
@@ -125,7 +129,8 @@ function applyOrder(versions: Versions, values: readonly Value[]): void {
 }
 
 /**
- * Orders the register version that a transaction read before the one that it wrote. Nothing lies between them, unless an update was lost.
+ * Orders the register version that a transaction read before the one that it wrote. Nothing lies between them, unless
+ * an update was lost.
  */
 function orderReadThenWrite(
   writer: Transaction,

@@ -1,11 +1,13 @@
 /**
- * A linearizability checker for registers: each operation must appear to take effect at one instant between its invocation and its return.
- * Linearizability is compositional, so each key is checked separately (see `search.ts`). [HW90, WG93, Lowe17]
+ * A linearizability checker for registers: each operation must appear to take effect at one instant between its
+ * invocation and its return. Linearizability is compositional, so each key is checked separately (see `search.ts`).
+ * [HW90, WG93, Lowe17]
  *
- * Equal timestamps are an exception: they leave the order open, and two keys may need incompatible orders. Such a history passes, but a
- * linearizable history is never rejected.
+ * Equal timestamps are an exception: they leave the order open, and two keys may need incompatible orders. Such a
+ * history passes, but a linearizable history is never rejected.
  *
- * With little concurrency, the time is linear in the history. In general the problem is NP-complete, so a budget bounds the search.
+ * With little concurrency, the time is linear in the history. In general the problem is NP-complete, so a budget bounds
+ * the search.
  */
 import {
   describeOperation,
@@ -22,7 +24,10 @@ const maxSteps = 16_000_000;
 
 /** Options of a check. */
 export interface LinearizabilityOptions {
-  /** The maximum number of search steps per key. A step linearizes one operation. Default: 1,000,000; at most 16,000,000. */
+  /**
+   * The maximum number of search steps per key. A step linearizes one operation. Default: 1,000,000; at most
+   * 16,000,000.
+   */
   readonly budget?: number;
   /** The initial values of keys; `null` for a key that is left out. */
   readonly initial?: Readonly<Record<string, RegisterValue>>;

@@ -1,6 +1,9 @@
 /** Histories of registers: the operations of clients, each on one key, and their results. [HW90] */
 
-/** The value of a register; `null` if it is empty. Unlike in histories of transactions, a value may be written more than once. */
+/**
+ * The value of a register; `null` if it is empty. Unlike in histories of transactions, a value may be written more than
+ * once.
+ */
 export type RegisterValue = string | number | null;
 
 /** The outcome of an operation. */
@@ -18,7 +21,10 @@ export interface OperationCall {
   readonly session: string;
   /** The register that the operation accesses. Each key is checked on its own. */
   readonly key: string;
-  /** The invocation time, in any unit that all operations share. A return at `t` is concurrent with an invocation at `t`. */
+  /**
+   * The invocation time, in any unit that all operations share. A return at `t` is concurrent with an invocation at
+   * `t`.
+   */
   readonly invokedAt: number;
   /** When the client got a response or gave up. Required if the outcome is `ok`. */
   readonly returnedAt?: number;
@@ -93,7 +99,10 @@ export function validate(history: RegisterHistory): void {
   validateSessions(history);
 }
 
-/** Orders a session's operations by invocation, and then by return. One that never returned counts as ending immediately. */
+/**
+ * Orders a session's operations by invocation, and then by return. One that never returned counts as ending
+ * immediately.
+ */
 export function sessionOrder(a: RegisterOperation, b: RegisterOperation): number {
   return a.invokedAt - b.invokedAt || (a.returnedAt ?? a.invokedAt) - (b.returnedAt ?? b.invokedAt);
 }

@@ -1,7 +1,8 @@
 /**
- * Finds a linearization of one key's operations with Wing and Gong's backtracking search and Lowe's memoization: the search never expands
- * the same set of linearized operations with the same register value twice. It is iterative, because the search path is as long as the
- * history. To "place" an operation is to append it to the linearization. [WG93, Lowe17]
+ * Finds a linearization of one key's operations with Wing and Gong's backtracking search and Lowe's memoization: the
+ * search never expands the same set of linearized operations with the same register value twice. It is iterative,
+ * because the search path is as long as the history. To "place" an operation is to append it to the linearization.
+ * [WG93, Lowe17]
  */
 import { type RegisterOperation, type RegisterValue, sessionOrder } from "./history.ts";
 
@@ -11,7 +12,10 @@ export const none = -1;
 /** An operation prepared for the search, with its values interned as numbers. */
 export interface PreparedOperation {
   readonly operation: RegisterOperation;
-  /** The value that the register must hold beforehand, the one that it must not hold, and the one that it holds afterwards; or `none`. */
+  /**
+   * The value that the register must hold beforehand, the one that it must not hold, and the one that it holds
+   * afterwards; or `none`.
+   */
   readonly needs: number;
   readonly forbids: number;
   readonly writes: number;
@@ -96,7 +100,10 @@ function groupOptional(operations: readonly PreparedOperation[]): KeyHistory["op
   return byWritten;
 }
 
-/** The required operations that aren't placed yet: a doubly linked list of their invocations and returns, with undo (dancing links). */
+/**
+ * The required operations that aren't placed yet: a doubly linked list of their invocations and returns, with undo
+ * (dancing links).
+ */
 class PendingOperations {
   private readonly operations: readonly PreparedOperation[];
   /** The events: twice an operation's number for its invocation, and one more for its return. */
@@ -229,7 +236,10 @@ export class LinearizationSearch {
   private readonly sets: InternedSets;
   private readonly visited = new Set<number>();
   private readonly path: Frame[] = [];
-  /** The deepest path that the search backtracked from, and the length of the prefix that the current path shares with it. */
+  /**
+   * The deepest path that the search backtracked from, and the length of the prefix that the current path shares with
+   * it.
+   */
   private readonly longestPath: number[] = [];
   private sharedPrefixLength = 0;
   private maxRequiredCount = none;
@@ -282,7 +292,10 @@ export class LinearizationSearch {
     if (number !== none) this.pending.unplace(number);
   }
 
-  /** Copies only the suffix that differs from the last saved path, so that frequent backtracking doesn't make the search quadratic. */
+  /**
+   * Copies only the suffix that differs from the last saved path, so that frequent backtracking doesn't make the search
+   * quadratic.
+   */
   private saveLongest(required: number): void {
     this.longestPath.length = this.sharedPrefixLength;
     for (let at = this.sharedPrefixLength; at < this.path.length; at++) this.longestPath.push(this.path[at]!.number);
@@ -293,9 +306,10 @@ export class LinearizationSearch {
 }
 
 // Two pruning rules keep histories with high concurrency or many unknown outcomes tractable:
-// - An enabled operation that changes nothing, such as a read of the current value, is placed immediately and no alternative is tried. If
-// it could come later, it can also come now.
-// - An optional operation is placed only if another operation needs it. Of several with the same effect, only the first is tried.
+// - An enabled operation that changes nothing, such as a read of the current value, is placed immediately and no
+// alternative is tried. If it could come later, it can also come now.
+// - An optional operation is placed only if another operation needs it. Of several with the same effect, only the first
+//   is tried.
 
 /** Whether an operation is enabled when the register holds this value. */
 function isEnabled({ needs, forbids }: PreparedOperation, state: number): boolean {
@@ -341,9 +355,9 @@ function findEnablers(
   return enablers;
 }
 
-// Hash-consed sets of small integers. A set is a binary trie whose equal subtrees are shared, so equal sets have the same id, comparison is
-// exact and takes constant time, and an insertion copies only one path. The placed operations are mostly a prefix of the history, and such
-// sets share most of their subtrees.
+// Hash-consed sets of small integers. A set is a binary trie whose equal subtrees are shared, so equal sets have the
+// same id, comparison is exact and takes constant time, and an insertion copies only one path. The placed operations
+// are mostly a prefix of the history, and such sets share most of their subtrees.
 
 /** The number of elements that a leaf holds, one bit for each. */
 const leafBits = 16;

@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { checkIsolation, type History, type Operation, type Transaction, type Value } from "../../src/index.ts";
 
 /**
- * Parses a transaction: `T1 w x 1, r y -` writes 1 to register x and finds nothing in y; `a x 1, l x 1 2` appends to list x and finds
- * [1, 2] in it. `T1!` aborted, and the outcome of `T1?` is unknown; `T1@s` is of session s; `T1[3-5]` began at 3 and ended at 5.
+ * Parses a transaction: `T1 w x 1, r y -` writes 1 to register x and finds nothing in y; `a x 1, l x 1 2` appends to
+ * list x and finds [1, 2] in it. `T1!` aborted, and the outcome of `T1?` is unknown; `T1@s` is of session s; `T1[3-5]`
+ * began at 3 and ended at 5.
  */
 function transaction(words: string): Transaction {
   const [, id = "", mark, session, began, ended, rest = ""] =

@@ -10,7 +10,10 @@ import { rng } from "../support.ts";
 describe("the checker", () => {
   const keys = ["x", "y"];
 
-  /** Up to four transactions on two lists. Each read sees some list that appends could have made, whether isolation permits it or not. */
+  /**
+   * Up to four transactions on two lists. Each read sees some list that appends could have made, whether isolation
+   * permits it or not.
+   */
   function randomHistory(seed: number): History {
     const roll = rng(seed);
     const orders = new Map(keys.map((key) => [key, [] as Value[]]));
@@ -89,7 +92,8 @@ describe("the checker", () => {
   }
 
   /**
-   * A random run of three clients on two registers, as known after each beginning and each end. Reads find any written value, or nothing.
+   * A random run of three clients on two registers, as known after each beginning and each end. Reads find any written
+   * value, or nothing.
    */
   function* growingHistory(seed: number): Generator<History> {
     const roll = rng(seed);

@@ -8,7 +8,10 @@ import { checkLinearizability, type RegisterOperation } from "../../src/index.ts
 import { rng } from "../support.ts";
 import { isWitness, someOrderExplains } from "./all-orders.ts";
 
-/** Up to six operations of three sessions on one key, with results that may be anything, and times of which some are equal. */
+/**
+ * Up to six operations of three sessions on one key, with results that may be anything, and times of which some are
+ * equal.
+ */
 function randomHistory(seed: number): RegisterOperation[] {
   const roll = rng(seed);
   const free = [0, 0, 0];

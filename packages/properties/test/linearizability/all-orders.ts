@@ -1,6 +1,6 @@
 /**
- * Linearizability by its definition: an order of all successful operations, and of some unknown ones, explains the results. This code
- * shares nothing with the checker. [HW90]
+ * Linearizability by its definition: an order of all successful operations, and of some unknown ones, explains the
+ * results. This code shares nothing with the checker. [HW90]
  */
 import type { RegisterHistory, RegisterOperation, RegisterValue } from "../../src/index.ts";
 
@@ -16,8 +16,8 @@ export function someOrderExplains(history: RegisterHistory, initial: RegisterVal
 }
 
 /**
- * Tells whether an order explains a history: it has all operations that took effect and none that failed, keeps real time, and gives the
- * observed results.
+ * Tells whether an order explains a history: it has all operations that took effect and none that failed, keeps real
+ * time, and gives the observed results.
  */
 export function isWitness(order: RegisterHistory, history: RegisterHistory, initial: RegisterValue = null): boolean {
   const placed = new Set(order);

@@ -1,6 +1,6 @@
 /**
- * Longer histories, whose verdicts are known from how they were made: random histories that are linearizable by construction, and
- * contradictions to spoil them.
+ * Longer histories, whose verdicts are known from how they were made: random histories that are linearizable by
+ * construction, and contradictions to spoil them.
  *
  * @module-tag thorough
  */
@@ -20,8 +20,8 @@ interface Shape {
 }
 
 /**
- * Operations that take effect one after the other, ten units apart, each at some moment between its invocation and its return. A session
- * asks again when it has been answered. No value is written twice to a key.
+ * Operations that take effect one after the other, ten units apart, each at some moment between its invocation and its
+ * return. A session asks again when it has been answered. No value is written twice to a key.
  */
 function linearizableHistory(seed: number, { operations, sessions, keys, unheard }: Shape): RegisterOperation[] {
   const roll = rng(seed);
@@ -64,7 +64,10 @@ function done(
   return { ...call, kind: "cas", expected, value, result: expected === found };
 }
 
-/** Operations that follow a history and contradict each other on one key, by the kind of contradiction. Their values are new. */
+/**
+ * Operations that follow a history and contradict each other on one key, by the kind of contradiction. Their values are
+ * new.
+ */
 const contradictions = {
   "a stale read": (at) => [write("p", 1, at), write("p", 2, at + 10), read("q", 1, at + 20)],
   "a lost write": (at) => [write("p", 1, at), read("q", 1, at + 10), write("p", 2, at + 20), read("q", 1, at + 30)],

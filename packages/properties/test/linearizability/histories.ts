@@ -2,8 +2,9 @@
 import type { RegisterOperation, RegisterValue } from "../../src/index.ts";
 
 /**
- * Parses an operation: `a[0-1] w x 1` is session a's write of 1 to x, invoked at 0 and returned at 1; `r x -` finds nothing, `c x 1 2`
- * replaces 1 by 2, `n x 1 2` tries the same and does not find 1. `a![0-1]` failed, and the outcome of `a?[0-1]` and `a?[0]` is unknown.
+ * Parses an operation: `a[0-1] w x 1` is session a's write of 1 to x, invoked at 0 and returned at 1; `r x -` finds
+ * nothing, `c x 1 2` replaces 1 by 2, `n x 1 2` tries the same and does not find 1. `a![0-1]` failed, and the outcome
+ * of `a?[0-1]` and `a?[0]` is unknown.
  */
 export function operation(words: string): RegisterOperation {
   const [, session, mark, invoked, returned, kind, key, first, second] =

@@ -1,7 +1,7 @@
 /**
- * A stand-in for Maelstrom. It starts the nodes, acts as the network between them and the clients, injects kills and partitions, and
- * records the clients' history. Faults are scheduled by transaction count rather than by time, so a slow machine sees just as many.
- * [Maelstrom, Elle20]
+ * A stand-in for Maelstrom. It starts the nodes, acts as the network between them and the clients, injects kills and
+ * partitions, and records the clients' history. Faults are scheduled by transaction count rather than by time, so a
+ * slow machine sees just as many. [Maelstrom, Elle20]
  */
 import { requireTarget, type Target } from "@workbook/grading";
 import { fraction } from "@workbook/harness";
@@ -15,7 +15,10 @@ import { MaelstromClient, Network, NodeChild } from "./network.ts";
 
 const partitionMs = 1_000;
 const keysPerRead = 8;
-/** The maximum number of consecutive attempts at a final read. A read that aborts more often than this will never commit. */
+/**
+ * The maximum number of consecutive attempts at a final read. A read that aborts more often than this will never
+ * commit.
+ */
 const maxReadAttempts = 50;
 
 /** Options of a run: its size, its load and its faults. */
@@ -27,7 +30,9 @@ export interface DriverOptions extends SupervisorOptions {
   readonly clients: number;
   /** The load: transactions of each client, or milliseconds. */
   readonly load: { readonly each: number } | { readonly forMs: number };
-  /** The number of transactions before the next fault, which alternates between a kill and a partition; 0 for no faults. */
+  /**
+   * The number of transactions before the next fault, which alternates between a kill and a partition; 0 for no faults.
+   */
   readonly faultEvery: number;
   readonly seed: number;
   /** Receives the progress periodically. */
@@ -35,7 +40,8 @@ export interface DriverOptions extends SupervisorOptions {
 }
 
 /**
- * Runs nodes under load and faults, and then without faults until every key has been read. Leaves no process and no file behind.
+ * Runs nodes under load and faults, and then without faults until every key has been read. Leaves no process and no
+ * file behind.
  * @throws Refusal for a bug in the target's files
  */
 export async function driveMaelstromNodes(options: DriverOptions): Promise<ClusterRun> {

@@ -1,4 +1,7 @@
-/** The txn-list-append workload: a generator of random transactions, and their history as the clients saw it. [Maelstrom, Elle20] */
+/**
+ * The txn-list-append workload: a generator of random transactions, and their history as the clients saw it.
+ * [Maelstrom, Elle20]
+ */
 import type { Value } from "@workbook/05-transactional-kv/given/messages.ts";
 import type { Step } from "@workbook/05-transactional-kv/given/plan.ts";
 import type { History, Operation, Transaction } from "@workbook/properties";
@@ -34,8 +37,8 @@ export function parseTransaction(txn: unknown): MicroOperation[] {
 }
 
 /**
- * The store's steps for a transaction. An append becomes a read and a write, which has only the new element: the list is known after the
- * read.
+ * The store's steps for a transaction. An append becomes a read and a write, which has only the new element: the list
+ * is known after the read.
  */
 export function toSteps(txn: readonly MicroOperation[]): Step[] {
   return txn.flatMap((operation): Step[] => {
@@ -107,7 +110,10 @@ export class ListWorkload {
 /** Records transactions as they begin and end. */
 export class ListHistory {
   private readonly transactions: Transaction[] = [];
-  /** The number of unknown outcomes of each client. Each begins a new session, since the transaction may yet take effect. */
+  /**
+   * The number of unknown outcomes of each client. Each begins a new session, since the transaction may yet take
+   * effect.
+   */
   private readonly sessions = new Map<string, number>();
 
   get history(): History {
@@ -119,7 +125,10 @@ export class ListHistory {
     return this.transactions.length;
   }
 
-  /** Records that a transaction begins. Returns a function that takes the reply, or `undefined` if there is none, and returns the outcome. */
+  /**
+   * Records that a transaction begins. Returns a function that takes the reply, or `undefined` if there is none, and
+   * returns the outcome.
+   */
   begin(client: string, txn: readonly MicroOperation[]): (reply: Body | undefined) => Transaction["outcome"] {
     const index = this.transactions.length;
     const session = this.sessions.get(client) ?? 0;

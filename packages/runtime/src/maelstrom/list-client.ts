@@ -1,6 +1,6 @@
 /**
- * A store client that gets its transactions one at a time, and appends to lists. Otherwise, it's the same client that the model checker
- * runs.
+ * A store client that gets its transactions one at a time, and appends to lists. Otherwise, it's the same client that
+ * the model checker runs.
  */
 import { Client, type ClientSettings, type Shown } from "@workbook/05-transactional-kv/given/client.ts";
 import type { Done } from "@workbook/05-transactional-kv/given/messages.ts";
@@ -42,7 +42,9 @@ export class ListClient extends Client {
     super.onDone(from, done);
   }
 
-  /** A time later than the last attempt's: no two attempts may begin at the same time, and clocks count in milliseconds. */
+  /**
+   * A time later than the last attempt's: no two attempts may begin at the same time, and clocks count in milliseconds.
+   */
   protected override now(): number {
     return Math.max(this.ctx.now(), Math.floor(this.began) + 1);
   }

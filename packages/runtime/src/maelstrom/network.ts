@@ -1,6 +1,6 @@
 /**
- * The network between Maelstrom's nodes and clients. It delays messages, and between nodes it may lose them, or block them with a
- * partition.
+ * The network between Maelstrom's nodes and clients. It delays messages, and between nodes it may lose them, or block
+ * them with a partition.
  */
 
 import { createInterface } from "node:readline";

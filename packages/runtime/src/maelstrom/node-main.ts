@@ -1,6 +1,6 @@
 /**
- * The program that Maelstrom starts. It reads messages from stdin, writes messages to stdout, and logs to stderr. Options can also come
- * from environment variables, because the caller may be unable to pass arguments.
+ * The program that Maelstrom starts. It reads messages from stdin, writes messages to stdout, and logs to stderr.
+ * Options can also come from environment variables, because the caller may be unable to pass arguments.
  */
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -34,8 +34,8 @@ const { values } = parseArgs({
 });
 
 /**
- * Resolves a path from the folder in which Maelstrom was called, which shells keep in PWD. Maelstrom starts nodes in the folder for
- * temporary files.
+ * Resolves a path from the folder in which Maelstrom was called, which shells keep in PWD. Maelstrom starts nodes in
+ * the folder for temporary files.
  */
 function resolveFromCaller(path: string): string {
   return resolve(process.env["PWD"] ?? "", path);

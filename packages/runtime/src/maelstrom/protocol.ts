@@ -1,6 +1,6 @@
 /**
- * Maelstrom's wire protocol: one JSON object per line, each with a source, a destination and a body. A request has an id, which its reply
- * echoes. An error is definite if the request had no effect and never will. [Maelstrom]
+ * Maelstrom's wire protocol: one JSON object per line, each with a source, a destination and a body. A request has an
+ * id, which its reply echoes. An error is definite if the request had no effect and never will. [Maelstrom]
  */
 import * as z from "zod";
 

@@ -1,5 +1,6 @@
 /**
- * The part of the store that lives on one of Maelstrom's nodes: a shard, perhaps the manager, and clients, each with its log in a folder.
+ * The part of the store that lives on one of Maelstrom's nodes: a shard, perhaps the manager, and clients, each with
+ * its log in a folder.
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -149,14 +150,14 @@ export class StoreNode {
   }
 }
 
-// Placement of the store's nodes. Every Maelstrom node has a shard, and the first one also has the manager. All of them have clients,
-// because any node may receive a transaction.
+// Placement of the store's nodes. Every Maelstrom node has a shard, and the first one also has the manager. All of them
+// have clients, because any node may receive a transaction.
 
 /** The number of clients on each of Maelstrom's nodes, which limits its concurrent transactions. */
 const clientsPerNode = 40;
 /**
- * The largest cluster in which client numbers have at most three digits. The digits break ties between clients that begin in the same
- * millisecond.
+ * The largest cluster in which client numbers have at most three digits. The digits break ties between clients that
+ * begin in the same millisecond.
  */
 const maxNodes = 24;
 

@@ -1,6 +1,6 @@
 /**
- * Small random protocols. A keeper receives a few messages and holds one number. Each message changes the number, and the keeper acts by
- * it. A learner may choose any of the ways to hold it: a field, a closure, a generator.
+ * Small random protocols. A keeper receives a few messages and holds one number. Each message changes the number, and
+ * the keeper acts by it. A learner may choose any of the ways to hold it: a field, a closure, a generator.
  */
 import { type Context, defineCluster, fraction, type NodeFactory } from "@workbook/harness";
 import { awaits, captureHooks, labelFunction } from "@workbook/harness/internal";
@@ -68,7 +68,8 @@ const states = 5;
 const kinds = 3;
 
 /**
- * A cluster of senders and one keeper. In one transition, which not every order of messages leads to, the keeper decides.
+ * A cluster of senders and one keeper. In one transition, which not every order of messages leads to, the keeper
+ * decides.
  *
  * @param seed names the tables of the keeper and the messages of the senders
  */

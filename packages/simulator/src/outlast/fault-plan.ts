@@ -1,4 +1,7 @@
-/** The faults of one run of {@link outlast}, as plain data. Runs are deterministic, so a fault's start is the number of a message or a step. */
+/**
+ * The faults of one run of {@link outlast}, as plain data. Runs are deterministic, so a fault's start is the number of
+ * a message or a step.
+ */
 import type { NodeId } from "@workbook/harness";
 
 export interface Link {
@@ -29,11 +32,17 @@ export interface FaultPlan {
   /** A crash that comes first, to reach the code that recovers from it. The node restarts soon, or never. */
   readonly crash?: Outage | undefined;
   readonly fault?: LongFault | undefined;
-  /** How long the fault lasts. In each round, every running timer fires once. For scattered losses, it's their maximum number. */
+  /**
+   * How long the fault lasts. In each round, every running timer fires once. For scattered losses, it's their maximum
+   * number.
+   */
   readonly rounds: number;
   /** True if each round outlasts every duration in the code. Otherwise it ends with the last of its timers. */
   readonly isSlow: boolean;
-  /** The numbers of the messages that arrive after the fault: those that a burst delays, or duplicates of those before an outage's end. */
+  /**
+   * The numbers of the messages that arrive after the fault: those that a burst delays, or duplicates of those before
+   * an outage's end.
+   */
   readonly oldMessages: readonly number[] | "any";
 }
 

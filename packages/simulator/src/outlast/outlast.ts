@@ -1,8 +1,10 @@
 /**
- * Systematic fault injection, for protocols that must survive any number of losses and any delay. A run without faults shows the cluster's
- * messages and steps, and each kind of them becomes the start of a fault (see `planned-run.ts`). So does each message after a crash.
+ * Systematic fault injection, for protocols that must survive any number of losses and any delay. A run without faults
+ * shows the cluster's messages and steps, and each kind of them becomes the start of a fault (see `planned-run.ts`). So
+ * does each message after a crash.
  *
- * These runs are short. Those in which some node is still retrying at the end are then stretched past each number in the code.
+ * These runs are short. Those in which some node is still retrying at the end are then stretched past each number in
+ * the code.
  */
 import type { Cluster, NodeId } from "@workbook/harness";
 import { buildCounterexample } from "../counterexample.ts";
@@ -60,7 +62,10 @@ const minDurationMs = 120_000;
 const roundsPerCount = 2.3;
 /** A longer duration is meant as "never", and a few rounds of it would use up the clock's precision. */
 const maxDurationMs = 10 * 365 * 86_400_000;
-/** The budgets of the short runs, of the long runs for the code's counts and for those that it doesn't spell out, and of shrinking. */
+/**
+ * The budgets of the short runs, of the long runs for the code's counts and for those that it doesn't spell out, and of
+ * shrinking.
+ */
 const maxEvents = { short: 100_000, long: 250_000, unspelled: 4_000, shrinking: 100_000 };
 /** A longer fault isn't even begun. */
 const maxRounds = 50_000;
@@ -186,7 +191,10 @@ class Search {
     yield* this.planScatteredLosses(sends);
   }
 
-  /** A restarted node's retries are new code, and so is whatever only a crash causes. After a death, any message may be indispensable. */
+  /**
+   * A restarted node's retries are new code, and so is whatever only a crash causes. After a death, any message may be
+   * indispensable.
+   */
   private *planLossesAfter(crash: Outage, run: PlannedRun, baseline: PlannedRun): Generator<FaultPlan> {
     const usualKeys = new Set(baseline.sends.map(({ key }) => key));
     const isDeath = this.options.faults.staysDown?.includes(crash.node);
@@ -308,7 +316,9 @@ class Search {
     );
   }
 
-  /** Returns a function that tells whether this many further events have been used, or there is another reason to stop. */
+  /**
+   * Returns a function that tells whether this many further events have been used, or there is another reason to stop.
+   */
   private startBudget(events: number, mustStop = () => this.isOver): () => boolean {
     const limit = this.events + events;
     return () => this.events > limit || mustStop();

@@ -1,8 +1,10 @@
 /**
- * A simulated run with one long fault. The fault lasts for a number of rounds. A round begins when nothing is left to do but wait: the clock
- * then jumps until every running timer is due. So a retry takes a few events, whatever its backoff, and however often other nodes poll.
+ * A simulated run with one long fault. The fault lasts for a number of rounds. A round begins when nothing is left to
+ * do but wait: the clock then jumps until every running timer is due. So a retry takes a few events, whatever its
+ * backoff, and however often other nodes poll.
  *
- * Before and after the fault, timers are punctual, and the run ends as soon as the cluster is at rest with its goals reached.
+ * Before and after the fault, timers are punctual, and the run ends as soon as the cluster is at rest with its goals
+ * reached.
  */
 import { type Effect, type Envelope, isCrashPoint } from "@workbook/harness";
 import { type MessageInFlight, type ModelNode, nameWaitingHandler } from "@workbook/harness/internal";
@@ -16,7 +18,9 @@ import { type FaultPlan, isOutage, type Link, type Losses, type Outage } from ".
 export interface RunLimits {
   /** Longer than every duration in the code. */
   readonly durationMs: number;
-  /** The number of events in which the cluster should reach its goals after a fault. It gets many more before it fails. */
+  /**
+   * The number of events in which the cluster should reach its goals after a fault. It gets many more before it fails.
+   */
   readonly calmEvents: number;
   /** The types of the replies that tell a node to try again later. */
   readonly refusals: readonly string[];
@@ -49,7 +53,10 @@ export class PlannedRun extends SimulatedRun {
   /** The places at which a fault could have begun. They're only noted in a run without a long fault. */
   readonly sends: Opening<Omit<Losses, "kind">>[] = [];
   readonly steps: Opening<Omit<Outage, "kind">>[] = [];
-  /** The kinds of messages that were still sent in the fault's last rounds: those that it kept from arriving, and all of them. */
+  /**
+   * The kinds of messages that were still sent in the fault's last rounds: those that it kept from arriving, and all of
+   * them.
+   */
   readonly blocked = new Set<string>();
   readonly recurring = new Set<string>();
   /** The link and the type of each blocked message or refusal. These stand for the loops that are retrying. */
@@ -193,7 +200,10 @@ export class PlannedRun extends SimulatedRun {
     this.cluster.drop(message);
   }
 
-  /** Loses a message, unless the last one of its kind was lost. Timers stay punctual, because the protocol makes progress. */
+  /**
+   * Loses a message, unless the last one of its kind was lost. Timers stay punctual, because the protocol makes
+   * progress.
+   */
   private scatter(message: MessageInFlight): void {
     const kind = classify(message.envelope);
     const isRetry = this.markedKinds.delete(kind);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A button that copies a text that is too long to be worth showing. If the browser refuses, it shows the text to copy by hand. */
+/**
+ * A button that copies a text that is too long to be worth showing. If the browser refuses, it shows the text to copy
+ * by hand.
+ */
 import { ref, watch } from "vue";
 
 const { text } = defineProps<{ text: string }>();

@@ -1,6 +1,6 @@
 /**
- * The state of the adversary game: the game, the choices made so far, and a time cursor that the player can drag back. The URL's hash
- * holds the game and the choices before the cursor.
+ * The state of the adversary game: the game, the choices made so far, and a time cursor that the player can drag back.
+ * The URL's hash holds the game and the choices before the cursor.
  */
 
 import { type Game, games, type Look, type Solution, type Withstood } from "@workbook/adversary";

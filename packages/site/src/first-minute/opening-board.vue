@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The first frame of the demo's board, in HTML and CSS alone, so that it is painted with the text. The real board needs the window's size
- * and a worker, and takes over when it has both.
+ * The first frame of the demo's board, in HTML and CSS alone, so that it is painted with the text. The real board needs
+ * the window's size and a worker, and takes over when it has both.
  */
 const nodes = ["coordinator", "p1", "p2"];
 </script>

@@ -50,7 +50,9 @@ export function readCatalog(
   }));
 }
 
-/** The first unfinished hunt after this one: in its exercise, then in those whose code is shown, and then in the rest. */
+/**
+ * The first unfinished hunt after this one: in its exercise, then in those whose code is shown, and then in the rest.
+ */
 export function findNextHunt(catalog: readonly CatalogExercise[], current: HuntId): CatalogHunt | undefined {
   const unfinished = (exercises: readonly CatalogExercise[]) =>
     exercises.flatMap(({ offered }) => offered).filter(({ status }) => status !== "finished");

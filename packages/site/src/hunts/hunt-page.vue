@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The bug hunt page. The URL's hash names a hunt, such as `#01-7` or `#today`, or an exercise by its id; without one, the page shows the entrance. */
+/**
+ * The bug hunt page. The URL's hash names a hunt, such as `#01-7` or `#today`, or an exercise by its id; without one,
+ * the page shows the entrance.
+ */
 import { formatDay, type HuntId, pickHuntOfTheDay } from "@workbook/adversary/internal";
 import { type DefaultTheme, useData } from "vitepress";
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";

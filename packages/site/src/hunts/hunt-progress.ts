@@ -1,4 +1,7 @@
-/** What the browser stores about hunts: the finished ones, the attempts under way, and the exercises whose code the player chose to see. */
+/**
+ * What the browser stores about hunts: the finished ones, the attempts under way, and the exercises whose code the
+ * player chose to see.
+ */
 import type { EndedHunt } from "@workbook/adversary";
 import { readStored, writeStored } from "../workbench/page/storage.ts";
 import type { SavedRun } from "./hunt-run.ts";
@@ -9,7 +12,9 @@ const unlockedName = "hunts-opened";
 
 /** An unfinished hunt, as the player left it. */
 export interface Attempt extends SavedRun {
-  /** The hunt's token. If a new version of the course has another hunt under this name, the attempt no longer applies. */
+  /**
+   * The hunt's token. If a new version of the course has another hunt under this name, the attempt no longer applies.
+   */
   readonly token: string;
   readonly hints: number;
   readonly wrongGuesses: readonly string[];

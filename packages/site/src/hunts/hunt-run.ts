@@ -1,4 +1,7 @@
-/** The run of a hunt. The player's actions form a queue, and each leaves it only once the worker has computed its result. */
+/**
+ * The run of a hunt. The player's actions form a queue, and each leaves it only once the worker has computed its
+ * result.
+ */
 import type { Par } from "@workbook/adversary";
 import { addHintedMove, isSameMove } from "@workbook/adversary/internal";
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";

@@ -12,7 +12,9 @@ import { readAttempts, recordFinishedHunt, saveAttempt } from "./hunt-progress.t
 import { HuntRun, type RunPosition } from "./hunt-run.ts";
 import { loadHunts, type PackedHunt, type PackedHunts } from "./hunts.ts";
 
-/** Loads a hunt, and resumes the player's attempt at it. The workers load afterwards, while the player reads the task. */
+/**
+ * Loads a hunt, and resumes the player's attempt at it. The workers load afterwards, while the player reads the task.
+ */
 export async function openHunt(id: HuntId): Promise<HuntSession> {
   const { right: referenceFiles, hunts } = await loadHunts(id.exercise);
   return new HuntSession(id, hunts[id.number - 1]!, referenceFiles);
@@ -25,7 +27,10 @@ export class HuntSession {
   /** The guarantee at stake, as a sentence. */
   readonly guarantee: string;
   readonly isOffered: boolean;
-  /** True if the counterexample is shown up front, because a bug in a pure function can't be found by scheduling messages. */
+  /**
+   * True if the counterexample is shown up front, because a bug in a pure function can't be found by scheduling
+   * messages.
+   */
   readonly revealsCounterexample: boolean;
   /** `undefined` if the protocol is a black box. */
   readonly protocol: PackedHunt["protocol"];
@@ -74,7 +79,10 @@ export class HuntSession {
   /** True once the written hints are used up. */
   readonly isNextHintAMove = computed(() => this.hintCount.value >= helpOn(this.par).length);
 
-  /** Reveals the next hint: how the guarantee breaks, the faults that it takes, and then a shortest counterexample, move by move. */
+  /**
+   * Reveals the next hint: how the guarantee breaks, the faults that it takes, and then a shortest counterexample, move
+   * by move.
+   */
   askForHint(): void {
     if (this.isNextHintAMove.value) this.run.act({ kind: "hint" });
     this.hintCount.value++;

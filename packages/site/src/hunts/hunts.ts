@@ -24,7 +24,10 @@ export interface ExerciseHunts {
 export interface PackedHunt extends KeptHunt {
   /** The buggy protocol, with only the files that differ from the correct one. */
   readonly protocol?: Omit<ShownProtocol, "right">;
-  /** True if the counterexample is shown up front, because a bug in a pure function can't be found by scheduling messages. */
+  /**
+   * True if the counterexample is shown up front, because a bug in a pure function can't be found by scheduling
+   * messages.
+   */
   readonly isShown?: boolean;
   /** The protocol as a black box, in a class's edition. */
   readonly bundle?: Bundle;

@@ -1,8 +1,8 @@
 /** Lets built pages be opened from disk, without a server. */
 
 /**
- * Makes a page's links relative. The site's script, which search needs, runs only if the site is at the root of its origin: elsewhere its
- * router wouldn't find the page.
+ * Makes a page's links relative. The site's script, which search needs, runs only if the site is at the root of its
+ * origin: elsewhere its router wouldn't find the page.
  * @param page the page's path on the site: `review/index.md`
  */
 export function withRelativeLinks(text: string, page: string): string {

@@ -1,4 +1,7 @@
-/** Marks up the API reference for the theme: the tables whose descriptions get a line of their own, and the headings of the outline. */
+/**
+ * Marks up the API reference for the theme: the tables whose descriptions get a line of their own, and the headings of
+ * the outline.
+ */
 
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { MarkdownRenderer } from "vitepress";
@@ -22,7 +25,9 @@ export function layOutReference(md: MarkdownRenderer, root: string): void {
   });
 }
 
-/** True for "Methods", and for "Properties" if each has its own heading. False for "Parameters", "Example" and the like. */
+/**
+ * True for "Methods", and for "Properties" if each has its own heading. False for "Parameters", "Example" and the like.
+ */
 function hasMemberHeadings(tokens: Tokens, open: number): boolean {
   const title = tokens[open + 1]?.content;
   const next = tokens.find(({ type }, index) => index > open && type === "heading_open");

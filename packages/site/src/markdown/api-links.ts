@@ -25,7 +25,10 @@ interface Use {
 /** Keyed by the name as lessons write it: `ctx.log.force`. */
 type Uses = ReadonlyMap<string, Use>;
 
-/** Links the first mention of each name in a lesson to the reference, and lists in the reference the lessons that use the name. */
+/**
+ * Links the first mention of each name in a lesson to the reference, and lists in the reference the lessons that use
+ * the name.
+ */
 export function linkApiNames(md: MarkdownRenderer, root: string): void {
   const uses = findUses(root);
   md.core.ruler.push("interface-links", (state) => {
@@ -35,7 +38,10 @@ export function linkApiNames(md: MarkdownRenderer, root: string): void {
   });
 }
 
-/** Finds the names that lessons use. It reads the harness's sources, because the dev server generates the reference only on demand. */
+/**
+ * Finds the names that lessons use. It reads the harness's sources, because the dev server generates the reference only
+ * on demand.
+ */
 function findUses(root: string): Uses {
   const allLessons = exerciseIds(root).map((id) => readLesson(root, id));
   const uses = new Map<string, Use>();

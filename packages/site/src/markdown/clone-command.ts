@@ -32,7 +32,10 @@ export function findRepositoryUrl(root: string): string | undefined {
   return status === 0 ? toPublicUrl(stdout.trim()) : undefined;
 }
 
-/** A remote as a URL that any reader can use: without credentials, and not over SSH. A local path or an SSH alias has none. */
+/**
+ * A remote as a URL that any reader can use: without credentials, and not over SSH. A local path or an SSH alias has
+ * none.
+ */
 export function toPublicUrl(remote: string): string | undefined {
   const address = remote.replace(/^[\w.-]+@([\w.-]+):\/?/, "ssh://$1/");
   if (!URL.canParse(address)) return undefined;

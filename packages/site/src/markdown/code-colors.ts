@@ -1,4 +1,7 @@
-/** Syntax highlighting in the site's palette, which keeps red and green for verdicts. Stock themes use them for keywords and tags. */
+/**
+ * Syntax highlighting in the site's palette, which keeps red and green for verdicts. Stock themes use them for keywords
+ * and tags.
+ */
 import type { MarkdownOptions } from "vitepress";
 
 /** TextMate scopes, with their color in the light and in the dark. */

@@ -31,8 +31,8 @@ export function collapseSections(md: MarkdownRenderer, root: string): void {
 function wrapSections(state: State, tokens: Tokens, noun: string): Tokens {
   let end = "";
   const wrappedTokens = tokens.flatMap((token, index) => {
-    // The pattern skips a run's text, whose `<summary>` is on the same line. If it joined the accordion, opening it would close its
-    // parent.
+    // The pattern skips a run's text, whose `<summary>` is on the same line. If it joined the accordion, opening it
+    // would close its parent.
     if (token.type === "html_block") token.content = token.content.replace(/^<details>\n/, `${detailsTag}\n`);
 
     if (token.type === "heading_close" && token.tag === "h3")

@@ -1,4 +1,7 @@
-/** Replaces the course page's tables of exercises, which are for readers of the Markdown file, with a map that shows progress. */
+/**
+ * Replaces the course page's tables of exercises, which are for readers of the Markdown file, with a map that shows
+ * progress.
+ */
 import { readTracks, type TimedExercise } from "@workbook/grading/course";
 import type { MarkdownRenderer } from "vitepress";
 import { createToken, type PageEnv, sourceOf } from "./links.ts";

@@ -1,4 +1,7 @@
-/** Rewrites links between the project's files so that they work on the site, and has the token helpers of all markdown-it plugins here. */
+/**
+ * Rewrites links between the project's files so that they work on the site, and has the token helpers of all
+ * markdown-it plugins here.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
@@ -40,7 +43,9 @@ export function wrapInLink(state: State, token: Tokens[number], href: string): T
   return [open, token, new state.Token("link_close", "a", -1)];
 }
 
-/** Rewrites links to pages as site URLs. Links to other files become plain text, because the site has no source files. */
+/**
+ * Rewrites links to pages as site URLs. Links to other files become plain text, because the site has no source files.
+ */
 export function rewriteProjectLinks(md: MarkdownRenderer, root: string): void {
   md.core.ruler.push("project-links", (state) => {
     const { tokens, env } = state;
@@ -51,7 +56,10 @@ export function rewriteProjectLinks(md: MarkdownRenderer, root: string): void {
   });
 }
 
-/** Replaces a link to a run's text version with the text itself, collapsed, for readers who can't see the picture above it. */
+/**
+ * Replaces a link to a run's text version with the text itself, collapsed, for readers who can't see the picture above
+ * it.
+ */
 function inlineRunTexts({ tokens, md }: State, folder: string): void {
   for (const [index, { type, content }] of tokens.entries()) {
     const [, name, path] = (type === "inline" && /^\[([^\]]+)\]\(([^)]*pictures\/[^)]+\.txt)\)$/.exec(content)) || [];

@@ -4,8 +4,8 @@ import { readBuggyProtocols } from "../workbench/build/broken-protocols.ts";
 import { createToken, type PageEnv, type State, sourceOf } from "./links.ts";
 
 /**
- * Inserts a workbench below the headings "Your task" and "Break it on purpose", and below each counterexample whose buggy protocol this
- * edition can show.
+ * Inserts a workbench below the headings "Your task" and "Break it on purpose", and below each counterexample whose
+ * buggy protocol this edition can show.
  * @param exercises the ids of the exercises that have a workbench
  */
 export function insertWorkbenches(md: MarkdownRenderer, root: string, exercises: readonly string[]): void {

@@ -1,6 +1,6 @@
 /**
- * A supervisor for a web worker: it runs one job at a time under a watchdog, replaces a worker that crashes or goes silent, and retries
- * the job once. A worker sends one reply to each request, and may send notices before it.
+ * A supervisor for a web worker: it runs one job at a time under a watchdog, replaces a worker that crashes or goes
+ * silent, and retries the job once. A worker sends one reply to each request, and may send notices before it.
  */
 import { errorMessage } from "../util.ts";
 import { hasCode, SiteError, type WorkerRole } from "./problem.ts";
@@ -55,7 +55,9 @@ export class Supervisor<Request, Reply> {
   private readonly options: SupervisorOptions<Request, Reply>;
   private connection: Connection<Request, Reply> | undefined;
   private lastJob: Promise<unknown> = Promise.resolve();
-  /** The latest failure to start. The jobs that were waiting share it, instead of each waiting for two more timeouts. */
+  /**
+   * The latest failure to start. The jobs that were waiting share it, instead of each waiting for two more timeouts.
+   */
   private startFailure: SiteError | undefined;
   private isClosed = false;
 

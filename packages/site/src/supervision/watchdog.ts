@@ -1,6 +1,6 @@
 /**
- * A watchdog timer that counts ticks instead of reading a clock. A laptop that sleeps or a page that freezes for an hour costs one tick,
- * and a hidden tab, whose workers the browser may suspend, costs none.
+ * A watchdog timer that counts ticks instead of reading a clock. A laptop that sleeps or a page that freezes for an
+ * hour costs one tick, and a hidden tab, whose workers the browser may suspend, costs none.
  */
 
 export class Watchdog {

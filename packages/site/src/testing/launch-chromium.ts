@@ -2,13 +2,19 @@
 import { type Browser, chromium as driver } from "playwright-core";
 import { chromium } from "./chromium.ts";
 
-/** Only a hang takes this long, even on a slow and busy machine. It's below a test's timeout, so that the error names what was awaited. */
+/**
+ * Only a hang takes this long, even on a slow and busy machine. It's below a test's timeout, so that the error names
+ * what was awaited.
+ */
 const timeoutMs = 10 * 60_000;
 
 /** Optimizing esbuild's WebAssembly takes much of the processor time of a page that lives for a few seconds. */
 const baselineWasmOnly = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering";
 
-/** Background networking is off, so nothing leaves the machine. A benchmark sets `optimizesWasm`, as a reader's browser does. */
+/**
+ * Background networking is off, so nothing leaves the machine. A benchmark sets `optimizesWasm`, as a reader's browser
+ * does.
+ */
 export async function launch({ optimizesWasm = false } = {}): Promise<Browser> {
   const browser = await driver.launch({
     executablePath: chromium,

@@ -1,4 +1,6 @@
-/** Which step a lesson's page shows after a grade. The checkpoint test compares it with the lesson, without a browser. */
+/**
+ * Which step a lesson's page shows after a grade. The checkpoint test compares it with the lesson, without a browser.
+ */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { GradeState } from "../workbench/grader/grade-state.ts";
 import type { WorkbenchExercise } from "../workbench/messages.ts";

@@ -1,11 +1,16 @@
-/** The accordion on long pages: a link opens its section, a filter searches the sections, and printing expands them all. */
+/**
+ * The accordion on long pages: a link opens its section, a filter searches the sections, and printing expands them all.
+ */
 import { useData } from "vitepress";
 import { defineComponent, h, onBeforeUnmount, onMounted, ref, watch } from "vue";
 import { openFolds } from "./open-folds.ts";
 
 const query = ref("");
 
-/** Opens the section that the URL's hash points to, and updates the hash when the reader opens one. Call it once, from the theme's `setup`. */
+/**
+ * Opens the section that the URL's hash points to, and updates the hash when the reader opens one. Call it once, from
+ * the theme's `setup`.
+ */
 export function openLinkedSections(): void {
   const { page } = useData();
   const openFromHash = () => {

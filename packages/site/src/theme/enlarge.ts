@@ -1,4 +1,6 @@
-/** A lightbox for a lesson's pictures, opened by a click or by Enter. If the picture embeds a run, it becomes a player. */
+/**
+ * A lightbox for a lesson's pictures, opened by a click or by Enter. If the picture embeds a run, it becomes a player.
+ */
 import { fetchEmbeddedRun } from "../workbench/runs/run-in-picture.ts";
 
 /** Listens on the document, which outlives client-side navigation. */

@@ -1,6 +1,6 @@
 /**
- * Redirects old URLs of the API reference: those from when each package was a single page, such as `/api/harness.html#trace`, and those of
- * pages whose source files have been renamed.
+ * Redirects old URLs of the API reference: those from when each package was a single page, such as
+ * `/api/harness.html#trace`, and those of pages whose source files have been renamed.
  */
 import { useData, withBase } from "vitepress";
 import { onMounted, watch } from "vue";
@@ -13,7 +13,8 @@ export function followMovedAnchors(): void {
 
     const anchorsByPage: Readonly<Record<string, readonly string[]>> = frontmatter.value["moved"] ?? {};
     const anchor = decodeURIComponent(hash.value.slice(1));
-    // Lessons used to link to `uses-trace`. A numeric suffix used to disambiguate equal names, which are now on different pages.
+    // Lessons used to link to `uses-trace`. A numeric suffix used to disambiguate equal names, which are now on
+    // different pages.
     for (const name of [anchor, anchor.replace(/^uses-|-\d+$/g, "")]) {
       const page = Object.keys(anchorsByPage).find((candidate) => anchorsByPage[candidate]?.includes(name));
       // Replace the history entry, so that Back doesn't redirect again.

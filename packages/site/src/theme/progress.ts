@@ -6,7 +6,9 @@ import { findKey } from "../workbench/disk/access-key.ts";
 import type { StoredGrade } from "../workbench/grader/grade-state.ts";
 import { findDashboard, progressEvent, readStored, watchStorage } from "../workbench/page/storage.ts";
 
-/** Progress in an exercise, counting visible requirements only. The dashboard's `/progress.json` has the same fields. */
+/**
+ * Progress in an exercise, counting visible requirements only. The dashboard's `/progress.json` has the same fields.
+ */
 interface Progress {
   readonly id: string;
   readonly points: number;
@@ -36,7 +38,10 @@ export function listExercises({ sidebar }: DefaultTheme.Config): readonly Exerci
     });
 }
 
-/** Keeps `progressById` and the sidebar current, whichever tab or terminal grades. Call this once, from the theme's `setup`. */
+/**
+ * Keeps `progressById` and the sidebar current, whichever tab or terminal grades. Call this once, from the theme's
+ * `setup`.
+ */
 export function trackProgress(): void {
   const { theme } = useData<DefaultTheme.Config>();
   const route = useRoute();

@@ -1,10 +1,16 @@
-/** Assigns each item of the API reference to an audience, from the comments that divide a package's index.ts into groups. */
+/**
+ * Assigns each item of the API reference to an audience, from the comments that divide a package's index.ts into
+ * groups.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 const packages = new URL("../../../", import.meta.url);
 const engines = "For engines: the programs that check";
 
-/** The audiences in display order. `pages` maps a page to the names on it that are for this audience; an empty list means all. */
+/**
+ * The audiences in display order. `pages` maps a page to the names on it that are for this audience; an empty list
+ * means all.
+ */
 export const audiences = [
   { title: "For learners", pages: new Map() },
   { title: "For checking your own protocol", pages: new Map() },
@@ -28,8 +34,8 @@ export function toPagePath(path) {
 }
 
 /**
- * Parses a package's exports by group and file. Ungrouped exports are for engines. A re-exported package's files get its name as their
- * folder.
+ * Parses a package's exports by group and file. Ungrouped exports are for engines. A re-exported package's files get
+ * its name as their folder.
  */
 function parseExports(name) {
   const index = new URL(`${name}/src/index.ts`, packages);

@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that generates the API reference when a reader first opens it on the dev server, and again when its sources have changed.
- * TypeDoc takes too long to run at every start.
+ * A Vite plugin that generates the API reference when a reader first opens it on the dev server, and again when its
+ * sources have changed. TypeDoc takes too long to run at every start.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Plugin, SiteConfig } from "vitepress";
@@ -17,7 +17,8 @@ export function referenceOnDemand(root: string): Plugin {
       const closed = new AbortController();
       httpServer?.once("close", () => closed.abort());
 
-      // VitePress reads its pages and builds the search index only at startup. It restarts when its configuration changes.
+      // VitePress reads its pages and builds the search index only at startup. It restarts when its configuration
+      // changes.
       const restart = () => watcher.emit("change", (config as { vitepress?: SiteConfig }).vitepress!.configPath!);
 
       let isStarted = false;
@@ -57,7 +58,10 @@ function send(response: ServerResponse, status: number, type: string, body: stri
   response.writeHead(status, { "content-type": `${type}; charset=utf-8`, "cache-control": "no-store" }).end(body);
 }
 
-/** VitePress's router follows a link by changing the URL and importing the page. Reloading that URL shows the waiting page instead. */
+/**
+ * VitePress's router follows a link by changing the URL and importing the page. Reloading that URL shows the waiting
+ * page instead.
+ */
 const reloadingModule = `if (location.pathname.includes("/api/")) await new Promise(() => location.reload());`;
 
 function renderWaiting(base: string): string {

@@ -1,4 +1,7 @@
-/** Renders a package's overview page: its sub-pages grouped by audience, each with a summary and the names that this audience needs. */
+/**
+ * Renders a package's overview page: its sub-pages grouped by audience, each with a summary and the names that this
+ * audience needs.
+ */
 import { audiences, itemsFor } from "./audiences.js";
 
 /** Empty for a page without sub-pages. */
@@ -52,7 +55,10 @@ function renderLink(theme, target, text) {
   return `[${text}](${theme.urlTo(target)})`;
 }
 
-/** A package used to be a single page. Lists that page's anchors by the sub-page that has them now, so that old links can be redirected. */
+/**
+ * A package used to be a single page. Lists that page's anchors by the sub-page that has them now, so that old links
+ * can be redirected.
+ */
 export function movedAnchors(router, pages) {
   const anchorsByPage = {};
   for (const [anchor, page] of mapAnchors(router, pages)) {
@@ -63,7 +69,9 @@ export function movedAnchors(router, pages) {
   return anchorsByPage;
 }
 
-/** Maps anchors to pages. An anchor is ambiguous, and maps to `undefined`, if several items have a member of that name. */
+/**
+ * Maps anchors to pages. An anchor is ambiguous, and maps to `undefined`, if several items have a member of that name.
+ */
 function mapAnchors(router, pages) {
   const pageByAnchor = new Map();
   const items = pages.flatMap((page) => page.children.map((item) => ({ page, item })));

@@ -1,6 +1,6 @@
 /**
- * A TypeDoc plugin that gives each source file its own page, introduced by the file's first comment. The package's page becomes an
- * overview of them.
+ * A TypeDoc plugin that gives each source file its own page, introduced by the file's first comment. The package's page
+ * becomes an overview of them.
  */
 import {
   Application,
@@ -64,8 +64,8 @@ export function load(app) {
 }
 
 /**
- * Prints type aliases by name (`Choice`) instead of expanding them. Indexed access types and `z.infer` are still expanded, because they
- * tell a reader little.
+ * Prints type aliases by name (`Choice`) instead of expanding them. Indexed access types and `z.infer` are still
+ * expanded, because they tell a reader little.
  */
 function keepTypeAliases(converter) {
   const convertType = converter.convertType.bind(converter);
@@ -76,7 +76,10 @@ function keepTypeAliases(converter) {
   };
 }
 
-/** TypeDoc reads `@hidden` only on a declaration. A deprecated re-export has it in its `export { … }`, since the declaration is still in use. */
+/**
+ * TypeDoc reads `@hidden` only on a declaration. A deprecated re-export has it in its `export { … }`, since the
+ * declaration is still in use.
+ */
 function removeHiddenExports(context, module) {
   const checker = context.programs[0].getTypeChecker();
   const isHidden = (symbol) =>
@@ -135,7 +138,10 @@ function parseFirstComment({ converter, project }, { fileName, text }) {
   return new Comment(converter.parseRawComment(source, project.files).content);
 }
 
-/** A zod schema and its inferred type have the same fields, so only the type lists them, and without fragments of the schema's source. */
+/**
+ * A zod schema and its inferred type have the same fields, so only the type lists them, and without fragments of the
+ * schema's source.
+ */
 function shortenSchemas(project) {
   const types = project.getReflectionsByKind(ReflectionKind.TypeAlias);
   const schemas = new Set(types.map(({ name }) => `${name}Schema`.toLowerCase()));
@@ -171,14 +177,15 @@ function moveInternalsLast(page) {
     }
   page.groups = [...page.groups, internals].filter(({ children }) => children.length > 0);
 
-  // TypeDoc numbers equal anchors, such as those of `always` and `Always`, in this order. VitePress does in the order of the page.
+  // TypeDoc numbers equal anchors, such as those of `always` and `Always`, in this order. VitePress does in the order
+  // of the page.
   page.children = page.groups.flatMap(({ children }) => children);
   page.childrenIncludingDocuments = [...page.children];
 }
 
 /**
- * The heading of a public page of the three APIs: its entry in titles.json, or else its file's name in words. Other pages keep their path
- * as their title, and the anchor is made from the path either way.
+ * The heading of a public page of the three APIs: its entry in titles.json, or else its file's name in words. Other
+ * pages keep their path as their title, and the anchor is made from the path either way.
  */
 function renderTitle({ name, children = [] }) {
   const [, file] = /^(?:harness|checker|grading|properties)\/(?:.*\/)?(.+)$/.exec(name) ?? [];
@@ -189,8 +196,8 @@ function renderTitle({ name, children = [] }) {
 }
 
 /**
- * Collapses the table of all packages. A learner's edition has no HACKING.md, which TypeDoc rejects in a relative link and VitePress in an
- * absolute one, so that link is made relative here.
+ * Collapses the table of all packages. A learner's edition has no HACKING.md, which TypeDoc rejects in a relative link
+ * and VitePress in an absolute one, so that link is made relative here.
  */
 function finishEntryPage(contents) {
   const text = contents.replace("](/hacking#", "](../HACKING.md#");
@@ -198,8 +205,9 @@ function finishEntryPage(contents) {
 }
 
 /**
- * A package's page lists its moved anchors. Sub-pages aren't in the sidebar, so they get no previous and next links. Only pages with
- * public items are searchable. The outline reaches down to methods, and `markdown/api-layout.ts` hides the other headings at that depth.
+ * A package's page lists its moved anchors. Sub-pages aren't in the sidebar, so they get no previous and next links.
+ * Only pages with public items are searchable. The outline reaches down to methods, and `markdown/api-layout.ts` hides
+ * the other headings at that depth.
  */
 function renderFrontMatter(router, model, packages) {
   if (!model.kindOf(ReflectionKind.Module)) return "";

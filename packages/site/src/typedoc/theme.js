@@ -40,7 +40,10 @@ class ReferenceContext extends MarkdownThemeContext {
     this.showInlineFields();
   }
 
-  /** Shows the fields of union members and of returned arrays' elements, many of which the default theme reduces to `object`. */
+  /**
+   * Shows the fields of union members and of returned arrays' elements, many of which the default theme reduces to
+   * `object`.
+   */
   showInlineFields() {
     const { declaration, reflectionType, signatureReturns } = this.partials;
     Object.assign(this.partials, {
@@ -65,14 +68,20 @@ class ReferenceContext extends MarkdownThemeContext {
     });
   }
 
-  /** TypeDoc counts the overloads of `always` when it numbers the anchor of `Always`, but VitePress counts only headings. */
+  /**
+   * TypeDoc counts the overloads of `always` when it numbers the anchor of `Always`, but VitePress counts only
+   * headings.
+   */
   renderOwnAnchor(model) {
     const isNamesake = ({ name, signatures = [] }) =>
       signatures.length > 1 && name !== model.name && name.toLowerCase() === model.name.toLowerCase();
     return model.parent?.children?.some(isNamesake) ? `<a id="${this.router.getAnchor(model)}"></a>\n\n` : "";
   }
 
-  /** Has the same anchor as a row of the table would, so that the property `log` doesn't take that of the interface `Log`. */
+  /**
+   * Has the same anchor as a row of the table would, so that the property `log` doesn't take that of the interface
+   * `Log`.
+   */
   renderPropertySection(property) {
     const heading = `##### ${property.name} {#${this.router.getAnchor(property)}}`;
     return `${heading}\n\n${this.partials.member(property, { headingLevel: 5 })}`;

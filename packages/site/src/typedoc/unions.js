@@ -1,4 +1,7 @@
-/** Reads the members of a union of object types, for the theme that lists them and the validation that checks their comments. */
+/**
+ * Reads the members of a union of object types, for the theme that lists them and the validation that checks their
+ * comments.
+ */
 
 /** The fields that an object type declares inline, also as part of an intersection. */
 export function listFields(type) {
@@ -16,8 +19,8 @@ export function findDiscriminant(type) {
 }
 
 /**
- * Each member with its label, its summary, and the fields other than its discriminant. A union that's inferred from a zod schema has no
- * comments on its members, so the comment on the discriminant stands in.
+ * Each member with its label, its summary, and the fields other than its discriminant. A union that's inferred from a
+ * zod schema has no comments on its members, so the comment on the discriminant stands in.
  */
 export function listMembers({ types, elementSummaries = [] }) {
   return types.map((type, index) => {

@@ -1,6 +1,7 @@
 /**
- * Checks what TypeDoc's own validation doesn't: that public exports have summaries and described parameters and properties, which say more
- * than their names. TypeDoc's `requiredToBeDocumented` can't be limited to public pages, and skips the properties of parameters.
+ * Checks what TypeDoc's own validation doesn't: that public exports have summaries and described parameters and
+ * properties, which say more than their names. TypeDoc's `requiredToBeDocumented` can't be limited to public pages, and
+ * skips the properties of parameters.
  */
 import { ReflectionKind } from "typedoc";
 import { isPublic } from "./audiences.js";
@@ -51,7 +52,10 @@ function* findTypeGaps(type, path) {
   for (const part of parts) if (part?.type) yield* findTypeGaps(part, path);
 }
 
-/** A member's summary describes its discriminant. A field that several members share is listed once, so one of them describes it. */
+/**
+ * A member's summary describes its discriminant. A field that several members share is listed once, so one of them
+ * describes it.
+ */
 function* findUnionGaps(union, path) {
   const members = listMembers(union);
   for (const { discriminant, label, summary } of members)

@@ -42,7 +42,10 @@ export const programsProgress = shallowRef<{ readonly loadedBytes: number; reado
 
 let programsPromise: Promise<GraderPrograms> | undefined;
 
-/** Loads the grader's and the bundler's scripts, once for all workbenches on a page. A failed attempt is retried on the next call. */
+/**
+ * Loads the grader's and the bundler's scripts, once for all workbenches on a page. A failed attempt is retried on the
+ * next call.
+ */
 export function loadPrograms(): Promise<GraderPrograms> {
   programsPromise ??= fetchPrograms().catch((error: unknown) => {
     programsPromise = undefined;

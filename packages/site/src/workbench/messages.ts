@@ -165,8 +165,8 @@ export interface RequirementResult extends Partial<Diagnosis> {
 }
 
 /**
- * A message from a grader worker. Learner code runs there, so the page displays these messages but never trusts them. Requirements finish
- * in any order, and `done` follows the last.
+ * A message from a grader worker. Learner code runs there, so the page displays these messages but never trusts them.
+ * Requirements finish in any order, and `done` follows the last.
  */
 export type FromGrader =
   | { readonly kind: "loaded"; readonly requirements: readonly RequirementInfo[] }

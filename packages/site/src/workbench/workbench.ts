@@ -63,7 +63,10 @@ export class Workbench {
   });
   /** The files on which that run was replayed. */
   readonly replayedFiles = computed(() => this.run.playedRun.value && this.filesByRun.get(this.run.playedRun.value));
-  /** True if a failing run was on the board when the latest grade began. It stays there until the grade has something newer. */
+  /**
+   * True if a failing run was on the board when the latest grade began. It stays there until the grade has something
+   * newer.
+   */
   readonly hadFailingRun = shallowRef(false);
   /** A failure of the checker itself, and what to do about it. The next grade clears it, and tries again. */
   readonly problem = shallowRef("");
@@ -99,8 +102,8 @@ export class Workbench {
   }
 
   /**
-   * Grades the current files, as soon as the grader has loaded. That cancels a grade of earlier files. Typing alone doesn't, so that
-   * the failing run stays on the board while the learner fixes it.
+   * Grades the current files, as soon as the grader has loaded. That cancels a grade of earlier files. Typing alone
+   * doesn't, so that the failing run stays on the board while the learner fixes it.
    */
   async grade(): Promise<void> {
     if (this.isGrading.value && !this.isOutdated.value) return;

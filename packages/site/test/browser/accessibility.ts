@@ -26,8 +26,8 @@ async function runAxe(page: Page): Promise<string[]> {
 }
 
 /**
- * Marks one element per combination of text style and background for the contrast check, which would otherwise dominate the test's time.
- * Runs in the page.
+ * Marks one element per combination of text style and background for the contrast check, which would otherwise dominate
+ * the test's time. Runs in the page.
  */
 function markTexts(): void {
   const known = new Set<string>();

@@ -1,4 +1,7 @@
-/** A class's report, as an instructor and a student have it: from files, on a wide screen and on a narrow one, by day and by night. */
+/**
+ * A class's report, as an instructor and a student have it: from files, on a wide screen and on a narrow one, by day
+ * and by night.
+ */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";

@@ -16,7 +16,10 @@ export function buildClassSite(edition: string): string {
   return join(edition, "docs", ".vitepress", "dist");
 }
 
-/** Gives the edition the packages that are installed here, which saves an installation. The course's own packages are those of the edition. */
+/**
+ * Gives the edition the packages that are installed here, which saves an installation. The course's own packages are
+ * those of the edition.
+ */
 export function linkPackages(edition: string): void {
   const from = join(root, "node_modules");
   const to = join(edition, "node_modules");

@@ -1,4 +1,6 @@
-/** Readers open what they need: a term beside its link, one part of a long page, and the exercise at which they stopped. */
+/**
+ * Readers open what they need: a term beside its link, one part of a long page, and the exercise at which they stopped.
+ */
 import { exerciseIds } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
 import type { Browser, Page } from "playwright-core";

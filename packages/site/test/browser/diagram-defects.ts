@@ -27,7 +27,10 @@ export function inspectPicture(svg: string, run: NarratedRun | undefined): strin
   return findDefects(picture, labels);
 }
 
-/** The defects of a board at every step of a run, and at its middle step with moves on offer, as in a lesson and as in a game. */
+/**
+ * The defects of a board at every step of a run, and at its middle step with moves on offer, as in a lesson and as in a
+ * game.
+ */
 export function inspectBoard(run: NarratedRun, width: number): string[] {
   document.body.innerHTML = `<div style="width:${width}px"></div>`;
   const host = document.querySelector("div")!;
@@ -51,8 +54,8 @@ export function inspectBoard(run: NarratedRun, width: number): string[] {
 }
 
 /**
- * The compact form has a line for each event, and may end a long one with an ellipsis. Its names must be whole and apart, and its
- * arrows must stay out of the text.
+ * The compact form has a line for each event, and may end a long one with an ellipsis. Its names must be whole and
+ * apart, and its arrows must stay out of the text.
  */
 function findCompactDefects(drawing: Element, { lanes, rows }: NarratedRun): string[] {
   const events = [...drawing.querySelectorAll(".line .event")];
@@ -135,7 +138,10 @@ function trimLeading({ left, right, top, bottom, height }: DOMRect): Edges {
   return { left, right, top: top + height * 0.1, bottom: bottom - height * 0.1 };
 }
 
-/** A line or path as straight segments on the screen. The browser's `getPointAtLength` would take minutes for all diagrams. */
+/**
+ * A line or path as straight segments on the screen. The browser's `getPointAtLength` would take minutes for all
+ * diagrams.
+ */
 function traceOutline(shape: SVGGraphicsElement): (readonly [Point, Point])[] {
   const [x1, y1, x2, y2] = ["x1", "y1", "x2", "y2"].map((name) => shape.getAttribute(name));
   const data = shape.getAttribute("d") ?? `M${x1} ${y1}L${x2} ${y2}`;

@@ -1,4 +1,7 @@
-/** In every picture of every lesson, and on its board, no arrow crosses text, no text overlaps another, and no label is cut. */
+/**
+ * In every picture of every lesson, and on its board, no arrow crosses text, no text overlaps another, and no label is
+ * cut.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { toSvg } from "@workbook/diagram";

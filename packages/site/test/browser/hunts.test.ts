@@ -36,7 +36,9 @@ async function expectAccessible(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Lets the test hold back the page's requests for a replay, or make the worker fail on the next one. Runs in the page. */
+/**
+ * Lets the test hold back the page's requests for a replay, or make the worker fail on the next one. Runs in the page.
+ */
 function interceptReplays(): void {
   const post = MessagePort.prototype.postMessage;
   const held: (() => void)[] = [];
@@ -59,7 +61,10 @@ async function setReplays(page: Page, mode: "hold" | "fail" | "release"): Promis
   }, mode);
 }
 
-/** Stores a grade of exercise 01 behind the page's back. The event is what the browser sends after another tab's write, or after Back. */
+/**
+ * Stores a grade of exercise 01 behind the page's back. The event is what the browser sends after another tab's write,
+ * or after Back.
+ */
 async function storeGrade(page: Page, status: "passed" | "failed", event: "storage" | "pageshow"): Promise<void> {
   const grade = JSON.stringify({ judged: [["agreement", { record: { status, points: 0, outOf: 10 } }]], ended: true });
   await page.evaluate((text) => localStorage.setItem("workbook:/:01-two-phase-commit:grade", text), grade);

@@ -1,4 +1,7 @@
-/** On a laptop's screen, every step of every lesson has its button in view, and its run whole or at least its marked events. */
+/**
+ * On a laptop's screen, every step of every lesson has its button in view, and its run whole or at least its marked
+ * events.
+ */
 import type { NarratedRun } from "@workbook/diagram/board";
 import { exerciseIds } from "@workbook/grading";
 import { root } from "@workbook/workbook";

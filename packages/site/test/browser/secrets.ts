@@ -20,7 +20,10 @@ export async function withReviewPage(act: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Of each exercise: the first comments of its reference's files that its starter does not have, a hidden requirement, and a sentence of its questions and of its notes. */
+/**
+ * Of each exercise: the first comments of its reference's files that its starter does not have, a hidden requirement,
+ * and a sentence of its questions and of its notes.
+ */
 export function secretsOf(): string[] {
   return [pageText, ...exerciseIds(root).flatMap(secretsOfExercise)];
 }

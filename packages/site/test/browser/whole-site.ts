@@ -12,7 +12,10 @@ export interface Visit {
   readonly site: ServedSite;
 }
 
-/** All test files share one process, so the first one builds for all. With `SKIP_BUILD=1`, they test what `npm run docs` last built. */
+/**
+ * All test files share one process, so the first one builds for all. With `SKIP_BUILD=1`, they test what `npm run docs`
+ * last built.
+ */
 let built = process.env["SKIP_BUILD"] ? Promise.resolve() : undefined;
 
 /** Serves the site and starts a browser before the tests of a file, and ends both after them. */

@@ -1,5 +1,6 @@
 /**
- * A reader loses nothing when the page is loaded again in the middle of a grade, or when the site gets a new version meanwhile.
+ * A reader loses nothing when the page is loaded again in the middle of a grade, or when the site gets a new version
+ * meanwhile.
  *
  * @module-tag release
  */

@@ -1,6 +1,7 @@
 /**
- * Each reference gets all points on the lesson's page, with the command line's report. Some references take minutes, so they are graded only
- * on demand: `EXERCISES=all npx vitest run --project browser workbench-references`, or `EXERCISES="05 15"` for some of them.
+ * Each reference gets all points on the lesson's page, with the command line's report. Some references take minutes, so
+ * they are graded only on demand: `EXERCISES=all npx vitest run --project browser workbench-references`, or
+ * `EXERCISES="05 15"` for some of them.
  *
  * @module-tag release
  */

@@ -1,4 +1,7 @@
-/** A reader goes through a lesson step by step: a pass looks like one, each part has a URL, and the panes can be resized. */
+/**
+ * A reader goes through a lesson step by step: a pass looks like one, each part has a URL, and the panes can be
+ * resized.
+ */
 import type { Browser, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import type { ServedSite } from "../../src/testing/built-site.ts";

@@ -1,6 +1,6 @@
 /**
- * Runs in a browser's worker: explores a cluster with a mistake in it, replays the counterexample from its choices, and finds
- * the mistake once more by simulation.
+ * Runs in a browser's worker: explores a cluster with a mistake in it, replays the counterexample from its choices, and
+ * finds the mistake once more by simulation.
  */
 import { explore } from "@workbook/explorer";
 import { inProcessExecutor, macrotaskEnvironment, playback, sourceOf } from "@workbook/harness";

@@ -1,6 +1,6 @@
 /**
- * Long histories for benchmarking the consistency checkers. They are correct by construction: operations overlap in time, but take effect
- * one at a time.
+ * Long histories for benchmarking the consistency checkers. They are correct by construction: operations overlap in
+ * time, but take effect one at a time.
  */
 import {
   checkIsolation,

@@ -1,4 +1,7 @@
-/** `npm run bench`: benchmarks the engines or, depending on the options, grading, the class commands, or the explorer against Spin. */
+/**
+ * `npm run bench`: benchmarks the engines or, depending on the options, grading, the class commands, or the explorer
+ * against Spin.
+ */
 import { parseArgs } from "node:util";
 import { exitOnInterrupt } from "../cli/interrupt.ts";
 import { reportError } from "../cli/run-command.ts";

@@ -86,7 +86,8 @@ interface Times {
 /** A lesson's page with the reference in its workbench. */
 interface GradingPage {
   /**
-   * Loads the page, opens the workbench, presses Grade, and waits for the last verdict. Returns the time from the press.
+   * Loads the page, opens the workbench, presses Grade, and waits for the last verdict. Returns the time from the
+   * press.
    * @throws Error when the reference does not get all points
    */
   grade(): Promise<Times>;

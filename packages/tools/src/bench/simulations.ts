@@ -59,7 +59,10 @@ const styles: Readonly<Record<"handlers" | "async", Cluster["nodes"]>> = {
   async: { a: (ctx) => new Caller(ctx, "b"), b: (ctx) => new Caller(ctx, "a") },
 };
 
-/** Simulates runs of equal length. The simulator repeats the last one to check for nondeterminism, so its events count twice. */
+/**
+ * Simulates runs of equal length. The simulator repeats the last one to check for nondeterminism, so its events count
+ * twice.
+ */
 export async function simulateEvents(style: keyof typeof styles, runs: number, events: number): Promise<Counts> {
   const cluster = defineCluster(style, () => ({ nodes: styles[style], inFlightCap: 10 }))({});
   const { coverage } = await simulate(cluster, {

@@ -79,7 +79,9 @@ interface SpinSearch {
   readonly processorSeconds: number;
 }
 
-/** The fastest options for a complete search, breadth first: no partial-order reduction, which would leave out states. */
+/**
+ * The fastest options for a complete search, breadth first: no partial-order reduction, which would leave out states.
+ */
 const options = ["-O3", "-march=native", "-DSAFETY", "-DNOREDUCE", "-DBFS"];
 
 /**
@@ -118,7 +120,10 @@ async function runIn(folder: string, ...args: readonly string[]): Promise<TimedR
 /** The model keeps a bit for each manager in one integer. */
 const maxManagers = 30;
 
-/** TwoPhase in Promela, with the same states and steps as the explorer's specification: each option of the loop is one action. [GL06] */
+/**
+ * TwoPhase in Promela, with the same states and steps as the explorer's specification: each option of the loop is one
+ * action. [GL06]
+ */
 function twoPhaseInPromela(managers: number): string {
   if (managers > maxManagers)
     throw new Error(`the model supports at most ${maxManagers} managers, but got ${managers}`);

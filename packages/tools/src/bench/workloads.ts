@@ -1,4 +1,7 @@
-/** The workloads of the benchmark: published specifications, the course's own protocols with crashes, and long simulations. */
+/**
+ * The workloads of the benchmark: published specifications, the course's own protocols with crashes, and long
+ * simulations.
+ */
 import { explore } from "@workbook/explorer";
 import { paxosCommit } from "@workbook/explorer/oracle/paxos-commit";
 import { type SpecificationOptions, searchSpecification } from "@workbook/explorer/oracle/search-specification";

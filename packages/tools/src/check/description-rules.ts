@@ -1,4 +1,6 @@
-/** The rule on `exercise.json` and `hints.json`: what they name exists, and agrees with the lesson and the requirements. */
+/**
+ * The rule on `exercise.json` and `hints.json`: what they name exists, and agrees with the lesson and the requirements.
+ */
 import { type Exercise, exerciseIds, type Hint, readExercise, readHints } from "@workbook/grading";
 import { readRules } from "@workbook/grading/course";
 import { InvalidFileError, JsonLines, type JsonPath } from "@workbook/harness/json-file";
@@ -56,7 +58,10 @@ export function findUnknownRules(root: string, id: string, rules: readonly numbe
     .map((rule) => `rule ${rule}, which README.md doesn't have${offer(numbers)}`);
 }
 
-/** Each requirement belongs to exactly one step, each step has a visible requirement and a heading, and each rule has an anchor. */
+/**
+ * Each requirement belongs to exactly one step, each step has a visible requirement and a heading, and each rule has an
+ * anchor.
+ */
 function checkSteps(project: Project, { id, steps }: Exercise): Problem[] {
   if (!steps) return [];
   const visibleIds = findRequirementIds(project, `exercises/${id}/test/`);
@@ -96,7 +101,10 @@ function checkSteps(project: Project, { id, steps }: Exercise): Problem[] {
   return problems;
 }
 
-/** The rules, hints, steps and requirements that the citation table names exist, and a row's hints belong to each of its rules. */
+/**
+ * The rules, hints, steps and requirements that the citation table names exist, and a row's hints belong to each of its
+ * rules.
+ */
 function checkCitations(root: string, { id, citations = [], steps = [] }: Exercise): Problem[] {
   const allHints = tryRead(() => readHints(root, id));
   const allIds = steps.flatMap(({ requirements }) => Object.keys(requirements));

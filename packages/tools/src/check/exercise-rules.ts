@@ -1,4 +1,7 @@
-/** House rules on exercises: their requirements, hints, mutants and questions agree, and a strict exercise has all of them. */
+/**
+ * House rules on exercises: their requirements, hints, mutants and questions agree, and a strict exercise has all of
+ * them.
+ */
 import { exerciseIds, type RequirementRecord, readExercise, readHints, readMutants } from "@workbook/grading";
 import { readQuestions } from "@workbook/grading/course";
 import type { CheckResult } from "@workbook/grading/run";
@@ -184,7 +187,8 @@ function findUnmatchedQuestions(project: Project, id: string): Finding[] {
 }
 
 /**
- * Checks each exercise's points and requirement ids, using the reference solution's grade, which covers every requirement.
+ * Checks each exercise's points and requirement ids, using the reference solution's grade, which covers every
+ * requirement.
  *
  * @param needs100 whether an exercise's points must add up to 100
  */

@@ -76,7 +76,9 @@ async function checkGeneratedParts(exercises: Exercises, tally: Tally): Promise<
   for (const id of otherIds) await testGrader(id, tally);
 }
 
-/** `npm test` tests the graders of the course's own exercises, which takes long. An instructor needs only this command. */
+/**
+ * `npm test` tests the graders of the course's own exercises, which takes long. An instructor needs only this command.
+ */
 async function testGrader(id: string, tally: Tally): Promise<void> {
   print(`\nThe grader of ${id}`);
   const { results, records } = await runStage(root, id, "prove");
@@ -86,7 +88,10 @@ async function testGrader(id: string, tally: Tally): Promise<void> {
     tally.add(...(await runStage(root, id, stage)).results);
 }
 
-/** Regenerates the lessons, reusing cached grades and running no self-test, so that it is fast enough to run after each edit. */
+/**
+ * Regenerates the lessons, reusing cached grades and running no self-test, so that it is fast enough to run after each
+ * edit.
+ */
 async function write(exercises: Exercises): Promise<void> {
   const script = buildPageScript(root);
   const isStale = readFileSync(join(root, pageScript), "utf8") !== script;

@@ -46,7 +46,10 @@ function parseFirstColumn(text: string): string[] {
   return [...text.matchAll(/^\|([^|]+)\|/gm)].flatMap(([, cell]) => cell!.split(",").map((name) => name.trim()));
 }
 
-/** Workspaces whose dependencies learners don't need. Learners do run exercise 15's report from `tools`, but it needs none of them. */
+/**
+ * Workspaces whose dependencies learners don't need. Learners do run exercise 15's report from `tools`, but it needs
+ * none of them.
+ */
 const notForLearners = ["classroom", "intake", "site", "tools"].map((name) => `packages/${name}/package.json`);
 /** Packages that only a git clone needs, because an installed course comes with its site prebuilt. */
 const notInstalled = ["vitepress"];

@@ -92,7 +92,10 @@ export class Project {
   }
 }
 
-/** The files that git tracks or would add. A learner's edition isn't a git clone, so there this lists all files that aren't generated. */
+/**
+ * The files that git tracks or would add. A learner's edition isn't a git clone, so there this lists all files that
+ * aren't generated.
+ */
 function listFiles(root: string): string[] {
   if (!existsSync(join(root, ".git"))) return walk(root, "");
   const args = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];

@@ -1,6 +1,7 @@
 /**
- * Type-checks all workspaces, and the mutants, variants and checkpoints. Workspaces import each other's sources, so a `tsc` for each would
- * check the same files many times. Those with the same compiler options are therefore checked as one program.
+ * Type-checks all workspaces, and the mutants, variants and checkpoints. Workspaces import each other's sources, so a
+ * `tsc` for each would check the same files many times. Those with the same compiler options are therefore checked as
+ * one program.
  */
 
 import { spawn } from "node:child_process";
@@ -60,7 +61,10 @@ export async function checkTypes(
 /** Where the patched references of a solution are written, because the compiler reads only files. */
 const patchedFolder = join(".workbook", "mutants");
 
-/** Applies each patch of a solution to its own copy of the reference, and writes its checkpoints. Returns the errors in the patches. */
+/**
+ * Applies each patch of a solution to its own copy of the reference, and writes its checkpoints. Returns the errors in
+ * the patches.
+ */
 function writePatchedReferences(root: string, workspace: string): string[] {
   const solution = join(root, workspace);
   const folder = join(root, workspace, patchedFolder);

@@ -52,7 +52,8 @@ export async function checkCheckpoints(root: string, id: string, onlyStep?: numb
 /** What is wrong with a step, one sentence each. */
 export function findStepProblems({ step, promises, size, before, after }: StepEvidence): string[] {
   const promisingStep = (id: string) => promises.findIndex((ids) => ids.includes(id)) + 1 || promises.length;
-  // A hidden requirement of a later step may pass by accident, but what a learner has seen turn green has to stay green.
+  // A hidden requirement of a later step may pass by accident, but what a learner has seen turn green has to stay
+  // green.
   const wasGreen = (id: string) =>
     before.some((record) => record.id === id && record.status === "passed" && record.visibility !== "hidden");
   const unpassed = after.records.filter(({ status }) => status !== "passed");

@@ -5,7 +5,10 @@ import type { Command } from "commander";
 import { exitOnInterrupt } from "./interrupt.ts";
 import { clearProgress } from "./terminal.ts";
 
-/** Parses `process.argv` and runs the command. `usesWork` says whether it needs the learner's `src/` folders to be up to date. */
+/**
+ * Parses `process.argv` and runs the command. `usesWork` says whether it needs the learner's `src/` folders to be up to
+ * date.
+ */
 export async function runCommand(command: Command, { usesWork = true } = {}): Promise<void> {
   exitOnInterrupt();
   try {

@@ -28,7 +28,10 @@ export class Grades {
     return [...new Set([...this.requests.values()].map(({ exercise }) => exercise))].sort();
   }
 
-  /** Adds existing grades. Mutants must have been graded in their declared settings, and other targets in full. Partial grades are ignored. */
+  /**
+   * Adds existing grades. Mutants must have been graded in their declared settings, and other targets in full. Partial
+   * grades are ignored.
+   */
   add(records: readonly RequirementRecord[]): void {
     const completeGroups = [...groupByTarget(records)].filter(([, group]) => group.every(({ partial }) => !partial));
     for (const [key, group] of completeGroups)

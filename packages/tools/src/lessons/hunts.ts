@@ -70,7 +70,10 @@ export async function checkHunts(root: string, exercises?: readonly string[]): P
   return results;
 }
 
-/** Searches for the runs that are missing or no longer fail, and measures all. Returns a result for each file that was written. */
+/**
+ * Searches for the runs that are missing or no longer fail, and measures all. Returns a result for each file that was
+ * written.
+ */
 export async function writeHunts(root: string, exercises?: readonly string[]): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
   for (const exercise of withSolutions(root, exercises)) {
@@ -193,7 +196,10 @@ class HuntPlayer {
     return { run, faults, guarantee, measured };
   }
 
-  /** Truncates the run at the move that makes its goal unreachable. The board reports the loss there, and plays the rest. */
+  /**
+   * Truncates the run at the move that makes its goal unreachable. The board reports the loss there, and plays the
+   * rest.
+   */
   async truncateAtLoss(hunt: KeptHunt): Promise<KeptHunt> {
     const token = decodeToken(hunt.run);
     let { run } = hunt;

@@ -1,4 +1,7 @@
-/** Checks an exercise's label table against the runs of its self-test: it must cover them, and name only fields that exist. */
+/**
+ * Checks an exercise's label table against the runs of its self-test: it must cover them, and name only fields that
+ * exist.
+ */
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

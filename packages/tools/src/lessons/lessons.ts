@@ -12,7 +12,10 @@ import { Grades, type OnProgress } from "./grades.ts";
 import { type Drift, type GeneratedPage, Page } from "./page.ts";
 
 export interface LessonOptions {
-  /** Exercise ids; all by default. Markers in README.md and docs are included unless they need grades of other exercises. */
+  /**
+   * Exercise ids; all by default. Markers in README.md and docs are included unless they need grades of other
+   * exercises.
+   */
   readonly exercises?: readonly string[] | undefined;
   /** Supplies existing grades, in the form that `Grades.add` takes. Missing ones are computed. */
   readonly grade?: (exercises: readonly string[]) => Promise<readonly RequirementRecord[]>;
@@ -31,7 +34,10 @@ export async function checkLessons(root: string, options: LessonOptions = {}): P
   return [...results, ...unusedPictures];
 }
 
-/** Rewrites what is out of date. Returns a result for each file that was written or removed, and for each page with a problem. */
+/**
+ * Rewrites what is out of date. Returns a result for each file that was written or removed, and for each page with a
+ * problem.
+ */
 export async function writeLessons(root: string, options: LessonOptions = {}): Promise<CheckResult[]> {
   const pages = (await generate(root, options)).map((page) => keepIfEdited(root, page));
   const outputs = pages.flatMap(({ path, text, files }) => [[path, text] as const, ...files]);

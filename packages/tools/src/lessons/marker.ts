@@ -1,6 +1,6 @@
 /**
- * Markers are pairs of HTML comments around generated text, such as `<!-- lines: PATH -->12<!-- /lines -->`. They are invisible when
- * rendered. Markers inside code are only examples, and are ignored.
+ * Markers are pairs of HTML comments around generated text, such as `<!-- lines: PATH -->12<!-- /lines -->`. They are
+ * invisible when rendered. Markers inside code are only examples, and are ignored.
  */
 import { maskCode } from "@workbook/course/internal/pages/markdown";
 

@@ -1,4 +1,7 @@
-/** Measures what a hunt is like to play, by replaying its shortest run, every wrong move from it, and seeded random games. */
+/**
+ * Measures what a hunt is like to play, by replaying its shortest run, every wrong move from it, and seeded random
+ * games.
+ */
 import { faultsOf, type KeptHunt, Position, parOf } from "@workbook/adversary";
 import { huntLimits, isCandidate } from "@workbook/adversary/internal";
 import { boardWith, listMoves, type PlayedCode, verdictInHunt } from "@workbook/adversary/play";
@@ -39,8 +42,8 @@ export async function findStaleMeasurement(code: PlayedCode, hunt: KeptHunt): Pr
 }
 
 /**
- * Whether a player would have won during a game. A check takes a search, so it is made only after the moves at which an offered hunt could
- * end, before each fault or repair, which could undo a win, and at the end.
+ * Whether a player would have won during a game. A check takes a search, so it is made only after the moves at which an
+ * offered hunt could end, before each fault or repair, which could undo a win, and at the end.
  */
 async function isWon(code: PlayedCode, hunt: KeptHunt, choices: Choices): Promise<boolean> {
   const token = decodeToken(hunt.run);

@@ -30,7 +30,10 @@ export interface GeneratedPage {
   /** Error messages, each with its line. */
   readonly problems: readonly string[];
   readonly markers: number;
-  /** The number of markers that were skipped, because they need solutions or the grades of exercises that weren't selected. */
+  /**
+   * The number of markers that were skipped, because they need solutions or the grades of exercises that weren't
+   * selected.
+   */
   readonly skipped: number;
 }
 

@@ -1,4 +1,6 @@
-/** Checks an exercise's table declarations against the runs of its self-test: every name in them must occur in a run. */
+/**
+ * Checks an exercise's table declarations against the runs of its self-test: every name in them must occur in a run.
+ */
 
 import { findClassName, parseFields } from "@workbook/diagram/internal";
 import type { Trace } from "@workbook/harness";

@@ -1,4 +1,7 @@
-/** Reads `what-if.json` beside a reference solution: questions on one change each, whose verdicts come from mutants and variants. */
+/**
+ * Reads `what-if.json` beside a reference solution: questions on one change each, whose verdicts come from mutants and
+ * variants.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -57,7 +60,10 @@ export function readWhatIfQuestions(root: string, id: string): WhatIfQuestion[] 
   return parseJsonFile(readFileSync(join(root, path), "utf8"), path, schema).questions;
 }
 
-/** The options in the order of their hashes, which is the same on every machine and says nothing about which one is right. */
+/**
+ * The options in the order of their hashes, which is the same on every machine and says nothing about which one is
+ * right.
+ */
 export function listOptions({ variant, right, wrong }: WhatIfQuestion): Option[] {
   const options = [
     { works: variant !== undefined, reason: right, isRight: true },

@@ -1,4 +1,7 @@
-/** Plots empirical cumulative distribution functions (CDFs) of durations as SVG, on a log scale, for light and dark themes. */
+/**
+ * Plots empirical cumulative distribution functions (CDFs) of durations as SVG, on a log scale, for light and dark
+ * themes.
+ */
 
 export interface CdfPlot {
   /** The text alternative. */

@@ -1,4 +1,7 @@
-/** `npm run report` in `exercises/15-checkout-saga`: simulates busy days on your checkout or the reference solution, and reports latencies. */
+/**
+ * `npm run report` in `exercises/15-checkout-saga`: simulates busy days on your checkout or the reference solution, and
+ * reports latencies.
+ */
 
 import { writeFileSync } from "node:fs";
 import { markdownTable } from "@workbook/course/internal/pages/markdown";

@@ -1,6 +1,7 @@
 /**
- * The report of `npm run postgres -- 02` on a buggy coordinator, for its notes: the crash points of the first transfer. The
- * databases are in memory, so that every machine can make the report. A test compares it with the report for PostgreSQL.
+ * The report of `npm run postgres -- 02` on a buggy coordinator, for its notes: the crash points of the first transfer.
+ * The databases are in memory, so that every machine can make the report. A test compares it with the report for
+ * PostgreSQL.
  */
 
 import { join } from "node:path";

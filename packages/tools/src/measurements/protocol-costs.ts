@@ -102,7 +102,8 @@ async function measureCosts(protocol: Protocol, votes: Vote[]): Promise<Cost> {
   const cluster = protocol({ votes });
   const playedRun = await playScript(cluster, "multiset", [{ do: "settle" }]);
   const cost = costOf(playedRun, hostsOf(Object.keys(cluster.nodes), "apart"));
-  // Only the two-phase coordinator has an `end` record. Real systems don't force it, so counting it would favor three-phase commit.
+  // Only the two-phase coordinator has an `end` record. Real systems don't force it, so counting it would favor
+  // three-phase commit.
   return { ...cost, forcedWrites: cost.forcedWrites - playedRun.observed.filter(isEndRecord).length };
 }
 

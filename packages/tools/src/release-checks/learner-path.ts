@@ -1,6 +1,6 @@
 /**
- * Works through the warm-up as a learner would, with what tends to differ on Windows and macOS. It runs on any system, but only in a
- * throwaway clone: `.ci/windows` runs it under Wine, and GitHub's workflow on the real systems.
+ * Works through the warm-up as a learner would, with what tends to differ on Windows and macOS. It runs on any system,
+ * but only in a throwaway clone: `.ci/windows` runs it under Wine, and GitHub's workflow on the real systems.
  */
 import assert from "node:assert/strict";
 import { exec, spawn } from "node:child_process";

@@ -1,4 +1,7 @@
-/** `npm run docs -- --instructor`: grades the mutants, has `classroom` render the review pages, and has `site` build them. */
+/**
+ * `npm run docs -- --instructor`: grades the mutants, has `classroom` render the review pages, and has `site` build
+ * them.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -1,4 +1,7 @@
-/** `npm run pictures`: regenerates the screenshots of the README and the instructors' manual, by running the real programs. */
+/**
+ * `npm run pictures`: regenerates the screenshots of the README and the instructors' manual, by running the real
+ * programs.
+ */
 
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

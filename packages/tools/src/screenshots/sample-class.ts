@@ -1,6 +1,6 @@
 /**
- * The fictional class in the manual's pictures. Its students fill in the starter of exercise 01 with code of their own, because
- * submissions made from the course's solutions would all be listed as copies.
+ * The fictional class in the manual's pictures. Its students fill in the starter of exercise 01 with code of their own,
+ * because submissions made from the course's solutions would all be listed as copies.
  */
 import { join } from "node:path";
 import { readSources } from "@workbook/grading/course";
@@ -47,7 +47,10 @@ const abortsInDoubt: Answers = {
   onTimer: `this.decision ??= "abort"; this.ctx.decide(this.decision);`,
 };
 
-/** Writes Canvas's downloads. Besides correct and buggy work, they have one late upload, one copy and one unreadable archive. */
+/**
+ * Writes Canvas's downloads. Besides correct and buggy work, they have one late upload, one copy and one unreadable
+ * archive.
+ */
 export async function writeSampleClass(root: string, folder: string, due: Date): Promise<void> {
   const starter = readSources(join(root, "exercises", task, "starter"));
   const solve = (coordinator: Answers, participant: Answers) => ({

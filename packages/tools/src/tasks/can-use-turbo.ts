@@ -5,7 +5,10 @@ import { findTsProjects, readWorkspaces } from "./workspaces.ts";
 
 export type RootTask = "build" | "lint" | "typecheck";
 
-/** If the `--` is missing, as it can be in PowerShell, npm turns these into variables. The site's build then recovers them. */
+/**
+ * If the `--` is missing, as it can be in PowerShell, npm turns these into variables. The site's build then recovers
+ * them.
+ */
 const buildOptions = ["base", "dev", "instructor", "repository", "serve", "url"];
 
 export function canUseTurbo(root: string, task: RootTask, args: readonly string[], env: NodeJS.ProcessEnv): boolean {

@@ -1,4 +1,6 @@
-/** The `typecheck` task of a solution. Its mutants, variants and checkpoints are patches, which `tsc` alone can't read. */
+/**
+ * The `typecheck` task of a solution. Its mutants, variants and checkpoints are patches, which `tsc` alone can't read.
+ */
 import { basename } from "node:path";
 import { findRoot } from "@workbook/grading";
 import { checkTypes } from "../check/type-check.ts";

@@ -1,4 +1,7 @@
-/** The `prove`, `prove-rest` and `prove-variants` tasks: one stage of the self-test of the solution in the current folder. */
+/**
+ * The `prove`, `prove-rest` and `prove-variants` tasks: one stage of the self-test of the solution in the current
+ * folder.
+ */
 import { basename } from "node:path";
 import { findRoot } from "@workbook/grading";
 import { Tally } from "../cli/tally.ts";

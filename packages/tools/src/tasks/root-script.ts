@@ -1,6 +1,6 @@
 /**
- * `npm run build`, `lint` and `typecheck`: run the turbo task of that name, or with arguments the tool itself. This file imports little, so
- * that the linter still starts when a package is broken.
+ * `npm run build`, `lint` and `typecheck`: run the turbo task of that name, or with arguments the tool itself. This
+ * file imports little, so that the linter still starts when a package is broken.
  */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -44,7 +44,10 @@ function prepareBuild(): void {
   process.env["SITE_CHECKOUT"] = `${git("rev-parse", "HEAD")}${git("config", "remote.origin.url")}`;
 }
 
-/** Runs a script in this process, so that it receives the signals. The query loads it anew, because `runSource` is running already. */
+/**
+ * Runs a script in this process, so that it receives the signals. The query loads it anew, because `runSource` is
+ * running already.
+ */
 async function runScript(script: string, ...args: string[]): Promise<void> {
   process.argv = [process.execPath, script, ...args];
   await import(`${pathToFileURL(script).href}?${task}`);

@@ -1,6 +1,7 @@
 /**
- * Workspaces import each other's sources, so each `typecheck` task would check the engine again. Instead, a task starts from the
- * `.tsbuildinfo` of the last one with the same tsconfig.json. To `tsc --incremental`, that is one project whose files have changed.
+ * Workspaces import each other's sources, so each `typecheck` task would check the engine again. Instead, a task starts
+ * from the `.tsbuildinfo` of the last one with the same tsconfig.json. To `tsc --incremental`, that is one project
+ * whose files have changed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";

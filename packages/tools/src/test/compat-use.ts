@@ -1,4 +1,7 @@
-/** Checks that the course's own runs need no `compat` file, which guess from a message's wording what a violation doesn't say as data. */
+/**
+ * Checks that the course's own runs need no `compat` file, which guess from a message's wording what a violation
+ * doesn't say as data.
+ */
 import type { RequirementRecord } from "@workbook/grading";
 import type { Trace } from "@workbook/harness";
 

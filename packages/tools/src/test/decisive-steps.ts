@@ -1,4 +1,7 @@
-/** Checks that a mutant's report shows its decisive step: the first one at which its effects differ from the reference's. */
+/**
+ * Checks that a mutant's report shows its decisive step: the first one at which its effects differ from the
+ * reference's.
+ */
 
 import { type Bundle, replayRun } from "@workbook/compiler";
 import { plainStarts, toText } from "@workbook/diagram";
@@ -24,8 +27,9 @@ export interface MutantReport {
 const width = 78;
 
 /**
- * Surveys the reports of the mutants among these records. Two kinds of runs need not have a decisive step, and don't count if they lack
- * one: a run of the course's own nodes, where an exercise asks for an answer or a schedule, and the sample run for a goal that no run reaches.
+ * Surveys the reports of the mutants among these records. Two kinds of runs need not have a decisive step, and don't
+ * count if they lack one: a run of the course's own nodes, where an exercise asks for an answer or a schedule, and the
+ * sample run for a goal that no run reaches.
  */
 export async function surveyReports(root: string, records: readonly RequirementRecord[]): Promise<MutantReport[]> {
   const references = new Map<string, Bundle>();

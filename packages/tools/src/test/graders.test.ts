@@ -1,4 +1,7 @@
-/** The graders' self-tests in full, and the lessons, which reuse their grades. Grading happens in child processes, so concurrent tests run in parallel. */
+/**
+ * The graders' self-tests in full, and the lessons, which reuse their grades. Grading happens in child processes, so
+ * concurrent tests run in parallel.
+ */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

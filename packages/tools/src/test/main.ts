@@ -1,6 +1,7 @@
 /**
- * `npm test`: translates its arguments into Vitest projects and a tag filter. It tests the workbook itself, whatever is in `src/`; given an
- * exercise number without `--full`, it runs that exercise's requirements against the learner's code instead.
+ * `npm test`: translates its arguments into Vitest projects and a tag filter. It tests the workbook itself, whatever is
+ * in `src/`; given an exercise number without `--full`, it runs that exercise's requirements against the learner's code
+ * instead.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync } from "node:fs";
@@ -70,7 +71,10 @@ async function test(names: string[], { full, part }: Options): Promise<void> {
   print(`That tested the workbook itself, not your code in src/. ${ownCodeHint}`);
 }
 
-/** A full run starts hundreds of processes, which compile the same mutants and, from Node.js 22 on, can reuse each other's bytecode. */
+/**
+ * A full run starts hundreds of processes, which compile the same mutants and, from Node.js 22 on, can reuse each
+ * other's bytecode.
+ */
 function shareCompiledCode(): void {
   process.env["WORKBOOK_TEST_BUNDLES"] = mkdtempSync(join(tmpdir(), "bundles-"));
   process.env["NODE_COMPILE_CACHE"] ??= join(tmpdir(), "bytecode");

@@ -30,8 +30,8 @@ export function hasUnitTests(root: string, folder: string): boolean {
 }
 
 /**
- * The projects that a Vitest command line asks for, by `--project` or by a path below `packages`. So a bare `npx vitest` runs only the
- * exercises, and the slow projects run only when they are named.
+ * The projects that a Vitest command line asks for, by `--project` or by a path below `packages`. So a bare
+ * `npx vitest` runs only the exercises, and the slow projects run only when they are named.
  */
 export function requestedProjects(root: string, argv = process.argv.slice(2)): Project[] {
   const args = argv.map((arg) =>
@@ -56,8 +56,8 @@ export function unitTestProjects(root: string): Project[] {
 }
 
 /**
- * The fast tests of all packages as one project, so that the modules they share are loaded once. Slow files are excluded by name, because
- * Vitest's tag filter would still import them.
+ * The fast tests of all packages as one project, so that the modules they share are loaded once. Slow files are
+ * excluded by name, because Vitest's tag filter would still import them.
  */
 export function quickProject(root: string): Project {
   const folders = findTestedFolders(root);
@@ -66,7 +66,10 @@ export function quickProject(root: string): Project {
   return defineProject(root, "quick", ".", include, [`${browserFolder}/**`, ...slowFiles]);
 }
 
-/** The packages that have tests with the tag `release`, each with only those files. `npm run first-use` runs the packed checker. */
+/**
+ * The packages that have tests with the tag `release`, each with only those files. `npm run first-use` runs the packed
+ * checker.
+ */
 export function releaseProjects(root: string): Project[] {
   return findTestedFolders(root).flatMap((folder) => {
     const files = findTests(root, folder, /@module-tag release\b|tags: "release"/)

@@ -1,6 +1,6 @@
 /**
- * The stages of a grader's self-test. A stage that passed is cached under turbo's hash of its inputs, so that `npm test`, `npm run check`
- * and the review pages share their grades.
+ * The stages of a grader's self-test. A stage that passed is cached under turbo's hash of its inputs, so that
+ * `npm test`, `npm run check` and the review pages share their grades.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -70,7 +70,9 @@ export async function runFirstStages(root: string, ids: readonly string[], onRec
 
 let tasks: readonly { task: string; directory: string; hash: string }[] | undefined;
 
-/** Looks a stage up in the cache. Without a solution, as in a learner's edition, there is no task and therefore no hash. */
+/**
+ * Looks a stage up in the cache. Without a solution, as in a learner's edition, there is no task and therefore no hash.
+ */
 export function readCachedStage(root: string, id: string, stage: Stage) {
   const file = join(root, ".turbo", "self-tests", `${id}.${stage}.json`);
   if (!existsSync(join(root, "solutions", id))) return { file };

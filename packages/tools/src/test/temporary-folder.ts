@@ -1,6 +1,6 @@
 /**
- * Global setup: redirects the temporary files of all tests into one folder, which is removed afterwards. It also holds the `src/` folders
- * and the `.workbook` that tests see in place of the learner's.
+ * Global setup: redirects the temporary files of all tests into one folder, which is removed afterwards. It also holds
+ * the `src/` folders and the `.workbook` that tests see in place of the learner's.
  */
 import { chmodSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,8 @@ export default function setup(): () => void {
   // Each project calls this. Nested folders would make paths too long for a Unix socket.
   if (/tests-\w{6}$/.test(process.env[variable] ?? "")) return () => {};
   const previousValue = process.env[variable];
-  // Tests compare paths, and the system's own is a link on macOS, and may have a short name such as `RUNNER~1` on Windows.
+  // Tests compare paths, and the system's own is a link on macOS, and may have a short name such as `RUNNER~1` on
+  // Windows.
   const folder = mkdtempSync(join(realpathSync.native(tmpdir()), "tests-"));
   // When root starts PostgreSQL, it runs under another account.
   chmodSync(folder, 0o711);

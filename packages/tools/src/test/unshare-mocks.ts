@@ -1,6 +1,6 @@
 /**
- * Runs before each test file. Files share the modules that their process has loaded, and a module keeps the mocks that it was loaded
- * with. So a file that mocks a module gets modules of its own, and leaves none behind.
+ * Runs before each test file. Files share the modules that their process has loaded, and a module keeps the mocks that
+ * it was loaded with. So a file that mocks a module gets modules of its own, and leaves none behind.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, vi } from "vitest";

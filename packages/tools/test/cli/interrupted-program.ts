@@ -1,6 +1,6 @@
 /**
- * A command that is interrupted: its child runs the shell script in the argument or, without one, the command signals itself. Another SIGINT
- * arrives while it cleans up.
+ * A command that is interrupted: its child runs the shell script in the argument or, without one, the command signals
+ * itself. Another SIGINT arrives while it cleans up.
  */
 import { spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";

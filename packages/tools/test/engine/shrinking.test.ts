@@ -18,7 +18,9 @@ interface Case {
   readonly swarm: Partial<Swarm>;
 }
 
-/** The failing runs that simulations find with these seeds, and those of them that stay much longer than a shortest one. */
+/**
+ * The failing runs that simulations find with these seeds, and those of them that stay much longer than a shortest one.
+ */
 async function lengths({ mutant, votes, always, swarm }: Case, seeds: readonly number[]) {
   const { cluster, executor } = await openTarget({
     exercise: "01-two-phase-commit",

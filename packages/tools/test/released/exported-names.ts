@@ -1,4 +1,7 @@
-/** The names that a package's entry point exports, read from its syntax. The type check makes sure that each of them exists. */
+/**
+ * The names that a package's entry point exports, read from its syntax. The type check makes sure that each of them
+ * exists.
+ */
 import { createRequire } from "node:module";
 import { posix } from "node:path";
 import type TypeScript from "typescript";

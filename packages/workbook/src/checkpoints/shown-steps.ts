@@ -6,7 +6,10 @@ import type { RequirementRecord, Target } from "@workbook/grading";
 import { gradeText } from "../grade-text.ts";
 import { root } from "../installation.ts";
 
-/** The number of the first step that each front end names, or `undefined` if it names none. The learner's progress stays as it is. */
+/**
+ * The number of the first step that each front end names, or `undefined` if it names none. The learner's progress stays
+ * as it is.
+ */
 export function findShownSteps(
   exercise: string,
   records: readonly RequirementRecord[],

@@ -36,8 +36,8 @@ function readCompilerSpec(): string {
 }
 
 /**
- * Installs the compiler in a learner's folder on first use, and returns the path of `tsc`. Few learners need it, and it is a fifth of the
- * size of the whole course.
+ * Installs the compiler in a learner's folder on first use, and returns the path of `tsc`. Few learners need it, and it
+ * is a fifth of the size of the whole course.
  */
 export async function ensureCompiler(learnerFolder: string, compilerSpec: string): Promise<string> {
   // In its own folder, it survives reinstalling the course.

@@ -1,4 +1,6 @@
-/** `handout`: writes the course without solutions, hidden requirements and history to a folder that can be given away. */
+/**
+ * `handout`: writes the course without solutions, hidden requirements and history to a folder that can be given away.
+ */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";

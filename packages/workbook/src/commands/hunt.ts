@@ -1,4 +1,7 @@
-/** `hunt`: a game with a buggy implementation. The learner plays the network until a property is violated, then names the buggy line. */
+/**
+ * `hunt`: a game with a buggy implementation. The learner plays the network until a property is violated, then names
+ * the buggy line.
+ */
 import { join, relative } from "node:path";
 import { createInterface } from "node:readline";
 import {
@@ -102,7 +105,10 @@ function isFinished({ exercise, number }: HuntId): boolean {
   return number in (progressOf(readProgress(root), exercise).hunts ?? {});
 }
 
-/** The first unfinished hunt that an exercise offers. An exercise that offers none can still be named, and then all its hunts count. */
+/**
+ * The first unfinished hunt that an exercise offers. An exercise that offers none can still be named, and then all its
+ * hunts count.
+ */
 function findNextHunt(hunts: readonly SelectedHunt[]): SelectedHunt {
   const offered = hunts.filter(({ hunt }) => isOffered(hunt));
   const candidates = offered.length > 0 ? offered : hunts;
@@ -175,7 +181,9 @@ function describeProgress(exercise: string): string {
   return `You've finished ${finished} of this exercise's ${offered.length} hunts. Next hunt: npm run hunt -- ${shortName(root, exercise)}`;
 }
 
-/** A hunt's source files. They are close to the solution, so a learner who hasn't solved the exercise is asked first. */
+/**
+ * A hunt's source files. They are close to the solution, so a learner who hasn't solved the exercise is asked first.
+ */
 class HuntSource {
   private readonly warning: string;
   private readonly folder: string;

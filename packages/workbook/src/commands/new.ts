@@ -97,7 +97,10 @@ export function writeAllOrNone(folders: readonly string[], files: readonly File[
   }
 }
 
-/** Lists the exercise in the generated tables of the READMEs and the docs, which `npm run check` would otherwise find out of date. */
+/**
+ * Lists the exercise in the generated tables of the READMEs and the docs, which `npm run check` would otherwise find
+ * out of date.
+ */
 function updateCourseTables(): void {
   const docs = existsSync(join(root, "docs")) ? listNames(join(root, "docs")).map((name) => `docs/${name}`) : [];
   const pages = ["README.md", "exercises/README.md", ...docs].filter((path) => path.endsWith(".md"));

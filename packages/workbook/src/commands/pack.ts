@@ -98,7 +98,10 @@ function describeEdition(course: string, id: string): Edition {
   return withEditionFormat({ ...readRelease(root), requirements: hashVisibleRequirements(course, id), passed });
 }
 
-/** The path of the next archive, and the names of the earlier ones. The newest has the highest number, unless `--out` names a free file. */
+/**
+ * The path of the next archive, and the names of the earlier ones. The newest has the highest number, unless `--out`
+ * names a free file.
+ */
 function chooseArchive(id: string, out: string | undefined): { file: string; earlier: string } {
   const requestedPath = resolve(out ?? `${id}.zip`);
   const stem = requestedPath.replace(/\.zip$/, "");
@@ -112,7 +115,10 @@ function chooseArchive(id: string, out: string | undefined): { file: string; ear
   };
 }
 
-/** Writes the archive of an exercise's files, by path below its `src`, and of the learner's tests, by path below `test`. Never replaces a file. */
+/**
+ * Writes the archive of an exercise's files, by path below its `src`, and of the learner's tests, by path below `test`.
+ * Never replaces a file.
+ */
 export async function writeArchive(
   file: string,
   id: string,
@@ -120,8 +126,8 @@ export async function writeArchive(
   tests: ReadonlyMap<string, Buffer> = new Map(),
   edition?: Edition,
 ): Promise<void> {
-  // The timestamp identifies late submissions and the latest attempt. It is the time of packing, since nothing was handed in before that.
-  // Archives of the same work therefore differ, and the grader compares their contents.
+  // The timestamp identifies late submissions and the latest attempt. It is the time of packing, since nothing was
+  // handed in before that. Archives of the same work therefore differ, and the grader compares their contents.
   const mtime = new Date();
   const zip = new ZipFile();
   for (const [folder, files] of Object.entries({ src: work, test: tests }))

@@ -217,7 +217,10 @@ async function execute(token: Token, target: Target, debug: number | undefined):
   });
 }
 
-/** Applies the verdict to the trace. The recorded violation stays if there is no verdict, or if the same run violates the same property. */
+/**
+ * Applies the verdict to the trace. The recorded violation stays if there is no verdict, or if the same run violates
+ * the same property.
+ */
 function applyVerdict({ trace: { violation, ...run }, isSame }: ReplayResult, verdict: RunVerdict | undefined): Trace {
   if (verdict === "holds") return run;
 

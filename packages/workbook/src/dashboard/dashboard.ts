@@ -311,7 +311,10 @@ interface HintsOptions {
   readonly initialLevels: Readonly<Record<string, number>>;
 }
 
-/** The hints screen. Each hint reveals a question, then a direction, then the line itself, and each level shown is saved. */
+/**
+ * The hints screen. Each hint reveals a question, then a direction, then the line itself, and each level shown is
+ * saved.
+ */
 const hintsScreen = createPrompt<undefined, HintsOptions>(({ exercise, initialLevels }, done) => {
   const hints = readHints(root, exercise);
   const [cursor, setCursor] = useState(0);

@@ -1,8 +1,8 @@
 /**
  * Implementations that a learner's edition ships as black boxes: they run, but no learner reads them by accident.
  *
- * - Exercises 07 to 09 break and measure protocols that earlier exercises ask learners to write. These become one minified file with type
- *   declarations.
+ * - Exercises 07 to 09 break and measure protocols that earlier exercises ask learners to write. These become one
+ *   minified file with type declarations.
  * - Learners' tests run against correct and buggy implementations. These become one packed file per exercise.
  */
 

@@ -1,6 +1,6 @@
 /**
- * Adapts a Markdown page to the exercises of an edition. It regenerates the course's tables, drops the passages that need other exercises,
- * and turns links to missing files into plain text.
+ * Adapts a Markdown page to the exercises of an edition. It regenerates the course's tables, drops the passages that
+ * need other exercises, and turns links to missing files into plain text.
  */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -12,7 +12,10 @@ export interface EditionContents {
   /** The clone that the edition is made from. */
   readonly root: string;
   readonly ids: readonly string[];
-  /** The exercises whose bugs an edition may describe, if visible requirements catch them. The full course describes all. */
+  /**
+   * The exercises whose bugs an edition may describe, if visible requirements catch them. The full course describes
+   * all.
+   */
   readonly disclosedIds?: readonly string[];
   /** The edition's files, by path from its root. */
   readonly paths: ReadonlySet<string>;
@@ -20,7 +23,10 @@ export interface EditionContents {
 
 export interface AdaptedPage {
   readonly text: string;
-  /** The pictures that the page borrows from exercises that are left out: their paths in the clone, by path in the edition. */
+  /**
+   * The pictures that the page borrows from exercises that are left out: their paths in the clone, by path in the
+   * edition.
+   */
   readonly pictures: ReadonlyMap<string, string>;
 }
 
@@ -30,7 +36,9 @@ export function adaptPage(page: string, text: string, edition: EditionContents):
   return repairLinks(page, isLesson ? redirectToInstructor(dropCheckpointOffers(passages)) : passages, edition);
 }
 
-/** The paragraph in which a step that repeats an earlier exercise offers its checkpoint. An edition has no checkpoints. */
+/**
+ * The paragraph in which a step that repeats an earlier exercise offers its checkpoint. An edition has no checkpoints.
+ */
 const checkpointOffer = /^To take its finished code, run `[^`\n]+`\.\n\n/gm;
 
 function dropCheckpointOffers(text: string): string {
@@ -103,7 +111,10 @@ function decodePath(path: string): string {
   return path.replaceAll(/(%[0-9a-f]{2})+/gi, (bytes) => Buffer.from(bytes.replaceAll("%", ""), "hex").toString());
 }
 
-/** Like `replaceAll`, but it matches only outside code. `replace` gets the original text of a match, and the groups with their code masked. */
+/**
+ * Like `replaceAll`, but it matches only outside code. `replace` gets the original text of a match, and the groups with
+ * their code masked.
+ */
 function replaceInProse(
   text: string,
   pattern: RegExp,

@@ -14,7 +14,10 @@ requirements are worth, but only your instructor can run them. They check nothin
 
 const selfTestLine = "npm test        # tests the workbook itself, not your code\n";
 
-/** The first sentence's topics, and the exercises that teach them. A `<!-- with -->` comment would clutter the README's first screen. */
+/**
+ * The first sentence's topics, and the exercises that teach them. A `<!-- with -->` comment would clutter the README's
+ * first screen.
+ */
 const topics = {
   text: "two-phase commit, sagas, snapshot isolation, Paxos Commit and more",
   numbers: ["01", "04", "10", "16"],

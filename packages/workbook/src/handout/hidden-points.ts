@@ -1,10 +1,16 @@
-/** Records in a learner's edition what each exercise's hidden requirements are worth, since the edition doesn't have them. */
+/**
+ * Records in a learner's edition what each exercise's hidden requirements are worth, since the edition doesn't have
+ * them.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { outlineTest } from "@workbook/compiler";
 import { hiddenFiles } from "@workbook/grading/run";
 
-/** Each `exercise.json` with its `hiddenPoints`, by path. An exercise that computes some of these points is left as it is. */
+/**
+ * Each `exercise.json` with its `hiddenPoints`, by path. An exercise that computes some of these points is left as it
+ * is.
+ */
 export function addHiddenPoints(root: string, ids: readonly string[]): Record<string, string> {
   const files = ids.flatMap((id) => {
     const outlines = hiddenFiles(root, id).map((file) => outlineTest(readFileSync(file, "utf8")));

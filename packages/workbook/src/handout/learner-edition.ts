@@ -1,6 +1,6 @@
 /**
- * Selects the files of a learner's edition: everything except solutions, hidden requirements and instructor-only files. The edition is
- * generated from the one source, so nothing has to be kept in sync.
+ * Selects the files of a learner's edition: everything except solutions, hidden requirements and instructor-only files.
+ * The edition is generated from the one source, so nothing has to be kept in sync.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -12,7 +12,9 @@ import { instructorScripts, instructorsOnly, withoutHiddenPackages } from "./ins
 import { type LockedPackage, reachablePackages } from "./reachable-packages.ts";
 import type { EditionSettings } from "./selection.ts";
 
-/** Excluded paths. The packages' tests are among them, because they contain protocols that learners are asked to write. */
+/**
+ * Excluded paths. The packages' tests are among them, because they contain protocols that learners are asked to write.
+ */
 const excludedPaths = [
   /^solutions\//,
   // Created from the starter by the first command, so that unpacking an archive over a course overwrites no work.

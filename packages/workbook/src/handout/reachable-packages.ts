@@ -1,6 +1,6 @@
 /**
- * Prunes a lock file to the packages reachable from a workspace. npm installs no others, so with extra entries the lock file would never
- * match node_modules.
+ * Prunes a lock file to the packages reachable from a workspace. npm installs no others, so with extra entries the lock
+ * file would never match node_modules.
  */
 
 /** One package in `package-lock.json`. */
@@ -18,8 +18,8 @@ export interface LockedPackage {
 }
 
 /**
- * Leaves out packages that neither the root nor a workspace depends on. Packages that only optional ones depend on become optional: npm
- * does not install them on a platform that cannot use them.
+ * Leaves out packages that neither the root nor a workspace depends on. Packages that only optional ones depend on
+ * become optional: npm does not install them on a platform that cannot use them.
  */
 export function reachablePackages(packages: Readonly<Record<string, LockedPackage>>): Record<string, LockedPackage> {
   const reachablePaths = findReachable(packages, (entry) => ({

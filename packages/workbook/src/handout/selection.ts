@@ -67,7 +67,8 @@ function readSettings(edition: string): EditionSettings | undefined {
 }
 
 /**
- * Checks that the edition has every exercise whose code these exercises import, and the course every solution that they run.
+ * Checks that the edition has every exercise whose code these exercises import, and the course every solution that they
+ * run.
  * @throws Error when one is missing; the message names both
  */
 export function requireImports(root: string, ids: readonly string[]): void {

@@ -1,4 +1,7 @@
-/** Lists the files of a clone that an edition can take: those that Git tracks, and the parts of an exercise that it doesn't track yet. */
+/**
+ * Lists the files of a clone that an edition can take: those that Git tracks, and the parts of an exercise that it
+ * doesn't track yet.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isCourseFile } from "@workbook/course/internal/update/files";
@@ -9,7 +12,10 @@ import { isForLearners, listTrackedFiles } from "./learner-edition.ts";
 /** Paths relative to the root. */
 export interface SourceFiles {
   readonly files: readonly string[];
-  /** Untracked files that aren't clearly part of their exercise. They could be the instructor's notes, or a draft of the solution. */
+  /**
+   * Untracked files that aren't clearly part of their exercise. They could be the instructor's notes, or a draft of the
+   * solution.
+   */
   readonly skippedFiles: readonly string[];
 }
 

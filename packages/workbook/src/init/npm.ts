@@ -1,4 +1,6 @@
-/** Runs npm in a learner's folder, and vendors the course there as a tarball, because its source may disappear one day. */
+/**
+ * Runs npm in a learner's folder, and vendors the course there as a tarball, because its source may disappear one day.
+ */
 
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -73,8 +75,8 @@ export interface PackOptions extends FailureText {
 }
 
 /**
- * npm 12 fetches from a URL only if the command allows it. Older versions ignore these flags, with a warning at most, but need the equals
- * sign, or they would take the value for a package.
+ * npm 12 fetches from a URL only if the command allows it. Older versions ignore these flags, with a warning at most,
+ * but need the equals sign, or they would take the value for a package.
  */
 const allowUrlFlags = ["--allow-git=all", "--allow-remote=all"];
 
@@ -109,7 +111,9 @@ export async function packCourse(
   }
 }
 
-/** Adds a content hash to the name. npm wouldn't install a new build of the same version under a name that it has seen. */
+/**
+ * Adds a content hash to the name. npm wouldn't install a new build of the same version under a name that it has seen.
+ */
 function hashedName(file: string): string {
   const hash = createHash("sha256").update(readFileSync(file)).digest("hex");
   return basename(file).replace(/\.tgz$/, `-${hash.slice(0, 8)}.tgz`);

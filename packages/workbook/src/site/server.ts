@@ -34,14 +34,18 @@ export async function startSiteWithKey(): Promise<RunningSite> {
 
 /** @param usualPort the port at which the browser has the learner's work */
 function serve(port: number, usualPort: number): Promise<RunningSite> {
-  // The pages store work per course, and read the course's name from this cookie. Cookies are shared across ports, so its name has the port.
+  // The pages store work per course, and read the course's name from this cookie. Cookies are shared across ports, so
+  // its name has the port.
   const cookie = `workbook-${port}=${usualPort}/${encodeURIComponent(basename(learnerFolder))}; Path=/; Max-Age=31536000; SameSite=Strict`;
   return isInstalled
     ? serveBuiltSite(join(root, "docs", ".vitepress", "dist"), port, cookie)
     : serveSources(port, cookie);
 }
 
-/** Runs VitePress's dev server, with hot reloading. It restarts on the same port once it has generated the API reference. */
+/**
+ * Runs VitePress's dev server, with hot reloading. It restarts on the same port once it has generated the API
+ * reference.
+ */
 async function serveSources(port: number, cookie: string): Promise<RunningSite> {
   const restart = async () => {
     running = running.then((server) => server.close()).then(() => startDevServer(port, cookie, restart));

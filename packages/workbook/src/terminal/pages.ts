@@ -1,4 +1,7 @@
-/** The texts that the watch and the dashboard show when a key asks for them: a step of the lesson, a hint, and another command's output. */
+/**
+ * The texts that the watch and the dashboard show when a key asks for them: a step of the lesson, a hint, and another
+ * command's output.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

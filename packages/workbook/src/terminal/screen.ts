@@ -1,4 +1,7 @@
-/** A full-screen view on the terminal's alternate screen, as `less` has: it reads single keys, redraws after a resize, and scrolls. */
+/**
+ * A full-screen view on the terminal's alternate screen, as `less` has: it reads single keys, redraws after a resize,
+ * and scrolls.
+ */
 import { emitKeypressEvents, type Key } from "node:readline";
 import { stripVTControlCharacters } from "node:util";
 import { wrapAnsi } from "fast-wrap-ansi";

@@ -42,7 +42,10 @@ export async function loadVersion(from: string, target: string): Promise<Files> 
   return isPacked ? addUnpackedFiles(course, target) : course;
 }
 
-/** `npm pack` leaves out the lock file, tools and pages. Fills them in from the learner's folder, so that the update keeps them. */
+/**
+ * `npm pack` leaves out the lock file, tools and pages. Fills them in from the learner's folder, so that the update
+ * keeps them.
+ */
 function addUnpackedFiles(course: Files, target: string): Files {
   process.stderr.write("npm left package-lock.json out of this archive. After the update, run: npm install\n");
 

@@ -23,7 +23,8 @@ export interface RunningUi {
 /**
  * Starts the UI on a free port of this machine.
  *
- * @param runsOnDemand true to run nothing until the user opens an exercise or saves its code; otherwise all requirements run at once
+ * @param runsOnDemand true to run nothing until the user opens an exercise or saves its code; otherwise all
+ * requirements run at once
  */
 export function startUi(settings: GradeSettings, runsOnDemand: boolean): Promise<RunningUi> {
   return startOnFreePort(uiPorts, (port) => startUiAt(port, settings, runsOnDemand));
@@ -63,7 +64,10 @@ async function startUiAt(port: number, settings: GradeSettings, runsOnDemand: bo
   return { url, run, close: () => vitest.close() };
 }
 
-/** Lists all test files as skipped. Vitest's option `standalone` would do that too, but its page forgets all results on a reload. */
+/**
+ * Lists all test files as skipped. Vitest's option `standalone` would do that too, but its page forgets all results on
+ * a reload.
+ */
 async function listWithoutRunning(vitest: Vitest): Promise<void> {
   await vitest.standalone();
   const files = (await vitest.globTestSpecifications()).map(({ moduleId }) => moduleId);

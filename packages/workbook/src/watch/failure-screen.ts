@@ -1,4 +1,7 @@
-/** Lays out a failure for a window: its run, its verdict and its rule always, and the rest of the report as far as there's room. */
+/**
+ * Lays out a failure for a window: its run, its verdict and its rule always, and the rest of the report as far as
+ * there's room.
+ */
 import { CompactRun, type FittedRun } from "@workbook/diagram/compact";
 import { describeSetup } from "@workbook/diagram/internal";
 import type { RequirementRecord } from "@workbook/grading";

@@ -90,7 +90,9 @@ export class GradeView implements GradeListener {
     if (shown?.feedback.failure && isOwnWork(shown.target)) void this.checkTypes();
   }
 
-  /** Keeps what the grade has written to stderr, such as the output of a learner's own test, or why a file wasn't saved. */
+  /**
+   * Keeps what the grade has written to stderr, such as the output of a learner's own test, or why a file wasn't saved.
+   */
   addStderr(text: string): void {
     this.stderr += text;
     this.update();
@@ -189,7 +191,10 @@ export class GradeView implements GradeListener {
   }
 }
 
-/** What follows a watch's report: which results came from the cache, and the ending of an exercise that the learner has solved. */
+/**
+ * What follows a watch's report: which results came from the cache, and the ending of an exercise that the learner has
+ * solved.
+ */
 export function describeAfterword({ run, solved }: FinishedGrade): string {
   const { records, remembered = [] } = run;
   const which = remembered.length === records.length ? "all results" : remembered.join(", ");

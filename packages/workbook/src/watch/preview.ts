@@ -1,4 +1,7 @@
-/** What a watch remembers between saves, so that it can show a failing run before the earlier steps have been graded again. */
+/**
+ * What a watch remembers between saves, so that it can show a failing run before the earlier steps have been graded
+ * again.
+ */
 import { readFeedback, recallHistory } from "@workbook/course/internal/feedback";
 import type { GradeSettings, RequirementRecord, Target } from "@workbook/grading";
 import { readExercise } from "@workbook/grading/course";

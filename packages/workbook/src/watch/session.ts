@@ -1,4 +1,7 @@
-/** A watch in a terminal: the latest grade on one screen, and the keys that act on it. The dashboard grades on the same screen. */
+/**
+ * A watch in a terminal: the latest grade on one screen, and the keys that act on it. The dashboard grades on the same
+ * screen.
+ */
 import { sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findNext, readCourseStatus } from "@workbook/course/internal/course-status";
@@ -66,7 +69,9 @@ export class WatchSession {
   /** Resolves when the page of the last grade's run has been written. */
   private runPage: Promise<void> = Promise.resolve();
 
-  /** Takes over the terminal, and starts the first grade. With `options.watch`, a change to the files starts another. */
+  /**
+   * Takes over the terminal, and starts the first grade. With `options.watch`, a change to the files starts another.
+   */
   constructor(settings: GradeSettings, options: OnceOptions, dashboard?: DashboardContext) {
     this.settings = settings;
     this.options = options;

@@ -1,4 +1,7 @@
-/** Watch mode: regrades whenever an exercise's files change. A terminal gets a screen with keys, and a pipe gets one report after another. */
+/**
+ * Watch mode: regrades whenever an exercise's files change. A terminal gets a screen with keys, and a pipe gets one
+ * report after another.
+ */
 import type { GradeSettings } from "@workbook/grading";
 import { gradeOnce, type OnceOptions, writePages } from "../grade-once.ts";
 import { GradePrinter } from "../grade-printer.ts";

@@ -84,7 +84,9 @@ export function expectChangesListed({ grades, reasonsFor }: View, before: Grades
   }
 }
 
-/** Canvas's marks refer to the deadline at the time of the download, so after it has moved, the instructor has to check. */
+/**
+ * Canvas's marks refer to the deadline at the time of the download, so after it has moved, the instructor has to check.
+ */
 const doubtsAboutTime = ["unknown-time", "lateness-guessed", "lateness-lower-bound"];
 
 /** The model's grades follow from all manual grades and extensions, and from the dates of the students' own changes. */

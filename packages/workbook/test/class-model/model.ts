@@ -1,4 +1,7 @@
-/** What an instructor knows about a class with one assignment, and the grades that follow from it. Dates are days of March 2020. */
+/**
+ * What an instructor knows about a class with one assignment, and the grades that follow from it. Dates are days of
+ * March 2020.
+ */
 
 export type Platform = "canvas" | "moodle" | "git";
 export type Policy = "latest" | "last on time";

@@ -42,7 +42,10 @@ export async function checkTerms(platform: Platform, runs: { seed: number; numRu
   await fc.assert(property, { ...runs, endOnFailure: true });
 }
 
-/** Two students are on time, and one of them submits again after the deadline. The third is late, and the fourth missing. */
+/**
+ * Two students are on time, and one of them submits again after the deadline. The third is late, and the fourth
+ * missing.
+ */
 async function startTerm(model: Model): Promise<Course> {
   changeGrader(model.maxPoints);
   const course = new Course(model);

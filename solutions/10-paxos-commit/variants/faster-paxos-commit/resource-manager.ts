@@ -1,4 +1,7 @@
-/** A resource manager of Faster Paxos Commit: it counts the reports of ballot 0 itself, and trusts the leaders of higher ballots. [GL06] */
+/**
+ * A resource manager of Faster Paxos Commit: it counts the reports of ballot 0 itself, and trusts the leaders of higher
+ * ballots. [GL06]
+ */
 import type { Decision, NodeId } from "@workbook/harness";
 import type { Phase2b } from "#given/messages.ts";
 import { Learner } from "#reference/learner.ts";

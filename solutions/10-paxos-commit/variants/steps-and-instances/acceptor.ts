@@ -1,9 +1,15 @@
-/** An acceptor as in the Paxos paper, with three fields per instance. It forces all instances together, and has a single handler. */
+/**
+ * An acceptor as in the Paxos paper, with three fields per instance. It forces all instances together, and has a single
+ * handler.
+ */
 import type { Context, NodeId, SingleHandlerNode } from "@workbook/harness";
 import type { Members } from "#given/members.ts";
 import type { Accepted, Ballot, Phase1b, Phase2b, ToAcceptor, Value } from "#given/messages.ts";
 
-/** Lamport's names: the highest ballot seen, and the ballot and value accepted last (-1 and `none` at first). [Lamport98] */
+/**
+ * Lamport's names: the highest ballot seen, and the ballot and value accepted last (-1 and `none` at first).
+ * [Lamport98]
+ */
 interface Instance {
   mbal: Ballot;
   bal: Ballot;

@@ -1,4 +1,7 @@
-/** No outbox: a service remembers the events that it has handled. When a duplicate arrives, it republishes the same result. */
+/**
+ * No outbox: a service remembers the events that it has handled. When a duplicate arrives, it republishes the same
+ * result.
+ */
 import type { Variant } from "@workbook/grading";
 
 export const variant: Variant = {

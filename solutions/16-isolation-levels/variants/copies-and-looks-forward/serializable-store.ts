@@ -1,4 +1,6 @@
-/** A writer yields to open readers. A reader that only asks for a key after the writer has committed is aborted instead. */
+/**
+ * A writer yields to open readers. A reader that only asks for a key after the writer has committed is aborted instead.
+ */
 import type { Rows, TxId } from "#given/store.ts";
 import { SnapshotStore } from "./snapshot-store.ts";
 

@@ -1,4 +1,6 @@
-/** Each transaction works on a copy of all rows. A commit notifies the open transactions of the keys that it changed. */
+/**
+ * Each transaction works on a copy of all rows. A commit notifies the open transactions of the keys that it changed.
+ */
 import type { Rows, Store, TxId } from "#given/store.ts";
 
 interface Copy {

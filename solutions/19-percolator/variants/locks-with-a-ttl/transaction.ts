@@ -1,4 +1,7 @@
-/** A client that asks the primary as soon as it meets a lock. A reader polls until the lock is gone, and a writer aborts. */
+/**
+ * A client that asks the primary as soon as it meets a lock. A reader polls until the lock is gone, and a writer
+ * aborts.
+ */
 import type { NodeId } from "@workbook/harness";
 import type { ClientContext, Locked, Value } from "#given/messages.ts";
 import { Transaction as Reference } from "#reference/transaction.ts";

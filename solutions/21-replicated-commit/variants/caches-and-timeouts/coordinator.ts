@@ -1,4 +1,6 @@
-/** A coordinator that answers from memory once it knows a decision, and lets an open round run until its vote timeout. */
+/**
+ * A coordinator that answers from memory once it knows a decision, and lets an open round run until its vote timeout.
+ */
 import type { Decision, NodeId } from "@workbook/harness";
 import type { Begin, Inquire, Tx } from "#given/messages.ts";
 import { Coordinator as Reference } from "#reference/coordinator.ts";

@@ -1,4 +1,6 @@
-/** The shape of a production system: it avoids round trips to the log, and makes requests wait instead of dropping them. */
+/**
+ * The shape of a production system: it avoids round trips to the log, and makes requests wait instead of dropping them.
+ */
 import type { Variant } from "@workbook/grading";
 
 export const variant: Variant = {

@@ -1,4 +1,7 @@
-/** A coordinator that logs requests and votes. As in Paxos Commit, no record says commit: the last Yes is the commit point. */
+/**
+ * A coordinator that logs requests and votes. As in Paxos Commit, no record says commit: the last Yes is the commit
+ * point.
+ */
 import type { Decision, NodeId } from "@workbook/harness";
 import type { Begin, Group, Inquire, Tx, Vote } from "#given/messages.ts";
 import { Replica } from "#reference/replica.ts";

@@ -1,4 +1,7 @@
-/** A participant whose locks are decided by the order of its log. A prepare that finds its key locked there has no effect. */
+/**
+ * A participant whose locks are decided by the order of its log. A prepare that finds its key locked there has no
+ * effect.
+ */
 import type { Decision, NodeId } from "@workbook/harness";
 import {
   type Announcement,

@@ -21,7 +21,8 @@ export class Gateway {
 
   async audit(shards: readonly NodeId[]): Promise<Balances> {
     const { earliest, latest } = await this.ctx.clock.now();
-    // The extra millisecond covers every value of the logical counter. A restart keeps the limit, so there are only finitely many.
+    // The extra millisecond covers every value of the logical counter. A restart keeps the limit, so there are only
+    // finitely many.
     const limit = latest + 1;
 
     let ts = earliest;

@@ -1,4 +1,7 @@
-/** The autograder's entry point: grades the submission in this container with the class grader, and writes the results for the platform. */
+/**
+ * The autograder's entry point: grades the submission in this container with the class grader, and writes the results
+ * for the platform.
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

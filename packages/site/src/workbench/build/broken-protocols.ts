@@ -9,8 +9,8 @@ import type { BuggyProtocol } from "../messages.ts";
 /**
  * The buggy protocols that a lesson's page may include, by name.
  *
- * Each is the reference solution with one bug, so it gives the solution away, and only an edition with solutions includes it. The warm-up
- * is the exception: its buggy shop is the starter without the `todo`, which every learner has.
+ * Each is the reference solution with one bug, so it gives the solution away, and only an edition with solutions
+ * includes it. The warm-up is the exception: its buggy shop is the starter without the `todo`, which every learner has.
  */
 export function readBuggyProtocols(root: string, id: string): ReadonlyMap<string, BuggyProtocol> {
   const lesson = readFileSync(join(root, "exercises", id, "README.md"), "utf8");

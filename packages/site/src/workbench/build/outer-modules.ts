@@ -1,4 +1,7 @@
-/** Finds the modules that an exercise's given files import from elsewhere in the course: other exercises' files, and black boxes. */
+/**
+ * Finds the modules that an exercise's given files import from elsewhere in the course: other exercises' files, and
+ * black boxes.
+ */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { sourcesIn } from "@workbook/grading";

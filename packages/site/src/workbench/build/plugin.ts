@@ -1,6 +1,6 @@
 /**
- * A Vite plugin for the `virtual:workbench/*` modules. Each exports the URLs of assets that a page fetches when its workbench opens. The
- * assets are gzipped here and decompressed by the page, so they are small on any static host.
+ * A Vite plugin for the `virtual:workbench/*` modules. Each exports the URLs of assets that a page fetches when its
+ * workbench opens. The assets are gzipped here and decompressed by the page, so they are small on any static host.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";

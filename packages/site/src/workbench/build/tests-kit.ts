@@ -31,8 +31,8 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
 }
 
 /**
- * A class's edition has black boxes. Otherwise the browser bundles the protocols, because hundreds of bundles would slow down the site's
- * build.
+ * A class's edition has black boxes. Otherwise the browser bundles the protocols, because hundreds of bundles would
+ * slow down the site's build.
  */
 function readProtocols(root: string, id: string): Promise<KitProtocol[]> {
   const reference = readReference(root, id);

@@ -1,6 +1,6 @@
 /**
- * Collects the files that TypeScript reads in an exercise, by following imports, for the editor's language service. They keep their paths
- * in the course, so imports resolve in the page as they do on disk.
+ * Collects the files that TypeScript reads in an exercise, by following imports, for the editor's language service.
+ * They keep their paths in the course, so imports resolve in the page as they do on disk.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { sourcesIn } from "@workbook/grading";
@@ -25,8 +25,8 @@ const standIns: TypeFiles = {
 const privateFile = /^\/(exercises|node_modules\/@workbook)\/\d\d-[^/]+\/(?!given\/)/;
 
 /**
- * The asset `shared` is for all exercises, and `tests` is for all learners' own tests. Each exercise's asset has its configuration, and
- * whatever else it imports. The exercise's own files come from the editor.
+ * The asset `shared` is for all exercises, and `tests` is for all learners' own tests. Each exercise's asset has its
+ * configuration, and whatever else it imports. The exercise's own files come from the editor.
  */
 export function collectTypes(root: string, ids: readonly string[]): Record<string, TypeFiles> {
   const graph = new ImportGraph(root, `/exercises/${ids[0]}`);

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** What stands between the page and a folder on disk: a failed save, a conflict, or a draft that's only in the browser. */
+/**
+ * What stands between the page and a folder on disk: a failed save, a conflict, or a draft that's only in the browser.
+ */
 import { computed, shallowRef, watchEffect } from "vue";
 import { areFilesEqual, type Files } from "../files/drafts.ts";
 import type { LearnerFiles } from "../files/learner-files.ts";

@@ -56,8 +56,8 @@ const theme = EditorView.theme({
 });
 
 /**
- * Inserts several lines that arrive as one input, as from dictation. If the browser inserts them, CodeMirror reads the whole text back
- * from the page, and loses the line break where the rendered part begins.
+ * Inserts several lines that arrive as one input, as from dictation. If the browser inserts them, CodeMirror reads the
+ * whole text back from the page, and loses the line break where the rendered part begins.
  */
 const multilineInput = EditorView.domEventHandlers({
   beforeinput({ inputType, data, cancelable }, view) {
@@ -67,7 +67,10 @@ const multilineInput = EditorView.domEventHandlers({
   },
 });
 
-/** Indents the rest of a wrapped line one level deeper than its start. Lines with tabs are left alone, since it would move their stops. */
+/**
+ * Indents the rest of a wrapped line one level deeper than its start. Lines with tabs are left alone, since it would
+ * move their stops.
+ */
 const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
   const lines = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1));
   const decorations = lines.flatMap(({ from, text }) => {
@@ -81,7 +84,10 @@ const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
   return Decoration.set(decorations);
 });
 
-/** A type error or a result that appears takes its room from the editor. The line that the learner is typing must stay in view. */
+/**
+ * A type error or a result that appears takes its room from the editor. The line that the learner is typing must stay
+ * in view.
+ */
 const cursorKeeper = ViewPlugin.define((view) => {
   const { scrollDOM } = view;
   let height = scrollDOM.clientHeight;
@@ -100,8 +106,8 @@ const cursorKeeper = ViewPlugin.define((view) => {
 });
 
 /**
- * Takes over the requests to scroll to the `start`. It shows the line with some of what follows, and scrolls only the editor. By now,
- * CodeMirror has measured the lines around it, whose heights it otherwise only estimates.
+ * Takes over the requests to scroll to the `start`. It shows the line with some of what follows, and scrolls only the
+ * editor. By now, CodeMirror has measured the lines around it, whose heights it otherwise only estimates.
  */
 const editorOnlyScrolling = EditorView.scrollHandler.of((view, { head }, { y }) => {
   if (y !== "start") return false;

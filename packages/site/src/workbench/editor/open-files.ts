@@ -74,7 +74,10 @@ export class OpenFiles {
     this.editor?.goTo(location);
   }
 
-  /** Marks the lines that an event ran. Only an event that the learner has chosen switches files, and none moves the cursor. */
+  /**
+   * Marks the lines that an event ran. Only an event that the learner has chosen switches files, and none moves the
+   * cursor.
+   */
   showEvent(event: SelectedEvent | undefined): void {
     const location = event && locateEvent(event);
     const isKnown = this.allFiles.value.some(({ path }) => path === location?.path);

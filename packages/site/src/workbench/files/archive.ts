@@ -25,8 +25,8 @@ export const progressFormat = "workbook.browser-progress/1";
 const maxProgressBytes = 20_000_000;
 
 /**
- * Zips some exercises' files and tests. Entries carry an extended timestamp (extra field 0x5455), which class grading uses to detect late
- * work.
+ * Zips some exercises' files and tests. Entries carry an extended timestamp (extra field 0x5455), which class grading
+ * uses to detect late work.
  *
  * @param records JSON files, by path
  */
@@ -67,7 +67,8 @@ export function download(name: string, sourceFiles: FilesByExercise, tests: File
 }
 
 /**
- * Extracts an exercise's source files from an archive or from individual files. The result is empty if there are only tests.
+ * Extracts an exercise's source files from an archive or from individual files. The result is empty if there are only
+ * tests.
  * @throws Error with a message for the learner when the files don't belong to this exercise
  */
 export function extractSources(exercise: string, chosenFiles: readonly ChosenFile[]): Files {

@@ -1,4 +1,6 @@
-/** Detects what has changed in the course since a learner started an exercise, and reports it as `workbook update` does. */
+/**
+ * Detects what has changed in the course since a learner started an exercise, and reports it as `workbook update` does.
+ */
 import type { Basis, Draft } from "./drafts.ts";
 
 /** Paths are relative to `starter` or `given`. */

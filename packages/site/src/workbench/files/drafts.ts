@@ -1,4 +1,7 @@
-/** Drafts: the learner's files in the browser's storage. A draft records which version of the course's files it is based on. */
+/**
+ * Drafts: the learner's files in the browser's storage. A draft records which version of the course's files it is based
+ * on.
+ */
 import type { WorkbenchExercise } from "../messages.ts";
 import {
   listStoredNames,

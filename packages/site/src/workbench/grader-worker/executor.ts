@@ -3,8 +3,8 @@ import { type HostEnvironment, inProcessExecutor, type LiveExecutor, type Source
 import { rejections } from "./host.ts";
 
 /**
- * An optimistic executor. Checking for unhandled rejections takes longer than most steps, so it checks once per batch. If there was one,
- * it reruns the batch with a check after each step, to find the step that caused it.
+ * An optimistic executor. Checking for unhandled rejections takes longer than most steps, so it checks once per batch.
+ * If there was one, it reruns the batch with a check after each step, to find the step that caused it.
  */
 export function createWorkerExecutor(createSource: () => Source, host: HostEnvironment): Required<LiveExecutor> {
   // Only a step that waits for a promise can cause a rejection.

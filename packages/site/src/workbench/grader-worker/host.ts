@@ -19,7 +19,10 @@ function createMessageTask(task: () => void): () => void {
   return () => port2.postMessage(null);
 }
 
-/** The same for WebKit, in which even a worker's message to itself leaves its thread, and takes many times as long as a step. */
+/**
+ * The same for WebKit, in which even a worker's message to itself leaves its thread, and takes many times as long as a
+ * step.
+ */
 function createObserverTask(task: () => void): () => void {
   new PerformanceObserver(task).observe({ entryTypes: ["mark"] });
   return () => {
@@ -45,7 +48,10 @@ addEventListener("unhandledrejection", (event) => {
   pendingRejections.push(event.reason);
 });
 
-/** Takes the unhandled rejections so far. Browsers report them in a separate task, queued after the microtasks, so this waits two turns. */
+/**
+ * Takes the unhandled rejections so far. Browsers report them in a separate task, queued after the microtasks, so this
+ * waits two turns.
+ */
 export async function rejections(): Promise<readonly unknown[]> {
   await turn();
   await turn();
@@ -60,8 +66,8 @@ export const workerHost: HostEnvironment = { settle, rejections, watchPromises: 
 const exposesResolvers = /\bPromise\b(?!\s*\.\s*(?:all|allSettled|any|race|resolve|reject)\b)/;
 
 /**
- * Code that stores a promise's `resolve` can call it in any step, unobserved. So for such a submission, every step waits for the
- * microtasks.
+ * Code that stores a promise's `resolve` can call it in any step, unobserved. So for such a submission, every step
+ * waits for the microtasks.
  */
 export function chooseHost(submission: BundleResult): HostEnvironment {
   const isUntracked = submission.kind === "bundle" && exposesResolvers.test(submission.bundle.code);

@@ -1,4 +1,6 @@
-/** Tries the schedule of a failing run on code that has changed since, and lets the run go on to show how it ends now. */
+/**
+ * Tries the schedule of a failing run on code that has changed since, and lets the run go on to show how it ends now.
+ */
 import { Position } from "@workbook/adversary";
 import { boardWith, type PlayedCode, playRun } from "@workbook/adversary/play";
 import { type Choice, canonical, type Faults, none, type Plain, stepsAfterStarts } from "@workbook/harness";

@@ -1,4 +1,6 @@
-/** The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for. */
+/**
+ * The grader worker: it loads an exercise's requirements, and grades a submission against those that the page asks for.
+ */
 import { formatLocation, locate, provideScriptNames } from "@workbook/compiler/browser";
 import { narrateRun } from "@workbook/diagram";
 import { withCitedSteps } from "@workbook/grading/citation";
@@ -87,7 +89,10 @@ function evaluateModule(code: string, filename: string, require: Require): objec
   return module.exports;
 }
 
-/** The `require` for a learner's own tests. No bundler has checked their imports, so this reports unknown modules and names. */
+/**
+ * The `require` for a learner's own tests. No bundler has checked their imports, so this reports unknown modules and
+ * names.
+ */
 function createTestRequire(library: Library): Require {
   return (name) => {
     const moduleExports = requirePackage(name) ?? (library[name] ?? library[`${name}.ts`])?.();

@@ -1,4 +1,7 @@
-/** The results of an exercise's last grade. They arrive one by one, and only a whole grade is stored, to survive a reload. */
+/**
+ * The results of an exercise's last grade. They arrive one by one, and only a whole grade is stored, to survive a
+ * reload.
+ */
 
 import {
   createFeedback,
@@ -30,7 +33,10 @@ export interface StoredGrade {
   readonly ended: boolean;
   /** True if the files are the starter's, which have no draft to compare them with. */
   readonly isStarter?: boolean;
-  /** The schedule of each requirement's last failing run, from this grade or an earlier one. Earlier versions of the site ignore it. */
+  /**
+   * The schedule of each requirement's last failing run, from this grade or an earlier one. Earlier versions of the
+   * site ignore it.
+   */
   readonly schedules?: Readonly<Record<string, FailingSchedule>>;
   /** The number of the furthest step that the learner has reached. Earlier versions of the site didn't store it. */
   readonly reached?: number;
@@ -45,7 +51,10 @@ export interface StepResult {
   readonly title: string;
   readonly requirements: readonly RequirementInfo[];
   readonly passedCount: number;
-  /** As on the command line, a hidden requirement counts only once all visible ones pass, because it may need later steps. */
+  /**
+   * As on the command line, a hidden requirement counts only once all visible ones pass, because it may need later
+   * steps.
+   */
   readonly isPassed: boolean;
 }
 
@@ -79,7 +88,10 @@ export class GradeState {
       return { title, requirements, passedCount: passed.length, isPassed };
     }),
   );
-  /** The index of the step to continue at: the reached one if earlier ones have broken, or else the first that doesn't pass; -1 if all do. */
+  /**
+   * The index of the step to continue at: the reached one if earlier ones have broken, or else the first that doesn't
+   * pass; -1 if all do.
+   */
   readonly openIndex = computed(() => {
     const firstUnpassed = this.steps.value.findIndex(({ isPassed }) => !isPassed);
     return this.currentStep.value < 0 ? firstUnpassed : Math.max(firstUnpassed, this.reached.value - 1);
@@ -103,7 +115,10 @@ export class GradeState {
   });
   /** The id of the failed requirement that the reader has chosen. */
   readonly selectedId = shallowRef<string>();
-  /** The requirements that don't pass, as on the command line: the visible ones by step, then the hidden ones, and the plainest first. */
+  /**
+   * The requirements that don't pass, as on the command line: the visible ones by step, then the hidden ones, and the
+   * plainest first.
+   */
   readonly failures = computed(() => {
     const { steps } = this.exercise;
     const results = this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []);
@@ -121,7 +136,10 @@ export class GradeState {
     const subject = feedback?.next === "write" ? feedback.todo : feedback?.failure?.record;
     return subject && this.byId.get(subject.id);
   });
-  /** The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the reader has open. */
+  /**
+   * The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the
+   * reader has open.
+   */
   readonly failure = computed(() => {
     const selectedFailure = this.failures.value.find(({ record }) => record.id === this.selectedId.value);
     if (selectedFailure || this.viewedStep.value?.isPassed) return selectedFailure;
@@ -193,14 +211,19 @@ export class GradeState {
     this.viewedIndex.value = index;
   }
 
-  /** The schedules that last broke those of a step's requirements that now pass: from searches first, then from fuzzing. */
+  /**
+   * The schedules that last broke those of a step's requirements that now pass: from searches first, then from fuzzing.
+   */
   listFailingSchedules({ requirements }: StepResult): Schedule[] {
     const passed = requirements.filter(({ id }) => this.byId.get(id)?.record.status === "passed");
     const schedules = passed.flatMap(({ id }) => this.schedules[id] ?? []);
     return schedules.sort((left, right) => Number(left.isTimed) - Number(right.isTimed));
   }
 
-  /** Orders the requirements so that the failure to show is known soonest: the open step's, the other steps', and the hidden ones. */
+  /**
+   * Orders the requirements so that the failure to show is known soonest: the open step's, the other steps', and the
+   * hidden ones.
+   */
   rank(requirement: RequirementInfo): number {
     if (requirement.visibility === "hidden") return Infinity;
     const stage = findStage(this.exercise.steps, requirement);

@@ -1,4 +1,7 @@
-/** Grades a learner's files in the browser: one worker bundles them, and a pool of sandboxed workers checks the requirements. */
+/**
+ * Grades a learner's files in the browser: one worker bundles them, and a pool of sandboxed workers checks the
+ * requirements.
+ */
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { TestCaseQueue } from "@workbook/grading-core";
 import { errorMessage } from "../../util.ts";
@@ -13,7 +16,10 @@ export interface GraderPrograms {
   readonly grader: string;
 }
 
-/** An `error` is a failure of the checker or the compiler. The grade in progress then has no result, and must be aborted. */
+/**
+ * An `error` is a failure of the checker or the compiler. The grade in progress then has no result, and must be
+ * aborted.
+ */
 export type GraderEvent =
   | Exclude<FromGrader, { kind: "error" }>
   | { readonly kind: "error"; readonly message: string; readonly cause: unknown };

@@ -1,7 +1,7 @@
 /**
- * Runs learner code in a worker inside a sandboxed iframe. The iframe has an opaque origin, so it can't reach the page's storage or
- * cookies. The worker inherits its Content Security Policy: no network access, no `eval`, and no scripts but blobs that the worker creates
- * itself.
+ * Runs learner code in a worker inside a sandboxed iframe. The iframe has an opaque origin, so it can't reach the
+ * page's storage or cookies. The worker inherits its Content Security Policy: no network access, no `eval`, and no
+ * scripts but blobs that the worker creates itself.
  */
 import type { WorkerHandle } from "../../supervision/supervisor.ts";
 

@@ -1,4 +1,7 @@
-/** Mutation testing in the browser: sandboxed workers run a learner's own tests against the course's correct and buggy protocols. */
+/**
+ * Mutation testing in the browser: sandboxed workers run a learner's own tests against the course's correct and buggy
+ * protocols.
+ */
 import type { NarratedRun } from "@workbook/diagram/board";
 import {
   depthFor,

@@ -31,10 +31,16 @@ const offersHints = computed(() => {
   const hasWorkToDo = action.kind === "grade" || (action.kind === "wait" && failure.value !== undefined);
   return hints.length > 0 && !atTests && (hasWorkToDo || showsHints.value);
 });
-/** At the introduction and at the end, the marigold button leads elsewhere, but the learner may want to grade all the same. */
+/**
+ * At the introduction and at the end, the marigold button leads elsewhere, but the learner may want to grade all the
+ * same.
+ */
 const offersGrade = computed(() => action.kind === "go" && (stage.value === "none" || results.isSolved.value));
 
-/** Where the learner stands, in a few words. Without them, the bar shows the summary, which a screen reader gets in any case. */
+/**
+ * Where the learner stands, in a few words. Without them, the bar shows the summary, which a screen reader gets in any
+ * case.
+ */
 const standing = computed((): { text: string; kind?: "passes" | "fails" } | undefined => {
   const step = results.steps.value.indexOf(viewedStep.value!) + 1;
   const hasOtherNews = isGrading.value || problem.value || results.wasCancelled.value || results.exerciseChanged.value;

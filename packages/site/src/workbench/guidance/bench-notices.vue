@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What the learner must see whichever tab is open: errors of the page, of the storage and of the compiler, and changes in the course. */
+/**
+ * What the learner must see whichever tab is open: errors of the page, of the storage and of the compiler, and changes
+ * in the course.
+ */
 import { computed } from "vue";
 import DiskNotices from "../disk/disk-notices.vue";
 import { DiskStore } from "../disk/disk-store.ts";

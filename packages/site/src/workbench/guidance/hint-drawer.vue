@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The hints, below the editor so that they stay in view while the learner types: those for the failure first, and then all others. */
+/**
+ * The hints, below the editor so that they stay in view while the learner types: those for the failure first, and then
+ * all others.
+ */
 import { computed } from "vue";
 import { revealOpened } from "../widgets/reveal.ts";
 import type { Workbench } from "../workbench.ts";

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A hint that is revealed level by level: a question, a direction, and then the line itself. The slot follows the last level. */
+/**
+ * A hint that is revealed level by level: a question, a direction, and then the line itself. The slot follows the last
+ * level.
+ */
 import type { Lesson } from "@workbook/grading/feedback";
 import { nextTick, ref } from "vue";
 import MessageText from "../widgets/message-text.vue";

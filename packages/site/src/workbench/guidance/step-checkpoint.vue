@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What follows the last hint: the change that a step asks for, and a button that takes its code. Both are loaded on demand. */
+/**
+ * What follows the last hint: the change that a step asks for, and a button that takes its code. Both are loaded on
+ * demand.
+ */
 import { computed, ref, shallowRef } from "vue";
 import { describeProblem } from "../../supervision/problem.ts";
 import { loadCheckpoints } from "../assets.ts";

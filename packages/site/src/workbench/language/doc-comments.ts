@@ -2,7 +2,9 @@
 import MarkdownIt from "markdown-it";
 import type ts from "typescript";
 
-/** A comment may be the learner's, or come from an imported archive. So it can't add HTML, links or images to the page. */
+/**
+ * A comment may be the learner's, or come from an imported archive. So it can't add HTML, links or images to the page.
+ */
 const markdown = new MarkdownIt({ html: false }).disable("image");
 markdown.renderer.rules["link_open"] = () => "";
 markdown.renderer.rules["link_close"] = () => "";
@@ -23,7 +25,10 @@ function formatTag({ name, text = [] }: ts.JSDocTagInfo): string {
   return name === "param" ? body : `**${name[0]!.toUpperCase()}${name.slice(1)}** ${body}`;
 }
 
-/** TypeScript strips the indentation from an example that has a caption. The brackets at the ends of its lines restore it. */
+/**
+ * TypeScript strips the indentation from an example that has a caption. The brackets at the ends of its lines restore
+ * it.
+ */
 function indentBlocks(example: string): string {
   let depth = 0;
   const lines = example.split("\n").map((line) => {

@@ -1,4 +1,7 @@
-/** Shows type errors: as squiggles in the open file, and in a line below the editor that counts those of all files and leads to them. */
+/**
+ * Shows type errors: as squiggles in the open file, and in a line below the editor that counts those of all files and
+ * leads to them.
+ */
 import type { Extension } from "@codemirror/state";
 import { type EditorView, type Panel, showPanel } from "@codemirror/view";
 import { type Ref, watch } from "vue";
@@ -57,7 +60,10 @@ function underline(view: EditorView, path: string, { files, problems }: CheckedF
   view.dispatch(replaceDiagnostics(view.state, source, diagnostics));
 }
 
-/** "2 type errors: coordinator.ts:23 …". It shows the error on the cursor's line, so a tap on a squiggle is enough to read it. */
+/**
+ * "2 type errors: coordinator.ts:23 …". It shows the error on the cursor's line, so a tap on a squiggle is enough to
+ * read it.
+ */
 class ProblemLine {
   readonly dom = Object.assign(document.createElement("div"), { className: "cm-problems", hidden: true });
   private readonly count = this.dom.appendChild(document.createElement("strong"));

@@ -1,4 +1,7 @@
-/** The data that passes between the site's build, the page and the language service's worker. Offsets count UTF-16 code units. */
+/**
+ * The data that passes between the site's build, the page and the language service's worker. Offsets count UTF-16 code
+ * units.
+ */
 
 /** Files that TypeScript reads, by absolute path in a virtual copy of the course. */
 export type TypeFiles = Readonly<Record<string, string>>;

@@ -1,4 +1,6 @@
-/** Answers the editor's questions with TypeScript's language service. It needs no browser, so tests run it in Node.js. */
+/**
+ * Answers the editor's questions with TypeScript's language service. It needs no browser, so tests run it in Node.js.
+ */
 import ts from "typescript";
 import { renderDocComment } from "./doc-comments.ts";
 import type {
@@ -24,7 +26,9 @@ export class LanguageQueries implements Queries {
     this.workspace.addTypes(files);
   }
 
-  /** The type errors in the editable files. A file that doesn't parse has none: the bundler reports its syntax error. */
+  /**
+   * The type errors in the editable files. A file that doesn't parse has none: the bundler reports its syntax error.
+   */
   findProblems(project: Project): TypeProblem[] {
     const service = this.workspace.open(project);
     return project.files.flatMap(({ path, readOnly }) => {

@@ -69,7 +69,10 @@ function assist({ bench, files }: EditorSession, path: string): Extension {
   return [completion(locate), hover(locate), signatureHelp(locate)];
 }
 
-/** Some errors, such as a missing module, are found by the bundler too. Its message knows the course's rules, so it wins. */
+/**
+ * Some errors, such as a missing module, are found by the bundler too. Its message knows the course's rules, so it
+ * wins.
+ */
 function withoutCompileError({ files, problems }: CheckedFiles, compileError: string): CheckedFiles {
   const location = createMarks([compileError])[0]?.location;
   return { files, problems: problems.filter(({ path, line }) => path !== location?.path || line !== location.line) };

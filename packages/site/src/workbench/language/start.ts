@@ -1,11 +1,14 @@
-/** Decides when a workbench gets its language service. The service is large, so it waits for the learner and yields to the grader. */
+/**
+ * Decides when a workbench gets its language service. The service is large, so it waits for the learner and yields to
+ * the grader.
+ */
 import { computed, getCurrentScope, ref, watch } from "vue";
 import { loadPrograms } from "../assets.ts";
 import type { EditorSession } from "./session.ts";
 
 /**
- * Loads the service once the learner has turned to the editor or has files of their own, the bundler has warmed up, and no grade is
- * running. If that fails, the editor works without it. It stops with the current Vue scope.
+ * Loads the service once the learner has turned to the editor or has files of their own, the bundler has warmed up, and
+ * no grade is running. If that fails, the editor works without it. It stops with the current Vue scope.
  */
 export function addLanguageService(parent: HTMLElement, session: EditorSession): void {
   const scope = getCurrentScope()!;

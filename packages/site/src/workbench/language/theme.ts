@@ -1,4 +1,7 @@
-/** The look of descriptions and of the line with type errors. Colors are CSS variables, which follow the site's light and dark themes. */
+/**
+ * The look of descriptions and of the line with type errors. Colors are CSS variables, which follow the site's light
+ * and dark themes.
+ */
 import { EditorView } from "@codemirror/view";
 
 const text = { fontFamily: "var(--vp-font-family-base)", fontSize: "14px", lineHeight: "20px" };

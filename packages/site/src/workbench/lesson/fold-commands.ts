@@ -2,7 +2,10 @@
 
 const command = /^(npm|npx) |^--\w/m;
 
-/** Between two headings, moves everything from the first block with a command to the last into one collapsed `<details>`. */
+/**
+ * Between two headings, moves everything from the first block with a command to the last into one collapsed
+ * `<details>`.
+ */
 export function foldCommands(blocks: readonly Element[]): Element[] {
   const start = blocks.findIndex(hasCommand);
   if (start < 0) return [...blocks];

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The bar above a lesson's panes, in place of the site's own: the exercise, its steps, the score, and a menu with the rest of the site. */
+/**
+ * The bar above a lesson's panes, in place of the site's own: the exercise, its steps, the score, and a menu with the
+ * rest of the site.
+ */
 import { type DefaultTheme, useData, withBase } from "vitepress";
 import { computed } from "vue";
 import { formatProgress, listExercises, progressById } from "../../theme/progress.ts";

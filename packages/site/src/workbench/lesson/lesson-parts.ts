@@ -1,4 +1,7 @@
-/** Cuts a rendered lesson into parts, so that the split view can show one at a time. Every block of the lesson is in one of them. */
+/**
+ * Cuts a rendered lesson into parts, so that the split view can show one at a time. Every block of the lesson is in one
+ * of them.
+ */
 import { foldCommands } from "./fold-commands.ts";
 
 /** The opening, the task, a step, the rules, or another section. */
@@ -7,7 +10,9 @@ export interface LessonPart {
   readonly title: string;
   /** True for a section in which the reader breaks working code. */
   readonly isExperiment: boolean;
-  /** The anchors that lead to it: its heading's first, then those within it, and those that it had under earlier titles. */
+  /**
+   * The anchors that lead to it: its heading's first, then those within it, and those that it had under earlier titles.
+   */
   readonly anchors: readonly string[];
   /** Its HTML before the picture below, and after it. */
   readonly lead: string;

@@ -1,4 +1,7 @@
-/** The reader's position in the split view. It is kept in the URL, as the anchor that the same text has on the single page. */
+/**
+ * The reader's position in the split view. It is kept in the URL, as the anchor that the same text has on the single
+ * page.
+ */
 import { computed, shallowRef } from "vue";
 import type { LessonPart } from "./lesson-parts.ts";
 

@@ -26,7 +26,9 @@ provide(eventListener, {
   },
 });
 
-/** The run gets the pane's height, less what stands above it. If that is much, the reader has to scroll to it anyway. */
+/**
+ * The run gets the pane's height, less what stands above it. If that is much, the reader has to scroll to it anyway.
+ */
 function measureRoom(): void {
   const pane = article.value?.parentElement;
   const figure = article.value?.querySelector<HTMLElement>(".step-run");

@@ -7,7 +7,10 @@ import { readStored, writeStored } from "../page/storage.ts";
 const preferenceName = "whole-lessons";
 /** The `sessionStorage` key for the lesson whose editor is open. */
 const openEditorKey = "workbook:open";
-/** The `sessionStorage` key for the path of the lesson that this tab last showed in the split view. The page's inline script reads it too. */
+/**
+ * The `sessionStorage` key for the path of the lesson that this tab last showed in the split view. The page's inline
+ * script reads it too.
+ */
 const splitLessonKey = "workbook:steps";
 /** The `sessionStorage` key for the tab that was open when the page at this URL was unloaded. */
 const toTabKey = () => `workbook:tab:${location.pathname}${location.hash}`;
@@ -30,7 +33,10 @@ export function applyLayout(isSplit: boolean): void {
   if (isSplit) writeSession(splitLessonKey, location.pathname);
 }
 
-/** A link from elsewhere to a rule or another section opens the single page. The title, the steps and a reload open the split view. */
+/**
+ * A link from elsewhere to a rule or another section opens the single page. The title, the steps and a reload open the
+ * split view.
+ */
 export function opensInSplitView(anchor: string, titleAnchor = ""): boolean {
   if (readStored(preferenceName) === true || history.state?.isExperiment) return false;
   const isStep = anchor === "" || anchor === titleAnchor || /^step-\d/.test(anchor);
@@ -60,7 +66,9 @@ export async function openExperiment(name: string): Promise<void> {
   offer?.scrollIntoView({ block: "center" });
 }
 
-/** Calls back whenever the URL's anchor may have changed, and restores the view on the way to and from an experiment. */
+/**
+ * Calls back whenever the URL's anchor may have changed, and restores the view on the way to and from an experiment.
+ */
 export function watchHistory(router: Router, onChange: () => void, signal: AbortSignal): void {
   const { pathname } = location;
 

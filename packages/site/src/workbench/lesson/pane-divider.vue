@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The divider that resizes the left pane, by dragging or with the arrow keys. The width is remembered, and a double click resets it. */
+/**
+ * The divider that resizes the left pane, by dragging or with the arrow keys. The width is remembered, and a double
+ * click resets it.
+ */
 import { onBeforeUnmount, onMounted, ref } from "vue";
 import { readStored, removeStored, writeStored } from "../page/storage.ts";
 

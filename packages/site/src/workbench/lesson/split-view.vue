@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A lesson's split view: the tabs Lesson, Result and Rules on the left and, once the reader asks for it, the editor on the right. */
+/**
+ * A lesson's split view: the tabs Lesson, Result and Rules on the left and, once the reader asks for it, the editor on
+ * the right.
+ */
 import { useData, useRouter } from "vitepress";
 import { type Component, computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch } from "vue";
 import { openFolds } from "../../theme/open-folds.ts";

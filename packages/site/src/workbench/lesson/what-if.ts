@@ -23,7 +23,10 @@ export function activateQuestions(article: Element): void {
   }
 }
 
-/** Shows the stored answers, and takes new ones. The listener is on the document, so it also serves the split view's copy of the article. */
+/**
+ * Shows the stored answers, and takes new ones. The listener is on the document, so it also serves the split view's
+ * copy of the article.
+ */
 export function watchAnswers(article: Element, exercise: string, signal: AbortSignal): void {
   storageName = `${exercise}:what-if`;
   restoreAnswers(article);
@@ -49,7 +52,10 @@ export function restoreAnswers(root: ParentNode): void {
   }
 }
 
-/** The chosen option of each question. Both are stored as fingerprints of their texts, so a question that has changed is asked again. */
+/**
+ * The chosen option of each question. Both are stored as fingerprints of their texts, so a question that has changed is
+ * asked again.
+ */
 function readAnswers(): Readonly<Record<string, string>> {
   const stored = readStored(storageName);
   return isStringRecord(stored) ? stored : {};

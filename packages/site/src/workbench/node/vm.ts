@@ -1,6 +1,6 @@
 /**
- * A stand-in for `node:vm`. The page's Content Security Policy forbids `eval` and `Function`, for learner code too, but it allows
- * scripts from the worker's own blob URLs.
+ * A stand-in for `node:vm`. The page's Content Security Policy forbids `eval` and `Function`, for learner code too, but
+ * it allows scripts from the worker's own blob URLs.
  */
 
 /** A global in classic workers. */

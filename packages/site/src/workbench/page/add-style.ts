@@ -1,4 +1,7 @@
-/** VitePress bundles all style sheets into one, which every page loads. Those of the workbench come with its own chunks instead. */
+/**
+ * VitePress bundles all style sheets into one, which every page loads. Those of the workbench come with its own chunks
+ * instead.
+ */
 
 const added = new Set<string>();
 

@@ -1,5 +1,6 @@
 /**
- * A wrapper around `localStorage`, which can be full or blocked. When it is full, grades are evicted to make room for the learner's files.
+ * A wrapper around `localStorage`, which can be full or blocked. When it is full, grades are evicted to make room for
+ * the learner's files.
  *
  * Older and newer versions of the site read the same values, so a value in a new format needs a new name.
  */
@@ -30,7 +31,9 @@ export function findDashboard(): Dashboard | undefined {
   return match ? { port: match[1]!, folder: match[2]! } : undefined;
 }
 
-/** A course is identified by its site's base path. All dashboards use the same path, so they add the course's folder. */
+/**
+ * A course is identified by its site's base path. All dashboards use the same path, so they add the course's folder.
+ */
 function toKey(name: string): string {
   return `${keyPrefix}${import.meta.env.BASE_URL}${findDashboard()?.folder ?? ""}:${name}`;
 }

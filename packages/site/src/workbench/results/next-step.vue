@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A first look at the step to go on with: its failing run on the learner's code if the grade has found one, and otherwise the lesson's. */
+/**
+ * A first look at the step to go on with: its failing run on the learner's code if the grade has found one, and
+ * otherwise the lesson's.
+ */
 import { provide } from "vue";
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import StepRun from "../lesson/step-run.vue";

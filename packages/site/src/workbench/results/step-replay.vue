@@ -41,7 +41,10 @@ function listCandidates(lesson: Schedule | undefined): (readonly [Origin, Replay
   ];
 }
 
-/** A replay proves something only if the step's faults happen in it, the learner's code took part, and a requirement could check it. */
+/**
+ * A replay proves something only if the step's faults happen in it, the learner's code took part, and a requirement
+ * could check it.
+ */
 function isEvidence(origin: Origin, replayed: ReplayedRun, lesson: Schedule | undefined): boolean {
   const { run, holds, broken } = replayed;
   const runsOwnCode = origin === "script" || run.told.some(({ code }) => code.length > 0);

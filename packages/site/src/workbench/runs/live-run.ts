@@ -1,4 +1,6 @@
-/** A run of the learner's code. It is replayed whenever the code changes, and the reader can branch off from any row. */
+/**
+ * A run of the learner's code. It is replayed whenever the code changes, and the reader can branch off from any row.
+ */
 
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { choicesInRows } from "@workbook/diagram";

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A run of the learner's code. It is replayed whenever the code changes, and the learner can play on from any event. */
+/**
+ * A run of the learner's code. It is replayed whenever the code changes, and the learner can play on from any event.
+ */
 
 import type { PlayedRun } from "@workbook/adversary/play";
 import { computed, ref, shallowRef, watch } from "vue";
@@ -11,7 +13,10 @@ import RunView from "./run-view.vue";
 const { run: liveRun } = defineProps<{ run: LiveRun; isGrading?: boolean; isReplay?: boolean; isStatic?: boolean }>();
 const { playedRun, problem } = liveRun;
 const isPlayingOn = ref(false);
-/** The moves belong to the row that was selected when they were asked for, so a later selection alone changes nothing here. */
+/**
+ * The moves belong to the row that was selected when they were asked for, so a later selection alone changes nothing
+ * here.
+ */
 const shown = shallowRef<PlayedRun & { readonly rows: number | undefined }>();
 watch(
   playedRun,

@@ -7,7 +7,9 @@ import { decodeToken } from "@workbook/token";
 
 export interface Schedule {
   readonly token: string;
-  /** What each message was, by its number. A token has only the numbers, and other code may give them to other messages. */
+  /**
+   * What each message was, by its number. A token has only the numbers, and other code may give them to other messages.
+   */
   readonly messages: Readonly<Record<number, string>>;
 }
 
@@ -29,7 +31,10 @@ export function isSameStory(left: Schedule, right: Schedule): boolean {
   }
 }
 
-/** True if a replayed run has every fault of a schedule. Other code may leave the schedule early, or give a fault another victim. */
+/**
+ * True if a replayed run has every fault of a schedule. Other code may leave the schedule early, or give a fault
+ * another victim.
+ */
 export function showsFaultsOf(
   { choices, run }: Pick<PlayedRun, "choices" | "run">,
   { token, messages }: Schedule,
@@ -38,7 +43,10 @@ export function showsFaultsOf(
   return listFaults(decodeToken(token).choices, messages).every((fault) => shownFaults.includes(fault));
 }
 
-/** The distinct faults, sorted. A loss or a duplicate names its kind of message, because a lost request isn't a lost reply. */
+/**
+ * The distinct faults, sorted. A loss or a duplicate names its kind of message, because a lost request isn't a lost
+ * reply.
+ */
 function listFaults(choices: readonly Choice[], messages: Schedule["messages"]): string[] {
   const faults = choices.flatMap((choice) =>
     "message" in choice && isLinkFault(choice.kind)
@@ -48,7 +56,10 @@ function listFaults(choices: readonly Choice[], messages: Schedule["messages"]):
   return [...new Set(faults)].sort();
 }
 
-/** Identifies each message by its sender, its receiver and the first word of its label. Its values may change with the fix. */
+/**
+ * Identifies each message by its sender, its receiver and the first word of its label. Its values may change with the
+ * fix.
+ */
 export function identifyMessages({ arrows }: NarratedRun): Schedule["messages"] {
   return Object.fromEntries(
     arrows.map(({ message, sender, receiver, label }) => [message, `${sender} ${receiver} ${/\w*/.exec(label)}`]),

@@ -1,4 +1,6 @@
-/** The `anomalies` table: a minimal history for each anomaly, the checker's message, and the dependency cycle. [Adya99] */
+/**
+ * The `anomalies` table: a minimal history for each anomaly, the checker's message, and the dependency cycle. [Adya99]
+ */
 
 import { relativeUrl } from "@workbook/course/internal/pages/markdown";
 import { type CycleArc, cycleToSvg, cycleToText } from "@workbook/diagram";

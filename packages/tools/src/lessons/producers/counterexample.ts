@@ -34,7 +34,10 @@ export const counterexample: Producer = {
   },
 };
 
-/** Adds the run's token, with which the site replays the schedule on a learner's code. It names no version, so a release changes no picture. */
+/**
+ * Adds the run's token, with which the site replays the schedule on a learner's code. It names no version, so a release
+ * changes no picture.
+ */
 function embedToken(svg: string, token: string): string {
   if (token === "") return svg;
   return svg.replace("<metadata>", `<metadata data-token="${encodeToken({ ...decodeToken(token), version: "" })}">`);
@@ -76,7 +79,10 @@ export function expectFailure(usage: string, marker: Marker): void {
   else expectArgs({ usage }, marker, 1, ["demonstration"], ["mutant", "variant"]);
 }
 
-/** The grade that a marker needs. A mutant is graded in its declared setting, unless the marker names a different requirement. */
+/**
+ * The grade that a marker needs. A mutant is graded in its declared setting, unless the marker names a different
+ * requirement.
+ */
 export function toGradeRequest({ args: [exercise = ""], options }: Marker, root: string): GradeRequest {
   const name = options["demonstration"];
   if (name !== undefined) return toDemonstrationRequest(root, exercise, name, options);

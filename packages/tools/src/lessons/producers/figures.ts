@@ -1,6 +1,7 @@
 /**
- * Producers of numbers. `steps` is the length of a mutant's or demonstration's counterexample. `states`, `transitions` and `executions`
- * count the work of checking a solution, variant or mutant against one requirement, or by default against all.
+ * Producers of numbers. `steps` is the length of a mutant's or demonstration's counterexample. `states`, `transitions`
+ * and `executions` count the work of checking a solution, variant or mutant against one requirement, or by default
+ * against all.
  */
 import { exerciseIds, readVariants } from "@workbook/grading";
 import type { Marker } from "../marker.ts";

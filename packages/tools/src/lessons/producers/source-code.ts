@@ -35,7 +35,8 @@ export const snippet: Producer = {
 };
 
 /**
- * Reads the file, or the part of a file, that a marker names: `solutions/01-two-phase-commit/src/coordinator.ts#Coordinator.decide`.
+ * Reads the file, or the part of a file, that a marker names:
+ * `solutions/01-two-phase-commit/src/coordinator.ts#Coordinator.decide`.
  * @throws Error when there is no such file or no such name in it
  */
 function readSource(root: string, reference: string): { file: ts.SourceFile; span: Span } {

@@ -1,6 +1,7 @@
 /**
- * Starts the system's Chromium, Firefox or WebKitGTK behind one small interface. Playwright drives only its own builds of the last two, so
- * they get WebDriver commands: WebKit over HTTP, and Firefox over its built-in Marionette socket, because Debian has no geckodriver.
+ * Starts the system's Chromium, Firefox or WebKitGTK behind one small interface. Playwright drives only its own builds
+ * of the last two, so they get WebDriver commands: WebKit over HTTP, and Firefox over its built-in Marionette socket,
+ * because Debian has no geckodriver.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -83,7 +84,10 @@ async function startFirefox(profile: string): Promise<Tab> {
   return tab;
 }
 
-/** A packet of Marionette is its length in bytes, a colon, and JSON. One command is sent at a time, so one packet is pending. */
+/**
+ * A packet of Marionette is its length in bytes, a colon, and JSON. One command is sent at a time, so one packet is
+ * pending.
+ */
 async function* readPackets(socket: Socket) {
   let pending = Buffer.alloc(0);
   for await (const chunk of socket) {
@@ -145,7 +149,10 @@ function connectWhenReady(name: string, port: number): Promise<Socket> {
   });
 }
 
-/** Starts a program in a process group of its own, and returns a function that ends the group. It also ends with this process. */
+/**
+ * Starts a program in a process group of its own, and returns a function that ends the group. It also ends with this
+ * process.
+ */
 function startGroup(program: string, args: readonly string[]): () => Promise<unknown> {
   const child = spawn(program, args, { stdio: "ignore", detached: true });
   const exited = once(child, "exit");

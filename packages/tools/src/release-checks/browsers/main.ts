@@ -1,4 +1,7 @@
-/** `npm run browsers`: grades the same code on a lesson's page in Chromium, Firefox and WebKit, and compares the reports. */
+/**
+ * `npm run browsers`: grades the same code on a lesson's page in Chromium, Firefox and WebKit, and compares the
+ * reports.
+ */
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

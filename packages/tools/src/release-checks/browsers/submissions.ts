@@ -1,4 +1,7 @@
-/** The code that every engine grades: reference solutions, each with one edit that engines are known to treat differently. */
+/**
+ * The code that every engine grades: reference solutions, each with one edit that engines are known to treat
+ * differently.
+ */
 import { join } from "node:path";
 import { readSources } from "@workbook/grading/course";
 import { root } from "@workbook/workbook";
@@ -7,7 +10,10 @@ export interface Submission {
   readonly name: string;
   /** The file to edit, a text in it, and its replacement. */
   readonly edit: readonly [path: string, before: string, after: string];
-  /** `proved`: full points from exhaustive searches. `line`: the report names the edited line. `handler`: the editor marks it. */
+  /**
+   * `proved`: full points from exhaustive searches. `line`: the report names the edited line. `handler`: the editor
+   * marks it.
+   */
   readonly expects: "proved" | "line" | { readonly handler: string };
 }
 

@@ -1,4 +1,7 @@
-/** Checks that the changelog names each exercise whose requirements have changed. It compares stored hashes, so it needs no Git history. */
+/**
+ * Checks that the changelog names each exercise whose requirements have changed. It compares stored hashes, so it needs
+ * no Git history.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -20,7 +20,9 @@ export async function waitForExit(child: ChildProcess): Promise<number | null> {
   return child.exitCode;
 }
 
-/** Kills a process, as a power failure would, as soon as there are `count` results. Returns false if it ended before. */
+/**
+ * Kills a process, as a power failure would, as soon as there are `count` results. Returns false if it ended before.
+ */
 export async function killAtResults(child: ChildProcess, results: string, count: number): Promise<boolean> {
   while (child.exitCode === null && child.signalCode === null) {
     if (countResults(results) >= count) return child.kill("SIGKILL");

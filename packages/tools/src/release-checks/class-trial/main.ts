@@ -1,7 +1,7 @@
 /**
- * `npm run class-trial -- --students 300 --tasks 01,02,03 --level A`: grades a class of submissions with known verdicts, and reports wrong
- * verdicts and the time taken. `--kill N` kills and restarts the grader after N results. `--graders N` runs N graders on a queue; with
- * `--kill`, one of them is killed.
+ * `npm run class-trial -- --students 300 --tasks 01,02,03 --level A`: grades a class of submissions with known
+ * verdicts, and reports wrong verdicts and the time taken. `--kill N` kills and restarts the grader after N results.
+ * `--graders N` runs N graders on a queue; with `--kill`, one of them is killed.
  */
 
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -78,8 +78,8 @@ async function run(options: Options): Promise<void> {
 }
 
 /**
- * Writes sample downloads for a class whose deadline was yesterday. One student is late, one uploaded an unreadable archive, one submitted
- * the starter, and the last submitted nothing.
+ * Writes sample downloads for a class whose deadline was yesterday. One student is late, one uploaded an unreadable
+ * archive, one submitted the starter, and the last submitted nothing.
  */
 async function writeSampleDownloads(platform: FictionalCourse["platform"], { tasks, dir }: Options): Promise<void> {
   if (dir === undefined) throw new Error("--downloads needs --dir DIR, a new folder for the files");

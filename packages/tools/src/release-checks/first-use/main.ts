@@ -1,6 +1,6 @@
 /**
- * `npm run first-use`: end-to-end installation tests, on the oldest and the newest version of each supported line of Node.js. Each version
- * gets its own clone, made with the git settings of Windows, and runs with NODE_ENV=production.
+ * `npm run first-use`: end-to-end installation tests, on the oldest and the newest version of each supported line of
+ * Node.js. Each version gets its own clone, made with the git settings of Windows, and runs with NODE_ENV=production.
  */
 
 import { execFileSync } from "node:child_process";
@@ -40,9 +40,9 @@ interface Version {
 }
 
 /**
- * The oldest version of each release line uses its bundled npm, and the newest uses the latest npm that supports it. The oldest and newest
- * versions overall run every trial. The others run only what can vary: package installation and sandboxing for each Node.js, and `workbook
- * init` for each npm.
+ * The oldest version of each release line uses its bundled npm, and the newest uses the latest npm that supports it.
+ * The oldest and newest versions overall run every trial. The others run only what can vary: package installation and
+ * sandboxing for each Node.js, and `workbook init` for each npm.
  */
 const versions: readonly Version[] = [
   {
@@ -97,8 +97,9 @@ async function tryVersions(selectedVersions: readonly string[]): Promise<void> {
 }
 
 /**
- * Writes the course as an instructor would distribute it: as a tarball, and as a repository of the packed files. Both omit the site, which
- * takes minutes to build and is covered by the browser tests. A clone of the source repository goes next to them.
+ * Writes the course as an instructor would distribute it: as a tarball, and as a repository of the packed files. Both
+ * omit the site, which takes minutes to build and is covered by the browser tests. A clone of the source repository
+ * goes next to them.
  */
 function writeDistribution(folder: string): void {
   const source = join(folder, "source");

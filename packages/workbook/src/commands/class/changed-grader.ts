@@ -72,7 +72,9 @@ async function askToKeep(data: ClassData, published: Gradebook): Promise<void> {
   if (!answer.startsWith("n")) await setKept(data, falls, {});
 }
 
-/** Applies `--keep-grades` or `--no-keep-grades`. A fall that was accepted is undone only for a student who is named. */
+/**
+ * Applies `--keep-grades` or `--no-keep-grades`. A fall that was accepted is undone only for a student who is named.
+ */
 async function applyOption(data: ClassData, options: KeepOptions): Promise<void> {
   const { isKept, listFalls } = await import("@workbook/classroom/internal");
   const { isMeant } = await findGradeFilter(data, options);

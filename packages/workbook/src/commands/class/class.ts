@@ -1,4 +1,6 @@
-/** `class`: the whole grading pipeline, from a platform's downloads to the tables to upload. Each run is incremental. */
+/**
+ * `class`: the whole grading pipeline, from a platform's downloads to the tables to upload. Each run is incremental.
+ */
 
 import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";

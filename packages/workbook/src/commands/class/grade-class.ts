@@ -1,4 +1,6 @@
-/** Grades the untrusted submissions of a class. `grade-class` and `regrade` are older commands for this step of `class`. */
+/**
+ * Grades the untrusted submissions of a class. `grade-class` and `regrade` are older commands for this step of `class`.
+ */
 
 import { availableParallelism } from "node:os";
 import type { ClassFolder, ClassToGrade, Graders, Job, Result } from "@workbook/classroom";
@@ -79,7 +81,9 @@ async function regrade(dir: string, options: ClassOptions, publish: boolean): Pr
   });
 }
 
-/** A submission that gets no verdict is retried once with a longer timeout. After that, it is left to the instructor. */
+/**
+ * A submission that gets no verdict is retried once with a longer timeout. After that, it is left to the instructor.
+ */
 const rounds = [
   { attempts: 0, timeoutFactor: 1 },
   { attempts: 2, timeoutFactor: 4 },

@@ -1,4 +1,7 @@
-/** Formatting for messages to instructors. Students appear with both name and id: an id alone means little, but commands take it. */
+/**
+ * Formatting for messages to instructors. Students appear with both name and id: an id alone means little, but commands
+ * take it.
+ */
 import { relative } from "node:path";
 import type { ClassData, Look } from "@workbook/classroom";
 import { printable } from "@workbook/diagram";

@@ -104,7 +104,10 @@ export async function recordStudentChanges(folder: ClassFolder, studentQuery: st
   return (points ?? due ?? handedIn) === undefined ? undefined : key;
 }
 
-/** Dismisses the warnings that the last run listed. It runs before collection, so that no new warning is dismissed unseen. */
+/**
+ * Dismisses the warnings that the last run listed. It runs before collection, so that no new warning is dismissed
+ * unseen.
+ */
 export async function acceptGrades(folder: ClassFolder, options: StudentOptions): Promise<void> {
   const { acceptUnmatched, lookAt, readClass, updateNotes } = await import("@workbook/classroom/internal");
   if (!existsSync(folder.gradebook)) throw new Error("--accept: there are no grades yet; run the command without it");

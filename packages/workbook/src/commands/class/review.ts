@@ -40,7 +40,10 @@ function namePage(path: string): string {
   return `${basename(path)}-${createHash("sha256").update(path).digest("hex").slice(0, 8)}`;
 }
 
-/** Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was stopped. */
+/**
+ * Grades the work as a temporary class of one student, and returns the instructor's page; `undefined` if it was
+ * stopped.
+ */
 async function gradeWork(task: string, path: string, options: ClassOptions): Promise<string | undefined> {
   const { ClassToGrade, classFolder, collectClass, reviewPage, saveFile } = await import(
     "@workbook/classroom/internal"

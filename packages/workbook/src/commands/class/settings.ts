@@ -1,4 +1,7 @@
-/** A class's settings from the command line. Missing ones are prompted for on a terminal; otherwise the error says what to type. */
+/**
+ * A class's settings from the command line. Missing ones are prompted for on a terminal; otherwise the error says what
+ * to type.
+ */
 
 import { existsSync, statSync } from "node:fs";
 import { homedir } from "node:os";

@@ -15,7 +15,10 @@ import { plural } from "@workbook/harness/internal";
 import { bold, yellow } from "../../colours.ts";
 import { attentionText, displayPath, formatLines, withName } from "./messages.ts";
 
-/** Counts the grades, names the report and the files to upload, and lists the students who need the instructor's attention. */
+/**
+ * Counts the grades, names the report and the files to upload, and lists the students who need the instructor's
+ * attention.
+ */
 export async function publicationText({ data, empty, report, uploads, problems, look }: Publication): Promise<string> {
   // The file name is enough for the instructor, so strip the folder of our copy.
   const problemTexts = problems.map((text) => text.replace(/\S*[/\\]downloads[/\\]\w+[/\\]\w+[/\\]/g, ""));

@@ -75,7 +75,10 @@ const tsconfig = (folders: string) => `{
 }
 `;
 
-/** The launcher replaces this expression wherever it appears in a source file, even in a string, so it's written in parts. */
+/**
+ * The launcher replaces this expression wherever it appears in a source file, even in a string, so it's written in
+ * parts.
+ */
 const ownUrl = ["import", "meta", "url"].join(".");
 
 const vitestConfig = `/** Makes this exercise a Vitest project: \`npm test\` here runs its requirements against \`src/\`. */

@@ -1,4 +1,7 @@
-/** A cut-down course site for benchmarks and pictures, with some lessons and a few pages of docs. It builds in seconds, and those pages are the real ones. */
+/**
+ * A cut-down course site for benchmarks and pictures, with some lessons and a few pages of docs. It builds in seconds,
+ * and those pages are the real ones.
+ */
 import { fileURLToPath } from "node:url";
 import { loadSource } from "@workbook/launcher";
 
