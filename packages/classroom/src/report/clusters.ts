@@ -1,10 +1,12 @@
 /**
- * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature leaves out node numbers,
- * message contents and all wording, so one bug has the same signature for every student and requirement, and in every release.
+ * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature
+ * leaves out node numbers, message contents and all wording, so one bug has the same signature for every student and
+ * requirement, and in every release.
  */
 import { existsSync } from "node:fs";
 import type { RequirementRecord } from "@workbook/grading";
 import { rules, type Trace, type TraceStep } from "@workbook/harness";
+import { findFailedCall } from "@workbook/harness/internal";
 import { classFolder, grouped, isTests, namesAt, readData, saveFile } from "@workbook/intake/internal";
 import * as z from "zod";
 import { legacySignature, toOriginalWording } from "../compat/names-and-keys.ts";
@@ -23,7 +25,8 @@ export function findClusters({ dir, gradebook, resultOf }: ClassData) {
     .filter(({ task }) => !isTests(task))
     .flatMap((grade) => listFailures(resultOf(grade)?.records).map((one) => ({ ...one, student: grade.student })));
 
-  // Failures that were commented on under a legacy key stay together under it, for as long as their message is unchanged.
+  // Failures that were commented on under a legacy key stay together under it, for as long as their message is
+  // unchanged.
   const groups = grouped(failures, ({ key, legacyKey }) => (legacyKey in comments ? legacyKey : key));
   const orphans = Object.keys(comments).filter((key) => !groups.has(key));
   const successors = findSuccessors(dir, orphans);
@@ -49,8 +52,8 @@ export function findClusters({ dir, gradebook, resultOf }: ClassData) {
 }
 
 /**
- * Maps legacy keys to today's keys. After regrading, a reworded message no longer yields its legacy key, but the earlier result is still
- * on disk and yields both.
+ * Maps legacy keys to today's keys. After regrading, a reworded message no longer yields its legacy key, but the
+ * earlier result is still on disk and yields both.
  */
 function findSuccessors(dir: string, legacyKeys: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const successors = new Map(legacyKeys.map((key) => [key, new Set<string>()]));
@@ -121,7 +124,8 @@ function readComments(dir: string): Record<string, string> {
  * In the last two cases, different exceptions have different signatures.
  */
 export function failureSignature(record: RequirementRecord, isLoadFailure = false): string {
-  const { exercise, id: requirement, run } = record;
+  const { exercise, id: requirement } = record;
+  const run = findKeyedRun(record);
   // Results of earlier versions have the exception only in their message.
   const quoted = String(run?.violation?.data?.["thrown"] ?? record.detail ?? record.message).replace(/\s+/g, " ");
   if (!run)
@@ -134,7 +138,22 @@ export function failureSignature(record: RequirementRecord, isLoadFailure = fals
   return [exercise, toOriginalWording(id), ...details].join("\n");
 }
 
-/** Finds the exception in a text, without numbers and quoted text. Its wording is the student's or JavaScript's, not ours. */
+/**
+ * The run from which a failure's key is made. In place of a failing call, released versions showed a protocol's run or
+ * one step of a node called `sheet`, and no run for a call that throws. Comments are stored under those keys.
+ */
+function findKeyedRun(
+  record: RequirementRecord & { illustration?: Pick<RequirementRecord, "run"> },
+): Trace | undefined {
+  const run = record.illustration?.run ?? record.run;
+  if (!run || findFailedCall(run)?.hasRun !== false) return run;
+  return breaksRule(run) ? undefined : { ...run, steps: run.steps.map((step) => ({ ...step, node: "sheet" })) };
+}
+
+/**
+ * Finds the exception in a text, without numbers and quoted text. Its wording is the student's or JavaScript's, not
+ * ours.
+ */
 function findThrown(text: string): string[] {
   const [exception] = /\b\w*Error: [^;\n]*/.exec(text) ?? [];
   return exception === undefined ? [] : [exception.replace(/\d+|"[^"]*"|'[^']*'/g, "…")];
@@ -142,7 +161,10 @@ function findThrown(text: string): string[] {
 
 const breaksRule = ({ violation }: Trace) => rules.some((rule) => rule === violation?.property);
 
-/** Describes a step by the adversary's choice, the roles involved and the message type. These strings are part of stored keys. */
+/**
+ * Describes a step by the adversary's choice, the roles involved and the message type. These strings are part of stored
+ * keys.
+ */
 function stepShape({ choice, node, effects }: TraceStep, run: Trace): string {
   // A role is a node's name without its number.
   const role = (name = "") => name.replace(/[-_]?\d+$/, "");

@@ -25,22 +25,26 @@ export class Html {
 
 export type HtmlValue = string | number | Html | undefined | false | readonly HtmlValue[];
 
-/** Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing. */
+/**
+ * Builds HTML from a template, and escapes all inserted values except `Html`. `undefined` and `false` insert nothing.
+ */
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
-  return new Html(parts.map((part, index) => part + renderValue(values[index])).join(""));
+  return new Html(parts.reduce((text, part, index) => text + part + renderValue(values[index]), ""));
 }
 
+/** Concatenates with `+`, which V8 does lazily. `join` would copy a page's runs again at each level of nesting. */
 function renderValue(value: HtmlValue): string {
   if (value === undefined || value === false) return "";
   if (value instanceof Html) return value.text;
-  if (typeof value === "object") return value.map(renderValue).join("");
+  if (typeof value === "object") return value.reduce<string>((text, item) => text + renderValue(item), "");
   return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /** Renders a page around its body. Its policy forbids frames, external resources, and every script but its own. */
 export function renderPage(title: string, body: Html): string {
   const script = bundleScript(body.text.includes("<template>") ? "page-with-runs.ts" : "page.ts");
-  const policy = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'; base-uri 'none'; form-action 'none'`;
+  const allowed = `style-src 'unsafe-inline'; img-src data:; script-src '${script.hash}'`;
+  const policy = `default-src 'none'; ${allowed}; base-uri 'none'; form-action 'none'`;
   return html`<!doctype html>
 <html lang="en" theme="outer">
 <head>
@@ -89,7 +93,8 @@ export const maxCachedParts = 200;
 /** Links to students' pages by name, because instructors rarely know the ids. */
 export function studentLinks({ students }: ClassData, ids: readonly string[], anchor?: string): Html {
   const displayName = (id: string) => students.find((student) => student.id === id)?.name ?? id;
-  return html`${ids.map((id, index) => html`${index > 0 && "; "}<a href="instructor/${id}.html${anchor && `#${anchor}`}">${displayName(id)}</a>`)}`;
+  const links = ids.map((id) => html`<a href="instructor/${id}.html${anchor && `#${anchor}`}">${displayName(id)}</a>`);
+  return html`${links.map((link, index) => [index > 0 && "; ", link])}`;
 }
 
 /** The folder into which `npm run docs -- --instructor` builds the site. */
@@ -98,8 +103,8 @@ export function instructorSite(root: string): string {
 }
 
 /**
- * Links to a requirement's known bugs on the instructor site: at the URL in the class's settings, or locally if it was built here. Returns
- * `undefined` if there is no such page.
+ * Links to a requirement's known bugs on the instructor site: at the URL in the class's settings, or locally if it was
+ * built here. Returns `undefined` if there is no such page.
  */
 export function reviewLink({ root, data }: Report, task: string, id: string, label = id): Html | undefined {
   const page = `review/${task}.html`;
