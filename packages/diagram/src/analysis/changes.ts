@@ -25,8 +25,17 @@ export interface StepChanges {
   readonly storesNothing: boolean;
 }
 
+/** Parsing every state of a long run takes seconds, and each drawing needs the changes several times. */
+const changesByTrace = new WeakMap<Trace, readonly StepChanges[]>();
+
 /** The changes of each step, for provided nodes too. */
-export function listChanges(trace: Trace): StepChanges[] {
+export function listChanges(trace: Trace): readonly StepChanges[] {
+  const changes = changesByTrace.get(trace) ?? diffSteps(trace);
+  changesByTrace.set(trace, changes);
+  return changes;
+}
+
+function diffSteps(trace: Trace): StepChanges[] {
   const messages = indexMessages(trace);
   const latest = new Map<NodeId, { readonly text: string; readonly value: Plain }>();
   return trace.steps.map((step) => {

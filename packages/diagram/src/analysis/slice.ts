@@ -94,7 +94,8 @@ function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
   const ownNodes = trace.nodes.filter((node) => !isProvided(trace, node));
 
   const newestFirst = steps.flatMap((step, index) => (idle[index] ? [] : { ...step, index })).reverse();
-  const changing = newestFirst.filter((step) => leavesRecord(step) || changes[step.index]?.changes.length);
+  const isChanging = (step: IndexedStep) => leavesRecord(step) || Boolean(changes[step.index]?.changes.length);
+  const changing = newestFirst.filter(isChanging);
   const isOwn = ({ node = "" }: TraceStep) => ownNodes.includes(node);
   const mentions = (step: IndexedStep) => listValues([inputs[step.index]?.body, ...step.effects.map(readData)]);
 
@@ -106,7 +107,7 @@ function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
   const keys = [...new Set(newestFirst.flatMap(mentions))].filter((value) => verdictWords.has(value));
   const stepsByKey = keys.map((key) => newestFirst.filter((step) => mentions(step).includes(key)));
   const lastChanges = [
-    ...stepsByKey.map((group) => group.filter((step) => changing.includes(step))),
+    ...stepsByKey.map((group) => group.filter(isChanging)),
     ...nodes.map((node) => changing.filter((step) => step.node === node)),
   ].map((group) => group.slice(0, changesKept));
 

@@ -33,6 +33,9 @@ import { toResult } from "../cli/tally.ts";
 import { Grades } from "./grades.ts";
 import { findStaleMeasurement, measureHunt } from "./measure-hunt.ts";
 
+/** A longer simulated run has no token. */
+const maxHuntSteps = 2_000;
+
 type Hunts = Readonly<Record<string, KeptHunt>>;
 
 function huntsFile(exercise: string): string {
@@ -128,7 +131,7 @@ async function mapMutants<T>(
   act: (player: HuntPlayer, mutant: Declared<Mutant>) => Promise<readonly T[]>,
 ): Promise<T[]> {
   // A mutant that gives up after a thousand retries would need a thousand moves.
-  const mutants = readMutants(root, exercise).filter(({ endless }) => !endless);
+  const mutants = readMutants(root, exercise).filter(({ endless, steps = 0 }) => !endless && steps <= maxHuntSteps);
   if (mutants.length === 0) return [];
   const targets = { [exercise]: mutants.map(({ name }) => ({ target: { kind: "mutant", name } as const })) };
   const judge = await openRunJudge({ root, version, executor: "in-process", targets });
