@@ -160,7 +160,7 @@ describe.runIf(process.platform === "linux")("in a terminal (needs Linux)", () =
     await terminal.waitForText("g grade");
 
     const screen = await press(which === "first" ? "g" : "w", finishedGrade);
-    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1: events? [^.]+\. /);
+    expect(screen).toMatch(/customer +shop\n[\s\S]*✗\d+ [\s\S]*Rule 1\. /);
     expect(terminal.isRaw).toBe(true);
 
     await press("q", "g grade");
