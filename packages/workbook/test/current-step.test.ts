@@ -78,10 +78,10 @@ it("neither the grade nor the dashboard names a step for a hidden requirement", 
 
 it("heading, rules and hint follow the violated property", () => {
   expect(show(fail("recovers", "constant vote")).grade).toMatch(
-    /Step 2 of \d: rule 2 is broken .* rule: 2\. .*#rule-2\) hint: .* the-promise/,
+    /Step 2 of \d: rule 2 is broken .* Rule 2\. .*#rule-2\) hint: .* the-promise/,
   );
   expect(show(fail("recovers", "an ack of every decision")).grade).toMatch(
-    /Step 2 of \d: rule 6 or 7 is broken .* rule: 6\. .*#rule-6\) or: 7\. /,
+    /Step 2 of \d: rule 6 or 7 is broken .* Rule 6\. .*#rule-6\) Or rule 7\. /,
   );
 });
 
