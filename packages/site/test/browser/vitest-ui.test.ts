@@ -104,7 +104,7 @@ describe.each(mistakes)("the Vitest UI, given $mutant", ({ mutant, requirement, 
     const stepper = await openStepper(page);
     expect(await stepper.locator("h1").textContent()).toContain(sentence);
     await stepper.keyboard.press("End");
-    expect(await stepper.locator(".code").textContent()).toMatch(/\bon\w+\(.*\.ts:\d+$/);
+    expect(await stepper.locator(".path .header").first().textContent()).toMatch(/^\d+ +(async )?on\w+\(.*\.ts:\d+$/);
     await keep(stepper, `stepper-${mutant}-${colorScheme}`);
     expect({ complaints, departures }).toEqual({ complaints: [], departures: [] });
     await page.close();
