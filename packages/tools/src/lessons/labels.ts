@@ -81,7 +81,9 @@ export function findLabelProblems(
       if (section === "messages") seenTypes.add(String(Object(value).type ?? value));
       // A mutant may invent log records, as a learner may.
       const needsRule = needsCover && (section !== "records" || target.startsWith("solution"));
-      if (!needsRule || !labels.word(occurrence).isGeneric) continue;
+      // A reply's rule may depend on its request, which the end of a very long run can lack.
+      const lacksRequest = run.omittedEvents !== undefined && occurrence.kind === "reply" && !occurrence.request;
+      if (!needsRule || lacksRequest || !labels.word(occurrence).isGeneric) continue;
       const kind = `${section} ${Object(value).type}`;
       const message = `no rule in "${section}" fits ${text}, which occurs in a run of ${target}`;
       if (!gaps.has(kind)) gaps.set(kind, { path: [section], message });
