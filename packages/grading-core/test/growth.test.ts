@@ -114,7 +114,8 @@ describe("the note on an unfinished search", () => {
   });
 
   it("doesn't blame a log that has only a few records for each request", () => {
-    const steps = Array.from({ length: 20 }, (_, at) => step("n: 1", ...Array(at >> 1).fill("end")));
+    const records = [1, 2, 3, 4, 5].flatMap((id) => [`begin ${id}`, `end ${id}`]);
+    const steps = Array.from({ length: 20 }, (_, at) => step("n: 1", ...records.slice(0, at / 2)));
     expect(findGrowth({ node: "coordinator", steps }, bundle)).toBeUndefined();
   });
 

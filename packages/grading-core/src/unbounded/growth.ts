@@ -78,7 +78,7 @@ export function findGrowth(
   const { steps, node } = history;
   const provided = code.labels?.provided ?? [];
   const isProvided = provided.includes(node) || provided.includes(readClassName(steps.at(-1)?.fields ?? ""));
-  const minCount = minValues[origin];
+  const minCount = minValues[repeatsRecord(history) ? "pumped" : origin];
   if (isProvided || steps.length < minCount) return undefined;
 
   // If the node reads the clock, that may explain the long history, so ignore parts that rarely change.
@@ -119,6 +119,12 @@ function sortPlainestFirst(suspects: readonly Changes[], code: Code): Changes[] 
       rankName(left) - rankName(right) ||
       countDistinct(right) - countDistinct(left),
   );
+}
+
+/** A node that logs the very same record again and again is in a loop, as it is in a pump. */
+function repeatsRecord({ steps }: LongHistory): boolean {
+  const records = (steps.at(-1)?.log ?? []).map((record) => JSON.stringify(record));
+  return records.length - new Set(records).size >= minValues.pumped;
 }
 
 /** False for a variable of provided code. */
