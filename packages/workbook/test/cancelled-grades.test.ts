@@ -153,7 +153,7 @@ it("watch mode says whether the last failing run still fails before any requirem
   await grade("--watch", "--requirement", "once");
 
   expect(grades[1]).toMatch(/^.*\n {2}The last failing run still fails\./);
-  expect(grades[1]!.match(/✗ shop did the same/g)).toHaveLength(1);
+  expect(grades[1]!.match(/✗ the shop shipped order 1 twice/g)).toHaveLength(1);
   expect(grades[2]).toMatch(/^.*\n {2}The last failing run passes now\./);
 });
 
@@ -203,10 +203,12 @@ it("the failing run of step 1 is printed before a hidden requirement's result, a
     if (event === "hasty") earlyOutput = readOutput();
   };
   const { out } = await grade();
-  expect(earlyOutput).toMatch(/Step 1 of 1.*\(once\)[\s\S]*order 1[\s\S]*✗ shop did the same[\s\S]*rule:[\s\S]*hint:/);
+  expect(earlyOutput).toMatch(
+    /Step 1 of 1.*\(once\)[\s\S]*order 1[\s\S]*✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:/,
+  );
   expect(out.match(/Step \d of 1.*\(once\)/g)).toHaveLength(1);
   // A terminal has at least 24 rows.
   expect(out.split("\n").slice(-20).join("\n")).toMatch(
-    /✗ shop did the same[\s\S]*rule:[\s\S]*hint:[\s\S]* of 100 points.*\n {2}Step 1 of 1/,
+    /✗ the shop shipped order 1 twice[\s\S]*Rule 1\.[\s\S]*hint:[\s\S]* of 100 points.*\n {2}Step 1 of 1/,
   );
 });

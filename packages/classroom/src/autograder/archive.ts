@@ -58,6 +58,9 @@ const sharedFiles = ["starter", "exercise.json"];
 /** Of an exercise that the task depends on, its `given` code is needed as well. */
 const dependencyFiles = ["given", ...sharedFiles];
 
+/** The packages' documentation, on lines of its own. It would be a fifth of the archive, and nobody reads it there. */
+const docComment = /^ *\/\*\*(?:[^*]|\*(?!\/))*\*\/\n/gm;
+
 /** The files of an autograder, by path in its archive. */
 export async function autograderFiles(options: AutograderOptions): Promise<ReadonlyMap<string, string | Buffer>> {
   const { root, platform, task, classDir, timeoutMinutes } = options;
@@ -109,7 +112,9 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
     ...exercises.flatMap((id) => listDependencyEntries(root, id)),
     ...paths.filter((path) => path.startsWith(`exercises/${task}/`)),
   ];
-  const modules = [...readLoadedModules(root, entries)].filter(([path]) => path.startsWith("packages/"));
+  const modules = [...readLoadedModules(root, entries)]
+    .filter(([path]) => path.startsWith("packages/"))
+    .map(([path, source]) => [path, source.replace(docComment, "")] as const);
 
   return new Map([...modules, ...paths.map((path) => [path, readCourseFile(root, path, task)] as const)]);
 }
