@@ -48,7 +48,9 @@ it("the Vitest UI shows the current code's score, and nothing green until it pas
   await shows("failed", /00-warm-up: \d\d of 100 points/);
   await page.reload();
   await shows("failed", /00-warm-up: \d\d of 100 points/);
-  expect(await page.locator(".task-error").first().textContent()).toMatch(/►[\s\S]*Step \d[\s\S]*Rule 1\. [\s\S]*Hint: /);
+  expect(await page.locator(".task-error").first().textContent()).toMatch(
+    /►[\s\S]*Step \d[\s\S]*Rule 1\. [\s\S]*Hint: /,
+  );
 
   cpSync(join(root, "solutions", "00-warm-up", "src", "shop.ts"), shop);
   await shows("passed", /100 of 100 points\s+Next: 01/);
