@@ -92,7 +92,7 @@ it("code with a journal, metrics and a backoff needs a few hundred executions, a
 it("the note on a widened search names the retry counter, and not the metric or the journal", async () => {
   const { notes } = await grade(pollTwice());
   expect(notes).toEqual([
-    `tested, not proved: passed with full points, and you don't need to change anything; the search can't finish because the field attempt of client kept changing: 18, then 19, then 20 (client.ts:7, in onTimer("retry")).`,
+    `tested, not proved: passed with full points, and you don't need to change anything; the search didn't finish, and the field attempt of client kept changing: 18, then 19, then 20 (client.ts:7, in onTimer("retry")).`,
   ]);
 });
 

@@ -42,7 +42,7 @@ export interface ReplayResult {
 }
 
 /** The part of a token that a replay needs. */
-type RecordedRun = Omit<Token, "exercise" | "target" | "version"> | Token;
+type RecordedRun = Omit<Token, "exercise" | "target" | "version">;
 
 /** The timeout for a handler when no debugger is attached. */
 const stepTimeoutMs = 60_000;

@@ -127,7 +127,7 @@ function describePass(growth: Growth | undefined, { limitChecks = [] }: TargetCo
   }
 
   const hasLimit = limitChecks.some(({ limit }) => limit !== undefined);
-  return `${hasLimit ? passed : isFine}; the search can't finish because ${growth.cause}.`;
+  return `${hasLimit ? passed : isFine}; the search didn't finish, and ${growth.cause}.`;
 }
 
 /** The `sometimes` goals that no run has reached. They fail the code unless they're unchecked. */

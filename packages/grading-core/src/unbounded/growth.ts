@@ -97,7 +97,8 @@ export function findGrowth(
 
   const rankedSuspects = sortPlainestFirst(suspects, code);
   const [plainest] = rankedSuspects;
-  const [check] = [...rankedSuspects, ...changingParts].flatMap((changes) => findCheck(changes, code) ?? []);
+  const likeliestFirst = [...rankedSuspects, ...changingParts];
+  const check = likeliestFirst.map((changes) => findCheck(changes, code)).find((found) => found !== undefined);
   if (plainest) {
     const isLog = lastOf(plainest).name === "";
     const cause = isLog ? describeLog(plainest, history, code) : describeChanges(plainest, history, code);
