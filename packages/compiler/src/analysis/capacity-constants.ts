@@ -3,8 +3,8 @@
  * `if (this.ended.size > 500)`, and durations. The grader then tries clusters and runs that exceed them.
  *
  * Unit inference by union-find tells the two apart: values that are copied, added or compared have the same unit, and
- * the clock and the delays of timers are times. A false positive only costs time, so a constant in doubt is both a
- * count and a duration.
+ * the clock and the delays of timers are times. A false positive only costs time, so if the unit of a constant is
+ * unclear, it's listed both as a count and as a duration.
  */
 import type { AnyNode, BinaryExpression, Node, Program } from "acorn";
 import { full } from "acorn-walk";

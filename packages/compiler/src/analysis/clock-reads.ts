@@ -1,6 +1,11 @@
 /**
  * Finds the submission's clock reads, and those for which the model checker may freeze the clock, by what depends on
- * them.
+ * them. Simulations always use the true virtual time. In a search:
+ *
+ * - The clock is left out of a node's state if its times flow only into fields that are left out.
+ * - It's frozen for a time that only sets a delay, as in `setTimer("again", 100 + (ctx.now() % 16))`. If the code also
+ *   uses the time for other things, this applies only to a remainder like that one.
+ * - It's frozen for a time in a record or a message, if no code reads a field of that name.
  */
 import type { AnyNode, Node } from "acorn";
 import type { Dependence, DependenceAnalysis } from "./dependences.ts";

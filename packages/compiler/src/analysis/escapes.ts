@@ -1,7 +1,8 @@
 /**
  * Escape analysis: follows an object forward from where it's created, through variables, fields, collections, arguments
  * and results. The object is confined if all code reads its fields by name, where the dependence analysis sees that.
- * This file lists the uses that it understands. Any other, such as sending the object, lets it escape.
+ * This file lists the uses that it understands. Any other, such as sending the object, lets it escape, and then
+ * all of its fields stay in the state.
  *
  * There are no types, so all fields and all methods with the same name are conflated.
  */
