@@ -45,7 +45,8 @@ export class EagerVoter implements Node<Prepare | Decided> {
 /** A participant that never votes, or one that retransmits its Yes until it learns the decision. */
 export class StubbornVoter implements Node<Prepare | Decided> {
   readonly ctx: Context<ToCoordinator>;
-  votes: boolean;
+  /** True if it votes Yes and hasn't learned the decision yet. */
+votes: boolean;
 
   constructor(ctx: Context<ToCoordinator>, votes: boolean) {
     this.ctx = ctx;

@@ -19,8 +19,8 @@ const participant =
     new Participant(ctx, vote, "coordinator", others);
 
 /**
- * Your coordinator, with one of your participants for each vote. They all know each other. `names` defaults to p1, p2,
- * …
+ * Your coordinator, with one of your participants for each vote. They all know each other.
+ * `names` defaults to p1, p2, …
  */
 export const coordinatorRecovery = defineCluster(
   "coordinator-recovery",

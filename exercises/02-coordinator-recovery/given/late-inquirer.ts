@@ -2,7 +2,7 @@
 import type { Context, Node, NodeId } from "@workbook/harness";
 import type { Ack, Inquiry, ToParticipant, Vote } from "./messages.ts";
 
-const patienceMs = 100;
+const inquiryIntervalMs = 100;
 
 /** Votes Yes, acknowledges the decision, and asks until it gets a reply. Then it emits `answered`. */
 export class LateInquirer implements Node<ToParticipant> {
@@ -16,7 +16,7 @@ export class LateInquirer implements Node<ToParticipant> {
   }
 
   onStart(): void {
-    this.ctx.setTimer("inquiry", patienceMs);
+    this.ctx.setTimer("inquiry", inquiryIntervalMs);
   }
 
   onPrepare(from: NodeId): void {
@@ -25,7 +25,7 @@ export class LateInquirer implements Node<ToParticipant> {
 
   onTimer(): void {
     this.ctx.send(this.coordinator, { type: "inquiry" });
-    this.ctx.setTimer("inquiry", patienceMs);
+    this.ctx.setTimer("inquiry", inquiryIntervalMs);
   }
 
   onDecision(from: NodeId): void {

@@ -13,9 +13,9 @@ const participant =
     new Participant(ctx, vote, "coordinator");
 
 /** The participants' votes and names. The names default to p1, p2, … */
-type Votes = { votes: Vote["vote"][]; names?: NodeId[] };
+type Voters = { votes: Vote["vote"][]; names?: NodeId[] };
 
-function around(coordinator: (participants: readonly NodeId[]) => NodeFactory, { votes, names }: Votes, name: Naming) {
+function buildCluster(coordinator: (participants: readonly NodeId[]) => NodeFactory, { votes, names }: Voters, name: Naming) {
   const participants = names ?? votes.map((_, index) => name("p", index + 1));
   const voters = participants.map((id, index) => [id, participant(votes[index]!)] as const);
 
@@ -27,11 +27,11 @@ function around(coordinator: (participants: readonly NodeId[]) => NodeFactory, {
 }
 
 /** Your coordinator, with one of your participants for each vote. */
-export const threePhaseCommit = defineCluster("three-phase-commit", (votes: Votes, name) =>
-  around((participants) => (ctx) => new Coordinator(ctx, participants), votes, name),
+export const threePhaseCommit = defineCluster("three-phase-commit", (voters: Voters, name) =>
+  buildCluster((participants) => (ctx) => new Coordinator(ctx, participants), voters, name),
 );
 
 /** Your participants, and a coordinator that never asks them for a vote. */
-export const silentCoordinator = defineCluster("silent-coordinator", (votes: Votes, name) =>
-  around(() => () => new SilentCoordinator(), votes, name),
+export const silentCoordinator = defineCluster("silent-coordinator", (voters: Voters, name) =>
+  buildCluster(() => () => new SilentCoordinator(), voters, name),
 );

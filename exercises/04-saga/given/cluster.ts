@@ -12,10 +12,10 @@ function nodesOf(pattern: Pattern, manner: Manner): Record<NodeId, NodeFactory> 
     const failures = { full: id === full, stumbles: stumbles[index] ?? 0 };
     return [id, (ctx: Context) => new BookingService(ctx, failures)] as const;
   });
-  const trouble = manner === "throws-at-once" ? pattern : undefined;
+  const synchronousFailures = manner === "throws-at-once" ? pattern : undefined;
 
   return {
-    agency: (ctx: Context) => new TravelAgency(ctx, services, manner, trouble),
+    agency: (ctx: Context) => new TravelAgency(ctx, services, manner, synchronousFailures),
     ...Object.fromEntries(bookingServices),
   };
 }

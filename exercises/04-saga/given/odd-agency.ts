@@ -5,7 +5,7 @@ import type { ServiceReply, ToService } from "./messages.ts";
 import type { Pattern } from "./patterns.ts";
 import type { Attempt, SagaOutcome, Step } from "./saga.ts";
 
-/** Results, each with its name in a run. */
+/** Unusual values that a step can return, each with the label that stands for it in a trace. */
 const results: readonly (readonly [shown: string, make: () => unknown])[] = [
   ...[undefined, null, false, 0, -1, Number.NaN].map((value) => [String(value), () => value] as const),
   ["an empty text", () => ""],
@@ -22,6 +22,7 @@ const results: readonly (readonly [shown: string, make: () => unknown])[] = [
   ["a function", () => () => "a voucher"],
 ];
 
+/** Unusual reasons for a failure, which the saga must pass on unchanged. */
 const reasons = [
   "",
   " full ",
@@ -44,23 +45,24 @@ class BookingError extends AggregateError {
 }
 
 /** The error classes that an attempt can throw. Without a class, it returns its failure instead. */
-const errors = [undefined, undefined, Error, TypeError, RangeError, SyntaxError, ReferenceError, BookingError];
+const errorClasses = [undefined, undefined, Error, TypeError, RangeError, SyntaxError, ReferenceError, BookingError];
 
 /** A pattern, and a name for each of its steps. */
 export type OddPattern = Pattern & { readonly names: readonly string[] };
 
 /** How one step behaves. */
-interface Habits {
+interface StepBehavior {
   readonly name: string;
   readonly result: unknown;
-  readonly shown: string;
+  /** The label of `result`. */
+readonly shown: string;
   readonly reason: string;
-  readonly error: (typeof errors)[number];
+  readonly error: (typeof errorClasses)[number];
   /** True if it throws before it returns a promise. */
   readonly isSudden: boolean;
 }
 
-/** Runs one saga. It emits the expected outcome, and then the one that `runSaga` returns. */
+/** Runs one saga. It emits the expected outcome (`due`), and then the one that `runSaga` returns (`ended`). */
 export class OddAgency implements Lifecycle {
   readonly ctx: Context;
   readonly pattern: OddPattern;
@@ -71,36 +73,36 @@ export class OddAgency implements Lifecycle {
   }
 
   async onStart(): Promise<void> {
-    const habits = this.drawHabits();
-    const steps = habits.map((own, index) => this.stepOf(own, index));
+    const habits = this.generateBehaviors();
+    const steps = habits.map((behavior, index) => this.stepOf(behavior, index));
     const outcome = await runSaga(steps, this.ctx);
 
     const failed = habits[this.pattern.services.indexOf(this.pattern.full)];
     const expected: SagaOutcome<unknown> = failed
       ? { status: "compensated", failed: failed.name, reason: failed.reason }
       : { status: "completed", results: habits.map(({ result }) => result) };
-    this.ctx.emit({ ...plain(expected, habits), type: "due" } as Plain);
-    this.ctx.emit({ ...plain(outcome, habits), type: "ended" } as Plain);
+    this.ctx.emit({ ...withResultLabels(expected, habits), type: "due" } as Plain);
+    this.ctx.emit({ ...withResultLabels(outcome, habits), type: "ended" } as Plain);
   }
 
   /** In half of the runs, all steps behave the same way. */
-  private drawHabits(): Habits[] {
+  private generateBehaviors(): StepBehavior[] {
     const oneOf = <T>(items: readonly T[]) => items[Math.floor(this.ctx.random() * items.length)]!;
     const draw = () => {
       const [shown, make] = oneOf(results);
-      return { shown, result: make(), reason: oneOf(reasons), error: oneOf(errors), isSudden: oneOf([false, true]) };
+      return { shown, result: make(), reason: oneOf(reasons), error: oneOf(errorClasses), isSudden: oneOf([false, true]) };
     };
 
     const { names } = this.pattern;
     const shared = oneOf([undefined, draw()]);
 
     const numbers = names.map((_, index) => String(index));
-    const words = names.map((name, index) => ["hotel", "hotel room", "Hotel"][index] ?? name);
-    const chosen = oneOf([names, names.toReversed(), numbers.toReversed(), words]);
+    const confusableNames = names.map((name, index) => ["hotel", "hotel room", "Hotel"][index] ?? name);
+    const chosen = oneOf([names, names.toReversed(), numbers.toReversed(), confusableNames]);
     return chosen.map((name) => ({ ...(shared ?? draw()), name }));
   }
 
-  private stepOf(habits: Habits, index: number): Step<unknown> {
+  private stepOf(habits: StepBehavior, index: number): Step<unknown> {
     const { services, full, stumbles } = this.pattern;
     const service = services[index]!;
     const isSudden = habits.isSudden && habits.error !== undefined;
@@ -108,19 +110,20 @@ export class OddAgency implements Lifecycle {
 
     const attempt = async <Result>(request: ToService, result: Result): Promise<Attempt<Result>> => {
       const failed = await this.fails(service, request);
-      return failed ? failure(habits) : { ok: true, result };
+      return failed ? reportFailure(habits) : { ok: true, result };
     };
 
     return {
       name: habits.name,
       action() {
-        if (isSudden && service === full) failure(habits);
+        // A sudden step has an error class, so `reportFailure` throws, both here and in the compensation.
+if (isSudden && service === full) reportFailure(habits);
         return attempt({ type: "book" }, habits.result);
       },
       compensation(result) {
         if (suddenFailures > 0) {
           suddenFailures--;
-          failure(habits);
+          reportFailure(habits);
         }
 
         const booking = Object.is(result, habits.result) ? `${service}-1` : `another value than ${habits.shown}`;
@@ -136,19 +139,19 @@ export class OddAgency implements Lifecycle {
 }
 
 /** Throws the failure of a step, or returns it. */
-function failure({ error, reason }: Habits): Attempt<never> {
+function reportFailure({ error, reason }: StepBehavior): Attempt<never> {
   if (error) throw new error(reason, { cause: new Error("a deeper cause") });
   return { ok: false, reason };
 }
 
-/** An outcome with its results replaced by names, because an observation can't hold arbitrary values. */
-function plain(outcome: SagaOutcome<unknown>, habits: readonly Habits[]): object {
+/** An outcome with its results replaced by labels, because an observation can't hold arbitrary values. */
+function withResultLabels(outcome: SagaOutcome<unknown>, habits: readonly StepBehavior[]): object {
   if (outcome?.status !== "completed" || !Array.isArray(outcome.results)) return outcome;
 
-  const shown = (result: unknown, index: number) => {
-    const own = habits[index];
-    return own && Object.is(result, own.result) ? own.shown : "another value";
+  const labelOf = (result: unknown, index: number) => {
+    const behavior = habits[index];
+    return behavior && Object.is(result, behavior.result) ? behavior.shown : "another value";
   };
 
-  return { ...outcome, results: Array.from(outcome.results, shown) };
+  return { ...outcome, results: Array.from(outcome.results, labelOf) };
 }

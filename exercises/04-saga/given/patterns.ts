@@ -31,11 +31,9 @@ export function failsAt(k: number, steps: number, names: readonly NodeId[] = tri
 
 /** Every pattern for this number of steps. Each compensation fails up to twice. */
 export function patterns(steps: number): Pattern[] {
-  const failing = Array.from({ length: steps }, (_, index) => failsAt(index + 1, steps));
-  return [
-    smooth(steps),
-    ...failing.flatMap((pattern) => counts(pattern.stumbles.length).map((stumbles) => ({ ...pattern, stumbles }))),
-  ];
+  const failedTrips = Array.from({ length: steps }, (_, index) => failsAt(index + 1, steps));
+const withFailedCompensations = failedTrips.flatMap((pattern) => listFailureCounts(pattern.stumbles.length).map((stumbles) => ({ ...pattern, stumbles })));
+return [smooth(steps), ...withFailedCompensations];
 }
 
 /** Every pattern for 1 to `maxSteps` steps. */
@@ -43,8 +41,8 @@ export function patternsUpTo(maxSteps: number): Pattern[] {
   return Array.from({ length: maxSteps }, (_, index) => patterns(index + 1)).flat();
 }
 
-/** All lists of this length with numbers from 0 to 2. */
-function counts(length: number): number[][] {
+/** Every way in which `length` compensations can fail 0, 1 or 2 times each. */
+function listFailureCounts(length: number): number[][] {
   if (length === 0) return [[]];
-  return counts(length - 1).flatMap((shorter) => [0, 1, 2].map((count) => [...shorter, count]));
+  return listFailureCounts(length - 1).flatMap((shorter) => [0, 1, 2].map((count) => [...shorter, count]));
 }

@@ -13,9 +13,9 @@ export type Attempt<Result> =
 export interface Step<Result> {
   /** A name that is unique within the saga. */
   readonly name: string;
-  /** Ti is a local transaction. */
+  /** The step's local transaction, Ti in the paper. */
   action(): Promise<Attempt<Result>>;
-  /** Ci reverses the business effect of the action, given its result. It may fail, but not forever. */
+  /** Reverses the business effect of the action, given its result: Ci in the paper. It may fail, but not forever. */
   compensation(result: Result): Promise<Attempt<null>>;
 }
 

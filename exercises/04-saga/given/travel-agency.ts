@@ -5,7 +5,7 @@ import type { Booking, ServiceReply, ToService } from "./messages.ts";
 import type { Pattern } from "./patterns.ts";
 import type { Attempt, Step } from "./saga.ts";
 
-/** How a step reports success or failure. */
+/** How a step reports failure (`says`, `throws…`), or which unusual result it has (`returns…`, see `resultOf`). */
 export type Manner =
   /** The step returns a value, even if it fails. */
   | "says"
@@ -30,7 +30,7 @@ export function resultOf(booking: Booking, manner: Manner): Result {
 }
 
 /** Extracts the booking to cancel from a compensation's argument. */
-function bookingIn(result: Result | undefined, manner: Manner): Booking {
+function extractBooking(result: Result | undefined, manner: Manner): Booking {
   const booking = manner === "returns-a-list" ? Array.isArray(result) && result[0] : result;
   return typeof booking === "string" ? booking : "nothing";
 }
@@ -44,13 +44,13 @@ export class TravelAgency implements Lifecycle {
   /** For each service, how many more of its cancellations will throw synchronously. */
   readonly stumbles: number[];
 
-  /** @param trouble the failures that steps report immediately, without calling their service */
-  constructor(ctx: Context, services: readonly NodeId[], manner: Manner, trouble?: Omit<Pattern, "services">) {
+  /** @param failures the failures that steps report immediately, without calling their service */
+  constructor(ctx: Context, services: readonly NodeId[], manner: Manner, failures?: Omit<Pattern, "services">) {
     this.ctx = ctx;
     this.services = services;
     this.manner = manner;
-    this.full = trouble?.full ?? "none";
-    this.stumbles = [...(trouble?.stumbles ?? [])];
+    this.full = failures?.full ?? "none";
+    this.stumbles = [...(failures?.stumbles ?? [])];
   }
 
   async onStart(): Promise<void> {
@@ -71,7 +71,7 @@ export class TravelAgency implements Lifecycle {
           this.stumbles[index]--;
           throw new Error("not now");
         }
-        return this.cancel(service, bookingIn(result, this.manner));
+        return this.cancel(service, extractBooking(result, this.manner));
       },
     };
   }

@@ -8,7 +8,7 @@ import type { Abort, Commit, Done, Outcome, Read, Refused, ToClient, TxId, Value
 import type { Plan, Step } from "./plan.ts";
 import { type ShardMap, shardOf } from "./shard-map.ts";
 
-const askAgainMs = 500;
+const retransmissionMs = 500;
 
 /**
  * A record is forced before the client acts on it, so that after a crash the client can end the transaction it had
@@ -66,13 +66,14 @@ export class Client implements Node<ToClient> {
   /** The operations of the transaction, and the number of the current one. */
   steps: readonly Step[] = [];
   op = 0;
-  found: readonly Value[] = [];
-  tickets: Readonly<Record<NodeId, number>> = {};
-  /**
-   * The reply that the client is waiting for. `forgot` is true after a crash, which erases the values that were read.
-   */
+  /** The values that this attempt has read so far. */
+found: readonly Value[] = [];
+  /** The ticket of each shard that has replied to this attempt. */
+tickets: Readonly<Record<NodeId, number>> = {};
+  /** What the client is waiting for: a shard's `answer`, or the outcome of its request to `commit` or `abort`. */
   waitsFor: "answer" | "commit" | "abort" | "nothing" = "nothing";
-  forgot = false;
+/** True after a crash, which erases the values that were read. */
+forgot = false;
 
   constructor(ctx: Context<Sent, LogRecord>, settings: ClientSettings) {
     this.ctx = ctx;
@@ -89,8 +90,8 @@ export class Client implements Node<ToClient> {
   begin(): void {
     if (this.plan === undefined) return this.finish();
 
-    this.tx = this.nameOf();
-    this.began = this.now() + this.fraction;
+    this.tx = this.createTxId();
+    this.began = this.now() + this.tieBreakerMs;
     if (this.attempt === 0) this.age = this.ageAtBirth();
 
     this.steps = this.plan.steps.map((step, op) => {
@@ -107,12 +108,13 @@ export class Client implements Node<ToClient> {
     this.proceed();
   }
 
-  get plan(): Plan | undefined {
+  /** The current transaction, or `undefined` if none is left. */
+get plan(): Plan | undefined {
     return this.settings.plans[this.nth];
   }
 
   /** If a client has one transaction and one attempt, the transaction has the name of the client. */
-  private nameOf(): TxId {
+  private createTxId(): TxId {
     const { plans, attempts } = this.settings;
     if (plans.length === 1 && attempts === 1) return this.ctx.id;
     return `${this.ctx.id}.${this.nth + 1}.${this.attempt + 1}`;
@@ -132,7 +134,7 @@ export class Client implements Node<ToClient> {
   }
 
   /** A fraction of a millisecond that differs between clients, so that no two transactions begin at the same time. */
-  private get fraction(): number {
+  private get tieBreakerMs(): number {
     return (this.settings.number ?? Number(this.ctx.id.replace(/\D/g, ""))) / 1000;
   }
 
@@ -141,7 +143,8 @@ export class Client implements Node<ToClient> {
     return this.began;
   }
 
-  private recover(last: LogRecord): void {
+  /** Ends the interrupted attempt: asks to commit if the log says that it was about to, and to abort otherwise. */
+private recover(last: LogRecord): void {
     this.tx = last.tx;
     this.forgot = true;
 
@@ -150,45 +153,45 @@ export class Client implements Node<ToClient> {
     this.attempt = this.settings.attempts; // The crash erased the steps, so the client can't retry.
 
     if (last.type === "asked") this.tickets = last.tickets;
-    this.askFor(last.type === "asked" ? "commit" : "abort");
+    this.requestEnd(last.type === "asked" ? "commit" : "abort");
   }
 
   /** Sends the next operation, or asks to commit or abort. */
   private proceed(): void {
-    if (this.op < this.steps.length) return this.ask();
+    if (this.op < this.steps.length) return this.sendOperation();
 
     const { end } = this.plan!;
     if (end === "commit") this.ctx.log.force({ type: "asked", tx: this.tx, tickets: this.tickets });
-    this.askFor(end);
+    this.requestEnd(end);
   }
 
   /** Sends an operation, and sets a timer to retransmit it. */
-  private ask(): void {
+  private sendOperation(): void {
     this.waitsFor = "answer";
 
     const { tx, op, age, began } = this;
     const step = this.steps[op]!;
-    const asked = { tx, op, age, began, key: step.key };
+    const fields = { tx, op, age, began, key: step.key };
     const message =
-      step.kind === "read" ? { type: step.kind, ...asked } : { type: step.kind, ...asked, value: step.value };
+      step.kind === "read" ? { type: step.kind, ...fields } : { type: step.kind, ...fields, value: step.value };
 
     this.ctx.send(this.shardOf(step.key), message);
-    this.ctx.setTimer("ask", askAgainMs);
+    this.ctx.setTimer("ask", retransmissionMs);
   }
 
   /** Asks to commit or abort, and sets a timer to retransmit the request. */
-  private askFor(end: "commit" | "abort"): void {
+  private requestEnd(end: "commit" | "abort"): void {
     this.waitsFor = end;
     const { tx, tickets, shards } = this;
     this.ctx.send(this.settings.manager, end === "commit" ? { type: end, tx, tickets } : { type: end, tx, shards });
-    this.ctx.setTimer("ask", askAgainMs);
+    this.ctx.setTimer("ask", retransmissionMs);
   }
 
   /** The shards that may know about this transaction. After a crash, this can be every shard. */
   private get shards(): NodeId[] {
     if (this.forgot) return Object.keys(this.settings.shards);
-    const asked = this.steps.slice(0, this.op + 1);
-    return [...new Set(asked.map(({ key }) => this.shardOf(key)))];
+    const sentSteps = this.steps.slice(0, this.op + 1);
+    return [...new Set(sentSteps.map(({ key }) => this.shardOf(key)))];
   }
 
   /** The shard that holds a key. */
@@ -196,18 +199,19 @@ export class Client implements Node<ToClient> {
     return shardOf(this.settings.shards, key);
   }
 
-  onTimer(name: string): void {
+  /** `again` starts the next attempt, `tell` reports that the client has finished, and `ask` retransmits a request. */
+onTimer(name: string): void {
     if (name === "again") this.begin();
     else if (name === "tell") this.ctx.send(this.settings.tells!, { type: "over" });
-    else if (this.waitsFor === "answer") this.ask();
-    else if (this.waitsFor !== "nothing") this.askFor(this.waitsFor);
+    else if (this.waitsFor === "answer") this.sendOperation();
+    else if (this.waitsFor !== "nothing") this.requestEnd(this.waitsFor);
   }
 
   onDone(from: NodeId, { tx, op, value, ticket }: Done): void {
     if (!this.isAwaited(tx, op)) return;
 
     const hasTicketChanged = (this.tickets[from] ?? ticket) !== ticket;
-    if (hasTicketChanged) return this.askFor("abort");
+    if (hasTicketChanged) return this.requestEnd("abort");
 
     this.tickets = { ...this.tickets, [from]: ticket };
     if (this.steps[op]!.kind === "read") this.found = [...this.found, value ?? null];
@@ -217,7 +221,7 @@ export class Client implements Node<ToClient> {
   }
 
   onRefused(_from: NodeId, { tx, op }: Refused): void {
-    if (this.isAwaited(tx, op)) this.askFor("abort");
+    if (this.isAwaited(tx, op)) this.requestEnd("abort");
   }
 
   private isAwaited(tx: TxId, op: number): boolean {
@@ -236,11 +240,11 @@ export class Client implements Node<ToClient> {
     const isOnlyAttempt = this.settings.plans.length === 1 && this.settings.attempts === 1;
     if (isOnlyAttempt) this.ctx.decide(decision);
 
-    this.goOn(decision);
+    this.retryOrAdvance(decision);
   }
 
   /** Retries the transaction, or moves on to the next one. */
-  private goOn(decision: Decision): void {
+  private retryOrAdvance(decision: Decision): void {
     this.attempt += 1;
     const failedToCommit = decision === "abort" && this.plan?.end === "commit";
     const shouldRetry = failedToCommit && this.attempt < this.settings.attempts;
@@ -264,10 +268,11 @@ export class Client implements Node<ToClient> {
    */
   private finish(): void {
     this.show({ type: "over" });
-    if (this.settings.tells !== undefined) this.ctx.setTimer("tell", askAgainMs);
+    if (this.settings.tells !== undefined) this.ctx.setTimer("tell", retransmissionMs);
   }
 
-  protected show(shown: Shown): void {
+  /** Reports to the checker. */
+protected show(shown: Shown): void {
     this.ctx.emit(shown as unknown as Plain);
   }
 }

@@ -10,7 +10,8 @@ import { lookalikeNode, lookalikeShards, manyShards, type ShardMap, twoShards } 
 
 const manager = "manager";
 
-function yours(shards: ShardMap): Record<NodeId, NodeFactory> {
+/** Your transaction manager and your shards. */
+function createServers(shards: ShardMap): Record<NodeId, NodeFactory> {
   const shard: NodeFactory = (ctx) => new Shard(ctx, manager);
   return {
     [manager]: (ctx) => new TransactionManager(ctx),
@@ -23,7 +24,7 @@ type SmallStore = { readonly transactions: string; readonly last?: string };
 
 /**
  * A few transactions that run concurrently: T1, T2, and so on, as in `w x 1, w y 1 | r x, r y`. Each is tried once. Key
- * x is on shard A, and key y is on shard B.
+ * x is on shard A, and key y is on shard B. `plan.ts` explains the notation.
  */
 export const store = defineCluster("store", (workload: SmallStore, name) => ({
   nodes: nodesOf(workload, name),
@@ -49,16 +50,16 @@ function nodesOf({ transactions, last }: SmallStore, name: Naming): Record<NodeI
   return {
     ...Object.fromEntries(clients),
     ...(last === undefined ? {} : { [lastName]: lastClient(last, names) }),
-    ...yours(twoShards),
+    ...createServers(twoShards),
   };
 }
 
-type Own = Omit<ClientSettings, "shards" | "manager">;
+type ClientOptions = Omit<ClientSettings, "shards" | "manager">;
 
 const client =
-  (own: Own): NodeFactory =>
+  (options: ClientOptions): NodeFactory =>
   (ctx) =>
-    new Client(ctx, { shards: twoShards, manager, ...own });
+    new Client(ctx, { shards: twoShards, manager, ...options });
 
 const lastClient =
   (transactions: string, others: readonly NodeId[]): NodeFactory =>
@@ -68,10 +69,10 @@ const lastClient =
 /** A busy store: clients c1, c2, and so on, each with `each` transactions. */
 export const busyStore = defineCluster(
   "busy-store",
-  ({ clients, shards: count = 3, keysEach = 4, looksBack = false, readsAtMs, lookalikes, ...load }: BusyStore) => {
-    const shards = lookalikes ? lookalikeShards(count, keysEach) : manyShards(count, keysEach);
+  ({ clients, shards: shardCount = 3, keysEach = 4, looksBack = false, readsAtMs, lookalikes, ...load }: BusyStore) => {
+    const shards = lookalikes ? lookalikeShards(shardCount, keysEach) : manyShards(shardCount, keysEach);
 
-    const busy = Array.from({ length: clients }, (_, index): [NodeId, NodeFactory] => {
+    const busyClients = Array.from({ length: clients }, (_, index): [NodeId, NodeFactory] => {
       const settings = { shards, manager, attempts: 20, number: index + 1 };
       const id = lookalikes ? lookalikeNode("c", index) : `c${index + 1}`;
       return [id, (ctx) => new BusyClient(ctx, settings, { ...load, looksBack })];
@@ -82,9 +83,9 @@ export const busyStore = defineCluster(
 
     return {
       nodes: {
-        ...Object.fromEntries(busy),
+        ...Object.fromEntries(busyClients),
         ...(readsAtMs === undefined ? {} : reader),
-        ...yours(shards),
+        ...createServers(shards),
       },
       inFlightCap: 2_000,
     };

@@ -27,8 +27,10 @@ export interface Attempt {
 /** All attempts, and the clients that have finished. */
 export interface Seen {
   readonly attempts: PersistentRecord<Attempt>;
-  readonly ended: number;
-  readonly over: readonly string[];
+  /** The number of attempts that have ended. */
+readonly ended: number;
+  /** The clients that have finished, sorted by name. */
+readonly over: readonly string[];
 }
 
 /** Collects the reports of the clients. */
@@ -37,27 +39,27 @@ export const seen: Monitor<Seen> = {
   watches: ["emit"],
   initial: () => ({ attempts: noFields, ended: 0, over: [] }),
   observe: (before, event) =>
-    event.kind === "emit" ? withShown(before, event.node, event.observation as Plain as unknown as Shown) : before,
+    event.kind === "emit" ? recordReport(before, event.node, event.observation as Plain as unknown as Shown) : before,
 };
 
-function withShown(before: Seen, client: string, shown: Shown): Seen {
-  if (shown.type === "over")
+function recordReport(before: Seen, client: string, report: Shown): Seen {
+  if (report.type === "over")
     return before.over.includes(client) ? before : { ...before, over: [...before.over, client].sort() };
-  if (shown.type === "rests") return before;
+  if (report.type === "rests") return before;
 
-  const known = fieldOf(before.attempts, shown.tx);
-  if (shown.type === "began") {
-    const attempt = { client, steps: shown.steps, beganAt: shown.at };
-    return known ? before : { ...before, attempts: withField(before.attempts, shown.tx, attempt) };
+  const known = fieldOf(before.attempts, report.tx);
+  if (report.type === "began") {
+    const attempt = { client, steps: report.steps, beganAt: report.at };
+    return known ? before : { ...before, attempts: withField(before.attempts, report.tx, attempt) };
   }
 
   // A client that crashed before it reported the beginning has sent nothing. A client that crashed later may report the
   // end twice.
   if (!known || known.decision) return before;
 
-  const { decision, found, at } = shown;
+  const { decision, found, at } = report;
   const attempt = { ...known, decision, endedAt: at, ...(found ? { found } : {}) };
-  return { ...before, attempts: withField(before.attempts, shown.tx, attempt), ended: before.ended + 1 };
+  return { ...before, attempts: withField(before.attempts, report.tx, attempt), ended: before.ended + 1 };
 }
 
 /** The history so far. A transaction whose client hasn't learned the outcome may have committed. */
@@ -96,7 +98,7 @@ function finalVersions(transactions: readonly Transaction[]): History["versions"
 
   const operations = last.flatMap((transaction) => transaction.operations);
   const overwritten = new Set(operations.flatMap((operation) => (operation.kind === "write" ? [operation.key] : [])));
-  const finals = operations.flatMap((operation) => {
+  const finalReads = operations.flatMap((operation) => {
     if (operation.kind !== "read") return [];
 
     const { key, value } = operation;
@@ -105,24 +107,26 @@ function finalVersions(transactions: readonly Transaction[]): History["versions"
   });
 
   return Object.fromEntries(
-    finals.flatMap(([key, value]) => {
+    finalReads.flatMap(([key, value]) => {
       const before = writtenBefore(transactions, key, value);
       return before.length > 1 ? [] : [[key, [...before, value]] as const];
     }),
   );
 }
 
-/** The last client may retry, so its transactions have longer names. */
+/** The last client may retry, so its transactions have names such as `T3.1.2` instead of `T3`. */
 function isOfLastClient(id: string): boolean {
   return /^T\d+\./.test(id);
 }
 
+/** The committed versions of a key, other than its final one. */
 function writtenBefore(transactions: readonly Transaction[], key: string, final: string | number): (string | number)[] {
   const committed = transactions.filter(({ outcome }) => outcome === "committed");
   const values = committed.flatMap(({ operations }) => lastWritten(operations, key));
   return values.filter((value) => value !== final);
 }
 
+/** The last value that these operations write to a key, or an empty list if they don't write it. */
 function lastWritten(operations: readonly Operation[], key: string): (string | number)[] {
   const last = operations.findLast((operation) => operation.kind === "write" && operation.key === key);
   return last?.kind === "write" ? [last.value] : [];

@@ -38,13 +38,15 @@ export class BusyClient extends Client {
   /** The number of the last transaction, which reads every key and waits for the message `quiet`. */
   readonly lookBack: number | undefined;
   readonly values: Load["values"];
-  isQuiet = false;
-  rests = false;
+  /** True once the crashes have stopped. */
+isQuiet = false;
+  /** True while the client has run its workload and is waiting for `quiet`. */
+rests = false;
 
   constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
     const { each, looksBack, values } = load;
-    const plans = anyPlans(load, settings.shards, () => ctx.random());
-    super(ctx, { ...settings, plans: looksBack ? [...plans, everyKey(settings.shards, load)] : plans });
+    const plans = generatePlans(load, settings.shards, () => ctx.random());
+    super(ctx, { ...settings, plans: looksBack ? [...plans, planFullScan(settings.shards, load)] : plans });
     this.lookBack = looksBack ? each : undefined;
     this.values = values;
   }
@@ -114,10 +116,10 @@ export class LateReader extends BusyClient {
 }
 
 /** Generates random transactions for a client. */
-function anyPlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () => number): Plan[] {
+function generatePlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () => number): Plan[] {
   const keys = Object.values(shards).flat();
   return Array.from({ length: each }, () => {
-    const plan = long && random() < 0.5 ? longPlan(long, keys, random) : anyPlan(keys, random);
+    const plan = long && random() < 0.5 ? generateLongPlan(long, keys, random) : generateShortPlan(keys, random);
     const steps = readsOnly ? plan.steps.map(({ key }) => read(key)) : plan.steps;
     return { steps, end: long ? "commit" : plan.end };
   });
@@ -127,31 +129,34 @@ function anyPlans({ each, long, readsOnly }: Load, shards: ShardMap, random: () 
  * A transaction that goes through the keys twice: first it mostly reads or mostly writes, and then it comes back to
  * some of them.
  */
-function longPlan(length: number, keys: readonly string[], random: () => number): Plan {
+function generateLongPlan(length: number, keys: readonly string[], random: () => number): Plan {
   const chosen = shuffled(keys, random).slice(0, length);
-  const maxChance = random() < 0.5 ? 0.22 : 1;
-  const firstPass = chosen.flatMap((key) => stepsWith(key, maxChance * random()));
+  // A roll below 0.2 only reads, so a maximum of 0.22 makes nine keys in ten read-only.
+const maxRoll = random() < 0.5 ? 0.22 : 1;
+  const firstPass = chosen.flatMap((key) => chooseSteps(key, maxRoll * random()));
 
   const revisited = Array.from({ length }, () => chosen[Math.floor(chosen.length * random())]!);
-  const secondPass = revisited.flatMap((key) => stepsWith(key, random() ** 2));
+  const secondPass = revisited.flatMap((key) => chooseSteps(key, random() ** 2));
 
   return { steps: [...firstPass, ...secondPass], end: "commit" };
 }
 
-function anyPlan(keys: readonly string[], random: () => number): Plan {
+/** A transaction on one to three keys. One in five is made read-only, and one in twenty asks to abort. */
+function generateShortPlan(keys: readonly string[], random: () => number): Plan {
   const chosen = shuffled(keys, random).slice(0, 1 + Math.floor(3 * random()));
   const isReadOnly = random() < 0.2;
-  const steps = chosen.flatMap((key) => (isReadOnly ? [read(key)] : stepsWith(key, random())));
+  const steps = chosen.flatMap((key) => (isReadOnly ? [read(key)] : chooseSteps(key, random())));
   return { steps, end: random() < 0.05 ? "abort" : "commit" };
 }
 
-function stepsWith(key: string, chance: number): Step[] {
-  if (chance < 0.2) return [read(key)];
-  if (chance < 0.3) return [write(key)];
+/** Turns a random number from 0 to 1 into a read, a blind write, or a read-modify-write. */
+function chooseSteps(key: string, roll: number): Step[] {
+  if (roll < 0.2) return [read(key)];
+  if (roll < 0.3) return [write(key)];
   return [read(key), write(key)];
 }
 
-function everyKey(shards: ShardMap, { overwrites }: Load): Plan {
+function planFullScan(shards: ShardMap, { overwrites }: Load): Plan {
   const keys = Object.values(shards).flat();
   return { steps: [...keys.map(read), ...(overwrites ? keys.map(write) : [])], end: "commit" };
 }
@@ -160,13 +165,14 @@ function read(key: string): Step {
   return { kind: "read", key };
 }
 
+/** The value is empty, so the client generates one. */
 function write(key: string): Step {
   return { kind: "write", key, value: "" };
 }
 
 function shuffled<T>(items: readonly T[], random: () => number): T[] {
   return items
-    .map((item) => [random(), item] as const)
-    .sort(([left], [right]) => left - right)
-    .map(([, item]) => item);
+    .map((item) => ({ rank: random(), item }))
+.sort((left, right) => left.rank - right.rank)
+.map(({ item }) => item);
 }

@@ -8,7 +8,7 @@ export type TxId = string;
 export type Value = string | null;
 
 /** The fields of every operation. */
-interface Asked {
+interface OperationRequest {
   readonly tx: TxId;
   /**
    * The operation's index in its transaction: 0, 1, 2, and so on, across all shards. A retransmitted request has the
@@ -23,12 +23,12 @@ interface Asked {
 }
 
 /** A client asks for the value of a key. */
-export interface Read extends Asked {
+export interface Read extends OperationRequest {
   readonly type: "read";
 }
 
 /** A client writes a key. The write takes effect when the transaction commits. */
-export interface Write extends Asked {
+export interface Write extends OperationRequest {
   readonly type: "write";
   readonly value: string;
 }

@@ -12,7 +12,13 @@ export interface Plan {
   readonly end: "commit" | "abort";
 }
 
-/** Parses plans separated by `|`, such as `r x, w y 1 | w x 1, abort`. A plan without `abort` commits. */
+/**
+ * Parses plans such as `r x, w y 1 | w x 1, abort`. A `|` separates transactions, and a comma separates their steps:
+ *
+ * - `r x` reads key x.
+ * - `w y 1` writes the value 1 to key y.
+ * - `abort`, at the end, asks to abort. A plan without it asks to commit.
+ */
 export function plansOf(text: string): Plan[] {
   return text.split(" | ").map(parsePlan);
 }

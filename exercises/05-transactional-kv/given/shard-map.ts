@@ -32,5 +32,7 @@ export function lookalikeShards(count: number, keysEach: number): ShardMap {
 export function shardOf(shards: ShardMap, key: string): NodeId {
   const found = Object.entries(shards).find(([, keys]) => keys.includes(key));
   if (!found) throw new Error(`no shard holds ${key}`);
-  return found[0];
+  
+const [shard] = found;
+return shard;
 }

@@ -45,7 +45,7 @@ export const termination = defineCluster(
   "termination",
   ({ own, others, names }: { own: "uncertain" | "preCommitted"; others: State[] } & Named, name) => {
     const participants = names ?? namesOf([own, ...others], name);
-    const rest = participants.slice(1).map((id, index): readonly [NodeId, NodeFactory] => {
+    const scriptedPeers = participants.slice(1).map((id, index): readonly [NodeId, NodeFactory] => {
       return [id, (ctx) => new ScriptedParticipant(ctx, others[index]!)];
     });
 
@@ -53,7 +53,7 @@ export const termination = defineCluster(
       nodes: {
         coordinator: (ctx) => new ScriptedCoordinator(ctx, participants[0]!, own),
         [participants[0]!]: participant("yes", participants),
-        ...Object.fromEntries(rest),
+        ...Object.fromEntries(scriptedPeers),
       },
       inFlightCap: 64,
     };

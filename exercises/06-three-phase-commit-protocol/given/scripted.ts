@@ -42,7 +42,8 @@ export class ScriptedCoordinator {
 export class HalfwayCoordinator {
   readonly ctx: Context<CanCommit | PreCommit>;
   readonly participants: readonly NodeId[];
-  votes = 0;
+  /** The number of Yes votes so far. */
+votes = 0;
 
   constructor(ctx: Context<CanCommit | PreCommit>, participants: readonly NodeId[]) {
     this.ctx = ctx;
@@ -68,7 +69,8 @@ export class HalfwayCoordinator {
 export class SequentialCoordinator {
   readonly ctx: Context<ToParticipant>;
   readonly participants: readonly NodeId[];
-  votes = 0;
+  /** The number of Yes votes so far. */
+votes = 0;
   state: State = "uncertain";
 
   constructor(ctx: Context<ToParticipant>, participants: readonly NodeId[]) {

@@ -11,7 +11,8 @@ import { toPlain } from "./to-plain.ts";
 /** Answers each question with one observation. */
 export class Examinee implements Node<Question> {
   readonly ctx: Context;
-  readonly repeatedQuestion: string | undefined;
+  /** In a replay, the question to answer at startup, as JSON. */
+readonly repeatedQuestion: string | undefined;
 
   constructor(ctx: Context, repeatedQuestion?: string) {
     this.ctx = ctx;

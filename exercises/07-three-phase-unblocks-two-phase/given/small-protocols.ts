@@ -26,7 +26,7 @@ function protocolOf(name: string, tables: Tables): Protocol {
   }));
 }
 
-const votes: Rules = {
+const votesOnRequest: Rules = {
   "votes yes, request": ["uncertain", { coordinator: "vote yes" }],
   "votes no, request": ["aborted", { coordinator: "vote no" }],
 };
@@ -48,34 +48,34 @@ export const sequentialTwoPhaseCommit = protocolOf("sequential-two-phase-commit"
     "asks p2, vote no": ["aborted", { p1: "decision abort" }],
     "committed, ack": ["committed", { p2: "decision commit" }],
   },
-  p1: { ...votes, ...followsDecision, "uncertain, decision commit": ["committed", { coordinator: "ack" }] },
-  p2: { ...votes, ...followsDecision },
+  p1: { ...votesOnRequest, ...followsDecision, "uncertain, decision commit": ["committed", { coordinator: "ack" }] },
+  p2: { ...votesOnRequest, ...followsDecision },
 });
 
-const decidesWith = (other: "p1" | "p2"): Rules => ({
-  "votes yes, start": ["uncertain", { [other]: "vote yes" }],
-  "votes no, start": ["aborted", { [other]: "vote no", coordinator: "decision abort" }],
+const threePhaseRulesWith = (peer: "p1" | "p2"): Rules => ({
+  "votes yes, start": ["uncertain", { [peer]: "vote yes" }],
+  "votes no, start": ["aborted", { [peer]: "vote no", coordinator: "decision abort" }],
   "uncertain, vote no": ["aborted"],
-  "uncertain, vote yes": ["pre-committed", { [other]: "preCommit" }],
+  "uncertain, vote yes": ["pre-committed", { [peer]: "preCommit" }],
   // The vote of the other participant is still in flight.
-  "uncertain, preCommit": ["committed", { [other]: "preCommit", coordinator: "decision commit" }],
+  "uncertain, preCommit": ["committed", { [peer]: "preCommit", coordinator: "decision commit" }],
   "pre-committed, preCommit": ["committed", { coordinator: "decision commit" }],
 });
 
 /** The participants run a three-phase commit between them. The coordinator only waits for the outcome. */
 export const delegatedThreePhaseCommit = protocolOf("delegated-three-phase-commit", {
   coordinator: { "waits, decision commit": ["committed"], "waits, decision abort": ["aborted"] },
-  p1: decidesWith("p2"),
-  p2: decidesWith("p1"),
+  p1: threePhaseRulesWith("p2"),
+  p2: threePhaseRulesWith("p1"),
 });
 
-const abortsInTwoRounds = (other: "p1" | "p2"): Rules => ({
-  "votes yes, start": ["uncertain", { [other]: "vote yes" }],
-  "votes no, start": ["refuses", { [other]: "vote no" }],
+const abortsInTwoRounds = (peer: "p1" | "p2"): Rules => ({
+  "votes yes, start": ["uncertain", { [peer]: "vote yes" }],
+  "votes no, start": ["refuses", { [peer]: "vote no" }],
   "uncertain, vote yes": ["committed"],
-  "uncertain, vote no": ["pre-aborted", { [other]: "ack" }],
+  "uncertain, vote no": ["pre-aborted", { [peer]: "ack" }],
   "refuses, vote no": ["aborted"],
-  "refuses, ack": ["aborted", { [other]: "decision abort" }],
+  "refuses, ack": ["aborted", { [peer]: "decision abort" }],
   "pre-aborted, decision abort": ["aborted"],
 });
 
@@ -106,7 +106,7 @@ export const twiceAskedThreePhaseCommit = protocolOf("twice-asked-three-phase-co
     "pre-commits, ack": ["committed", { p1: "decision commit", p2: "decision commit" }],
   },
   p1: {
-    ...votes,
+    ...votesOnRequest,
     ...followsDecision,
     "uncertain, preCommit": ["pre-committed", { coordinator: "ack" }],
     "pre-committed, decision commit": ["committed"],
@@ -128,13 +128,13 @@ const collectsYes: Rules = {
   "has one Yes, vote yes": ["committed", { p1: "decision commit", p2: "decision commit" }],
 };
 
-const asks = (other: "p1" | "p2"): Rules => ({
-  ...votes,
+const keepsAsking = (peer: "p1" | "p2"): Rules => ({
+  ...votesOnRequest,
   ...followsDecision,
   "votes yes, silence": ["aborted"],
-  "uncertain, silence": ["uncertain", { [other]: "inquiry" }],
-  "committed, inquiry": ["committed", { [other]: "decision commit" }],
-  "aborted, inquiry": ["aborted", { [other]: "decision abort" }],
+  "uncertain, silence": ["uncertain", { [peer]: "inquiry" }],
+  "committed, inquiry": ["committed", { [peer]: "decision commit" }],
+  "aborted, inquiry": ["aborted", { [peer]: "decision abort" }],
 });
 
 /**
@@ -143,15 +143,15 @@ const asks = (other: "p1" | "p2"): Rules => ({
  */
 export const patientTwoPhaseCommit = protocolOf("patient-two-phase-commit", {
   coordinator: collectsYes,
-  p1: asks("p2"),
-  p2: asks("p1"),
+  p1: keepsAsking("p2"),
+  p2: keepsAsking("p1"),
 });
 
-const forwardsRequestTo = (other: "p1" | "p2"): Rules => ({
-  ...votes,
+const forwardsRequestTo = (peer: "p1" | "p2"): Rules => ({
+  ...votesOnRequest,
   ...followsDecision,
-  "votes yes, silence": ["aborted", { [other]: "decision abort" }],
-  "uncertain, silence": ["has passed on", { [other]: "request" }],
+  "votes yes, silence": ["aborted", { [peer]: "decision abort" }],
+  "uncertain, silence": ["has passed on", { [peer]: "request" }],
   "has passed on, decision abort": ["aborted"],
   "has passed on, decision commit": ["committed"],
 });

@@ -6,7 +6,7 @@ type Sent =
   | { readonly type: "vote"; readonly vote: "yes" | "no" }
   | { readonly type: "decision"; readonly decision: Decision };
 
-/** A message in words. */
+/** A message as the rules spell it: its type, followed by its value if it has one. */
 export type Word =
   | "request"
   | "preCommit"
@@ -55,7 +55,7 @@ export class StateMachine implements SingleHandlerNode<Sent> {
     if (next === undefined) return;
 
     this.enter(next);
-    for (const [to, word] of Object.entries(sends)) this.ctx.send(to, messageOf(word));
+    for (const [to, word] of Object.entries(sends)) this.ctx.send(to, parseMessage(word));
   }
 
   private enter(state: string): void {
@@ -70,7 +70,8 @@ export class StateMachine implements SingleHandlerNode<Sent> {
   }
 }
 
-function messageOf(word: Word): Sent {
+/** Turns `ack` into `{ type: "ack" }`, and `vote yes` into `{ type: "vote", vote: "yes" }`. */
+function parseMessage(word: Word): Sent {
   const [type = "", value] = word.split(" ");
   const message = value === undefined ? { type } : { type, [type]: value };
   return message as Sent;

@@ -36,11 +36,12 @@ export const quorumCommit = defineCluster(
       nodes: { coordinator: (ctx) => new Coordinator(ctx, participants, quorums), ...Object.fromEntries(voters) },
       inFlightCap: 8 * (votes.length + 1) ** 2,
       // Participants with the same vote differ only in their names.
-      interchangeable: (["yes", "no"] as const).map((vote) => participants.filter((_, at) => votes[at] === vote)),
+      interchangeable: (["yes", "no"] as const).map((vote) => participants.filter((_, index) => votes[index] === vote)),
     };
   },
 );
 
+/** One side of a partition, as your participant sees it. */
 type Side = {
   readonly own: "uncertain" | "preCommitted";
   readonly others: readonly (State | "unreachable")[];
@@ -62,7 +63,8 @@ export const side = defineCluster(
     // Without `names`, `yours` is one of p1, p2, …, and has to be renamed like the others.
     const position = Number(yours.slice("p".length));
     const yourId = names ? yours : name("p", position);
-    const rest = participants
+
+    const scriptedPeers = participants
       .filter((id) => id !== yourId)
       .map((id, index): readonly [NodeId, NodeFactory] => {
         const state = others[index]!;
@@ -73,7 +75,7 @@ export const side = defineCluster(
       nodes: {
         coordinator: (ctx) => new ScriptedCoordinator(ctx, yourId, own, aborted),
         [yourId]: (ctx) => new Participant(ctx, "yes", "coordinator", participants, quorums),
-        ...Object.fromEntries(rest),
+        ...Object.fromEntries(scriptedPeers),
       },
       inFlightCap: 8 * (participants.length + 1) ** 2,
     };

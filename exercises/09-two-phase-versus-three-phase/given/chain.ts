@@ -31,7 +31,7 @@ class Link implements Node<Decided> {
 
 /** The first node decides and tells the second, the second tells the third, and so on. */
 export const chain = defineCluster("chain", ({ links }: { links: NodeId[] }) => ({
-  nodes: Object.fromEntries(links.map((id, at) => [id, (ctx) => new Link(ctx, at === 0, links[at + 1])])),
+  nodes: Object.fromEntries(links.map((id, index) => [id, (ctx) => new Link(ctx, index === 0, links[index + 1])])),
   inFlightCap: 1,
 }));
 

@@ -55,6 +55,7 @@ export interface Recommendation {
 
 type Facts = Omit<Situation, "text">;
 
+/** The facts of an ordinary database transaction. Each situation lists only how it differs. */
 const database: Facts = {
   everybodyCanPrepare: true,
   short: true,
