@@ -1,7 +1,7 @@
-/** The shared properties know nothing of shops, so this file puts their violations into the words of the lesson. */
+/** Rewords the violations of the generic properties in terms of the shop and its customer. */
 import type { Always, Diagnosis, Goal } from "@workbook/harness";
 
-/** Makes a sentence from a violation's data. Without one, the shared sentence stays. */
+/** Builds a message from a violation's data. Returns `undefined` to keep the generic message. */
 type Wording = (data: NonNullable<Diagnosis["data"]>) => string | undefined;
 
 /** The same property, with other words for its violation. */

@@ -46,7 +46,7 @@ export class EagerVoter implements Node<Prepare | Decided> {
 export class StubbornVoter implements Node<Prepare | Decided> {
   readonly ctx: Context<ToCoordinator>;
   /** True if it votes Yes and hasn't learned the decision yet. */
-votes: boolean;
+  votes: boolean;
 
   constructor(ctx: Context<ToCoordinator>, votes: boolean) {
     this.ctx = ctx;

@@ -15,7 +15,7 @@ async function checkAtomicCommit({ explore }: RequirementTools, conditions: Cond
   }
 }
 
-/** The searches for acks and silence. Each row crosses its lists of votes with its fault budgets. */
+/** The searches for acks and quiescence. In each row, every list of votes runs under every fault budget. */
 const ackSearches = {
   "up to three participants, and at most one loss": {
     voteLists: assignmentsUpTo(3),

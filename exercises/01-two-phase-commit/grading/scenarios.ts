@@ -4,7 +4,7 @@ import { calm, type Rng, uniform } from "@workbook/simulator";
 import { twoPhaseCommit } from "#given/cluster.ts";
 import { everyRule, hasEveryAck } from "../test/properties.ts";
 
-/** The participants of a large cluster. Correct code may keep a set of nodes in the 32 bits of a number. */
+/** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
 /** Every fault of this exercise. */
@@ -15,8 +15,8 @@ const fast = uniform(0, 0.01);
 
 const faultless = { latency: fast, faults: { ...calm, sleepMs: 0 } };
 
-/** A cluster that has to keep every rule on an unreliable network. */
-function setUp({ votes, names }: Voters, stubborn = false) {
+/** A cluster that must satisfy every property on an unreliable network. */
+function setUp({ votes, names }: Voters, { stubborn = false } = {}) {
   const { always, eventually } = everyRule(votes, names);
   // Correct code may answer every duplicate, so frequent duplicates would multiply from one participant to the next.
   const faults = { ...unreliable, duplicate: Math.min(unreliable.duplicate, 2 / votes.length) };
@@ -38,6 +38,7 @@ export const scenarios = {
   "one participant is cut off": (rng: Rng) => {
     const voters = drawVoters(rng, 12, large);
     const run = setUp(voters);
+    // Each run uses a random fraction of a probability, so 100 loses every message in almost every run.
     const drop = { [`${rng.oneOf(voters.names)}->coordinator`]: 100 };
     return { ...run, latency: fast, faults: { ...run.faults, partition: 0, drop } };
   },
@@ -48,7 +49,7 @@ export const scenarios = {
   "messages are lost, duplicated and delayed, and the network is partitioned": (rng: Rng) =>
     setUp(drawVoters(rng, 12, large)),
   "one participant never votes, and the others retransmit their Yes": (rng: Rng) => ({
-    ...setUp(drawVoters(rng, 4, 12, "one"), true),
+    ...setUp(drawVoters(rng, 4, 12, "one"), { stubborn: true }),
     ...faultless,
   }),
 };

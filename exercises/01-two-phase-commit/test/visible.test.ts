@@ -42,7 +42,7 @@ requirement(
 );
 
 /** A participant says No when it is asked, and does not leave the coordinator waiting. */
-const aNo = sometimes("a No vote", votesCast, ({ no }) => no.length > 0);
+const someoneVotesNo = sometimes("a No vote", votesCast, ({ no }) => no.length > 0);
 
 requirement(
   "after a single No, every node aborts",
@@ -53,7 +53,7 @@ requirement(
         network: "multiset",
         faults: none,
         always: [agreement, finality, nobodyCommits],
-        sometimes: [everybody(sometimes, "abort"), aNo],
+        sometimes: [everybody(sometimes, "abort"), someoneVotesNo],
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();
@@ -143,13 +143,13 @@ requirement(
     }
 
     // The coordinator may ask again before it aborts, but not forever.
-    const unheard = await explore(twoPhaseCommit({ votes: allYes(1) }), {
+    const withLostVotes = await explore(twoPhaseCommit({ votes: allYes(1) }), {
       network: "multiset",
       faults: anyLosses,
       always: commitProperties(allYes(1)).always,
       sometimes: [everybody(sometimes, "commit"), everybody(sometimes, "abort")],
     });
-    expect(unheard).toHold();
+    expect(withLostVotes).toHold();
   },
 );
 
@@ -195,6 +195,7 @@ requirement(
         eventually: [everybodyDecides(eventually, ["coordinator", "p2"])],
       });
       expect(fickle).toHold();
+
       for (const vote of ["yes", "no"] as const) {
         const twoFaced = await explore(twoFacedCoordinator({ vote }), {
           network: "multiset",

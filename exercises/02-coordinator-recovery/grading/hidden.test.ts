@@ -25,7 +25,7 @@ import {
 } from "../test/properties.ts";
 import { scenarios } from "./scenarios.ts";
 
-/** Two faults, which each meet one or two participants with any votes, on both kinds of network. */
+/** Each budget runs with one or two participants, with any votes, on both kinds of network. */
 const doubleFaults = {
   "two crashes": twoCrashes,
   "a crash and an early timeout": { ...crash, timeouts: 1 },
@@ -61,6 +61,7 @@ requirement(
             await explore(coordinatorRecovery({ votes }), { network, faults, ...commitProperties(votes) }),
           ).toHold();
 
+    // p2 may learn the decision from p1 instead of the coordinator, and then crash.
     const options = { network: "multiset", faults: toldByAPeer, ...commitProperties(allYes(2)) } as const;
     expect(await explore(coordinatorRecovery({ votes: allYes(2) }), options)).toHold();
   },
@@ -109,8 +110,10 @@ requirement(
 
     // The coordinator stays down, so a participant has to keep asking, even across its own restarts.
     const faults = { ...none, crashes: { coordinator: 1, p1: 2 }, restarts: { p1: 2 }, drops: 1 };
-    const learns = { faults, eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])] };
-    expect(await explore(coordinatorRecovery({ votes: allYes(2) }), { network: "multiset", ...learns })).toHold();
+    const withoutCoordinator = { faults, eventually: [everybodyLearnsIfOneCanAnswer(eventually, ["p1", "p2"])] };
+    expect(
+      await explore(coordinatorRecovery({ votes: allYes(2) }), { network: "multiset", ...withoutCoordinator }),
+    ).toHold();
   },
 );
 

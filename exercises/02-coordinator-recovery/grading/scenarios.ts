@@ -4,6 +4,7 @@ import type { Rng } from "@workbook/simulator";
 import { coordinatorRecovery } from "#given/cluster.ts";
 import { everyRule, faultless, goneForGood, rareFaults } from "../test/properties.ts";
 
+/** Each scenario generates a cluster, its faults, and the properties to check. */
 export const scenarios = {
   "no faults": (rng: Rng) => ({ ...transaction(drawVoters(rng, 24, 24), "none"), ...faultless }),
   "rare crashes and losses, and every vote is Yes": (rng: Rng) => withRareFaults(drawVoters(rng, 12, 18, "none")),

@@ -12,8 +12,8 @@ import {
 import { is } from "@workbook/properties";
 
 function writesEnd(event: Observed): boolean {
-  const records = event.kind === "compact" ? event.records : "record" in event ? [event.record] : [];
-  return records.some((record) => is(record, { type: "end" }));
+  if (event.kind === "compact") return event.records.some((record) => is(record, { type: "end" }));
+  return "record" in event && is(event.record, { type: "end" });
 }
 
 /** True while the coordinator is up, has committed, and has not written `end`. */
@@ -43,14 +43,14 @@ export const endOfEveryCommit: Goal = eventually(
   }),
 );
 
-interface Counting {
+interface CommitAcks {
   /** The participants whose ack no incarnation of the coordinator has received. */
   readonly missing: readonly NodeId[];
   /** `counting`: the coordinator has committed, and an ack has arrived since. */
   readonly stage: "idle" | "committed" | "counting" | "ended too early";
 }
 
-const counting: Monitor<Counting> = {
+const commitAcks: Monitor<CommitAcks> = {
   name: "acks of a commit",
   watches: ["crash", "decide", "deliver", "write", "stable", "compact"],
   initial: (nodes) => ({ missing: nodes.filter((id) => id !== "coordinator"), stage: "idle" }),
@@ -61,6 +61,7 @@ const counting: Monitor<Counting> = {
     if (event.kind === "deliver" && is(event.message, { type: "ack" }))
       return { missing: missing.filter((id) => id !== event.from), stage: stage === "idle" ? stage : "counting" };
     if (event.kind !== "crash" && !writesEnd(event)) return state;
+
     const isEarly = event.kind !== "crash" && stage === "counting" && missing.length > 0;
     return { missing, stage: isEarly ? "ended too early" : "idle" };
   },
@@ -69,7 +70,7 @@ const counting: Monitor<Counting> = {
 /** A coordinator that waits for the acks of a commit waits for all of them. One that presumes commit waits for none. */
 export const endAfterEveryAck: Always = always(
   "end after every ack",
-  counting,
+  commitAcks,
   ({ missing, stage }) =>
     stage === "ended too early" && {
       code: "end-before-acks",

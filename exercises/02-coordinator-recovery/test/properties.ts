@@ -40,30 +40,36 @@ export function commitProperties(votes: readonly YesOrNo[]) {
  *
  * @param failures the failures of the run: none, only those that are repaired, or also those that last
  */
-export function everyRule({ votes, names: by }: Voters, failures: "none" | "repaired" | "lasting") {
-  const ofParticipants = [
+export function everyRule({ votes, names: participants }: Voters, failures: "none" | "repaired" | "lasting") {
+  const participantRules = [
     constantVote,
     noDecisionInDoubt,
     promisesAreStable,
-    asksEveryNode("inquiry", { askers: by, mayLeaveOut: ["coordinator"] }),
+    asksEveryNode("inquiry", { askers: participants, mayLeaveOut: ["coordinator"] }),
   ];
-  const inTime = [
-    commitPoint("coordinator", by),
+  const loggingRules = [
+    commitPoint("coordinator", participants),
     forcedWritesAtMost("coordinator", { coordinator: 1, participant: 2 }),
   ];
-  const atTheEnd = [endAfterEveryAck, staysForgotten("coordinator"), fallsSilent({ teller: "coordinator", by })];
+  const cleanupRules = [
+    endAfterEveryAck,
+    staysForgotten("coordinator"),
+    fallsSilent({ teller: "coordinator", by: participants }),
+  ];
+
   const always = [
     ...commitProperties(votes).always,
-    ...ofParticipants,
-    commitNeedsEveryYes("coordinator", by),
-    ...atTheEnd,
+    ...participantRules,
+    commitNeedsEveryYes("coordinator", participants),
+    ...cleanupRules,
   ];
-  if (failures === "none" && !votes.includes("no")) always.push(nobodyAborts, ...inTime);
-  const ends =
+  if (failures === "none" && !votes.includes("no")) always.push(nobodyAborts, ...loggingRules);
+
+  const termination =
     failures === "lasting"
-      ? [everybodyLearnsIfOneCanAnswer(eventually, by)]
+      ? [everybodyLearnsIfOneCanAnswer(eventually, participants)]
       : [everybodyDecides(eventually), endOfEveryCommit];
-  return { always, eventually: [...ends, awaitedAcksAreSent, everyInquiryAnswered] };
+  return { always, eventually: [...termination, awaitedAcksAreSent, everyInquiryAnswered] };
 }
 
 /** Every mixture of votes for one or two participants; their names make no difference. */
@@ -79,10 +85,10 @@ export const crash = { ...none, crashes: 1, restarts: 1 };
 
 export const twoCrashes = { ...none, crashes: 2, restarts: 2 };
 
-const both = { coordinator: 1, p2: 1 };
+const coordinatorAndP2 = { coordinator: 1, p2: 1 };
 
 /** p2 asks early, and may hear the decision from p1. Then the coordinator forgets, and p2 crashes. */
-export const toldByAPeer = { ...none, crashes: both, restarts: both, timeouts: { p2: 1 } };
+export const toldByAPeer = { ...none, crashes: coordinatorAndP2, restarts: coordinatorAndP2, timeouts: { p2: 1 } };
 
 /** An ack can be lost after the restart too, so every incarnation of the coordinator has to retransmit the commit. */
 export const crashAndLoss = { ...crash, drops: 1 };
@@ -105,8 +111,8 @@ export const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs
  */
 export function rareFaults(participants: number) {
   const rare = 0.5 / participants;
-  const again = { duplicate: 0.2, delayedDuplicate: 0.3, crashLoop: 0.6 };
-  return { ...faultless, faults: { ...calm, crash: rare, drop: rare, ...again } };
+  const repetitions = { duplicate: 0.2, delayedDuplicate: 0.3, crashLoop: 0.6 };
+  return { ...faultless, faults: { ...calm, crash: rare, drop: rare, ...repetitions } };
 }
 
 /**

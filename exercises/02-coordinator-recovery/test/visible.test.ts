@@ -33,7 +33,7 @@ import { acks, anyLosses, commitProperties, crash, crashAndLoss, names, oneOrTwo
 const crashOfTheCoordinator = { ...none, crashes: { coordinator: 1 }, restarts: { coordinator: 1 } };
 
 /** A participant says No when it is asked, and does not leave the coordinator waiting. */
-const aNo = sometimes("a No vote", votesCast, ({ no }) => no.length > 0);
+const someoneVotesNo = sometimes("a No vote", votesCast, ({ no }) => no.length > 0);
 
 requirement(
   "if nothing fails, the votes determine the decision",
@@ -45,7 +45,7 @@ requirement(
         network: "multiset",
         faults: none,
         always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits],
-        sometimes: [everybody(sometimes, unanimous ? "commit" : "abort"), ...(unanimous ? [] : [aNo])],
+        sometimes: [everybody(sometimes, unanimous ? "commit" : "abort"), ...(unanimous ? [] : [someoneVotesNo])],
         eventually: [everybodyDecides(eventually)],
       });
       expect(result).toHold();
@@ -63,14 +63,13 @@ requirement(
     hint: "the-commit-point",
   },
   async ({ explore }) => {
-    const clusters = [1, 2, 3].map((participants) => ({ votes: allYes(participants), faults: none }));
-    const restarts = [1, 2].map((participants) => ({ votes: allYes(participants), faults: crashOfTheCoordinator }));
-    for (const { votes, faults } of [...clusters, ...restarts]) {
-      const participants = votes.map((_, index) => `p${index + 1}`);
+    const withoutFaults = [1, 2, 3].map((participants) => ({ votes: allYes(participants), faults: none }));
+    const withCrash = [1, 2].map((participants) => ({ votes: allYes(participants), faults: crashOfTheCoordinator }));
+    for (const { votes, faults } of [...withoutFaults, ...withCrash]) {
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "multiset",
         faults,
-        always: [commitPoint("coordinator", participants), agreement, finality],
+        always: [commitPoint("coordinator", names(votes)), agreement, finality],
         sometimes: [everybody(sometimes, "commit")],
       });
       expect(result).toHold();
@@ -120,11 +119,13 @@ requirement(
   },
   async ({ explore }) => {
     const crashOfAParticipant = { ...none, crashes: { p1: 1 }, restarts: { p1: 1 } };
-    for (const { network, faults } of [
+    const searches = [
       { network: "multiset", faults: crashOfAParticipant },
       { network: "forgetless", faults: crashOfAParticipant },
       { network: "forgetless", faults: { ...none, timeouts: 1 } },
-    ] as const) {
+    ] as const;
+
+    for (const { network, faults } of searches) {
       for (const votes of [1, 2].map(allYes)) {
         const result = await explore(coordinatorRecovery({ votes }), {
           network,
@@ -182,12 +183,12 @@ requirement(
     hint: "whom-to-ask",
   },
   async ({ explore }) => {
-    const recovering = { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 } };
-    const losing = { ...none, crashes: { coordinator: 1 }, drops: 1 };
+    const withRestart = { ...none, crashes: { coordinator: 1, p1: 1 }, restarts: { p1: 1 } };
+    const withLoss = { ...none, crashes: { coordinator: 1 }, drops: 1 };
     const oneNo: YesOrNo[] = [...allYes(3), "no"];
     const searches = [
-      ...oneOrTwo.flatMap((votes) => [recovering, losing].map((faults) => ({ votes, faults }))),
-      { votes: allYes(3), faults: losing },
+      ...oneOrTwo.flatMap((votes) => [withRestart, withLoss].map((faults) => ({ votes, faults }))),
+      { votes: allYes(3), faults: withLoss },
       { votes: oneNo, faults: { ...none, crashes: { coordinator: 1 } } },
       { votes: allYes(3), faults: { ...none, crashes: { coordinator: 1, p2: 1 }, drops: { "p1->coordinator": 1 } } },
     ];
@@ -215,12 +216,13 @@ requirement(
     hint: "the-end",
   },
   async ({ explore }) => {
-    for (const { votes, faults } of [
+    const searches = [
       ...oneOrTwo.flatMap((votes) => [crash, crashAndLoss].map((faults) => ({ votes, faults }))),
       // An inquiry can be in flight while the coordinator forgets: the answer may differ from the decision.
       ...mixtures(1).map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } })),
       { votes: allYes(1), faults: anyLosses },
-    ]) {
+    ];
+    for (const { votes, faults } of searches) {
       const { always, sometimes: outcomes } = commitProperties(votes);
       const result = await explore(coordinatorRecovery({ votes }), {
         network: "multiset",
@@ -244,6 +246,7 @@ requirement(
       expect(result).toHold();
     }
 
+    // A participant asks for the decision after it has acknowledged it.
     for (const faults of [restarting, { ...restarting, drops: 1, duplicates: 1 }]) {
       const late = await explore(lateInquiry({}), {
         network: "multiset",

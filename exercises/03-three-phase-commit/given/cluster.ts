@@ -15,7 +15,11 @@ const participant =
 /** The participants' votes and names. The names default to p1, p2, … */
 type Voters = { votes: Vote["vote"][]; names?: NodeId[] };
 
-function buildCluster(coordinator: (participants: readonly NodeId[]) => NodeFactory, { votes, names }: Voters, name: Naming) {
+function buildCluster(
+  coordinator: (participants: readonly NodeId[]) => NodeFactory,
+  { votes, names }: Voters,
+  name: Naming,
+) {
   const participants = names ?? votes.map((_, index) => name("p", index + 1));
   const voters = participants.map((id, index) => [id, participant(votes[index]!)] as const);
 

@@ -1,6 +1,4 @@
-/**
- * Crashes of every node; no node waits forever; and the reason for that, found by comparing the states of many runs.
- */
+/** Any nodes crash and stay down. All decisions must agree, and every node that is still up must decide. */
 
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
@@ -12,7 +10,7 @@ import { outcomes, synchronous } from "../test/properties.ts";
 import { toldByTheCoordinator } from "../test/told-by-the-coordinator.ts";
 import { crashStop, scenarios } from "./scenarios.ts";
 
-/** Crashes all nodes, but only one in the largest cluster. */
+/** Every node may crash, including the coordinator. With four participants, only one node may. */
 const withCrashes = (votes: YesOrNo[]) => ({ votes, crashes: votes.length < 4 ? votes.length + 1 : 1 });
 
 requirement(
@@ -25,7 +23,7 @@ requirement(
     hint: "what-silence-means",
   },
   async ({ explore, fuzz }) => {
-    // Every order of the votes, because a coordinator may treat its first participant like no other.
+    // Every order of the votes, because a coordinator may treat its first participant differently from the rest.
     for (const { votes, crashes } of [...assignmentsUpTo(3), ...mixtures(4)].map(withCrashes)) {
       const options = { ...synchronous, faults: { ...none, crashes }, ...outcomes(votes) };
       expect(await explore(threePhaseCommit({ votes }), options)).toHold();

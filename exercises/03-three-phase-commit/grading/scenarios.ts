@@ -15,7 +15,7 @@ import { threePhaseCommit } from "#given/cluster.ts";
 import { onePreCommitEach, outcomes, withoutFailure } from "../test/properties.ts";
 import { toldByTheCoordinator } from "../test/told-by-the-coordinator.ts";
 
-/** The participants of a large cluster. Correct code may keep a set of nodes in the 32 bits of a number. */
+/** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
 /** Nodes crash, and stay down. */

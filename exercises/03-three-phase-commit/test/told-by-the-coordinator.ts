@@ -19,9 +19,10 @@ const notifications: Monitor<Notifications> = {
     if (event.kind === "decide") return event.node === coordinator ? { ...state, decided: true } : state;
     if (event.kind === "crash") return event.node === coordinator ? { ...state, untold: [] } : without(event.node);
     if (event.kind !== "send") return state;
+
     if (is(event.message, { type: "vote", vote: "no" })) return without(event.node);
-    const tells = is(event.message, { type: "doCommit" }) || is(event.message, { type: "abort" });
-    return tells && event.node === coordinator ? without(event.to) : state;
+    const isDecision = is(event.message, { type: "doCommit" }) || is(event.message, { type: "abort" });
+    return isDecision && event.node === coordinator ? without(event.to) : state;
   },
 };
 

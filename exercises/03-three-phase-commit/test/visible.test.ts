@@ -1,4 +1,4 @@
-/** The requirements that you can read. The hidden ones crash more nodes, and compare the states of many runs. */
+/** The requirements that you can read. The hidden ones crash more nodes, in larger clusters. */
 
 import { requirement } from "@workbook/grading";
 import { type ClusterView, clusterMonitor, eventually, none, sometimes } from "@workbook/harness";
@@ -52,7 +52,7 @@ requirement(
   "after a single No, every node aborts",
   { id: "AC3", points: 10, concept: "CanCommit", mutant: "pre-commits-on-a-majority", hint: "three-rounds" },
   async ({ explore }) => {
-    for (const votes of assignmentsUpTo(3).filter((one) => one.includes("no"))) {
+    for (const votes of assignmentsUpTo(3).filter((assignment) => assignment.includes("no"))) {
       const result = await explore(threePhaseCommit({ votes }), {
         network: "multiset",
         faults: none,
@@ -81,14 +81,15 @@ requirement(
         crashCuts: "handlers",
         faults: { ...none, crashes: { coordinator: 1 } },
         always: [agreement, finality, preCommitSettles],
-        sometimes: [withoutIt("commit"), withoutIt("abort")],
+        sometimes: [decidedWithoutCoordinator("commit"), decidedWithoutCoordinator("abort")],
         eventually: [everybodyUpDecides(eventually)],
       });
       expect(result).toHold();
+
       const silent = await explore(silentCoordinator({ votes }), {
         network: "multiset",
         faults: none,
-        eventually: [unasked],
+        eventually: [abortsIfNeverAsked],
       });
       expect(silent).toHold();
     }
@@ -96,23 +97,23 @@ requirement(
 );
 
 /** A participant that is never asked for its vote still decides, and it can only abort. */
-const unasked = eventually(
+const abortsIfNeverAsked = eventually(
   "every participant's abort",
   clusterMonitor,
-  (view) => notAborted(view) === undefined,
+  (view) => findNotAborted(view) === undefined,
   (view) => ({
     code: "never-aborts",
-    sentence: `${notAborted(view)} is never asked for its vote, and never aborts with ctx.decide`,
-    nodes: [notAborted(view)!],
+    sentence: `${findNotAborted(view)} is never asked for its vote, and never aborts with ctx.decide`,
+    nodes: [findNotAborted(view)!],
   }),
 );
 
-function notAborted({ nodes }: ClusterView) {
+function findNotAborted({ nodes }: ClusterView) {
   return nodes.find(({ id, decision }) => id !== "coordinator" && decision !== "abort")?.id;
 }
 
 /** The coordinator went down undecided, and all participants have made this decision. */
-function withoutIt(outcome: "commit" | "abort") {
+function decidedWithoutCoordinator(outcome: "commit" | "abort") {
   return sometimes(`every participant's ${outcome} without the coordinator`, ({ nodes }) =>
     nodes.every(({ id, up, decision }) =>
       id === "coordinator" ? !up && decision === undefined : decision === outcome,

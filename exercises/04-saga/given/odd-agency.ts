@@ -55,7 +55,7 @@ interface StepBehavior {
   readonly name: string;
   readonly result: unknown;
   /** The label of `result`. */
-readonly shown: string;
+  readonly shown: string;
   readonly reason: string;
   readonly error: (typeof errorClasses)[number];
   /** True if it throws before it returns a promise. */
@@ -90,7 +90,13 @@ export class OddAgency implements Lifecycle {
     const oneOf = <T>(items: readonly T[]) => items[Math.floor(this.ctx.random() * items.length)]!;
     const draw = () => {
       const [shown, make] = oneOf(results);
-      return { shown, result: make(), reason: oneOf(reasons), error: oneOf(errorClasses), isSudden: oneOf([false, true]) };
+      return {
+        shown,
+        result: make(),
+        reason: oneOf(reasons),
+        error: oneOf(errorClasses),
+        isSudden: oneOf([false, true]),
+      };
     };
 
     const { names } = this.pattern;
@@ -117,7 +123,7 @@ export class OddAgency implements Lifecycle {
       name: habits.name,
       action() {
         // A sudden step has an error class, so `reportFailure` throws, both here and in the compensation.
-if (isSudden && service === full) reportFailure(habits);
+        if (isSudden && service === full) reportFailure(habits);
         return attempt({ type: "book" }, habits.result);
       },
       compensation(result) {

@@ -32,8 +32,10 @@ export function failsAt(k: number, steps: number, names: readonly NodeId[] = tri
 /** Every pattern for this number of steps. Each compensation fails up to twice. */
 export function patterns(steps: number): Pattern[] {
   const failedTrips = Array.from({ length: steps }, (_, index) => failsAt(index + 1, steps));
-const withFailedCompensations = failedTrips.flatMap((pattern) => listFailureCounts(pattern.stumbles.length).map((stumbles) => ({ ...pattern, stumbles })));
-return [smooth(steps), ...withFailedCompensations];
+  const withFailedCompensations = failedTrips.flatMap((pattern) =>
+    listFailureCounts(pattern.stumbles.length).map((stumbles) => ({ ...pattern, stumbles })),
+  );
+  return [smooth(steps), ...withFailedCompensations];
 }
 
 /** Every pattern for 1 to `maxSteps` steps. */

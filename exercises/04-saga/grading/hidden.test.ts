@@ -1,4 +1,7 @@
-/** The saga guarantee for every pattern of failures, and for long trips whose steps report their ends in any manner. */
+/**
+ * The saga guarantee for every failure pattern of up to three steps, and for long trips with unusual results and
+ * errors. The network is reliable. With the manner `says`, a step returns its failure instead of throwing it.
+ */
 import { requirement } from "@workbook/grading";
 import { uniform } from "@workbook/simulator";
 import { expect } from "vitest";

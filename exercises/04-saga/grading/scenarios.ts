@@ -26,15 +26,16 @@ function stubbornTrip(rng: Rng): number[] {
 
 /** @param stumbles for each step, how often its compensation fails */
 function trip(rng: Rng, stumbles: number[], failingStep: "last" | "any" | "none") {
-  const services = stumbles.map((_, nth) => `ferry-${nth + 1}`);
+  const services = stumbles.map((_, index) => `ferry-${index + 1}`);
   const full = { last: services.at(-1)!, any: rng.oneOf(services), none: "none" }[failingStep];
-  const pattern = { services, full, stumbles, names: services.map((_, nth) => confusableId("step", nth)) };
-  const back = goesBack(pattern);
-  const shows = statusProperties(pattern);
+  const pattern = { services, full, stumbles, names: services.map((_, index) => confusableId("step", index)) };
+
+  const guarantee = goesBack(pattern);
+  const status = statusProperties(pattern);
   const outcome = outcomeIs();
   return {
     cluster: oddTrip(pattern),
-    always: [...back.always, ...shows.always, outcome.always, undoesItsOwnResult],
-    eventually: [...back.eventually!, ...shows.eventually!, outcome.eventually],
+    always: [...guarantee.always, ...status.always, outcome.always, undoesItsOwnResult],
+    eventually: [...guarantee.eventually!, ...status.eventually!, outcome.eventually],
   };
 }

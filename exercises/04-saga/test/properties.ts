@@ -106,6 +106,7 @@ export async function checkSlowReplies(
   expect(await simulate(trip({ ...pattern, manner }), { ...slowReplies, ...propertiesOf(pattern) })).toHold();
 }
 
+/** The patterns in which a step fails. */
 export const failing = (patterns: readonly Pattern[]) => patterns.filter(({ full }) => full !== "none");
 
 /** @deprecated Use {@link TripProperties}. */

@@ -58,9 +58,12 @@ export function guaranteeOf(pattern: Pattern) {
   }));
   const sagas = followSagas(steps, effectsOf(pattern));
   const claims = followClaims(steps, effectsOf(pattern), findClaimedStatus);
-  const endOf = (failing: number): Goal => {
-    if (failing < 0) return sagaCompletes(sometimes, sagas, steps);
-    return failing === 0 ? sagaIsSaid(sometimes, claims, "compensated") : sagaGoesBack(sometimes, sagas, failing);
+
+  const endOf = (failedIndex: number): Goal => {
+    if (failedIndex < 0) return sagaCompletes(sometimes, sagas, steps);
+    return failedIndex === 0
+      ? sagaIsSaid(sometimes, claims, "compensated")
+      : sagaGoesBack(sometimes, sagas, failedIndex);
   };
   return {
     guarantee: sagaGuarantee(sagas),
@@ -73,7 +76,7 @@ export function guaranteeOf(pattern: Pattern) {
 }
 
 /** `shown` once the saga says that it is compensating, and `hasty` if it has asked for a cancellation before that. */
-const turning: Monitor<"forward" | "shown" | "hasty"> = {
+const compensationStart: Monitor<"forward" | "shown" | "hasty"> = {
   name: "turning back",
   watches: ["emit", "send"],
   initial: () => "forward",
@@ -87,7 +90,7 @@ const turning: Monitor<"forward" | "shown" | "hasty"> = {
 /** The saga shows `compensating` before it calls the first compensation. */
 export const turnsBackInPublic: Always = always(
   "announced compensation",
-  turning,
+  compensationStart,
   (state) =>
     state === "hasty" && {
       code: "compensation-unannounced",
@@ -109,11 +112,13 @@ const bookings: Monitor<Bookings> = {
   observe: (state, event) => {
     const effect = findObservation(event, "booked", "cancelled");
     if (!effect) return state;
+
     const booking = String(effect["booking"]);
     if (effect["type"] === "booked") return { ...state, booked: { ...state.booked, [event.node]: booking } };
-    const own = state.booked[event.node];
-    if (own === undefined || own === booking) return state;
-    return { ...state, wrong: `the ${event.node} was asked to cancel ${booking}, but its booking is ${own}` };
+
+    const ownBooking = state.booked[event.node];
+    if (ownBooking === undefined || ownBooking === booking) return state;
+    return { ...state, wrong: `the ${event.node} was asked to cancel ${booking}, but its booking is ${ownBooking}` };
   },
 };
 
@@ -126,29 +131,31 @@ export const undoesItsOwnResult: Always = always(
 
 /** The failed step and all steps after it have no effect of any kind. */
 export function nothingFrom(service: string, { services }: Pattern): Always {
-  const beyond = services.slice(services.indexOf(service));
-  const touched: Monitor<string | null> = {
+  const forbiddenServices = services.slice(services.indexOf(service));
+  const firstEffect: Monitor<string | null> = {
     name: `effects from the ${service} on`,
     watches: ["emit"],
     initial: () => null,
     observe: (before, event) => {
-      const effect = beyond.includes(event.node) ? findObservation(event, "booked", "cancelled") : undefined;
+      const effect = forbiddenServices.includes(event.node) ? findObservation(event, "booked", "cancelled") : undefined;
       return before ?? (effect ? `the ${event.node} ${effect["type"]} ${effect["booking"]}` : null);
     },
   };
+
   return always(
     "a failed step ends the way forward",
-    touched,
-    (what) =>
-      what !== null && {
+    firstEffect,
+    (description) =>
+      description !== null && {
         code: "effect-after-failure",
-        sentence: `${what}, even though the ${service} step had failed or hadn't started`,
+        sentence: `${description}, even though the ${service} step had failed or hadn't started`,
         subjects: [],
       },
   );
 }
 
 interface Ending {
+  /** The expected outcome, if the agency has emitted one. */
   readonly due?: Fields;
   readonly ended?: boolean;
   readonly wrong?: string | undefined;
@@ -180,9 +187,10 @@ export function outcomeIs(expected: Fields = {}): { always: Always; eventually: 
     watches: ["emit"],
     initial: () => ({}),
     observe: (state, event) => {
-      const shownAs = findObservation(event, "due", "ended");
-      if (!shownAs) return state;
-      const { type, ...outcome } = shownAs;
+      const observation = findObservation(event, "due", "ended");
+      if (!observation) return state;
+
+      const { type, ...outcome } = observation;
       if (type === "due") return { due: outcome };
       return { ended: true, wrong: describeWrongOutcome(outcome, state.due ?? expected) };
     },
@@ -202,8 +210,9 @@ export function outcomeIs(expected: Fields = {}): { always: Always; eventually: 
   };
 }
 
-/** The outcome that a pattern of failures must have, if the steps report their ends in this manner. */
+/** The outcome that a pattern of failures must have, if the steps report success and failure in this manner. */
 export function expectedOutcome({ services, full }: Pattern, manner: Manner = "says"): Fields {
-  if (full === "none") return { status: "completed", results: services.map((it) => resultOf(`${it}-1`, manner)) };
+  if (full === "none")
+    return { status: "completed", results: services.map((service) => resultOf(`${service}-1`, manner)) };
   return { status: "compensated", failed: full, reason: manner === "throws-blank" ? "" : `no place at the ${full}` };
 }

@@ -1,4 +1,4 @@
-/** The visible requirements. The rest of the grade demands the same for every pattern of failures. */
+/** The visible requirements. With the manner `says`, a step returns its failure instead of throwing it. */
 import { requirement } from "@workbook/grading";
 import { none, sometimes } from "@workbook/harness";
 import { effect } from "@workbook/properties";
@@ -52,7 +52,9 @@ requirement(
     hint: "the-way-back",
   },
   async (tools) => {
-    const trips = [1, 2, 3, 4].flatMap((n) => Array.from({ length: n }, (_, index) => failsAt(index + 1, n)));
+    const trips = [1, 2, 3, 4].flatMap((steps) =>
+      Array.from({ length: steps }, (_, index) => failsAt(index + 1, steps)),
+    );
     await checkTrips(tools, [...trips, failsAt(3, 3, flights)], "says", goesBack);
     await checkTrips(tools, [failsAt(2, 2)], "returns-null", goesBack);
   },
@@ -75,11 +77,11 @@ requirement(
   async (tools) => {
     for (const manner of ["throws", "throws-blank", "throws-at-once"] as const)
       await checkTrips(tools, patternsUpTo(3), manner, (pattern) => {
-        const back = goesBack(pattern);
+        const guarantee = goesBack(pattern);
         const outcome = outcomeFor(manner)(pattern);
         return {
-          always: [...back.always, ...outcome.always],
-          eventually: [...(back.eventually ?? []), ...(outcome.eventually ?? [])],
+          always: [...guarantee.always, ...outcome.always],
+          eventually: [...(guarantee.eventually ?? []), ...(outcome.eventually ?? [])],
         };
       });
     await checkEndlessFailures(tools, "throws");
@@ -93,6 +95,8 @@ requirement(
     await checkTrips(tools, [...patternsUpTo(3), stubborn(9)], "says", statusProperties);
     for (const manner of ["throws", "throws-blank", "returns-null"] as const)
       await checkTrips(tools, patterns(2), manner, statusProperties);
+
+    // An onlooker can see the flight's booking before the saga cancels it.
     for (const pattern of failing(patterns(2)).filter(({ full }) => full === "hotel")) {
       const { truthful, announced } = guaranteeOf(pattern);
       const result = await tools.explore(observedTrip(pattern), {

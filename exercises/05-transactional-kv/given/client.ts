@@ -67,13 +67,13 @@ export class Client implements Node<ToClient> {
   steps: readonly Step[] = [];
   op = 0;
   /** The values that this attempt has read so far. */
-found: readonly Value[] = [];
+  found: readonly Value[] = [];
   /** The ticket of each shard that has replied to this attempt. */
-tickets: Readonly<Record<NodeId, number>> = {};
+  tickets: Readonly<Record<NodeId, number>> = {};
   /** What the client is waiting for: a shard's `answer`, or the outcome of its request to `commit` or `abort`. */
   waitsFor: "answer" | "commit" | "abort" | "nothing" = "nothing";
-/** True after a crash, which erases the values that were read. */
-forgot = false;
+  /** True after a crash, which erases the values that were read. */
+  forgot = false;
 
   constructor(ctx: Context<Sent, LogRecord>, settings: ClientSettings) {
     this.ctx = ctx;
@@ -109,7 +109,7 @@ forgot = false;
   }
 
   /** The current transaction, or `undefined` if none is left. */
-get plan(): Plan | undefined {
+  get plan(): Plan | undefined {
     return this.settings.plans[this.nth];
   }
 
@@ -144,7 +144,7 @@ get plan(): Plan | undefined {
   }
 
   /** Ends the interrupted attempt: asks to commit if the log says that it was about to, and to abort otherwise. */
-private recover(last: LogRecord): void {
+  private recover(last: LogRecord): void {
     this.tx = last.tx;
     this.forgot = true;
 
@@ -200,7 +200,7 @@ private recover(last: LogRecord): void {
   }
 
   /** `again` starts the next attempt, `tell` reports that the client has finished, and `ask` retransmits a request. */
-onTimer(name: string): void {
+  onTimer(name: string): void {
     if (name === "again") this.begin();
     else if (name === "tell") this.ctx.send(this.settings.tells!, { type: "over" });
     else if (this.waitsFor === "answer") this.sendOperation();
@@ -272,7 +272,7 @@ onTimer(name: string): void {
   }
 
   /** Reports to the checker. */
-protected show(shown: Shown): void {
+  protected show(shown: Shown): void {
     this.ctx.emit(shown as unknown as Plain);
   }
 }

@@ -28,9 +28,9 @@ export interface Attempt {
 export interface Seen {
   readonly attempts: PersistentRecord<Attempt>;
   /** The number of attempts that have ended. */
-readonly ended: number;
+  readonly ended: number;
   /** The clients that have finished, sorted by name. */
-readonly over: readonly string[];
+  readonly over: readonly string[];
 }
 
 /** Collects the reports of the clients. */

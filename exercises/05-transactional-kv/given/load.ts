@@ -39,9 +39,9 @@ export class BusyClient extends Client {
   readonly lookBack: number | undefined;
   readonly values: Load["values"];
   /** True once the crashes have stopped. */
-isQuiet = false;
+  isQuiet = false;
   /** True while the client has run its workload and is waiting for `quiet`. */
-rests = false;
+  rests = false;
 
   constructor(ctx: Client["ctx"], settings: Omit<ClientSettings, "plans">, load: Load) {
     const { each, looksBack, values } = load;
@@ -132,7 +132,7 @@ function generatePlans({ each, long, readsOnly }: Load, shards: ShardMap, random
 function generateLongPlan(length: number, keys: readonly string[], random: () => number): Plan {
   const chosen = shuffled(keys, random).slice(0, length);
   // A roll below 0.2 only reads, so a maximum of 0.22 makes nine keys in ten read-only.
-const maxRoll = random() < 0.5 ? 0.22 : 1;
+  const maxRoll = random() < 0.5 ? 0.22 : 1;
   const firstPass = chosen.flatMap((key) => chooseSteps(key, maxRoll * random()));
 
   const revisited = Array.from({ length }, () => chosen[Math.floor(chosen.length * random())]!);
@@ -173,6 +173,6 @@ function write(key: string): Step {
 function shuffled<T>(items: readonly T[], random: () => number): T[] {
   return items
     .map((item) => ({ rank: random(), item }))
-.sort((left, right) => left.rank - right.rank)
-.map(({ item }) => item);
+    .sort((left, right) => left.rank - right.rank)
+    .map(({ item }) => item);
 }

@@ -32,7 +32,7 @@ export function lookalikeShards(count: number, keysEach: number): ShardMap {
 export function shardOf(shards: ShardMap, key: string): NodeId {
   const found = Object.entries(shards).find(([, keys]) => keys.includes(key));
   if (!found) throw new Error(`no shard holds ${key}`);
-  
-const [shard] = found;
-return shard;
+
+  const [shard] = found;
+  return shard;
 }

@@ -1,6 +1,7 @@
 /**
  * Further anomalies, lost messages, and a busy store. In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|`
- * separates concurrent transactions. Shard A holds x and z, and shard B holds y.
+ * separates concurrent transactions. Shard A holds x and z, and shard B holds y. The transactions in `last` run after
+ * all others have ended. Every search checks that the history is strictly serializable, and that every client finishes.
  */
 
 import { requirement } from "@workbook/grading";
@@ -20,6 +21,7 @@ import {
 
 const transfer = "w x 1, w y 1";
 
+/** Commits that a fault or another transaction gets in the way of. */
 const interruptedCommits: Record<string, StoreSearch> = {
   "two messages are lost": { transactions: transfer, faults: { drops: 2 } },
   "a node crashes, and a message is lost": { transactions: transfer, faults: { ...crashes(1), drops: 1 } },

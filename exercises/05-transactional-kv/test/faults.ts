@@ -1,4 +1,7 @@
-/** Fuzzing scenarios: busy stores of several kinds, each with its fault profile. */
+/**
+ * Fuzzing scenarios: busy stores of several kinds, each with its fault profile. In a `busyStore`, every client runs
+ * `each` transactions, and a long one uses `long` keys. `readsAtMs` adds a last client, which reads every key.
+ */
 import { eventually, lookalike } from "@workbook/harness";
 import { calm, constant, exponential, logNormal, type Rng, type SimulationConfig, uniform } from "@workbook/simulator";
 import { busyStore } from "#given/cluster.ts";
@@ -63,8 +66,13 @@ export function crashLoops(rng: Rng) {
  * later.
  */
 function longTransactions(rng: Rng, many: "keys" | "shards") {
-  const long = Math.min(rng.size(24, many === "keys" ? 40 : 24), many === "keys" ? 300 : 80);
-  const [shards, keysEach] = many === "keys" ? [1, long] : [long, 1];
+  const hasManyKeys = many === "keys";
+  const largeLength = hasManyKeys ? 40 : 24;
+  const maxLength = hasManyKeys ? 300 : 80;
+  const long = Math.min(rng.size(24, largeLength), maxLength);
+  const shards = hasManyKeys ? 1 : long;
+  const keysEach = hasManyKeys ? long : 1;
+
   return {
     cluster: busyStore({ clients: 3, each: 4, shards, keysEach, long, lookalikes: true, readsAtMs: 2_000 }),
     latency: logNormal(5 / long, 500 / long),
@@ -125,21 +133,24 @@ export function fewValues(rng: Rng) {
  * Twelve clients on one shard with many keys, so that many transactions are in doubt at once. Either the shard crashes
  * once, or duplicates of old messages arrive after the clients have finished. Finally, one more client reads every key.
  */
-export function rushHour(rng: Rng, trouble: "one crash" | "late duplicates") {
+export function rushHour(rng: Rng, fault: "one crash" | "late duplicates") {
   const each = 3 + Math.ceil(rng.stressSize / 6);
   const faultsMs = each * 1_000;
   const healingMs = 300_000 + each * 20_000;
+
   // A second restart, or a late duplicate of a decision, could make up for a shard that forgets to ask.
-  const once = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
+  const oneCrash = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
+
   // Two clients hear no outcome while faults last, so the manager has to remember its oldest decisions.
   const drop = { "manager->A": 0.5, "manager->c1": 100, "manager->c2": 100 };
   // A node restarts so quickly that a transaction outlives the crash.
   const restarts = { crash: { manager: 0.5 / each, A: 0.1 / each }, crashLoop: 0, outage: exponential(20) };
-  const late = { drop, ...restarts, duplicate: 1, delayedDuplicate: 1 };
+  const lateDuplicates = { drop, ...restarts, duplicate: 1, delayedDuplicate: 1 };
+
   return {
     cluster: busyStore({ clients: 12, each, shards: 1, keysEach: 24, readsAtMs: faultsMs + healingMs / 2 + 10_000 }),
     latency: uniform(0, 2),
-    faults: { ...calm, drop: { "manager->A": 0.5 }, ...(trouble === "late duplicates" ? late : once) },
+    faults: { ...calm, drop: { "manager->A": 0.5 }, ...(fault === "late duplicates" ? lateDuplicates : oneCrash) },
     faultsMs,
     healingMs,
     always,

@@ -14,8 +14,8 @@ import type { Commit, Decided, Outcome, Value, Write } from "#given/messages.ts"
 
 /** The most serious anomaly, as a message that starts with its name. */
 function diagnoseAnomaly(state: Seen): Diagnosis | undefined {
-  const [gravest] = checkIsolation(historyOf(state)).anomalies;
-  return gravest && { code: "anomaly", sentence: `${gravest.name}: ${gravest.sentence}`, subjects: [] };
+  const [worst] = checkIsolation(historyOf(state)).anomalies;
+  return worst && { code: "anomaly", sentence: `${worst.name}: ${worst.sentence}`, subjects: [] };
 }
 
 /**
@@ -31,11 +31,15 @@ export const strictlySerializable: Always = lasting(always("strict serializabili
 export const readsTheLastWrite: Always = lasting(
   always("the last write", seen, (state) => {
     const data = new Map<string, unknown>();
-    let endOfLast = -Infinity;
+    let previousEnd = -Infinity;
     for (const { id, outcome, operations, beganAt = 0, endedAt = Infinity } of historyOf(state).transactions) {
-      if (beganAt < endOfLast) return undefined;
-      endOfLast = endedAt;
-      for (const operation of outcome === "committed" ? operations : []) {
+      const overlapsPrevious = beganAt < previousEnd;
+      if (overlapsPrevious) return undefined;
+
+      previousEnd = endedAt;
+      if (outcome !== "committed") continue;
+
+      for (const operation of operations) {
         if (operation.kind === "list") continue;
         const { kind, key, value } = operation;
         const last = data.get(key) ?? null;
@@ -57,6 +61,7 @@ export const readsTheLastWrite: Always = lasting(
  * answer.
  */
 interface Answers {
+  /** `none` from a transaction's first write until the manager answers, and then `commit` or `abort`. */
   readonly first: PersistentRecord<string>;
   /** The last transaction that began to write, as long as only its client has forced a record since. */
   readonly unlogged?: { readonly tx: string; readonly client: string };
@@ -70,33 +75,35 @@ const answers: Monitor<Answers> = {
   observe: (before, event) => {
     if (before.changed) return before;
     if (event.kind !== "send") return before.unlogged?.client === event.node ? before : { first: before.first };
+
     const message = event.message as unknown as Write | Outcome | Decided;
-    if (message.type !== "write" && message.type !== "outcome" && message.type !== "decision") return before;
-    const first = fieldOf(before.first, message.tx);
-    const now = message.type === "write" ? "none" : message.decision;
-    if (now === "none" ? first !== undefined : first === undefined || first === now) return before;
-    if (now === "commit" && before.unlogged?.tx === message.tx)
-      return {
-        ...before,
-        changed: {
-          code: "commit-not-forced",
-          sentence: `${message.tx} has written and commits, but neither a shard nor the manager has forced a record`,
-          subjects: ["manager"],
-        },
-      };
-    if (now === "none")
-      return { first: withField(before.first, message.tx, now), unlogged: { tx: message.tx, client: event.node } };
-    if (first === "none") return { ...before, first: withField(before.first, message.tx, now) };
-    return {
-      ...before,
-      changed: {
-        code: "outcome-changed",
-        sentence: `the manager first said ${first} about ${message.tx}, and then ${now}`,
-        subjects: ["manager"],
-      },
-    };
+    if (message.type === "write") return recordWrite(before, message, event.node);
+    if (message.type === "outcome" || message.type === "decision") return recordAnswer(before, message);
+    return before;
   },
 };
+
+function recordWrite(before: Answers, { tx }: Write, client: string): Answers {
+  const hasWrittenBefore = fieldOf(before.first, tx) !== undefined;
+  if (hasWrittenBefore) return before;
+
+  return { first: withField(before.first, tx, "none"), unlogged: { tx, client } };
+}
+
+function recordAnswer(before: Answers, { tx, decision }: Outcome | Decided): Answers {
+  const first = fieldOf(before.first, tx);
+  const isReadOnly = first === undefined;
+  if (isReadOnly || first === decision) return before;
+
+  if (decision === "commit" && before.unlogged?.tx === tx) {
+    const sentence = `${tx} has written and commits, but neither a shard nor the manager has forced a record`;
+    return { ...before, changed: { code: "commit-not-forced", sentence, subjects: ["manager"] } };
+  }
+  if (first === "none") return { ...before, first: withField(before.first, tx, decision) };
+
+  const sentence = `the manager first said ${first} about ${tx}, and then ${decision}`;
+  return { ...before, changed: { code: "outcome-changed", sentence, subjects: ["manager"] } };
+}
 
 /**
  * Rule 6: the manager gives the same answer every time. It may forget only the commit of a transaction that has written
@@ -104,26 +111,27 @@ const answers: Monitor<Answers> = {
  */
 export const oneAnswer: Always = always("one answer", answers, ({ changed }) => changed);
 
+/** `eventually` if every run must reach the goal, or `sometimes` if one run is enough. */
 type MakeGoal = typeof eventually;
 
 /** These transactions have committed. */
 export function commits(kind: MakeGoal, ...names: readonly string[]): Goal {
-  const open = ({ attempts }: Seen) => names.find((name) => fieldOf(attempts, name)?.decision !== "commit");
+  const findUncommitted = ({ attempts }: Seen) => names.find((name) => fieldOf(attempts, name)?.decision !== "commit");
   return kind(
     `a commit of ${names.join(" and ")}`,
     seen,
-    (state) => !open(state),
-    (state) => ({ code: "never-commits", sentence: `${open(state)} never commits`, nodes: [] }),
+    (state) => !findUncommitted(state),
+    (state) => ({ code: "never-commits", sentence: `${findUncommitted(state)} never commits`, nodes: [] }),
   );
 }
 
 /** A client commits, at the first attempt or later, and its reads have found these values. */
 export function finds(kind: MakeGoal, client: string, ...values: readonly Value[]): Goal {
-  const list = (some: readonly Value[]) => some.map((value) => value ?? "nothing").join(" and ");
+  const formatReads = (reads: readonly Value[]) => reads.map((value) => value ?? "nothing").join(" and ");
   const committed = ({ attempts }: Seen) =>
-    fieldsOf(attempts).find(([, it]) => it.client === client && it.decision === "commit")?.[1];
+    fieldsOf(attempts).find(([, attempt]) => attempt.client === client && attempt.decision === "commit")?.[1];
   return kind(
-    `a commit of ${client} after reads of ${list(values)}`,
+    `a commit of ${client} after reads of ${formatReads(values)}`,
     seen,
     (state) => {
       const attempt = committed(state);
@@ -131,13 +139,10 @@ export function finds(kind: MakeGoal, client: string, ...values: readonly Value[
     },
     (state) => {
       const attempt = committed(state);
-      return attempt
-        ? {
-            code: "wrong-reads",
-            sentence: `${client} has read ${list(attempt.found ?? [])}, and never reads ${list(values)}`,
-            nodes: [client],
-          }
-        : { code: "never-commits", sentence: `${client} never commits`, nodes: [client] };
+      if (!attempt) return { code: "never-commits", sentence: `${client} never commits`, nodes: [client] };
+
+      const sentence = `${client} has read ${formatReads(attempt.found ?? [])}, and never reads ${formatReads(values)}`;
+      return { code: "wrong-reads", sentence, nodes: [client] };
     },
   );
 }
@@ -153,11 +158,17 @@ export function allAreOver(kind: MakeGoal, clients: number): Goal {
 }
 
 function diagnoseStuckClient({ attempts, over }: Seen): Diagnosis {
-  const unfinished = fieldsOf(attempts).filter(([, { client }]) => !over.includes(client));
-  const [oldest] = unfinished.filter(([, { decision }]) => !decision).sort(([, a], [, b]) => a.beganAt - b.beganAt);
-  const client = (oldest ?? unfinished[0])?.[1].client ?? "a client";
-  const aborts = unfinished.filter(([, it]) => it.client === client && it.decision === "abort").length;
-  const stuck = oldest ? `never gets an outcome for its transaction ${oldest[0]}` : "never finishes its transactions";
+  const ofUnfinishedClients = fieldsOf(attempts)
+    .filter(([, { client }]) => !over.includes(client))
+    .map(([tx, attempt]) => ({ tx, ...attempt }));
+  const undecided = ofUnfinishedClients.filter(({ decision }) => !decision);
+  const [oldest] = undecided.sort((left, right) => left.beganAt - right.beganAt);
+  const client = (oldest ?? ofUnfinishedClients[0])?.client ?? "a client";
+
+  const aborts = ofUnfinishedClients.filter(
+    (attempt) => attempt.client === client && attempt.decision === "abort",
+  ).length;
+  const stuck = oldest ? `never gets an outcome for its transaction ${oldest.tx}` : "never finishes its transactions";
   return {
     code: "client-stuck",
     sentence: `${client} ${stuck}${aborts > 1 ? `, after ${aborts} aborted attempts` : ""}`,
@@ -208,13 +219,13 @@ function withName(names: readonly string[], name: string): readonly string[] {
 /** Rule 8, for a single client that only reads: these nodes force no write between its `commit` and the outcome. */
 export function forcesNothing(...nodes: readonly string[]): Always {
   return always("no forced writes", costs, ({ forced }) => {
-    const who = forced.find((node) => nodes.includes(node));
-    if (!who) return undefined;
+    const culprit = forced.find((node) => nodes.includes(node));
+    if (!culprit) return undefined;
 
     return {
       code: "read-only-forces",
-      sentence: `${who} forces a write for a transaction that only reads`,
-      subjects: [who],
+      sentence: `${culprit} forces a write for a transaction that only reads`,
+      subjects: [culprit],
     };
   });
 }

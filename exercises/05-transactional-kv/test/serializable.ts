@@ -33,16 +33,19 @@ export async function serializable(
   { faults = {}, goals = [], conditions = {}, ...workload }: StoreSearch,
 ): Promise<void> {
   const plans = plansOf(workload.transactions);
-  const names = plans.flatMap((plan, index) => (plan.end === "abort" ? [] : [`T${index + 1}`]));
-  const ends = [...goals, allAreOver(eventually, workload.last === undefined ? plans.length : plans.length + 1)];
+  const committers = plans.flatMap((plan, index) => (plan.end === "abort" ? [] : [`T${index + 1}`]));
+  const clientCount = workload.last === undefined ? plans.length : plans.length + 1;
+  const liveness = [...goals, allAreOver(eventually, clientCount)];
+
   const isForgetless = conditions.network === "forgetless";
-  const result = await explore((isForgetless ? storeWithOldCopies : store)({ ...workload }), {
+  const createCluster = isForgetless ? storeWithOldCopies : store;
+  const result = await explore(createCluster({ ...workload }), {
     network: "multiset",
     ...conditions,
     faults: { ...none, ...faults },
     always: [strictlySerializable],
-    sometimes: [commits(sometimes, ...names)],
-    eventually: isForgetless ? [] : ends,
+    sometimes: [commits(sometimes, ...committers)],
+    eventually: isForgetless ? [] : liveness,
   });
   expect(result).toHold();
 }
@@ -56,7 +59,7 @@ export const onOneShard = [{}, crashes(1), crashes({ A: 2 })];
 /** One search for each node that crashes. Two commits that overlap on two shards have many more schedules than one. */
 export const crashOfEach = (...nodes: readonly string[]) => [{}, ...nodes.map((node) => crashes({ [node]: 1 }))];
 
-/** Searches the schedules of these transactions, once for each kind of faults. */
+/** Searches the schedules of these transactions, once for each fault budget. */
 export async function checkUnderEach(
   tools: RequirementTools,
   transactions: string,

@@ -1,6 +1,9 @@
 /**
  * The requirements that you can read while you work, in the order of the steps. The hidden ones cover more anomalies
  * and a busy store.
+ *
+ * In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|` separates the concurrent transactions T1, T2, …
+ * Those in `last` run after all others have ended. Shard A holds x and z, and shard B holds y.
  */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
@@ -100,10 +103,10 @@ requirement(
 
     // A client that retransmits a request can get an answer from before the restart and one from after it. It uses only
     // the first.
-    const twice = { ...crashes({ A: 1 }), timeouts: { T1: 1 } };
+    const crashAndRetry = { ...crashes({ A: 1 }), timeouts: { T1: 1 } };
     // A store without locks has many more schedules than one with locks: more than seven million.
     const conditions = { crashCuts: "handlers", bound: { states: 8_000_000 } } as const;
-    await serializable(tools, { transactions: "r x, w y 1 | r y, w x 2", faults: twice, conditions });
+    await serializable(tools, { transactions: "r x, w y 1 | r y, w x 2", faults: crashAndRetry, conditions });
   },
 );
 
@@ -120,7 +123,7 @@ requirement(
  * No crash loses a message, and each message can arrive again at any time: also after all timers, and after a restart
  * of its receiver.
  */
-const atAnyTime = { network: "forgetless", bound: { states: 50_000 } } as const;
+const endlessDuplicates = { network: "forgetless", bound: { states: 50_000 } } as const;
 
 requirement(
   "late duplicates don't lock or change anything, before or after their transaction ends",
@@ -130,19 +133,23 @@ requirement(
     for (const transactions of ["w x 1, abort", "w x 1", "r x, w x 1"])
       for (const duplicates of [{ "T1->A": 2 }, { "T1->manager": 1, "manager->A": 1 }])
         await serializable(tools, { transactions, last: "r x, w x 2", faults: { duplicates }, goals });
+
+    // A duplicate of the first write must not undo the second.
     const rewritten = { transactions: "w x 1, w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...rewritten, last: "r x", goals });
 
     // After the vote, another transaction holds a lock that conflicts with the duplicate.
     const voted = { transactions: "r x, w z 1 | w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...voted, last: "r x, r z", goals });
+
     const duplicates = { "T1->A": 1, "manager->A": 1 };
     await serializable(tools, { transactions: "w x 1 | r x, w x 2", last: "r x", faults: { duplicates }, goals });
+
     const faults = crashes({ A: 1 });
-    await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: atAnyTime });
+    await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: endlessDuplicates });
 
     // A shard must keep its memory through a second restart, too.
-    const conditions = { ...atAnyTime, crashCuts: "handlers", bound: { states: 500_000 } } as const;
+    const conditions = { ...endlessDuplicates, crashCuts: "handlers", bound: { states: 500_000 } } as const;
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults: crashes({ A: 2 }), conditions });
   },
 );
@@ -152,26 +159,27 @@ requirement(
   { id: "durable", points: 5, concept: "write-ahead log", mutant: "does-not-force-prepared", hint: "what-to-force" },
   async (tools) => {
     const workload = { transactions: "w x 1, w y 1", last: "r x | r y" };
-    const twice = ["T1", "manager", "A", "B"].map((node) => ({ [node]: 2 }));
-    const both = [
+    const oneNodeTwice = ["T1", "manager", "A", "B"].map((node) => ({ [node]: 2 }));
+    const twoNodesOnce = [
       { manager: 1, A: 1 },
       { A: 1, B: 1 },
       { T1: 1, A: 1 },
       { T1: 1, manager: 1 },
     ];
-    for (const budget of [...twice, ...both]) await serializable(tools, { ...workload, faults: crashes(budget) });
+    for (const budget of [...oneNodeTwice, ...twoNodesOnce])
+      await serializable(tools, { ...workload, faults: crashes(budget) });
 
     // The manager crashes, and a shard that has voted Yes has not heard the decision. The other shard has written, too,
     // or only read.
-    const untold = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
+    const lostDecision = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
     for (const transactions of ["w x 1, w y 1", "r x, w y 1"]) {
-      await serializable(tools, { transactions, last: "r x | r y", faults: untold });
+      await serializable(tools, { transactions, last: "r x | r y", faults: lostDecision });
       for (const node of ["A", "manager"])
         await serializable(tools, {
           transactions,
           last: "r x | r y",
           faults: crashes({ [node]: 1 }),
-          conditions: atAnyTime,
+          conditions: endlessDuplicates,
         });
     }
 
@@ -180,16 +188,21 @@ requirement(
       await serializable(tools, { transactions: "w x 1 | w z 2", last: "r x, r z", faults: crashes({ [node]: 1 }) });
 
     // The client has not heard of its commit. The shard on which it has only read has forgotten the transaction.
-    const unheard = { ...crashes({ A: 1 }), drops: { "manager->T1": 1 } };
-    await serializable(tools, { transactions: "r x, w y 1", last: "r y", faults: unheard });
+    const lostOutcome = { ...crashes({ A: 1 }), drops: { "manager->T1": 1 } };
+    await serializable(tools, { transactions: "r x, w y 1", last: "r y", faults: lostOutcome });
 
     // The manager tells a shard that the transaction is aborted, and crashes. Then the client asks to commit.
-    const forgotten = crashes({ T1: 1, manager: 2 });
-    await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgotten });
+    const forgottenAbort = crashes({ T1: 1, manager: 2 });
+    await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgottenAbort });
 
     // A timer of the manager fires early, and the manager crashes. Then an old duplicate of the commit request arrives.
-    const impatient = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
-    await serializable(tools, { transactions: "w x 1", last: "r x", faults: impatient, conditions: atAnyTime });
+    const earlyTimeout = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
+    await serializable(tools, {
+      transactions: "w x 1",
+      last: "r x",
+      faults: earlyTimeout,
+      conditions: endlessDuplicates,
+    });
   },
 );
 
@@ -200,7 +213,7 @@ requirement(
 );
 
 /** Both transactions read x and then write it. A node may crash, or a timer of shard A may fire too early. */
-async function meetOnOneKey(tools: RequirementTools): Promise<void> {
+async function checkConflictOnOneKey(tools: RequirementTools): Promise<void> {
   for (const faults of [...onOneShard, { timeouts: { A: 1 } }])
     await serializable(tools, { transactions: "r x, w x 1 | r x, w x 2", faults });
 }
@@ -209,7 +222,7 @@ requirement(
   "no lost update: a transaction that reads and then writes a key overwrites only the value it read",
   { id: "lost-update", points: 5, concept: "lock upgrade", mutant: "no-lock-upgrade-check", hint: "tickets" },
   async (tools) => {
-    await meetOnOneKey(tools);
+    await checkConflictOnOneKey(tools);
     await checkEqualValues(tools);
   },
 );

@@ -43,7 +43,7 @@ export class HalfwayCoordinator {
   readonly ctx: Context<CanCommit | PreCommit>;
   readonly participants: readonly NodeId[];
   /** The number of Yes votes so far. */
-votes = 0;
+  votes = 0;
 
   constructor(ctx: Context<CanCommit | PreCommit>, participants: readonly NodeId[]) {
     this.ctx = ctx;
@@ -70,7 +70,7 @@ export class SequentialCoordinator {
   readonly ctx: Context<ToParticipant>;
   readonly participants: readonly NodeId[];
   /** The number of Yes votes so far. */
-votes = 0;
+  votes = 0;
   state: State = "uncertain";
 
   constructor(ctx: Context<ToParticipant>, participants: readonly NodeId[]) {

@@ -35,14 +35,14 @@ requirement(
 
     for (const crashes of Object.values(crashesWithoutCoordinator)) {
       const participants = Object.keys(crashes).length;
-      const alone = await explore(halfway({ participants }), {
+      const result = await explore(halfway({ participants }), {
         network,
         faults: { ...none, crashes, restarts: crashes },
         bound,
         always: commitProperties(allYes(participants)).always,
         sometimes: [whoeverIsLeft("commit"), whoeverIsLeft("abort")],
       });
-      expect(alone).toHold();
+      expect(result).toHold();
     }
   },
 );

@@ -6,7 +6,7 @@ import { halfway, termination, threePhaseCommit } from "#given/cluster.ts";
 import { electionWithoutCoordinator, uncertainArePreCommitted } from "../test/election.ts";
 import { commitProperties, everyRule, situations } from "../test/properties.ts";
 
-/** The participants of a large cluster. Correct code may keep a set of nodes in the 32 bits of a number. */
+/** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
 const steady = { ...calm, sleepMs: 0 };
@@ -28,8 +28,8 @@ function confusableNames(count: number): NodeId[] {
  * The list is sorted by name. An election that compares names is as safe as one that compares positions, so both have
  * to pass.
  */
-function drawSorted(rng: Rng, most: number, largeSize: number): Voters {
-  const { votes } = drawVoters(rng, most, largeSize);
+function drawSortedVoters(rng: Rng, maxSize: number, largeSize: number): Voters {
+  const { votes } = drawVoters(rng, maxSize, largeSize);
   const names = rng.happens(0.5) ? votes.map((_, index) => `p${index + 1}`) : confusableNames(votes.length);
   return { votes, names: names.sort() };
 }
@@ -40,36 +40,39 @@ function setUp(voters: Voters, crashing: "none" | "coordinator" | "any", faults:
 }
 
 /**
- * One of the termination rules with many others. The last one is in the situation's second state, and the rest are in
- * its first.
+ * Your participant p0 applies a termination rule among many scripted peers. A situation names the states of two peers:
+ * the last peer gets the second state, and all others get the first.
  */
 function amongScripted(rng: Rng) {
-  const { names } = drawSorted(rng, 10, large);
+  const { names } = drawSortedVoters(rng, 10, large);
   // In a large cluster, the leader has to pre-commit all but the last.
   const { own, others: pair, outcome } = rng.isLargeCluster ? situations[6]! : rng.oneOf(situations);
   const others = names.map((_, index) => pair[index === names.length - 1 ? 1 : 0]!);
   const crash = Object.fromEntries(names.slice(1, -1).map((id) => [id, 0.3]));
-  const told = others.includes("committed") || others.includes("aborted") ? [] : names.slice(-1);
+
+  // A leader broadcasts its decision, and the last peer never crashes. A participant that adopts one needn't send it.
+  const adoptsDecision = others.includes("committed") || others.includes("aborted");
+  const informedPeers = adoptsDecision ? [] : names.slice(-1);
   return {
     cluster: termination({ own, others, names: ["p0", ...names] }),
     faults: { ...steady, crash, outage: constant(Infinity) },
     always: [uncertainArePreCommitted],
-    eventually: [everybody(eventually, outcome, ["p0", ...told])],
+    eventually: [everybody(eventually, outcome, ["p0", ...informedPeers])],
   };
 }
 
 /** Each scenario generates a cluster, its faults, and the properties to check. */
 export const scenarios = {
-  "no crashes": (rng: Rng) => setUp(drawSorted(rng, 10, large), "none", { crash: 0 }),
+  "no crashes": (rng: Rng) => setUp(drawSortedVoters(rng, 10, large), "none", { crash: 0 }),
   "your participant leads scripted ones, some of which crash": amongScripted,
   "every node crashes in its first round": (rng: Rng) => {
-    const voters = drawSorted(rng, 6, 12);
+    const voters = drawSortedVoters(rng, 6, 12);
     const run = setUp(voters, "any", { crash: 100, sparesStarts: true, atMost: { crashes: voters.names.length + 1 } });
     // After a total failure all nodes may ask forever, so the run ends early.
     return { ...run, healingMs: 2_000, eventually: [] };
   },
   "the coordinator pre-commits one participant and disappears, and participants crash": (rng: Rng) => {
-    const { names } = drawSorted(rng, 10, 12);
+    const { names } = drawSortedVoters(rng, 10, 12);
     const crash = Object.fromEntries(names.map((id) => [id, id === names[0] ? 0.02 : 0.3]));
     return {
       cluster: halfway({ participants: names.length, names }),
@@ -79,9 +82,9 @@ export const scenarios = {
     };
   },
   "the coordinator crashes": (rng: Rng) => {
-    const voters = drawSorted(rng, 10, 12);
+    const voters = drawSortedVoters(rng, 10, 12);
     return setUp(voters, "coordinator", { crash: { coordinator: 2 / voters.names.length }, outage: drawOutage(rng) });
   },
   "any node crashes": (rng: Rng) =>
-    setUp(drawSorted(rng, 6, 12), "any", { crash: rng.oneOf([0.05, 0.2]), outage: drawOutage(rng) }),
+    setUp(drawSortedVoters(rng, 6, 12), "any", { crash: rng.oneOf([0.05, 0.2]), outage: drawOutage(rng) }),
 };

@@ -15,9 +15,10 @@ const undecided: Monitor<Undecided> = {
   observe: (state, event) => {
     const { node } = event;
     if (event.kind === "decide") return state.filter(({ id }) => id !== node);
-    if (event.kind !== "deliver") return state.map((one) => (one.id === node ? { id: node } : one));
+    if (event.kind !== "deliver") return state.map((entry) => (entry.id === node ? { id: node } : entry));
+
     const received = (["doCommit", "abort"] as const).find((type) => is(event.message, { type }));
-    return received ? state.map((one) => (one.id === node ? { id: node, received } : one)) : state;
+    return received ? state.map((entry) => (entry.id === node ? { id: node, received } : entry)) : state;
   },
 };
 

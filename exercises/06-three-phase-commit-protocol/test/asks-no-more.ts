@@ -3,28 +3,29 @@ import { type Always, always, type Monitor, type NodeId, type Observed } from "@
 import { is } from "@workbook/properties";
 
 /**
- * Questions of a node since it decided. `asking`: the first ones, all in one handler. A timer that the node set before
- * its decision may cause them, and they do no harm.
+ * The state requests that a node has sent since it decided. One round is harmless, because a timer from before the
+ * decision may cause it: the node is `asking` during that handler, and has `asked` afterwards.
  */
-type Questions = "none" | "asking" | "asked" | "asked again";
+type RequestStatus = "none" | "asking" | "asked" | "asked again";
 
-const questions: Monitor<Readonly<Record<NodeId, Questions>>> = {
+const requestsAfterDecision: Monitor<Readonly<Record<NodeId, RequestStatus>>> = {
   name: "questions after the decision",
   watches: ["decide", "crash", "timer", "deliver", "send"],
   initial: () => ({}),
   observe: (state, event) => {
     const { node } = event;
     const before = state[node];
-    const now = nextState(event, before);
-    if (now === before) return state;
+    const next = nextState(event, before);
+    if (next === before) return state;
+
     const others = Object.entries(state).filter(([id]) => id !== node);
-    const all = now === undefined ? others : [...others, [node, now] as const];
-    return Object.fromEntries(all.sort(([one], [other]) => (one < other ? -1 : 1)));
+    const all = next === undefined ? others : [...others, [node, next] as const];
+    return Object.fromEntries(all.sort(([left], [right]) => (left < right ? -1 : 1)));
   },
 };
 
 /** A node that has not decided since its last start has no entry. */
-function nextState(event: Observed, before: Questions | undefined): Questions | undefined {
+function nextState(event: Observed, before: RequestStatus | undefined): RequestStatus | undefined {
   if (event.kind === "crash") return undefined;
   if (event.kind === "decide") return before ?? "none";
   if (event.kind !== "send") return before === "asking" ? "asked" : before;
@@ -33,8 +34,8 @@ function nextState(event: Observed, before: Questions | undefined): Questions | 
 }
 
 /** A node that has decided stops asking. */
-export const asksNoMore: Always = always("an end of the questions", questions, (state) => {
-  const [node] = Object.entries(state).find(([, asked]) => asked === "asked again") ?? [];
+export const asksNoMore: Always = always("an end of the questions", requestsAfterDecision, (state) => {
+  const [node] = Object.entries(state).find(([, status]) => status === "asked again") ?? [];
   if (!node) return undefined;
 
   return {

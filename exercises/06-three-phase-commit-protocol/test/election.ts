@@ -13,7 +13,7 @@ type Progress = "initial" | "uncertain" | "preCommitted" | "crashed" | "returned
 
 interface Election {
   /** The nodes that have not decided, from the lowest to the highest. */
-  readonly nodes: readonly (readonly [NodeId, Progress])[];
+  readonly nodes: readonly (readonly [id: NodeId, progress: Progress])[];
   /** True if a node has decided, or has sent a decision. From then on, all others adopt it. */
   readonly over: boolean;
   readonly broken?: Diagnosis;
@@ -24,17 +24,22 @@ const election: Monitor<Election> = {
   watches: ["crash", "deliver", "send", "decide"],
   initial: (nodes) => ({ nodes: nodes.map((id) => [id, id === "coordinator" ? "uncertain" : "initial"]), over: false }),
   observe: (state, event) => {
-    const own = state.nodes.find(([id]) => id === event.node)?.[1];
-    if (own === undefined) return state;
-    const broken = describeViolation(state, event, own);
+    const progress = state.nodes.find(([id]) => id === event.node)?.[1];
+    if (progress === undefined) return state;
+
+    const broken = describeViolation(state, event, progress);
     if (broken) return { ...state, broken };
+
     const over = state.over || findOutcome(event) !== undefined;
-    const next = event.kind === "decide" ? undefined : progress(event, own);
-    if (next === own && over === state.over) return state;
+    const next = event.kind === "decide" ? undefined : nextProgress(event, progress);
+    if (next === progress && over === state.over) return state;
+
     const nodes = state.nodes.flatMap(([id, before]): (readonly [NodeId, Progress])[] => {
       const now = id === event.node ? next : before;
+      if (now === undefined) return [];
+
       // Once there is a decision, it only matters which nodes are recovering.
-      return now === undefined ? [] : [[id, over && now !== "crashed" ? "uncertain" : now]];
+      return [[id, over && now !== "crashed" ? "uncertain" : now]];
     });
     return { nodes, over };
   },
@@ -50,52 +55,51 @@ function findOutcome(event: Observed): "commit" | "abort" | undefined {
   return aborts ? "abort" : undefined;
 }
 
-function progress(event: Observed, own: Progress): Progress {
+function nextProgress(event: Observed, progress: Progress): Progress {
   if (event.kind === "crash") return "crashed";
   if (event.kind === "send") {
-    if (own === "initial" && is(event.message, { type: "vote", vote: "yes" })) return "uncertain";
-    return own === "crashed" && is(event.message, { type: "ack" }) ? "returned" : own;
+    if (progress === "initial" && is(event.message, { type: "vote", vote: "yes" })) return "uncertain";
+    return progress === "crashed" && is(event.message, { type: "ack" }) ? "returned" : progress;
   }
+
   // A reply says as much as a pre-commit: every participant has voted Yes.
-  const news = event.kind === "deliver" && (is(event.message, { type: "preCommit" }) || isReady(event.message));
-  return news && own === "uncertain" ? "preCommitted" : own;
+  const learnsOfPreCommit =
+    event.kind === "deliver" && (is(event.message, { type: "preCommit" }) || isPreCommittedReply(event.message));
+  return learnsOfPreCommit && progress === "uncertain" ? "preCommitted" : progress;
 }
 
-function isReady(message: Parameters<typeof is>[0]): boolean {
+function isPreCommittedReply(message: Parameters<typeof is>[0]): boolean {
   return is(message, { type: "stateReply", state: "preCommitted" });
 }
 
-function describeViolation({ nodes, over }: Election, event: Observed, own: Progress): Diagnosis | undefined {
+function describeViolation({ nodes, over }: Election, event: Observed, progress: Progress): Diagnosis | undefined {
   const { node } = event;
-  if (own === "crashed") {
-    const answers = event.kind === "send" && is(event.message, { type: "stateReply" }) && !findOutcome(event);
-    return answers
-      ? {
-          code: "replies-while-recovering",
-          sentence: `${node} replies to a stateRequest while it is recovering`,
-          nodes: [node],
-        }
-      : undefined;
+  if (progress === "crashed") {
+    const repliesUndecided = event.kind === "send" && is(event.message, { type: "stateReply" }) && !findOutcome(event);
+    if (!repliesUndecided) return undefined;
+
+    const sentence = `${node} replies to a stateRequest while it is recovering`;
+    return { code: "replies-while-recovering", sentence, nodes: [node] };
   }
+
   const outcome = findOutcome(event);
-  const leads =
-    outcome ?? (event.kind === "send" && is(event.message, { type: "preCommit" }) ? "preCommit" : undefined);
-  if (over || !leads || own === "initial") return undefined;
-  const lower = nodes.slice(
-    0,
-    nodes.findIndex(([id]) => id === node),
-  );
-  const active = lower.find(([, state]) => state !== "crashed" && state !== "returned");
-  if (active)
-    return {
-      code: "leads-out-of-turn",
-      sentence: `${node} leads, although ${active[0]} is lower and has never crashed`,
-      nodes: [node],
-    };
+  const leads = outcome !== undefined || (event.kind === "send" && is(event.message, { type: "preCommit" }));
+  if (over || !leads || progress === "initial") return undefined;
+
+  const rank = nodes.findIndex(([id]) => id === node);
+  const lowerActive = nodes.slice(0, rank).find(([, state]) => state !== "crashed" && state !== "returned");
+  if (lowerActive) {
+    const [rightfulLeader] = lowerActive;
+    const sentence = `${node} leads, although ${rightfulLeader} is lower and has never crashed`;
+    return { code: "leads-out-of-turn", sentence, nodes: [node] };
+  }
+
   const behind = nodes.find(([id, state]) => id !== "coordinator" && (state === "initial" || state === "uncertain"));
   if (outcome !== "commit" || !behind) return undefined;
+
+  const [uncertainNode] = behind;
   const code = node === "coordinator" ? "coordinator-commits-early" : "participant-commits-early";
-  return { code, sentence: `${node} commits, although ${behind[0]} is active and uncertain`, nodes: [node] };
+  return { code, sentence: `${node} commits, although ${uncertainNode} is active and uncertain`, nodes: [node] };
 }
 
 /**
@@ -118,6 +122,7 @@ interface Leading {
   readonly behind: readonly NodeId[];
   /** The nodes to which a pre-commit was sent, or that have crashed. */
   readonly excused: readonly NodeId[];
+  /** The violation: a node that has committed while another was still `behind`. */
   readonly hasty?: NodeId;
 }
 
@@ -128,6 +133,7 @@ const leading: Monitor<Leading> = {
   observe: (state, event) => {
     const { kind, node } = event;
     const { behind, excused } = state;
+
     // When a timer fires, every pre-commit has arrived. A shrunk run may leave that out.
     if (kind === "timer" || kind === "wake") return { excused, behind: behind.filter((id) => !excused.includes(id)) };
     if (kind === "crash" || (kind === "deliver" && is(event.message, { type: "preCommit" })))
@@ -135,11 +141,12 @@ const leading: Monitor<Leading> = {
     if (kind === "deliver" && is(event.message, { type: "stateReply", state: "uncertain" }))
       return excused.includes(event.from) ? state : { excused, behind: [...behind, event.from] };
     if (kind === "send" && is(event.message, { type: "preCommit" })) return { behind, excused: [...excused, event.to] };
+
     return behind.length > 0 && findOutcome(event) === "commit" ? { ...state, hasty: node } : state;
   },
 };
 
-/** TR4 for a leader among scripted nodes, which never ask and never restart. */
+/** Termination rule TR4 (pre-commit first), for a leader among scripted nodes, which never ask and never restart. */
 export const uncertainArePreCommitted: Always = always(
   "TR4 pre-commits first",
   leading,

@@ -51,12 +51,15 @@ export function everyRule({ votes, names }: Voters, crashing: "none" | "coordina
     commitNeedsEveryYes("coordinator", names),
     electionRules,
     asksNoMore,
+    asksEveryNode("stateRequest", { askers: ["coordinator", ...names] }),
   ];
-  always.push(asksEveryNode("stateRequest", { askers: ["coordinator", ...names] }));
+
   const goals = [everybodyUpDecidesButForTotalFailure(eventually), answersOnceDecided("stateRequest", ["stateReply"])];
   if (crashing === "any") goals.push(adoptsTheDecision);
   if (crashing === "coordinator") goals.push(...names.map(answersEveryQuestion));
   if (crashing !== "none") return { always, eventually: goals };
+
+  // Without a crash, each round takes two messages per participant. An abort has two rounds, and a commit has three.
   if (votes.includes("no"))
     return { always: [...always, abortsAtOnce, messagesAtMost(4 * votes.length)], eventually: goals };
   return {
@@ -74,11 +77,15 @@ type Situation = { own: "uncertain" | "preCommitted"; others: State[]; outcome: 
 
 /** Situations of three participants, for each of the four rules. */
 export const situations: readonly Situation[] = [
+  // TR1: one has aborted.
   { own: "uncertain", others: ["aborted", "uncertain"], outcome: "abort" },
   { own: "uncertain", others: ["uncertain", "aborted"], outcome: "abort" },
+  // TR2: one has committed.
   { own: "preCommitted", others: ["committed", "preCommitted"], outcome: "commit" },
   { own: "preCommitted", others: ["preCommitted", "committed"], outcome: "commit" },
+  // TR3: all are uncertain.
   { own: "uncertain", others: ["uncertain", "uncertain"], outcome: "abort" },
+  // TR4: one is pre-committed.
   { own: "uncertain", others: ["preCommitted", "uncertain"], outcome: "commit" },
   { own: "uncertain", others: ["uncertain", "preCommitted"], outcome: "commit" },
   { own: "preCommitted", others: ["uncertain", "uncertain"], outcome: "commit" },
@@ -88,8 +95,8 @@ export const situations: readonly Situation[] = [
 /** At least one node reaches this outcome, even if others are down. */
 export const whoeverIsLeft = (outcome: "commit" | "abort") => somebody(sometimes, outcome);
 
-/** Promises that p1 can have made. Without a record on stable storage it cannot have voted Yes. */
-const promise: Monitor<"none" | "none, and back from a crash" | "perhaps"> = {
+/** Whether p1 may have voted Yes. Without a record on stable storage, it can't have. */
+const loggedVote: Monitor<"none" | "none, and back from a crash" | "perhaps"> = {
   name: "promise of p1",
   watches: ["stable", "compact", "crash", "restart", "decide"],
   initial: () => "none",
@@ -103,7 +110,7 @@ const promise: Monitor<"none" | "none, and back from a crash" | "perhaps"> = {
 /** A participant without a promise is not in doubt, so it aborts without waiting for others. */
 export const whoIsFreeAborts = eventually(
   "the abort of a participant that has promised nothing",
-  promise,
+  loggedVote,
   (state) => state !== "none, and back from a crash",
   () => ({
     code: "never-aborts",

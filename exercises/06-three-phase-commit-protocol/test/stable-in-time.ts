@@ -2,12 +2,19 @@
 import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import { is } from "@workbook/properties";
 
-/**
- * The record that a node needs before its next message. `free`: its Yes needs a record, its abort needs none.
- * `promise kept`: it may vote Yes. `bound`: its decision needs a record. `decision kept`: it may decide. `remembered`:
- * it crashed after it had forced something, so the decision may be in its log.
- */
-type RequiredRecord = "free" | "promise kept" | "bound" | "decision kept" | "remembered" | "decided";
+/** The record that a node needs before its next message. */
+type RequiredRecord =
+  /** Its Yes needs a record, but its abort needs none. */
+  | "free"
+  /** It has a record, so it may vote Yes. */
+  | "promise kept"
+  /** Its decision needs a record. */
+  | "bound"
+  /** It has just forced a record, so it may decide. */
+  | "decision kept"
+  /** It crashed after it had forced something, so the decision may be in its log. */
+  | "remembered"
+  | "decided";
 
 interface Durability {
   readonly needs: Readonly<Record<NodeId, RequiredRecord>>;
@@ -22,42 +29,43 @@ const durability: Monitor<Durability> = {
   observe: (state, event) => {
     const { node } = event;
     const need = state.needs[node]!;
-    const hasty = tooEarly(event, need);
-    if (hasty)
-      return {
-        ...state,
-        hasty: { code: "not-forced", sentence: `${node} ${hasty}, so a crash would make it forget`, subjects: [node] },
-      };
+    const action = describeUnloggedAction(event, need);
+    if (action) {
+      const sentence = `${node} ${action}, so a crash would make it forget`;
+      return { ...state, hasty: { code: "not-forced", sentence, subjects: [node] } };
+    }
+
     const next = nextState(event, need);
     return next === need ? state : { ...state, needs: { ...state.needs, [node]: next } };
   },
 };
 
-function tooEarly(event: Observed, need: RequiredRecord): string | undefined {
+function describeUnloggedAction(event: Observed, need: RequiredRecord): string | undefined {
   if (event.kind === "decide" && need === "bound") return "decides before its decision is on stable storage";
   if (event.kind !== "send") return undefined;
   if (need === "free" && is(event.message, { type: "vote", vote: "yes" }))
     return "votes Yes before this Yes is on stable storage";
-  return need === "bound" && is(event.message, { type: "doCommit" })
-    ? "sends doCommit before its commit is on stable storage"
-    : undefined;
+  if (need === "bound" && is(event.message, { type: "doCommit" }))
+    return "sends doCommit before its commit is on stable storage";
+  return undefined;
 }
 
 function nextState(event: Observed, need: RequiredRecord): RequiredRecord {
   if (need === "decided" || event.kind === "decide") return "decided";
-  const kept = need === "decision kept";
+
+  const hasJustForced = need === "decision kept";
   switch (event.kind) {
     case "stable":
     case "compact":
       if (need === "free") return "promise kept";
       return need === "bound" ? "decision kept" : need;
     case "crash":
-      return kept ? "remembered" : need;
+      return hasJustForced ? "remembered" : need;
     case "send":
       return is(event.message, { type: "vote", vote: "yes" }) ? "bound" : need;
     default:
       // A record of an earlier handler is not the decision, which a node carries out in the handler that forces it.
-      return kept ? "bound" : need;
+      return hasJustForced ? "bound" : need;
   }
 }
 

@@ -68,7 +68,7 @@ requirement(
   "when one participant votes No, the transaction aborts within 4N messages",
   { id: "AC3", points: 10, concept: "CanCommit", mutant: "no-voter-waits-in-silence", hint: "three-rounds" },
   async ({ explore }) => {
-    for (const votes of assignmentsUpTo(3).filter((one) => one.includes("no"))) {
+    for (const votes of assignmentsUpTo(3).filter((assignment) => assignment.includes("no"))) {
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: none,
@@ -104,7 +104,7 @@ requirement(
           reportsItsPreCommit,
           ...(unanimous ? [] : [nobodyCommits]),
         ],
-        sometimes: [withoutIt("abort"), ...(unanimous ? [withoutIt("commit")] : [])],
+        sometimes: [decidedWithoutCoordinator("abort"), ...(unanimous ? [decidedWithoutCoordinator("commit")] : [])],
         eventually: [everybodyUpDecides(eventually), ...names(votes).map(answersEveryQuestion)],
       });
       expect(result).toHold();
@@ -113,7 +113,7 @@ requirement(
 );
 
 /** The coordinator is down and has not decided, and all participants have decided this outcome. */
-function withoutIt(outcome: "commit" | "abort") {
+function decidedWithoutCoordinator(outcome: "commit" | "abort") {
   return sometimes(`every participant's ${outcome} without the coordinator`, ({ nodes }) =>
     nodes.every(({ id, up, decision }) =>
       id === "coordinator" ? !up && decision === undefined : decision === outcome,
@@ -135,24 +135,24 @@ requirement(
       const uncertain = ["p2", "p3"].filter((_, index) => others[index] === "uncertain");
       // A leader broadcasts its decision. A participant that adopts one doesn't have to.
       const leads = !others.includes("committed") && !others.includes("aborted");
-      const told = leads ? ["p1", "p2", "p3"] : ["p1"];
+      const deciders = leads ? ["p1", "p2", "p3"] : ["p1"];
       const result = await explore(termination({ own, others }), {
         network,
         faults: none,
         always: outcome === "abort" ? [nobodyCommits] : [nobodyAborts, preCommitsFirst(uncertain)],
         sometimes: [everybody(sometimes, outcome, ["p1"])],
-        eventually: [everybodyDecides(eventually, told)],
+        eventually: [everybodyDecides(eventually, deciders)],
       });
       expect(result).toHold();
     }
 
-    const led = await explore(follower({}), {
+    const asFollower = await explore(follower({}), {
       network,
       faults: none,
       always: [nobodyAborts, acknowledgesTheLeader],
       eventually: [everybodyDecides(eventually, ["p1", "p2"])],
     });
-    expect(led).toHold();
+    expect(asFollower).toHold();
   },
 );
 
@@ -163,10 +163,11 @@ const acknowledgesTheLeader = always(
     name: "acks of p2",
     watches: ["send"],
     initial: (): readonly NodeId[] => [],
-    observe: (to, event) =>
-      event.kind === "send" && event.node === "p2" && is(event.message, { type: "ack" })
-        ? [...to, event.to].slice(0, 1)
-        : to,
+    observe: (receivers, event) => {
+      const isAckOfP2 = event.kind === "send" && event.node === "p2" && is(event.message, { type: "ack" });
+      // Only the first ack counts.
+      return isAckOfP2 ? [...receivers, event.to].slice(0, 1) : receivers;
+    },
   } satisfies Monitor<readonly NodeId[]>,
   ([first]) => {
     if (first === undefined || first === "p1") return undefined;
@@ -222,7 +223,7 @@ requirement(
   async ({ explore }) => {
     // The smallest cluster comes first: code that counts its retries and eventually gives up has the fewest states
     // here.
-    const alone = await explore(threePhaseCommit({ votes: ["yes"] }), {
+    const smallest = await explore(threePhaseCommit({ votes: ["yes"] }), {
       network,
       faults: { ...none, crashes: 3, restarts: 2 },
       bound,
@@ -235,14 +236,15 @@ requirement(
         adoptsTheDecision,
       ],
     });
-    expect(alone).toHold();
+    expect(smallest).toHold();
 
     // A budget is an upper limit, so the last entry also covers all runs with fewer crashes or restarts.
-    for (const { votes, crashes, restarts } of [
-      ...assignments(2).map((two) => ({ votes: two, crashes: 3, restarts: 2 })),
-      ...assignments(3).map((three) => ({ votes: three, crashes: 2, restarts: 0 })),
+    const searches = [
+      ...assignments(2).map((votes) => ({ votes, crashes: 3, restarts: 2 })),
+      ...assignments(3).map((votes) => ({ votes, crashes: 2, restarts: 0 })),
       { votes: allYes(3), crashes: 3, restarts: 1 },
-    ]) {
+    ];
+    for (const { votes, crashes, restarts } of searches) {
       const result = await explore(threePhaseCommit({ votes }), {
         network,
         faults: { ...none, crashes, restarts },

@@ -12,7 +12,7 @@ import { toPlain } from "./to-plain.ts";
 export class Examinee implements Node<Question> {
   readonly ctx: Context;
   /** In a replay, the question to answer at startup, as JSON. */
-readonly repeatedQuestion: string | undefined;
+  readonly repeatedQuestion: string | undefined;
 
   constructor(ctx: Context, repeatedQuestion?: string) {
     this.ctx = ctx;

@@ -23,14 +23,14 @@ export function blockingPointsOf(protocol: Protocol, participants: number): Func
   return {
     about: `blocking points of ${protocol.clusterName} for ${participants} participants`,
     tested: testedBlockingPoints,
-    questions: async (own) => [{ type: "blockingPoints", graph: await buildCrashGraph(cluster, own) }],
-    judge: async ([answer], own) => {
+    questions: async (checker) => [{ type: "blockingPoints", graph: await buildCrashGraph(cluster, checker) }],
+    judge: async ([answer], checker) => {
       const points = Array.isArray(answer) ? answer : [];
       const invalidPoint = points.find((point) => !positions.includes(point as number));
       if (invalidPoint !== undefined) return reportInvalidPoint(cluster, invalidPoint as Plain);
 
       for (const effects of positions) {
-        const flaw = await comparePosition(cluster, effects, points.includes(effects), own);
+        const flaw = await comparePosition(cluster, effects, points.includes(effects), checker);
         if (flaw) return flaw;
       }
       return undefined;
@@ -38,8 +38,12 @@ export function blockingPointsOf(protocol: Protocol, participants: number): Func
   };
 }
 
-async function buildCrashGraph(cluster: Cluster, own: OwnSearches) {
-  const { graph } = await own.survey([cluster], { ...oneCoordinatorCrash, watch: position, judge: () => undefined });
+async function buildCrashGraph(cluster: Cluster, checker: OwnSearches) {
+  const { graph } = await checker.survey([cluster], {
+    ...oneCoordinatorCrash,
+    watch: position,
+    judge: () => undefined,
+  });
   if (!graph) throw new Error(`the search of ${cluster.name} didn't finish`);
   return graph;
 }
@@ -49,19 +53,21 @@ async function comparePosition(
   cluster: Cluster,
   effects: number,
   isClaimed: boolean,
-  own: OwnSearches,
+  checker: OwnSearches,
 ): Promise<Violation | undefined> {
   const isThisCrash = (at: CrashPosition) => at.crashed && at.effects === effects;
   const mayBlock = sometimes("a crash elsewhere", position, (at) => !isThisCrash(at));
-  const { violation } = await own.explore(cluster, { ...oneCoordinatorCrash, nonBlocking: "all", mayBlock });
-  if ((violation !== undefined) === isClaimed) return undefined;
+  const { violation } = await checker.explore(cluster, { ...oneCoordinatorCrash, nonBlocking: "all", mayBlock });
+  const blocks = violation !== undefined;
+  if (blocks === isClaimed) return undefined;
+
   if (violation)
     return withMessage(
       violation,
       `a coordinator crash after effect ${effects} can block a node, but ${effects} is missing from your blocking points`,
     );
 
-  const refutation = await own.explore(cluster, {
+  const refutation = await checker.explore(cluster, {
     ...oneCoordinatorCrash,
     always: [someoneStaysUndecided(isThisCrash)],
   });

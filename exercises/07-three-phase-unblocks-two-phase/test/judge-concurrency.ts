@@ -36,14 +36,16 @@ function clustersOf(protocol: Protocol): Cluster[] {
 /** The graph of a protocol, and a shortest run to the flaw that `judge` finds in it. */
 function surveyProtocol(
   protocol: Protocol,
-  own: OwnSearches,
+  checker: OwnSearches,
   judge: (graph: Graph) => Flaw | undefined = () => undefined,
 ) {
-  return own.survey(clustersOf(protocol), { network: "multiset", watch: votesCast, judge });
+  return checker.survey(clustersOf(protocol), { network: "multiset", watch: votesCast, judge });
 }
 
-async function graphOf(protocol: Protocol, own: OwnSearches): Promise<Graph> {
-  return (await surveyProtocol(protocol, own)).graph!;
+async function graphOf(protocol: Protocol, checker: OwnSearches): Promise<Graph> {
+  const { graph } = await surveyProtocol(protocol, checker);
+  if (!graph) throw new Error(`the search of ${protocol.clusterName} didn't finish`);
+  return graph;
 }
 
 /** The part of a graph that a learner's function receives. */
@@ -59,18 +61,18 @@ interface Question {
 }
 
 /**
- * Every local state once. Every second one is asked for in a graph in which all local states have the next number. So
- * code that relies on the numbers, or keeps results of another graph of the same size, gives a wrong answer.
+ * One question for each local state. Every second question uses a graph whose local states are renumbered by one, so
+ * code that relies on the numbers, or caches results of another graph of the same size, gives a wrong answer.
  */
 function everyLocalState(graph: Graph): Question[] {
   const { locals, globals } = graph;
-  const after = (local: number) => (local + 1) % locals.length;
+  const renumber = (local: number) => (local + 1) % locals.length;
   const renumbered = {
     ...graph,
     locals: [...locals.slice(-1), ...locals.slice(0, -1)],
-    globals: globals.map((global) => ({ ...global, locals: global.locals.map(after) })),
+    globals: globals.map((global) => ({ ...global, locals: global.locals.map(renumber) })),
   };
-  return locals.map((_, state) => (state % 2 === 0 ? { graph, state } : { graph: renumbered, state: after(state) }));
+  return locals.map((_, state) => (state % 2 === 0 ? { graph, state } : { graph: renumbered, state: renumber(state) }));
 }
 
 /** Asks for the concurrency set of every local state, and checks the answers. */
@@ -78,12 +80,12 @@ export function concurrencySetsOf(protocol: Protocol): FunctionTest<ConcurrencyS
   return {
     about: `concurrency sets of ${protocol.clusterName}`,
     tested: testedConcurrencySet,
-    questions: async (own) =>
-      everyLocalState(await graphOf(protocol, own)).map(({ graph, state }) => {
+    questions: async (checker) =>
+      everyLocalState(await graphOf(protocol, checker)).map(({ graph, state }) => {
         return { type: "concurrencySet", graph: toLearnerGraph(graph), state };
       }),
-    judge: async (answers, own) =>
-      (await surveyProtocol(protocol, own, (graph) => findWrongSet(graph, answers))).violation,
+    judge: async (answers, checker) =>
+      (await surveyProtocol(protocol, checker, (graph) => findWrongSet(graph, answers))).violation,
   };
 }
 
@@ -94,9 +96,10 @@ function findWrongSet(graph: Graph, answers: readonly Plain[]): Flaw | undefined
 
 /** Prefers flaws that are easy to see: all nodes are up, one has decided, and the run is short. */
 function rankFlaw({ globals, locals }: Graph, { global }: Flaw): number {
-  const { locals: at, steps } = globals[global]!;
+  const { locals: localStates, steps } = globals[global]!;
   const isEasyToSee =
-    at.every((local) => locals[local]!.up) && at.some((local) => locals[local]!.decision !== undefined);
+    localStates.every((local) => locals[local]!.up) &&
+    localStates.some((local) => locals[local]!.decision !== undefined);
   return steps + (isEasyToSee ? 0 : globals.length);
 }
 
@@ -176,32 +179,43 @@ export function theoremOn(protocol: Protocol): FunctionTest<IsNonBlocking> {
   return {
     about: `Skeen's theorem on ${protocol.clusterName}`,
     tested: testedIsNonBlocking,
-    questions: async (own) => {
-      const graph = await graphOf(protocol, own);
+    questions: async (checker) => {
+      const graph = await graphOf(protocol, checker);
       const orders = [graph, reorder(graph, "last"), reorder(graph, "first")];
       return orders.map((ordered) => ({ type: "isNonBlocking", graph: toLearnerGraph(ordered) }));
     },
-    judge: async (answers, own): Promise<Violation | undefined> => {
+    judge: async (answers, checker): Promise<Violation | undefined> => {
       const wrong = (graph: Graph) => answers.map((answer) => findWrongVerdict(graph, answer)).find(Boolean);
-      return (await surveyProtocol(protocol, own, wrong)).violation;
+      return (await surveyProtocol(protocol, checker, wrong)).violation;
     },
   };
 }
 
 function findWrongVerdict(graph: Graph, answer: Plain | undefined): Flaw | undefined {
   const property = "Skeen's theorem";
-  const first = noStateBesideBothOutcomes(graph);
-  const [second] = noncommittableBesideCommit(graph, voters).sort(
+  const firstConditionFlaw = noStateBesideBothOutcomes(graph);
+  const [secondConditionFlaw] = noncommittableBesideCommit(graph, voters).sort(
     (left, right) => graph.globals[left.commit]!.steps - graph.globals[right.commit]!.steps,
   );
-  const blocking = besideBothOutcomes(graph).length > 0 || second !== undefined;
+  const blocking = besideBothOutcomes(graph).length > 0 || secondConditionFlaw !== undefined;
   if (answer === !blocking) return undefined;
 
-  if (first) return { ...first, property, sentence: `you call this protocol non-blocking, but ${first.sentence}` };
-  if (second) {
-    const { node } = graph.locals[second.state]!;
+  if (firstConditionFlaw)
+    return {
+      ...firstConditionFlaw,
+      property,
+      sentence: `you call this protocol non-blocking, but ${firstConditionFlaw.sentence}`,
+    };
+  if (secondConditionFlaw) {
+    const { node } = graph.locals[secondConditionFlaw.state]!;
     const sentence = `you call this protocol non-blocking, but ${node} can be in the same local state in two runs: in one, another node has committed; in the other, a Yes vote is still missing. In this state, ${node} can neither abort nor commit safely`;
-    return { property, sentence, code: "commit-beside-missing-vote", subjects: [node], global: second.commit };
+    return {
+      property,
+      sentence,
+      code: "commit-beside-missing-vote",
+      subjects: [node],
+      global: secondConditionFlaw.commit,
+    };
   }
 
   const committed = graph.globals.findIndex(({ locals }) =>

@@ -68,11 +68,11 @@ function generateCrashGraph(rng: Rng): CrashGraph {
     const runCount = stress === "points" || isLong ? 1 : pickSize("runs", 3, 20);
     // Half of the time, no run has this number.
     const blockedRun = isLong ? runCount : rng.below(2 * runCount);
-    const straggler = pickOddNode(rng, participants);
+    const straggler = pickDeviant(rng, participants);
 
     for (let run = 0; run < runCount; run++) {
       const wait = (step: number): Step => [straggler, `waits in run ${run}, step ${step}`];
-      const idle = isLong ? counting(participants) : rng.list(rng.size(stress ? 2 : 3), wait);
+      const idle = isLong ? createLongPath(participants) : rng.list(rng.size(stress ? 2 : 3), wait);
       const deciders = participants.filter((id) => run !== blockedRun || id !== straggler);
       const decisions = enter(shuffled(rng, deciders), 2 * point > points ? "has committed" : "has aborted");
       const cycle = rng.happens(0.5) ? idle : [];
@@ -87,14 +87,14 @@ function generateCrashGraph(rng: Rng): CrashGraph {
 }
 
 /**
- * Two nodes count like two digits, so that few local states make a long way. Modulo 10, a pair would come twice and cut
- * it short.
+ * Two nodes count like the digits of an odometer, so that a few local states make a long path. The ones count modulo
+ * 11: modulo 10, a pair of states would occur twice and create a shortcut.
  */
-function counting([tens, ones]: readonly NodeId[]): Step[] {
+function createLongPath([tens, ones]: readonly NodeId[]): Step[] {
   return Array.from({ length: 280 }, (_, n) => (n % 10 ? [ones!, `counts ${n % 11}`] : [tens!, `counts ${n}`]));
 }
 
-/** What the odd node of a generated protocol does. */
+/** How one node of a generated protocol, the deviant, differs from the others. */
 const flaws = [
   "is like all others",
   "gets no pre-commit",
@@ -109,7 +109,7 @@ function generateFailureFreeGraph(rng: Rng): FailureFreeGraph {
   const voters = nodes.filter((id) => id !== "coordinator");
   const flaw = rng.inTurn(flaws);
   const isAboutVote = flaw === "never votes Yes" || flaw === "pre-commits before its Yes";
-  const odd = pickOddNode(rng, isAboutVote ? voters : nodes);
+  const deviant = pickDeviant(rng, isAboutVote ? voters : nodes);
 
   // All nodes but one enter a state, in any order.
   const round = (state: string, without?: NodeId) =>
@@ -117,15 +117,15 @@ function generateFailureFreeGraph(rng: Rng): FailureFreeGraph {
       shuffled(rng, nodes).filter((id) => id !== without),
       state,
     );
-  const votes = round("is uncertain", isAboutVote ? odd : undefined);
-  if (flaw === "pre-commits before its Yes") votes.push([odd, "is pre-committed"], [odd, "is uncertain"]);
-  const preCommits = round("is pre-committed", flaw === "gets no pre-commit" ? odd : undefined);
+  const votes = round("is uncertain", isAboutVote ? deviant : undefined);
+  if (flaw === "pre-commits before its Yes") votes.push([deviant, "is pre-committed"], [deviant, "is uncertain"]);
+  const preCommits = round("is pre-committed", flaw === "gets no pre-commit" ? deviant : undefined);
   const abort = (without?: NodeId) => [...round("is pre-aborted", without), ...round("has aborted")];
 
   const lastVote = votes.findLastIndex(([id]) => voters.includes(id));
-  const commit = [...votes, ...preCommits, ...round("has committed", odd), ...enter([odd], "has committed")];
+  const commit = [...votes, ...preCommits, ...round("has committed", deviant), ...enter([deviant], "has committed")];
   const earlyAbort = [...votes.slice(0, lastVote), ...abort()];
-  const lateAborts = flaw === "gets no pre-abort" ? [[...votes, ...preCommits, ...abort(odd)]] : [];
+  const lateAborts = flaw === "gets no pre-abort" ? [[...votes, ...preCommits, ...abort(deviant)]] : [];
 
   const initial = { states: allIn(nodes, "waits"), seen: { yes: [] as NodeId[] } };
   const countVote = ({ yes }: typeof initial.seen, [id, state]: Step) => ({
@@ -135,21 +135,23 @@ function generateFailureFreeGraph(rng: Rng): FailureFreeGraph {
   return { ...buildGraph(rng, nodes, runs), voters };
 }
 
-/** A node enters a local state. Any words name one, but `has committed`, `has aborted` and `is down` mean just that. */
+/** A node enters a local state. The name is arbitrary, except for `has committed`, `has aborted` and `is down`. */
 type Step = readonly [node: NodeId, state: string];
 
 const enter = (nodes: readonly NodeId[], state: string) => nodes.map((id): Step => [id, state]);
 const allIn = (nodes: readonly NodeId[], state: string) => Object.fromEntries(enter(nodes, state));
 
+/** The global states along these steps. `observe` updates `seen` at each step. */
 function runFrom<S>(
   first: StateSketch<S>,
   steps: readonly Step[],
-  see = (seen: S, _step: Step) => seen,
+  observe = (seen: S, _step: Step) => seen,
 ): StateSketch<S>[] {
   const run = [first];
   for (const step of steps) {
     const { states, seen } = run.at(-1)!;
-    run.push({ states: { ...states, [step[0]]: step[1] }, seen: see(seen, step) });
+    const [node, state] = step;
+    run.push({ states: { ...states, [node]: state }, seen: observe(seen, step) });
   }
   return run;
 }
@@ -159,7 +161,7 @@ function nodesOf(rng: Rng, participants: number): NodeId[] {
 }
 
 /** In a large graph it is the last node, because code with a size limit doesn't get that far. */
-function pickOddNode(rng: Rng, nodes: readonly NodeId[]): NodeId {
+function pickDeviant(rng: Rng, nodes: readonly NodeId[]): NodeId {
   return rng.isLargeCluster ? nodes.at(-1)! : rng.oneOf(nodes);
 }
 
@@ -192,10 +194,12 @@ function buildGraph<S>(
   const globals: (GlobalState<S> & { readonly next: number[] })[] = [];
   const numbers = new Map<string, number>();
   const numberOf = (sketch: StateSketch<S>, steps: number) => {
-    const own = localsOf(sketch);
-    const key = JSON.stringify([own, sketch.seen]);
-    if (!numbers.has(key))
-      numbers.set(key, globals.push({ locals: own, seen: sketch.seen, next: [], cluster: 0, steps }) - 1);
+    const localStates = localsOf(sketch);
+    const key = JSON.stringify([localStates, sketch.seen]);
+    if (!numbers.has(key)) {
+      numbers.set(key, globals.length);
+      globals.push({ locals: localStates, seen: sketch.seen, next: [], cluster: 0, steps });
+    }
     return numbers.get(key)!;
   };
 

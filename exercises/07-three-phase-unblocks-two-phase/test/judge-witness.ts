@@ -19,15 +19,15 @@ export function witnessOf(participants: number): FunctionTest<Witness> {
     about: `a witness for ${participants} participants`,
     tested: describeWitness(participants),
     questions: async () => [{ type: "witness", participants: names }],
-    judge: async ([script], own) => {
+    judge: async ([script], checker) => {
       const played = await playScript(cooperativeTwoPhaseCommit({ votes: allYes(participants) }), network, script);
       const flaw = checkScript(played, names);
       if (flaw) return flaw;
 
       if (participants > maxSearchedParticipants) return tryTimeouts(played, names, script as readonly unknown[]);
       return (
-        (await searchContinuations(played, participants, own)) ??
-        assertThreePhaseCommitDecides(played, participants, own)
+        (await searchContinuations(played, participants, checker)) ??
+        assertThreePhaseCommitDecides(played, participants, checker)
       );
     },
   };
@@ -69,11 +69,11 @@ function hasDecided(observed: Played["observed"], id: NodeId): boolean {
 async function searchContinuations(
   { flaw, faults, observed }: Played,
   participants: number,
-  own: OwnSearches,
+  checker: OwnSearches,
 ): Promise<Violation | undefined> {
   const { nobodyDecides, seen } = continuationsOf(observed);
   const cluster = cooperativeTwoPhaseCommit({ votes: allYes(participants) });
-  const search = await own.explore(cluster, { network, faults, always: [nobodyDecides], sometimes: [seen] });
+  const search = await checker.explore(cluster, { network, faults, always: [nobodyDecides], sometimes: [seen] });
   if (search.violation) return search.violation;
   if (search.unreached.length > 0) throw new Error("a script was carried out that no adversary can choose");
 
@@ -88,20 +88,18 @@ async function tryTimeouts(
   script: readonly unknown[],
 ): Promise<Violation | undefined> {
   const cluster = cooperativeTwoPhaseCommit({ votes: allYes(names.length) });
-  const found: Violation[] = [];
+  const violations: Violation[] = [];
   for (const node of names.filter((id) => !hasDecided(observed, id))) {
-    const later = [...script, { do: "settle" }, { do: "timeout", node }, { do: "settle" }];
-    const { observed: all, flaw } = await playScript(cluster, network, later);
+    const continuation = [...script, { do: "settle" }, { do: "timeout", node }, { do: "settle" }];
+    const { observed: all, flaw } = await playScript(cluster, network, continuation);
     const decision = all.slice(observed.length).find((event) => event.kind === "decide");
-    if (decision)
-      found.push(
-        flaw(
-          "blocked",
-          `${decision.node} is not blocked: in this run, ${decision.node} still decides ${decision.decision}`,
-        ),
-      );
+    if (!decision) continue;
+
+    const sentence = `${decision.node} is not blocked: in this run, ${decision.node} still decides ${decision.decision}`;
+    violations.push(flaw("blocked", sentence));
   }
-  return found.sort((left, right) => left.steps - right.steps)[0];
+
+  return violations.sort((left, right) => left.steps - right.steps)[0];
 }
 
 /**
@@ -111,14 +109,14 @@ async function tryTimeouts(
 async function assertThreePhaseCommitDecides(
   { observed }: Played,
   participants: number,
-  own: OwnSearches,
+  checker: OwnSearches,
 ): Promise<undefined> {
   const position = crashPosition("coordinator");
   const { effects } = positionIn(observed, "coordinator");
   const corresponding = inThreePhaseCommit(effects, participants);
   const reached = sometimes("the corresponding crash", position, (at) => at.crashed && at.effects === corresponding);
 
-  const search = await own.explore(threePhaseCommit({ votes: allYes(participants) }), {
+  const search = await checker.explore(threePhaseCommit({ votes: allYes(participants) }), {
     network,
     faults: { ...none, crashes: { coordinator: 1 } },
     sometimes: [reached],

@@ -1,4 +1,4 @@
-/** Any participant ends the transaction at any time, with partitions, crashes and early timers. */
+/** The scripts and the quorum rule with more participants, and the protocol under partitions, crashes and losses. */
 import { requirement } from "@workbook/grading";
 import { type Always, always, type Decision, eventually, type NodeId, none } from "@workbook/harness";
 import { agreement, everybody } from "@workbook/properties";
@@ -35,13 +35,17 @@ requirement(
   "the quorum rule is correct for any quorums",
   { id: "any-quorums", points: 10, concept: "quorums", mutant: "half-is-a-quorum", hint: "count-the-votes" },
   async ({ examine }) => {
+    // Every pair of quorums that intersect: Vc + Va > N.
     for (const participants of [3, 4, 5])
       for (let commit = 1; commit <= participants; commit++)
         for (let abort = participants + 1 - commit; abort <= participants; abort++)
           expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
 
-    for (const commit of [12, 36])
-      expect(await examine(analysis({}), classifyOf(70, { commit, abort: 71 - commit }))).toHold();
+    const largeSize = 70;
+    for (const commit of [12, 36]) {
+      const abort = largeSize + 1 - commit;
+      expect(await examine(analysis({}), classifyOf(largeSize, { commit, abort }))).toHold();
+    }
   },
 );
 
@@ -69,9 +73,9 @@ requirement(
   async ({ explore, fuzz }) => {
     // A node that crashes repeatedly reads what it wrote while it recovered.
     const single = { votes: ["yes" as const], commit: 1, abort: 1 };
-    const safe = [agreement, quorumIsReady(single), waitsBeforeItAborts];
+    const safety = [agreement, quorumIsReady(single), waitsBeforeItAborts];
     for (const cluster of [quorumCommit(single), side(besideAReadyOne)])
-      expect(await explore(cluster, { network: "forgetless", faults: crashLoop, always: safe })).toHold();
+      expect(await explore(cluster, { network: "forgetless", faults: crashLoop, always: safety })).toHold();
 
     const times = { latency: uniform(0, 40), faultsMs: 2_000, healingMs: 20_000 };
     const result = await fuzz({ clusters: 30, ...times, faults: frequent, scenarios });

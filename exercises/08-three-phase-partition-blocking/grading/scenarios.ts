@@ -7,7 +7,7 @@ import { asksAll, everyRule } from "../test/every-rule.ts";
 import { quorumIsReady } from "../test/quorum-is-ready.ts";
 import { drawSide } from "../test/sides.ts";
 
-/** The participants of a large cluster. Correct code may keep a set of nodes in the 32 bits of a number. */
+/** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
 /** Every fault of this exercise. */
@@ -18,7 +18,9 @@ const faultless = { latency: uniform(0, 0.01), faults: { ...calm, sleepMs: 0 } }
 /** Quorums that intersect. One pair in five is larger than it has to be. */
 function drawQuorums(rng: Rng, participants: number) {
   const commit = rng.oneOf([1, participants, 1 + rng.below(participants), 1 + rng.below(participants)]);
-  return { commit, abort: participants + 1 - commit + (rng.happens(0.2) ? rng.below(commit) : 0) };
+  const minAbort = participants + 1 - commit;
+  const surplus = rng.happens(0.2) ? rng.below(commit) : 0;
+  return { commit, abort: minAbort + surplus };
 }
 
 /** Your coordinator and your participants, with these faults. */

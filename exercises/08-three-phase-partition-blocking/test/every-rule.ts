@@ -23,7 +23,7 @@ interface NoVotes {
   readonly excused: readonly NodeId[];
   /** A participant that has voted No, and is not among them. */
   readonly refusing?: NodeId;
-  /** True if its step is over. */
+  /** True if the step in which it voted No has ended without an abort. */
   readonly waits?: boolean;
 }
 
@@ -36,6 +36,7 @@ const noVotes: Monitor<NoVotes> = {
     if (kind === "deliver" || kind === "timer") return state.refusing ? { ...state, waits: true } : state;
     if (state.excused.includes(node)) return state;
     if (kind === "send") return is(event.message, { type: "vote", vote: "no" }) ? { ...state, refusing: node } : state;
+
     const excused = [...state.excused, node].sort();
     return state.refusing === node ? { excused } : { ...state, excused };
   },
@@ -58,6 +59,7 @@ interface AbortTriggers {
   readonly bound: readonly NodeId[];
   /** Nodes whose timer has fired, or that have heard of a node that is pre-aborted or has aborted. */
   readonly free: readonly NodeId[];
+  /** The violation: a participant that has started an abort while it was `bound` and not `free`. */
   readonly hasty?: NodeId;
 }
 
@@ -70,6 +72,7 @@ const abortTriggers: Monitor<AbortTriggers> = {
   observe: (state, event) => {
     const { kind, node } = event;
     if (state.free.includes(node)) return state;
+
     const aborts =
       "message" in event
         ? towardsAbort.some((fields) => is(event.message, fields))
@@ -77,9 +80,9 @@ const abortTriggers: Monitor<AbortTriggers> = {
     if (kind === "timer" || kind === "wake" || (kind === "deliver" && aborts))
       return { ...state, free: [...state.free, node].sort() };
     if (state.bound.includes(node)) return aborts ? { ...state, hasty: node } : state;
-    return kind === "send" && is(event.message, { type: "vote", vote: "yes" })
-      ? { ...state, bound: [...state.bound, node].sort() }
-      : state;
+
+    const votesYes = kind === "send" && is(event.message, { type: "vote", vote: "yes" });
+    return votesYes ? { ...state, bound: [...state.bound, node].sort() } : state;
   },
 };
 
@@ -101,10 +104,13 @@ export const asksAll = (askers: readonly NodeId[]) =>
 
 /** The properties of a run with these participants and quorums. */
 export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultless: boolean) {
-  const outcome = votes.includes("no") ? [nobodyCommits] : isFaultless ? [nobodyAborts] : [];
+  const outcome: Always[] = [];
+  if (votes.includes("no")) outcome.push(nobodyCommits);
+  else if (isFaultless) outcome.push(nobodyAborts);
+
   // With larger quorums, all participants can be ready while neither quorum is complete.
   const canEnd = isFaultless || quorums.commit + quorums.abort === votes.length + 1;
-  const ofParticipants = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names)];
+  const participantRules = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names)];
   const answers = answersOnceDecided("stateRequest", ["stateReply", "doCommit", "abort"]);
   return {
     always: [
@@ -113,7 +119,7 @@ export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultles
       quorumIsReady(quorums),
       commitNeedsEveryYes("coordinator", names),
       ...outcome,
-      ...ofParticipants,
+      ...participantRules,
     ],
     eventually: [answers, ...(canEnd ? [everybodyDecides(eventually)] : [])],
   };

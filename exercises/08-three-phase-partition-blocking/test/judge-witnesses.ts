@@ -9,7 +9,7 @@ const property = "one partition";
 /**
  * With more nodes, too many continuations can follow to search all of them. Each timer then fires in a run of its own.
  */
-const maxSearched = 4;
+const maxSearchedNodes = 4;
 
 /** Asks for a script that splits three-phase commit, and checks it. */
 export function splitBrainOf(participants: number, { shortest = false } = {}): ExamineOptions {
@@ -17,12 +17,12 @@ export function splitBrainOf(participants: number, { shortest = false } = {}): E
   return {
     about: `${shortest ? "a shortest" : "a"} split of ${participants} participants`,
     questions: async () => [{ type: "splitBrain", participants: namesOf(participants) }],
-    judge: async ([script], own) => {
+    judge: async ([script], checker) => {
       const played = await playScript(cluster, network, script);
       return (
         rejectOtherFaults(played) ??
-        undecided(played) ??
-        (shortest ? await rejectLongerScript(played, cluster, own) : undefined)
+        rejectAgreement(played) ??
+        (shortest ? await rejectLongerScript(played, cluster, checker) : undefined)
       );
     },
   };
@@ -38,7 +38,7 @@ export function blockedOf(participants: number): ExamineOptions {
       const played = await playScript(cluster, network, script);
       return (
         rejectOtherFaults(played) ??
-        late(played) ??
+        rejectLatePartition(played) ??
         (await rejectUnblocked(played, cluster, script as readonly unknown[]))
       );
     },
@@ -52,12 +52,14 @@ function namesOf(participants: number): NodeId[] {
 /** Rejects a script that uses anything but one partition. */
 function rejectOtherFaults({ stuck, flaw, faults, choices }: Played): Violation | undefined {
   if (stuck !== undefined) return flaw("a schedule", stuck);
-  const hasty = Object.keys(faults.timeouts);
-  if (hasty.length > 0)
+
+  const earlyTimers = Object.keys(faults.timeouts);
+  if (earlyTimers.length > 0)
     return flaw(
       "synchrony",
-      `a timer fires at ${hasty.join(" and ")} while a message is in flight, which isn't allowed: an early timeout splits this protocol even without a partition`,
+      `a timer fires at ${earlyTimers.join(" and ")} while a message is in flight, which isn't allowed: an early timeout splits this protocol even without a partition`,
     );
+
   if (faults.partitions !== 1)
     return flaw(property, `the script must use exactly one partition, but it uses ${faults.partitions}`);
   if (choices.some(({ kind }) => kind === "heal"))
@@ -66,26 +68,31 @@ function rejectOtherFaults({ stuck, flaw, faults, choices }: Played): Violation 
 }
 
 /** Rejects a script that does not lead to both outcomes. */
-function undecided({ observed, flaw }: Played): Violation | undefined {
+function rejectAgreement({ observed, flaw }: Played): Violation | undefined {
   const decided = observed.flatMap((event) => (event.kind === "decide" ? [event] : []));
   const outcomes = new Set(decided.map(({ decision }) => decision));
   if (outcomes.size === 2) return undefined;
-  const who = decided.map(({ node, decision }) => `${node} has decided ${decision}`).join(", ");
-  return flaw("split", `no two nodes have decided differently when the script ends: ${who || "no node has decided"}`);
+
+  const summary = decided.map(({ node, decision }) => `${node} has decided ${decision}`).join(", ");
+  return flaw(
+    "split",
+    `no two nodes have decided differently when the script ends: ${summary || "no node has decided"}`,
+  );
 }
 
 /** Rejects a script if a shorter one exists. */
 async function rejectLongerScript(
   { choices, flaw }: Played,
   cluster: Cluster,
-  own: OwnSearches,
+  checker: OwnSearches,
 ): Promise<Violation | undefined> {
-  const { violation } = await own.explore(cluster, {
+  const { violation } = await checker.explore(cluster, {
     network,
     faults: { ...none, partitions: 1 },
     always: [agreement],
   });
   if (!violation) throw new Error("no partition splits textbook three-phase commit");
+
   const steps = stepsAfterStarts(choices);
   return steps <= violation.steps
     ? undefined
@@ -93,9 +100,9 @@ async function rejectLongerScript(
 }
 
 /** Rejects a partition after the pre-commit, because one side may know the outcome then. */
-function late({ observed, flaw }: Played): Violation | undefined {
-  const sent = observed.some((event) => event.kind === "send" && is(event.message, { type: "preCommit" }));
-  return sent
+function rejectLatePartition({ observed, flaw }: Played): Violation | undefined {
+  const hasPreCommit = observed.some((event) => event.kind === "send" && is(event.message, { type: "preCommit" }));
+  return hasPreCommit
     ? flaw("before the pre-commit", "the coordinator has already sent a pre-commit: partition the network earlier")
     : undefined;
 }
@@ -109,17 +116,19 @@ async function rejectUnblocked(
   const { observed, flaw } = played;
   const decided = observed.find((event) => event.kind === "decide");
   if (decided) return flaw("blocked", `${decided.node} has decided when the script ends`);
+
   const nodes = Object.keys(cluster.nodes);
-  if (nodes.length <= maxSearched) return nextDecision(cluster, network, played);
+  if (nodes.length <= maxSearchedNodes) return nextDecision(cluster, network, played);
+
   for (const node of nodes) {
-    const later = await playScript(cluster, network, [
+    const continuation = await playScript(cluster, network, [
       ...script,
       { do: "settle" },
       { do: "timeout", node },
       { do: "settle" },
     ]);
-    const decision = later.observed.find((event) => event.kind === "decide");
-    if (decision) return later.flaw("blocked", `${decision.node} is not blocked: in this run, it still decides`);
+    const decision = continuation.observed.find((event) => event.kind === "decide");
+    if (decision) return continuation.flaw("blocked", `${decision.node} is not blocked: in this run, it still decides`);
   }
   return undefined;
 }

@@ -8,10 +8,12 @@ import { everyRule } from "./every-rule.ts";
 
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const votes = allYes(2);
-  for (const quorums of [
+  const minimalQuorums = [
     { commit: 2, abort: 1 },
     { commit: 1, abort: 2 },
-  ]) {
+  ];
+
+  for (const quorums of minimalQuorums) {
     const properties = everyRule({ votes, names: ["p1", "p2"] }, quorums, false);
     expect(await outlast(quorumCommit({ votes, ...quorums }), properties)).toHold();
 

@@ -26,48 +26,45 @@ export function quorumIsReady(quorums: Quorums): Always {
     initial: () => ({ ready: {}, bound: [], over: false }),
     observe: (state, event) => {
       if (state.over) return state;
-      const said = findReadiness(event);
+
+      const reported = findReadiness(event);
       const before = state.ready[event.node];
-      if (said && before && said !== before)
-        return {
-          ...state,
-          broken: {
-            code: "readiness-changed",
-            sentence: `${event.node} says that it is ${said}, although it was ${before} earlier`,
-            subjects: [event.node],
-          },
-        };
+      if (reported && before && reported !== before) {
+        const sentence = `${event.node} says that it is ${reported}, although it was ${before} earlier`;
+        return { ...state, broken: { code: "readiness-changed", sentence, subjects: [event.node] } };
+      }
+
       const outcome = findOutcome(event);
       if (outcome)
         return { ready: {}, bound: [], over: true, ...describeMissingQuorum(state, event.node, outcome, quorums) };
-      if (said && said !== "uncertain" && !before) return { ...state, ready: { ...state.ready, [event.node]: said } };
-      const binds = isFrom(event, { type: "vote", vote: "yes" }) || isFrom(event, { type: "preCommit" });
-      return binds && !state.bound.includes(event.node)
-        ? { ...state, bound: [...state.bound, event.node].sort() }
-        : state;
+      if (reported && reported !== "uncertain" && !before)
+        return { ...state, ready: { ...state.ready, [event.node]: reported } };
+
+      const binds = sends(event, { type: "vote", vote: "yes" }) || sends(event, { type: "preCommit" });
+      if (!binds || state.bound.includes(event.node)) return state;
+      return { ...state, bound: [...state.bound, event.node].sort() };
     },
   };
   return always("a complete quorum", monitor, ({ broken }) => broken);
 }
 
-function isFrom(event: Observed, fields: Parameters<typeof is>[1]): boolean {
+function sends(event: Observed, fields: Parameters<typeof is>[1]): boolean {
   return event.kind === "send" && is(event.message, fields);
 }
 
 function findReadiness(event: Observed): Ready | "uncertain" | undefined {
   const states = ["uncertain", "preCommitted", "preAborted"] as const;
-  return states.find((state) => isFrom(event, { type: "stateReply", state }));
+  return states.find((state) => sends(event, { type: "stateReply", state }));
 }
 
 function findOutcome(event: Observed): "commit" | "abort" | undefined {
   if (event.kind === "decide") return event.decision;
-  if (isFrom(event, { type: "doCommit" }) || isFrom(event, { type: "stateReply", state: "committed" })) return "commit";
-  return isFrom(event, { type: "abort" }) || isFrom(event, { type: "stateReply", state: "aborted" })
-    ? "abort"
-    : undefined;
+  if (sends(event, { type: "doCommit" }) || sends(event, { type: "stateReply", state: "committed" })) return "commit";
+  if (sends(event, { type: "abort" }) || sends(event, { type: "stateReply", state: "aborted" })) return "abort";
+  return undefined;
 }
 
-/** A participant counts itself. Its own state need not have left it yet. */
+/** The violation, if a decision lacks its quorum. A participant counts itself, even before it reports its state. */
 function describeMissingQuorum(
   { ready, bound }: QuorumState,
   node: NodeId,
@@ -75,11 +72,14 @@ function describeMissingQuorum(
   quorums: Quorums,
 ) {
   if (outcome === "abort" && !bound.includes(node)) return {};
+
   const wanted = outcome === "commit" ? "preCommitted" : "preAborted";
   const others = Object.keys(ready).filter((id) => id !== node && ready[id] === wanted);
-  const own = node !== "coordinator" && (ready[node] ?? wanted) === wanted ? 1 : 0;
-  if (others.length + own >= quorums[outcome]) return {};
-  const voters = others.length + own === 1 ? "1 participant" : `${others.length + own} participants`;
+  const countsItself = node !== "coordinator" && (ready[node] ?? wanted) === wanted;
+  const readyCount = others.length + (countsItself ? 1 : 0);
+  if (readyCount >= quorums[outcome]) return {};
+
+  const voters = readyCount === 1 ? "1 participant" : `${readyCount} participants`;
   const needed = `${outcome === "commit" ? "a commit" : "an abort"} needs ${quorums[outcome]}`;
   return {
     broken: {

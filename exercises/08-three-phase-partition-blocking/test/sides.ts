@@ -17,34 +17,34 @@ interface Side extends Quorums {
 
 /** A side of five participants with these quorums. */
 const sideWith =
-  (commit: number, abort: number) =>
+  ({ commit, abort }: Quorums) =>
   (own: Side["own"], reached: readonly State[], outcome: Side["outcome"]): Side => {
-    const lost = Array.from({ length: 4 - reached.length }, () => "unreachable" as const);
-    return { own, others: [...reached, ...lost], outcome, commit, abort };
+    const unreachable = Array.from({ length: 4 - reached.length }, () => "unreachable" as const);
+    return { own, others: [...reached, ...unreachable], outcome, commit, abort };
   };
 
-const even = sideWith(3, 3);
+const majorities = sideWith({ commit: 3, abort: 3 });
 /** Sides on which both attempts are possible are left out, because either is right. */
-const uneven = sideWith(4, 2);
+const uneven = sideWith({ commit: 4, abort: 2 });
 /** Here one participant that is ready to commit is a quorum. */
-const alone = sideWith(1, 5);
+const alone = sideWith({ commit: 1, abort: 5 });
 /** Quorums that are larger than a majority. */
-const strict = sideWith(4, 4);
+const strict = sideWith({ commit: 4, abort: 4 });
 
-/** All sides to check. */
+/** All sides to check: your participant's state, the states of those that it can reach, and the correct outcome. */
 export const sides: readonly Side[] = [
-  even("uncertain", ["uncertain", "uncertain"], "abort"),
-  even("preCommitted", ["uncertain", "uncertain"], "commit"),
-  even("uncertain", ["preCommitted", "uncertain"], "commit"),
-  even("uncertain", ["preAborted", "preAborted"], "abort"),
-  even("uncertain", ["preCommitted", "preCommitted"], "commit"),
-  even("preCommitted", ["committed"], "commit"),
-  even("uncertain", ["aborted"], "abort"),
-  even("uncertain", ["uncertain"], "wait"),
-  even("preCommitted", ["uncertain"], "wait"),
+  majorities("uncertain", ["uncertain", "uncertain"], "abort"),
+  majorities("preCommitted", ["uncertain", "uncertain"], "commit"),
+  majorities("uncertain", ["preCommitted", "uncertain"], "commit"),
+  majorities("uncertain", ["preAborted", "preAborted"], "abort"),
+  majorities("uncertain", ["preCommitted", "preCommitted"], "commit"),
+  majorities("preCommitted", ["committed"], "commit"),
+  majorities("uncertain", ["aborted"], "abort"),
+  majorities("uncertain", ["uncertain"], "wait"),
+  majorities("preCommitted", ["uncertain"], "wait"),
   // A majority that has to wait: only two could still commit, and only two could still abort.
-  even("preCommitted", ["preAborted", "uncertain"], "wait"),
-  even("uncertain", ["preCommitted", "preAborted"], "wait"),
+  majorities("preCommitted", ["preAborted", "uncertain"], "wait"),
+  majorities("uncertain", ["preCommitted", "preAborted"], "wait"),
   uneven("uncertain", ["uncertain"], "abort"),
   uneven("uncertain", ["preCommitted", "uncertain"], "abort"),
   uneven("preCommitted", ["preCommitted", "preCommitted", "uncertain"], "commit"),
@@ -71,15 +71,21 @@ export function drawSide(
 ): Side & { readonly yours: NodeId } {
   const outcome = names.length < 3 ? "commit" : (wanted ?? rng.oneOf(["commit", "abort", "wait"] as const));
   const reached = Math.max(1, names.length - 1 - rng.below(Math.ceil(names.length / 2)));
-  const least = names.length + 1 - reached;
-  // A side that has to wait does so in whichever states the others are.
+  const minOppositeQuorum = names.length + 1 - reached;
+
+  // A side that has to wait does so whatever states the others are in.
   const states: readonly State[] = outcome === "wait" ? ["uncertain", "preAborted", "preCommitted"] : ["uncertain"];
   const others: Side["others"][number][] = [];
-  for (let nth = 1; nth < names.length; nth++)
-    others.splice(rng.below(nth), 0, nth < reached ? states[nth % states.length]! : "unreachable");
+  for (let nth = 1; nth < names.length; nth++) {
+    const state = nth < reached ? states[nth % states.length]! : "unreachable";
+    others.splice(rng.below(nth), 0, state);
+  }
+
   const yours = rng.oneOf(names);
-  if (outcome === "abort") return { own: "uncertain", others, yours, outcome, commit: least, abort: reached };
+  if (outcome === "abort")
+    return { own: "uncertain", others, yours, outcome, commit: minOppositeQuorum, abort: reached };
+
   // Without your participant, which is pre-committed, the side is one too small for an abort.
   const commit = outcome === "commit" ? reached : reached + 1;
-  return { own: "preCommitted", others, yours, outcome, commit, abort: Math.max(reached, least) };
+  return { own: "preCommitted", others, yours, outcome, commit, abort: Math.max(reached, minOppositeQuorum) };
 }

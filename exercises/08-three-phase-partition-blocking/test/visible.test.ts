@@ -23,7 +23,8 @@ import { blockedOf, splitBrainOf } from "./judge-witnesses.ts";
 import { checkLongFaults } from "./outlast.ts";
 import { quorumIsReady } from "./quorum-is-ready.ts";
 
-const quorums = { commit: 2, abort: 2 };
+/** The quorums of most searches with three participants. */
+const majorities = { commit: 2, abort: 2 };
 
 const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")];
 
@@ -53,7 +54,7 @@ requirement(
   "the quorum rule is correct for every side of three participants",
   { id: "quorum-rule", points: 10, concept: "quorums", mutant: "could-is-enough", hint: "count-the-votes" },
   async ({ examine }) => {
-    expect(await examine(analysis({}), classifyOf(3, quorums))).toHold();
+    expect(await examine(analysis({}), classifyOf(3, majorities))).toHold();
   },
 );
 
@@ -74,10 +75,10 @@ requirement(
     }
 
     // With Va = 1, a participant that has heard of only one pre-commit must not begin to abort before its timer fires.
-    for (const among of [quorums, { commit: 3, abort: 1 }]) {
+    for (const quorums of [majorities, { commit: 3, abort: 1 }]) {
       for (const votes of assignments(3)) {
         const unanimous = !votes.includes("no");
-        const result = await explore(quorumCommit({ votes, ...among }), {
+        const result = await explore(quorumCommit({ votes, ...quorums }), {
           network: "forgetless",
           symmetry: true,
           faults: none,
@@ -94,15 +95,15 @@ interface EarlyTimeoutSearch extends Quorums {
   readonly participants: number;
   readonly timeouts: Budget;
   /** True if the search ends only when two decisions differ, and not at the incomplete quorum before. */
-  readonly untilTheyDiffer?: boolean;
+  readonly skipsQuorumCheck?: boolean;
 }
 
 /** The early timers in each search. A leader needs two: one to ask, one to act. */
 const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
   // The lesson shows how two nodes decide differently here.
-  { participants: 3, ...quorums, timeouts: 2, untilTheyDiffer: true },
+  { participants: 3, ...majorities, timeouts: 2, skipsQuorumCheck: true },
   // One participant asks, makes others ready, and applies the rule again.
-  { participants: 3, ...quorums, timeouts: { p1: 3 } },
+  { participants: 3, ...majorities, timeouts: { p1: 3 } },
   // Here an abort quorum is all participants, so a participant that answers twice must not count as two.
   { participants: 3, commit: 1, abort: 3, timeouts: 2 },
   // Two lead at the same time.
@@ -117,32 +118,32 @@ requirement(
   "all decisions agree despite early timeouts and delayed, duplicated or lost messages",
   { id: "AC1", points: 15, concept: "split brain", mutant: "no-pre-abort", hint: "ready-first" },
   async ({ explore }) => {
-    for (const { participants, timeouts, untilTheyDiffer, ...quorums } of earlyTimeoutSearches) {
+    for (const { participants, timeouts, skipsQuorumCheck, ...quorums } of earlyTimeoutSearches) {
       const result = await explore(quorumCommit({ votes: allYes(participants), ...quorums }), {
         network: "forgetless",
         symmetry: true,
         faults: { ...none, timeouts },
-        always: [agreement, finality, ...(untilTheyDiffer ? [] : [quorumIsReady(quorums)])],
+        always: [agreement, finality, ...(skipsQuorumCheck ? [] : [quorumIsReady(quorums)])],
         sometimes: outcomes,
         bound,
       });
       expect(result).toHold();
     }
 
-    for (const votes of assignments(2).filter((one) => one.includes("no"))) {
-      const refused = await explore(quorumCommit({ votes, commit: 2, abort: 1 }), {
+    for (const votes of assignments(2).filter((assignment) => assignment.includes("no"))) {
+      const result = await explore(quorumCommit({ votes, commit: 2, abort: 1 }), {
         network: "forgetless",
         faults: { ...none, timeouts: 2 },
         always: [agreement, finality, nobodyCommits],
         sometimes: [everybody(sometimes, "abort")],
       });
-      expect(refused).toHold();
+      expect(result).toHold();
     }
   },
 );
 
 /** A participant whose vote is No crashes, before or after it is asked. */
-async function keepsToItsNo({ explore }: RequirementTools): Promise<void> {
+async function checkCrashOfNoVoter({ explore }: RequirementTools): Promise<void> {
   const result = await explore(quorumCommit({ votes: ["yes", "no"], commit: 2, abort: 1 }), {
     network: "forgetless",
     faults: { ...none, crashes: { p2: 1 }, restarts: { p2: 1 } },
@@ -178,20 +179,21 @@ requirement(
       expect(result).toHold();
     }
 
-    await keepsToItsNo(tools);
+    await checkCrashOfNoVoter(tools);
 
-    // Any of three crashes, also one that takes the lead by its name. A message may be late forever, so a crash between
-    // two sends adds no new runs. A crash between a record and a send is part of the searches above.
-    const three = await explore(quorumCommit({ votes: allYes(3), ...quorums }), {
+    // With three participants, any node may crash, including one that leads because of its name. A message may be
+    // delayed forever, so a crash between two sends adds no new runs. The searches above cover a crash between a record
+    // and a send.
+    const withThree = await explore(quorumCommit({ votes: allYes(3), ...majorities }), {
       network: "forgetless",
       symmetry: true,
       crashCuts: "handlers",
       faults: { ...none, crashes: 1, restarts: 1 },
-      always: [agreement, finality, quorumIsReady(quorums)],
+      always: [agreement, finality, quorumIsReady(majorities)],
       sometimes: outcomes,
       bound,
     });
-    expect(three).toHold();
+    expect(withThree).toHold();
   },
 );
 
@@ -218,7 +220,7 @@ requirement(
       expect(result).toHold();
     }
 
-    await finishWithoutTheCoordinator(explore);
+    await checkWithoutCoordinator(explore);
     await checkLongFaults(tools);
   },
 );
@@ -237,7 +239,7 @@ const withoutCoordinator: Record<string, Quorums & { votes: YesOrNo[]; faults: F
   "a restart after a No": { votes: ["no", "yes"], commit: 1, abort: 2, faults: duringRestart },
 };
 
-async function finishWithoutTheCoordinator(explore: RequirementTools["explore"]): Promise<void> {
+async function checkWithoutCoordinator(explore: RequirementTools["explore"]): Promise<void> {
   for (const { votes, faults, ...quorums } of Object.values(withoutCoordinator)) {
     const unanimous = !votes.includes("no");
     const result = await explore(quorumCommit({ votes, ...quorums }), {

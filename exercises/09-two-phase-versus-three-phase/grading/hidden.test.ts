@@ -63,7 +63,7 @@ requirement(
     const simulate = async () => ({ latenciesMs: await latenciesOf(twoPhaseCommit, 10, 100), concurrency: 16 });
     expect(await checkSummary("two-phase-commit", simulate)).toHold();
 
-    // The samples after the first 12 are large.
+    // After the first 12 samples, every second one is large.
     for (let seed = 1; seed <= 16; seed++) {
       const generate = async () => generateSample(new Rng(seed, 12));
       expect(await checkSummary(`drawn latencies, number ${seed}`, generate)).toHold();

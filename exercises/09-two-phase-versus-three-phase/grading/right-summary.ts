@@ -14,6 +14,7 @@ export function rightSummary({ latenciesMs, concurrency }: Samples): Summary {
   };
 }
 
+/** The nearest-rank percentile of a list that isn't empty. */
 function percentile(values: readonly number[], fraction: number): number {
   return [...values].sort((a, b) => a - b)[Math.ceil(fraction * values.length) - 1]!;
 }

@@ -17,8 +17,8 @@ export function windowOf(protocol: Protocol, participants: number, expected: Blo
   return {
     about: `the blocking window of ${protocol.clusterName} for ${participants} participants`,
     tested: blockingWindow,
-    questions: async (own) => {
-      const states = await crashStatesOf(protocol, participants, own);
+    questions: async (checker) => {
+      const states = await crashStatesOf(protocol, participants, checker);
       expect(countPositions(states), "the lesson's table").toEqual(expected);
       return askInFourOrders(states);
     },

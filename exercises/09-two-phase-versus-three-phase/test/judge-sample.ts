@@ -8,7 +8,7 @@ import type { Samples, Summary } from "#given/samples.ts";
  *
  * @param about the sample's name
  * @param oracle returns the correct summary
- * @param reductions shrink a failing sample, which takes an oracle that can summarize any
+ * @param reductions the ways to shrink a failing sample. They need an oracle that can summarize any sample.
  */
 export function summaryOf(
   about: string,

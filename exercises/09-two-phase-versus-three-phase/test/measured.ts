@@ -29,15 +29,18 @@ export function toObserved(event: RecordedEvent): Observed[] {
 
 /** The machine of each node. */
 export function hostsOf(nodes: readonly NodeId[], placement: Placement): Recording["hosts"] {
-  const coordinatorHost = { apart: "coordinator", "co-located": "p1", "co-located with the last": nodes.at(-1)! }[
-    placement
-  ];
+  const hostByPlacement = { apart: "coordinator", "co-located": "p1", "co-located with the last": nodes.at(-1)! };
+  const coordinatorHost = hostByPlacement[placement];
   return Object.fromEntries(nodes.map((id) => [id, id === "coordinator" ? coordinatorHost : id]));
 }
 
 /** All states after a crash of the coordinator, in runs in which every participant votes Yes. */
-export async function crashStatesOf(protocol: Protocol, participants: number, own: OwnSearches): Promise<CrashState[]> {
-  const { graph } = await own.survey([protocol({ votes: allYes(participants) })], {
+export async function crashStatesOf(
+  protocol: Protocol,
+  participants: number,
+  checker: OwnSearches,
+): Promise<CrashState[]> {
+  const { graph } = await checker.survey([protocol({ votes: allYes(participants) })], {
     network: "multiset",
     faults: { ...none, crashes: { coordinator: 1 } },
     watch: position,

@@ -19,9 +19,9 @@ export const participants = 3;
  */
 export async function latenciesOf(protocol: Protocol, seeds: number, transactions: number): Promise<number[][]> {
   const cluster = protocol({ votes: allYes(participants) });
-  const decided = new Map<number, number>();
+  const lastDecisionMsBySeed = new Map<number, number>();
   const observe = (event: Observed, atMs: number, seed: number) => {
-    if (event.kind === "decide") decided.set(seed, atMs);
+    if (event.kind === "decide") lastDecisionMsBySeed.set(seed, atMs);
   };
 
   await simulate(cluster, {
@@ -33,6 +33,8 @@ export async function latenciesOf(protocol: Protocol, seeds: number, transaction
     observe,
   });
 
-  const all = [...decided.entries()].sort(([a], [b]) => a - b).map(([, ms]) => ms);
-  return Array.from({ length: seeds }, (_, seed) => all.slice(seed * transactions, (seed + 1) * transactions));
+  const latenciesMs = [...lastDecisionMsBySeed.entries()]
+    .sort(([leftSeed], [rightSeed]) => leftSeed - rightSeed)
+    .map(([, ms]) => ms);
+  return Array.from({ length: seeds }, (_, seed) => latenciesMs.slice(seed * transactions, (seed + 1) * transactions));
 }
