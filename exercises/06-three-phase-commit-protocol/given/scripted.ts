@@ -42,6 +42,7 @@ export class ScriptedCoordinator {
 export class HalfwayCoordinator {
   readonly ctx: Context<CanCommit | PreCommit>;
   readonly participants: readonly NodeId[];
+  /** The number of Yes votes so far. */
   votes = 0;
 
   constructor(ctx: Context<CanCommit | PreCommit>, participants: readonly NodeId[]) {
@@ -68,6 +69,7 @@ export class HalfwayCoordinator {
 export class SequentialCoordinator {
   readonly ctx: Context<ToParticipant>;
   readonly participants: readonly NodeId[];
+  /** The number of Yes votes so far. */
   votes = 0;
   state: State = "uncertain";
 
