@@ -8,7 +8,7 @@ import type { Ballot, Value } from "./messages.ts";
 import { LostNode, ScriptedAcceptor } from "./scripted.ts";
 
 /** The parameters of a cluster. They are plain data, so that a replay token can hold them. */
-type Wiring = {
+type ClusterParams = {
   /** The vote of each resource manager. */
   readonly votes: readonly Value[];
   /** F: how many of the 2F+1 acceptors may fail. */
@@ -27,13 +27,14 @@ type Wiring = {
 export const gone = "gone";
 
 /** Resource managers rm1, rm2, …, where rm1 begins the commit; acceptors a1, a2, …; and the leaders of all ballots. */
-export const paxosCommit = defineCluster("paxos-commit", (wiring: Wiring, name) => {
-  const { votes, f, ballots, active = 2 * f + 1, lost = [] } = wiring;
+export const paxosCommit = defineCluster("paxos-commit", (params: ClusterParams, name) => {
+  const { votes, f, ballots, active = 2 * f + 1, lost = [] } = params;
 
-  const named = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => name(prefix, index + 1));
-  const acceptors = named("a", 2 * f + 1);
+  const nodeIds = (prefix: string, count: number) =>
+    Array.from({ length: count }, (_, index) => name(prefix, index + 1));
+  const acceptors = nodeIds("a", 2 * f + 1);
   const members: Members = {
-    resourceManagers: named("rm", votes.length),
+    resourceManagers: nodeIds("rm", votes.length),
     acceptors,
     active: acceptors.slice(0, active),
     leaderOf: ballots,
@@ -50,18 +51,18 @@ export const paxosCommit = defineCluster("paxos-commit", (wiring: Wiring, name) 
   return { nodes, inFlightCap: 6 * nodeCount * nodeCount };
 });
 
-/** Values that earlier ballots left behind: for each acceptor the last one, and its ballot. */
-type Remains = { readonly values: readonly Value[]; readonly ballots: readonly Ballot[] };
+/** What each acceptor last accepted: acceptor i holds `values[i]`, which it accepted in `ballots[i]`. */
+type AcceptedValues = { readonly values: readonly Value[]; readonly ballots: readonly Ballot[] };
 
 /** Your leaders l1 and l2 take over after several ballots of l0. l0 and the only resource manager, rm1, are down. */
-export const takeover = defineCluster("takeover", ({ values, ballots }: Remains) => {
+export const takeover = defineCluster("takeover", ({ values, ballots }: AcceptedValues) => {
   const acceptors = values.map((_, index) => `a${index + 1}`);
-  const earlier = Array.from({ length: Math.max(...ballots) + 1 }, () => "l0");
+  const earlierLeaders = Array.from({ length: Math.max(...ballots) + 1 }, () => "l0");
   const members: Members = {
     resourceManagers: ["rm1"],
     acceptors,
     active: acceptors,
-    leaderOf: [...earlier, "l1", "l2"],
+    leaderOf: [...earlierLeaders, "l1", "l2"],
   };
 
   const scripted = acceptors.map((id, index): readonly [NodeId, NodeFactory] => {

@@ -22,8 +22,8 @@ function servicesOf({ plan, refuses, busy }: Environment): Record<NodeId, NodeFa
   const hasDeposit = typeof plan !== "string" && plan.deposit;
   const service = (id: NodeId): NodeFactory => {
     const retriable = steps.some((step) => step.service === id && step.kind === "retriable");
-    const Kind = id === "payment" && hasDeposit ? DepositService : Service;
-    return (ctx) => new Kind(ctx, { refuses: [refuses], busy, retriable });
+    const ServiceClass = id === "payment" && hasDeposit ? DepositService : Service;
+    return (ctx) => new ServiceClass(ctx, { refuses: [refuses], busy, retriable });
   };
 
   const ids = new Set(steps.map((step) => step.service));

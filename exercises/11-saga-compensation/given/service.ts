@@ -42,14 +42,14 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
   }
 
   onMessage(_from: NodeId, request: Action | Compensation): ServiceReply {
-    const known = this.ctx.log.records.findLast(({ key }) => key === request.key);
-    return isAction(request) ? this.act(request, known) : this.undo(request, known);
+    const latest = this.ctx.log.records.findLast(({ key }) => key === request.key);
+    return isAction(request) ? this.act(request, latest) : this.undo(request, latest);
   }
 
-  private act(action: Action, known: Entry | undefined): ServiceReply {
-    if (known?.type === "refused") return { type: "refused", reason: known.reason };
-    if (known && isAction(known)) return { type: "done" };
-    if (known) return { type: "refused", reason: "it was undone" };
+  private act(action: Action, latest: Entry | undefined): ServiceReply {
+    if (latest?.type === "refused") return { type: "refused", reason: latest.reason };
+    if (latest && isAction(latest)) return { type: "done" };
+    if (latest) return { type: "refused", reason: "it was undone" };
 
     if (this.retriable && this.takeBusyReply()) return { type: "busy" };
 
@@ -63,13 +63,13 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
     return { type: "done" };
   }
 
-  private undo(compensation: Compensation, known: Entry | undefined): ServiceReply {
-    if (known && !isAction(known)) return { type: "done" };
+  private undo(compensation: Compensation, latest: Entry | undefined): ServiceReply {
+    if (latest && !isAction(latest)) return { type: "done" };
     if (this.takeBusyReply()) return { type: "busy" };
 
-    if (known) {
-      const item = "item" in known ? known.item : undefined;
-      this.ctx.log.force({ ...compensation, item, order: known.order });
+    if (latest) {
+      const item = "item" in latest ? latest.item : undefined;
+      this.ctx.log.force({ ...compensation, item, order: latest.order });
     } else {
       this.ctx.log.force({ type: "tombstone", key: compensation.key });
     }
@@ -89,8 +89,8 @@ export class Service implements SingleHandlerNode<Action | Compensation> {
 }
 
 /**
- * Payment for a plan with a deposit. The two charges differ only in their keys, so it records each order's first one as
- * the deposit.
+ * The payment service for a plan with a deposit. The two charges differ only in their keys, so it records each
+ * order's first charge as the deposit.
  */
 export class DepositService extends Service {
   override onMessage(from: NodeId, request: Action | Compensation): ServiceReply {

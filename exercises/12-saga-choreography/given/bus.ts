@@ -37,6 +37,7 @@ export class Bus implements Node<Publish | Resume> {
   }
 }
 
+/** The sort order of events: by type, then by saga. */
 function isBefore(left: ShopEvent, right: ShopEvent): boolean {
   return left.type === right.type ? left.saga < right.saga : left.type < right.type;
 }

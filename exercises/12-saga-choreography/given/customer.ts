@@ -74,6 +74,7 @@ export class OddCustomer extends Customer {
   override onStart(): void {
     const { everyMs, cancelsAfterMs } = this.timing;
     for (const [index, saga] of this.orders.entries()) {
+      // If cancellations come first, the orders are postponed so that no timer gets a negative delay.
       const atMs = index * everyMs + Math.max(0, -cancelsAfterMs);
       this.ctx.setTimer(`place ${index}`, atMs);
       if (isCancelled(this.cancels, saga)) this.ctx.setTimer(`cancel ${index}`, atMs + cancelsAfterMs);

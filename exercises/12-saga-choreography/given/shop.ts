@@ -24,18 +24,21 @@ export function orderOf(fate: Fate): Order {
   };
 }
 
-/** An order with this fate, whose other contents are chosen at random. */
+/**
+ * An order with this fate, whose other fields are random edge cases: empty or long text, extreme prices, and near
+ * misses of the values that a service rejects.
+ */
 export function oddOrderOf(fate: Fate, random: () => number): Order {
   const oneOf = <T>(...items: T[]) => items[Math.floor(random() * items.length)]!;
   const usual = orderOf(fate);
-  const long = "Flat 2/b, Märchenweg 10\n".repeat(12);
+  const longText = "Flat 2/b, Märchenweg 10\n".repeat(12);
 
   return {
-    item: isInStock(usual) ? oneOf(usual.item, "Unicorn", "unicorn horn", " unicorn", "", long) : usual.item,
-    account: canPay(usual) ? oneOf(usual.account, "Bob", "bob ", "", long) : usual.account,
+    item: isInStock(usual) ? oneOf(usual.item, "Unicorn", "unicorn horn", " unicorn", "", longText) : usual.item,
+    account: canPay(usual) ? oneOf(usual.account, "Bob", "bob ", "", longText) : usual.account,
     cents: oneOf(usual.cents, 0, 1, 2 ** 40),
     address: isDeliverable(usual)
-      ? oneOf(usual.address, "The Moon", "the moon ", "the  moon", "the moon inn", "", long)
+      ? oneOf(usual.address, "The Moon", "the moon ", "the  moon", "the moon inn", "", longText)
       : usual.address,
   };
 }

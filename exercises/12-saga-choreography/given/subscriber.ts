@@ -34,11 +34,11 @@ export function subscribed(Service: ServiceClass, ...rest: readonly unknown[]): 
       const resume = () => {
         if (this.toBus.restarted) this.toBus.send("bus", { type: "resume" });
       };
-      return after((Service.prototype as Starting).onStart?.call(this), resume);
+      return runAfter((Service.prototype as WithOnStart).onStart?.call(this), resume);
     }
 
     onDeliver(_bus: NodeId, { event }: Deliver): void | Promise<void> {
-      return after(handlerOf(this, event.type)?.call(this, event), () => {
+      return runAfter(handlerOf(this, event.type)?.call(this, event), () => {
         if (event.type === "orderCancelled") this.toBus.emit({ type: "handled", event: event.type, saga: event.saga });
       });
     }
@@ -48,7 +48,8 @@ export function subscribed(Service: ServiceClass, ...rest: readonly unknown[]): 
 }
 
 /**
- * Subscriptions are read from the class, before there is an instance. A handler that is a field would never be called.
+ * Throws if a handler is a field rather than a method. Subscriptions are read from the class, before there is an
+ * instance, so such a handler would never be called.
  */
 function expectMethods(service: object, name: string): void {
   const isHandler = ([key, value]: [string, unknown]) => /^on[A-Z]/.test(key) && typeof value === "function";
@@ -59,15 +60,17 @@ function expectMethods(service: object, name: string): void {
     );
 }
 
-interface Starting {
+interface WithOnStart {
   onStart?(): void | Promise<void>;
 }
 
-function after(handled: void | Promise<void>, then: () => void): void | Promise<void> {
-  if (handled instanceof Promise) return handled.then(then);
-  then();
+/** Runs the callback once a handler has finished. If the handler is synchronous, so is the callback. */
+function runAfter(result: void | Promise<void>, callback: () => void): void | Promise<void> {
+  if (result instanceof Promise) return result.then(callback);
+  callback();
 }
 
+/** The method that handles an event, such as `onOrderPlaced` for `orderPlaced`. */
 function handlerOf(service: object, type: ShopEvent["type"]): Handler | undefined {
   const handlers = service as Readonly<Record<string, Handler | undefined>>;
   return handlers[`on${type.charAt(0).toUpperCase()}${type.slice(1)}`];

@@ -44,7 +44,7 @@ export class Client {
 }
 
 /**
- * The pause before the n-th inquiry, counted from 1. Only a slow saga is polled often enough for the pauses to grow.
+ * The pause before the n-th inquiry, counted from 1. It's one second for the first 60, and then doubles each time.
  */
 function pollMs(inquiry: number): number {
   return 1_000 * 2 ** Math.max(0, inquiry - 60);
@@ -116,6 +116,7 @@ export class RestlessCrowd extends Crowd {
       status = await askAgain();
     }
 
+    // Ask once more after the saga has ended: either seconds later, or almost a day later.
     await this.ctx.sleep(this.ctx.random() < 0.5 ? 3_000 : 80_000_000);
     await askAgain();
   }

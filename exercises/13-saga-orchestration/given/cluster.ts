@@ -7,8 +7,8 @@ import { Operator } from "./operator.ts";
 import { ClumsyService, CommandedService } from "./service.ts";
 import { timed } from "./stopwatch.ts";
 
-/** Your orchestrator, and the nodes that it sends messages to. */
-function createBackend(fates: readonly Fate[], watched: boolean): Record<NodeId, NodeFactory> {
+/** Your orchestrator, and the nodes that it sends messages to. If `watched`, they emit timestamped observations. */
+function createBackend(fates: readonly Fate[], { watched = false } = {}): Record<NodeId, NodeFactory> {
   const service: NodeFactory = (ctx) => new CommandedService(ctx, fates, watched);
   return {
     orchestrator: (ctx) => new Orchestrator(ctx, "operator"),
@@ -25,7 +25,7 @@ export const orders = defineCluster(
   ({ fates, ...polling }: { readonly fates: readonly Fate[] } & Pick<Wishes, "inquiries" | "by">) => ({
     nodes: {
       client: (ctx) => new Client(ctx, "orchestrator", { sagas: fates.length, ...polling }),
-      ...createBackend(fates, false),
+      ...createBackend(fates),
     },
     inFlightCap: 16,
   }),
@@ -38,7 +38,7 @@ export const orders = defineCluster(
 export const patience = defineCluster("patience", ({ fate, everyMs = 800 }: { fate: Fate; everyMs?: number }) => ({
   nodes: {
     client: (ctx) => new Client(ctx, "orchestrator", { sagas: 2, everyMs }),
-    ...createBackend([fate], true),
+    ...createBackend([fate], { watched: true }),
   },
   inFlightCap: 16,
 }));
@@ -52,7 +52,7 @@ export const rush = defineCluster(
   ({ sagas, fates, tireless }: { sagas: number; fates: readonly Fate[]; tireless?: boolean }) => ({
     nodes: {
       crowd: (ctx) => new Crowd(ctx, "orchestrator", sagas, tireless),
-      ...createBackend(fates, false),
+      ...createBackend(fates),
     },
     inFlightCap: 2_000,
   }),

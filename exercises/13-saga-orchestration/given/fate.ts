@@ -59,6 +59,7 @@ export function fateOf(deal: Deal, saga: string): Fate {
 
 /** The step that a service rejects. */
 export function refusalOf(fate: Fate): string | undefined {
+  // A saga gets to its poisoned compensation because the next step is rejected.
   if (fate === "refund poisoned") return "ship";
   if (fate === "release poisoned") return "charge";
 

@@ -36,8 +36,8 @@ export class CommandedService implements SingleHandlerNode<Command | Ask> {
     const isKnownKey = this.ctx.log.records.some(({ key }) => key === request.key);
     if (isPoisoned(fate, command, isKnownKey)) return this.stumble(saga, command);
 
-    const refused = refusalOf(fate);
-    const behavior = { refuses: refused === undefined ? [] : [refused], busy: 0, retriable: false };
+    const rejectedStep = refusalOf(fate);
+    const behavior = { refuses: rejectedStep === undefined ? [] : [rejectedStep], busy: 0, retriable: false };
     const reply = new Service(this.ctx as Context<never, Entry>, behavior).onMessage("", request);
     if (reply.type === "refused") return { type: "refused", command, saga, reason: reply.reason };
     return { type: "done", command, saga };

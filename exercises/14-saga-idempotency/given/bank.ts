@@ -30,20 +30,21 @@ export class Bank implements Node<Debit | Credit> {
   }
 
   onDebit(_from: NodeId, debit: Debit): BankReply {
-    const firstReply = this.recall(debit.key, "debit", "declined");
+    const firstReply = this.findFirstReply(debit.key, "debit", "declined");
     if (firstReply) return firstReply;
 
-    return this.record(this.isInFunds() ? debit : declined(debit));
+    return this.record(this.approveDebit() ? debit : declined(debit));
   }
 
   onCredit(_from: NodeId, credit: Credit): BankReply {
-    const firstReply = this.recall(credit.key, "credit");
+    const firstReply = this.findFirstReply(credit.key, "credit");
     if (firstReply) return firstReply;
 
     return this.record(credit);
   }
 
-  private recall(key: IdempotencyKey, ...types: Movement["type"][]): BankReply | undefined {
+  /** The reply to an earlier request with this key, if there was one and the bank is idempotent. */
+  private findFirstReply(key: IdempotencyKey, ...types: Movement["type"][]): BankReply | undefined {
     const index = this.ctx.log.records.findIndex((movement) => movement.key === key && types.includes(movement.type));
     return this.idempotent && index >= 0 ? this.replyOf(index) : undefined;
   }
@@ -53,6 +54,7 @@ export class Bank implements Node<Debit | Credit> {
     return this.replyOf(this.ctx.log.records.length - 1);
   }
 
+  /** The reply for the ledger record at this index. A receipt is the record's position, counted from 1. */
   private replyOf(index: number): BankReply {
     if (this.ctx.log.records[index]?.type !== "declined") return { type: "moved", receipt: index + 1 };
 
@@ -60,7 +62,8 @@ export class Bank implements Node<Debit | Credit> {
     return { type: "declined", reason };
   }
 
-  private isInFunds(): boolean {
+  /** Declines the first `declines` debits. After that, only a `varied` bank declines: one debit in four, at random. */
+  private approveDebit(): boolean {
     if (this.declines === 0) return !this.varied || this.ctx.random() < 0.75;
 
     this.declines--;

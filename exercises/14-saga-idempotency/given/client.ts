@@ -19,7 +19,7 @@ export class Client implements SingleHandlerNode<Answer> {
   }
 
   onStart(): void {
-    this.next();
+    this.startNextRound();
   }
 
   onMessage(_from: NodeId, answer: Answer): void {
@@ -33,21 +33,21 @@ export class Client implements SingleHandlerNode<Answer> {
     if (this.open.length > 0) return;
 
     this.ctx.cancelTimer("retry");
-    this.next();
+    this.startNextRound();
   }
 
   onTimer(): void {
-    this.ask();
+    this.sendOpenRequests();
   }
 
-  private next(): void {
+  private startNextRound(): void {
     this.round++;
     this.open = this.rounds[this.round] ?? [];
-    if (this.open.length > 0) this.ask();
+    if (this.open.length > 0) this.sendOpenRequests();
     else this.ctx.emit({ type: "done" });
   }
 
-  private ask(): void {
+  private sendOpenRequests(): void {
     for (const request of this.open) this.ctx.send(this.receiver, request);
     this.ctx.setTimer("retry", retryAfterMs);
   }
@@ -63,8 +63,9 @@ export class LateClient extends Client {
 }
 
 /**
- * Parses `charge k 4200 + refund k, charge k 4200 ben`. Commas separate rounds, and a plus separates the requests
- * within a round.
+ * Parses a script such as `charge k 4200 + refund k, charge k 4200 ben`. Commas separate rounds, and a plus
+ * separates the requests within a round. A request is `charge KEY CENTS [ACCOUNT]` or `refund KEY`. The default
+ * account is `ann`.
  */
 export function roundsOf(says: string): Request[][] {
   return says.split(", ").map((round) => round.split(" + ").map(parseRequest));

@@ -10,7 +10,7 @@ import { type Deafness, DeafReceiver } from "./deaf-receiver.ts";
 import { lookalikeOrders, lookalikeRounds, type Passes } from "./lookalikes.ts";
 import { identicalPayments, orderOf, type Timing } from "./payments.ts";
 
-/** The kind of bank, and how many debits it declines at first. */
+/** The kind of bank, and how many debits it declines at first. A `forgetful` bank ignores idempotency keys. */
 type Banking = { readonly bank: "idempotent" | "forgetful"; readonly declines: number; readonly varied?: boolean };
 
 /** High enough for large clusters, where a node may scan its whole log for each key. */
@@ -19,8 +19,8 @@ const stepLimit = 5_000_000;
 const receiver: NodeFactory = (ctx) => new IdempotentReceiver(ctx, "bank", undefined);
 
 function bank({ bank, declines, varied = false }: Banking): NodeFactory {
-  const manners: BankManners = { idempotent: bank === "idempotent", declines, varied };
-  return (ctx) => new Bank(ctx, manners);
+  const behavior: BankManners = { idempotent: bank === "idempotent", declines, varied };
+  return (ctx) => new Bank(ctx, behavior);
 }
 
 /** An order of one to three payments: your sender and your receiver. */
@@ -118,11 +118,11 @@ export const longSilence = defineCluster("long-silence", (deafness: { readonly [
 /** Your receiver over a long period, and senders that retry until the last possible moment. */
 export const courseOfTime = defineCluster(
   "course-of-time",
-  ({ retryForMs, maxDelayMs, ...day }: Banking & Timing & Payments) => ({
+  ({ retryForMs, maxDelayMs, ...params }: Banking & Timing & Payments) => ({
     nodes: {
-      crowd: (ctx) => new Crowd(ctx, "receiver", day, retryForMs),
+      crowd: (ctx) => new Crowd(ctx, "receiver", params, retryForMs),
       receiver: (ctx) => new IdempotentReceiver(ctx, "bank", { retryForMs, maxDelayMs }),
-      bank: bank(day),
+      bank: bank(params),
     },
     inFlightCap: 1_000,
     stepLimit,
@@ -153,18 +153,18 @@ export const twoClients = defineCluster("two-clients", (params: Banking & Client
     const rounds = lookalikeRounds(params, () => ctx.random());
     return new Client(ctx, "receiver", rounds);
   };
-  const late: NodeFactory = (ctx) => {
+  const refundingClient: NodeFactory = (ctx) => {
     const refunds = lookalikeRounds({ ...params, passes: [] }, () => 0);
     return new LateClient(ctx, "receiver", refunds);
   };
 
-  const ms = (params.years ?? 0) * 365 * 86_400_000;
-  const timing = ms > 0 ? { retryForMs: ms, maxDelayMs: ms } : undefined;
+  const retryWindowMs = (params.years ?? 0) * 365 * 86_400_000;
+  const timing = retryWindowMs > 0 ? { retryForMs: retryWindowMs, maxDelayMs: retryWindowMs } : undefined;
 
   return {
     nodes: {
       client,
-      "other-client": params.withdraws ? late : client,
+      "other-client": params.withdraws ? refundingClient : client,
       receiver: (ctx) => new IdempotentReceiver(ctx, "bank", timing),
       bank: bank({ varied: true, ...params }),
     },

@@ -20,29 +20,28 @@ export type Payments = {
 };
 
 /**
- * The requests for one payment, indexed by a fraction of `retryForMs`: 0.5 means that half of that time has passed. A
+ * The requests for one payment, keyed by a fraction of `retryForMs`: 0.5 means that half of that time has passed. A
  * `mistake` is a charge for a different amount with the same idempotency key.
  */
-const insists: Readonly<Record<string, Request["type"] | "mistake">> = {
-  0: "charge",
-  0.5: "charge",
-  0.9: "mistake",
-  1: "charge",
-};
-const givesUp: typeof insists = { 0: "charge", 0.1: "refund", 1: "refund" };
+type Timeline = Readonly<Record<string, Request["type"] | "mistake">>;
+
+const keepsRetrying: Timeline = { 0: "charge", 0.5: "charge", 0.9: "mistake", 1: "charge" };
+const givesUp: Timeline = { 0: "charge", 0.1: "refund", 1: "refund" };
 /**
  * The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep.
  */
-const givesUpLate: typeof insists = { 0: "charge", 0.9: "charge", 1: "refund" };
-const senders = [givesUpLate, insists, givesUp];
+const givesUpLate: Timeline = { 0: "charge", 0.9: "charge", 1: "refund" };
+const timelines = [givesUpLate, keepsRetrying, givesUp];
+
 /** A charge arrives at the last moment, long after its refund, either for the first time or as a retry. */
-const overtaken: (typeof insists)[] = [
+const overtaken: Timeline[] = [
   { 0: "refund", 1: "charge" },
   { 0: "charge", 0.1: "refund", 1: "charge" },
 ];
 
 /**
- * Some senders request a refund, soon after their charge or at the last moment. Each payment has a different amount.
+ * One node that simulates all the senders, with a timer for each request. Some request a refund, soon after their
+ * charge or at the last moment. Each payment has a different amount.
  */
 export class Crowd implements SingleHandlerNode<Answer> {
   readonly ctx: Context<Request>;
@@ -61,8 +60,9 @@ export class Crowd implements SingleHandlerNode<Answer> {
     const { payments, spacingMs, varied, lateMs, sends } = this.payments;
     for (let payment = 1; payment <= payments; payment++) {
       const isOvertaken = varied && payment % 2 === 0;
-      const sender = isOvertaken ? overtaken[(payment / 2) % 2]! : senders[payment % senders.length]!;
-      const requests = sends?.split(" ").map((request) => request.split("@").reverse()) ?? Object.entries(sender);
+      const timeline = isOvertaken ? overtaken[(payment / 2) % 2]! : timelines[payment % timelines.length]!;
+      const customRequests = sends?.split(" ").map((request) => request.split("@").reverse());
+      const requests = customRequests ?? Object.entries(timeline);
 
       for (const [fraction, type] of requests)
         this.ctx.setTimer(`${type}/${payment}/${fraction}`, payment * spacingMs + Number(fraction) * this.retryForMs);

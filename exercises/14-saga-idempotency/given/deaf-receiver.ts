@@ -4,9 +4,9 @@ import type { Answer, Charge, Refund } from "./messages.ts";
 
 /** The requests that the receiver ignores. */
 export interface Deafness {
-  /** Requests for each charge. */
+  /** How many requests it ignores for each charge. */
   readonly unheard: number;
-  /** Requests for each refund. */
+  /** How many requests it ignores for each refund. */
   readonly unheardRefunds: number;
 }
 
@@ -31,6 +31,7 @@ export class DeafReceiver implements Node<Charge | Refund> {
     if (this.hears(`refund ${key}`, this.deafness.unheardRefunds)) this.ctx.send(from, { type: "refunded", key });
   }
 
+  /** Returns true once this request has been ignored `unheard` times. Until then, counts it as ignored. */
   private hears(request: string, unheard: number): boolean {
     const ignored = this.ignored[request] ?? 0;
     if (ignored === unheard) return true;

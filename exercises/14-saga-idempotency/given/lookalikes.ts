@@ -9,17 +9,18 @@ const amounts = [500, 0, 2 ** 32 + 1, 1, 1999];
 
 /** Each sender's payments. All sagas have the same steps, and neighboring steps differ only in their names. */
 export function lookalikeOrders(sagas: number, payments: number): Record<string, Payment[]> {
-  const listOf = (saga: number) =>
+  const paymentsOf = (saga: number) =>
     // The eleventh saga has nothing to pay. The twelfth has the same names as the first, split at a different hyphen.
     Array.from({ length: saga === 10 ? 0 : payments }, (_, step) => ({
       saga: saga === 11 ? "order" : lookalike("order", saga),
       step: `${saga === 11 ? "1-" : ""}${lookalike("step", step)}`,
+      // Halving the index gives each pair of steps the same account and amount.
       account: lookalike("account", step >> 1),
       cents: amounts[(step >> 1) % amounts.length]!,
     }));
 
   const senders = Array.from({ length: sagas }, (_, saga) => (saga === 0 ? "sender" : `sender-${saga + 1}`));
-  return Object.fromEntries(senders.map((sender, saga) => [sender, listOf(saga)]));
+  return Object.fromEntries(senders.map((sender, saga) => [sender, paymentsOf(saga)]));
 }
 
 /**
@@ -47,6 +48,8 @@ export function lookalikeRounds({ keys, atOnce, passes }: Passes, random: () => 
     const refund: Request = { type: "refund", key };
     if (pass !== "any") return [pass === "charge" ? charge : refund];
 
+    // These reuse the key with a similar account or amount. `^ 1` picks the neighboring account name, and adding
+    // 2 ** 32 gives an amount that is equal if it's truncated to 32 bits.
     const otherAccount = { ...charge, account: lookalike("account", oneOf([(index % 10) ^ 1, 0, 2, 4])) };
     const otherCents = { ...charge, cents: oneOf([0, cents + 1, cents + 2 ** 32]) };
     return oneOf([[charge], [charge, refund], [charge, otherAccount], [otherAccount], [otherCents], [refund]]);

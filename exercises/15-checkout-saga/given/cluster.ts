@@ -48,10 +48,10 @@ export const refusedBefore = defineCluster(
       service === "inventory"
         ? { type: "reserve", order, item: "card" }
         : { type: "charge", order, account: "poor", cents: 100 };
-    const undo = service === "inventory" ? ({ type: "release" } as const) : ({ type: "refund" } as const);
+    const compensation = service === "inventory" ? ({ type: "release" } as const) : ({ type: "refund" } as const);
 
     const refused = Array.from({ length: refusals }, (_, index) => requestOf(`${index + 2}`));
-    const script = [requestOf("1"), ...refused, { ...requestOf("1"), ...undo } as Command, ...refused];
+    const script = [requestOf("1"), ...refused, { ...requestOf("1"), ...compensation } as Command, ...refused];
 
     return {
       nodes: {
@@ -67,10 +67,10 @@ export const refusedBefore = defineCluster(
  * The customers of a busy day: how many orders they place, how many per second, and the share of undeliverable
  * addresses.
  */
-type Crowd = { readonly orders: number; readonly perSecond: number; readonly undeliverable?: number };
+type Traffic = { readonly orders: number; readonly perSecond: number; readonly undeliverable?: number };
 
 /** A busy day in a large shop. */
-export const busyDay = defineCluster("busy-day", ({ orders, perSecond, undeliverable }: Crowd) => ({
+export const busyDay = defineCluster("busy-day", ({ orders, perSecond, undeliverable }: Traffic) => ({
   nodes: {
     customers: (ctx) => new ManyCustomers(ctx, "orchestrator", orders, perSecond, undeliverable),
     ...createCheckout(largeShop()),

@@ -85,7 +85,7 @@ function randomAddress(undeliverable: number, random: () => number): string {
 }
 
 function randomOrder(index: number, undeliverable: number, random: () => number): Place {
-  const below = (count: number) => Math.floor(random() * count);
+  const randomIndex = (count: number) => Math.floor(random() * count);
   const { items, accounts } = largeShopSize;
   const address = randomAddress(undeliverable, random);
 
@@ -93,13 +93,13 @@ function randomOrder(index: number, undeliverable: number, random: () => number)
     type: "place",
     // An order's name isn't a number: code that parses it as one confuses all orders.
     order: `web-${index + 1}`,
-    item: `item-${below(items)}`,
-    account: `account-${below(accounts)}`,
+    item: `item-${randomIndex(items)}`,
+    account: `account-${randomIndex(accounts)}`,
     address,
   };
 }
 
-/** Parses `ann book home, ben book home`: orders 1 and 2. */
+/** Parses a list of `ACCOUNT ITEM ADDRESS`, such as `ann book home, ben book home`. Orders are numbered from 1. */
 export function ordersOf(text: string): Place[] {
   return text.split(", ").map((order, index) => {
     const [account = "", item = "", address = ""] = order.split(" ");

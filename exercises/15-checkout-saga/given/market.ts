@@ -23,11 +23,15 @@ export type Market = {
 
 const prices = [10, 1999, 2 ** 32 + 7, 1, 29];
 /**
- * One item is free. The rules do not say whether it needs a charge before it ships, so its orders cannot be delivered.
+ * The index of the one free item. The rules don't say whether it needs a charge before it ships, so all its orders
+ * go to undeliverable addresses.
  */
 const freeItem = 8;
 
-/** The shop of a market. The carrier delivers to every other address. */
+/**
+ * The shop of a market. The carrier delivers only to streets with an even index, and accounts with an odd index
+ * are one cent short.
+ */
 export function shopOf({ names, supply }: Market): Shop {
   const indexes = Array.from({ length: names }, (_, index) => index);
   const priceOf = (index: number) => (index === freeItem ? 0 : prices[index % prices.length]!);
@@ -44,13 +48,13 @@ export function shopOf({ names, supply }: Market): Shop {
 
 /** The orders of one customer node, indexed from 0. Most accounts pay for the item with the same number. */
 function ordersIn({ orders, names, customers, undeliverable }: Market, node: number, random: () => number): Place[] {
-  const anyName = () => Math.floor(random() * names);
-  const own = Array.from({ length: orders }, (_, index) => index).filter((index) => index % customers === node);
+  const randomIndex = () => Math.floor(random() * names);
+  const ownIndexes = Array.from({ length: orders }, (_, index) => index).filter((index) => index % customers === node);
 
-  return own.map((index) => {
-    const item = anyName();
-    const account = random() < 0.7 ? item : anyName();
-    const street = anyName();
+  return ownIndexes.map((index) => {
+    const item = randomIndex();
+    const account = random() < 0.7 ? item : randomIndex();
+    const street = randomIndex();
     const isUndeliverable = random() < undeliverable || item === freeItem;
 
     return {
@@ -100,6 +104,7 @@ export class MarketCustomers extends Customers {
     if (this.ends === 2 * this.orders.length) this.ctx.emit({ type: "satisfied" });
     if (this.ends !== this.orders.length) return;
 
+    // Every order has ended. Forget the outcomes, so that polling starts again.
     for (const { order } of this.orders) {
       this.told.set(order, "pending");
       this.ctx.setTimer(order, laterMs);

@@ -19,11 +19,11 @@ export class ScriptedOrchestrator implements Node<Reply> {
   }
 
   onStart(): void {
-    this.ask();
+    this.sendCurrentCommand();
   }
 
   onTimer(): void {
-    this.ask();
+    this.sendCurrentCommand();
   }
 
   onDone(_from: NodeId, reply: Reply): void {
@@ -40,10 +40,10 @@ export class ScriptedOrchestrator implements Node<Reply> {
     if (!isAwaited) return;
 
     this.place++;
-    this.ask();
+    this.sendCurrentCommand();
   }
 
-  private ask(): void {
+  private sendCurrentCommand(): void {
     const command = this.script[this.place];
     if (command) {
       this.ctx.send(this.service, command);

@@ -11,9 +11,13 @@ import { firstRows, type Rows, type TxId } from "./store.ts";
 /** What the clients do. */
 export type Workload = {
   /**
-   * For example, `r ann, w ann 70 | s doctor/; w bob 0, abort`. A `|` separates the concurrent clients T1, T2, and so
-   * on. A `;` separates the transactions that one client runs in sequence: T2.1, T2.2, and so on. `3 times r k#,` is
-   * short for `r k1, r k2, r k3,`. In a simulation, `r ann or r bob` lets the client choose at random.
+   * A script such as `r ann, w ann 70 | s doctor/; w bob 0, abort`:
+   *
+   * - `r KEY` reads, `s PREFIX` scans, and `w KEY VALUE` writes. A transaction commits unless it ends with `abort`.
+   * - `|` separates the concurrent clients T1, T2, and so on.
+   * - `;` separates the transactions that one client runs in sequence: T2.1, T2.2, and so on.
+   * - `3 times r k#,` is short for `r k1, r k2, r k3,`.
+   * - In a simulation, `r ann or r bob` lets the client choose at random.
    */
   readonly transactions: string;
   /** The initial rows, if they differ from the default. */
@@ -24,9 +28,9 @@ export type Workload = {
 
 /** The text of each client's transactions. */
 export function transactionsIn(workload: string): string[][] {
-  const repeated = (_: string, count: string, part: string) =>
+  const expandRepetition = (_: string, count: string, part: string) =>
     Array.from({ length: Number(count) }, (_, index) => part.replaceAll("#", `${index + 1}`)).join("");
-  const clients = workload.replace(/(\d+) times ([^,;|]+[,;])/g, repeated).split("|");
+  const clients = workload.replace(/(\d+) times ([^,;|]+[,;])/g, expandRepetition).split("|");
   return clients.map((client) => client.split(";"));
 }
 
@@ -43,8 +47,8 @@ function planOf(tx: TxId, text: string): Planned[] {
   };
 
   const hasEnding = /(^|,) *(commit|abort) *$/.test(text);
-  const whole = hasEnding ? text : `${text}, commit`;
-  return whole.split(",").map((part) => ({ to: "db", oneOf: part.split(" or ").map(requestOf) }));
+  const withEnding = hasEnding ? text : `${text}, commit`;
+  return withEnding.split(",").map((part) => ({ to: "db", oneOf: part.split(" or ").map(requestOf) }));
 }
 
 function withClients({ transactions, pauseMs = 0 }: Workload, name: Naming, db: NodeFactory) {
@@ -82,16 +86,17 @@ export const model = defineCluster(
 
 /** Two databases, a transfer and an auditor. Each client issues its commands in the given order. */
 export const bank = defineCluster("bank", ({ commands }: { commands: readonly AuditStep[] }) => {
+  // A command such as `prepare A` is a message type, a space, and the one-letter name of a database.
   const planned = commands.map(
     (command): Planned => ({ to: command.slice(-1), oneOf: [{ type: command.slice(0, -2) }] }),
   );
   const reads = planned.filter(({ oneOf }) => oneOf[0]!.type === "read");
-  const others = planned.filter((step) => !reads.includes(step));
+  const transferSteps = planned.filter((step) => !reads.includes(step));
 
   const account: NodeFactory = (ctx) => new AccountDatabase(ctx);
   return {
     nodes: {
-      transfer: (ctx) => new Client(ctx, others),
+      transfer: (ctx) => new Client(ctx, transferSteps),
       A: account,
       B: account,
       auditor: (ctx) => new Client(ctx, reads),

@@ -150,6 +150,7 @@ export function sourceOf({ rows, ended }: History, { found, horizon }: Look, key
 export function operationOf(text: string): Operation | undefined {
   if (text === "commit" || text === "abort") return { type: text };
 
+  // A one-letter verb, an optional key or prefix, and an optional integer of up to nine digits.
   const [, verb, key = "", value] = /^([rsw])(?: ([a-zA-Z\d/-]*))?(?: (-?\d{1,9}))?$/.exec(text) ?? [];
   const hasKey = key !== "";
   const hasValue = value !== undefined;

@@ -27,15 +27,15 @@ export function answerOf(history: History, tx: TxId, operation: Operation): Answ
   if (operation.type === "write") return { type: "written" };
   if (operation.type === "abort") return { type: "aborted" };
 
-  const rivals = history.ended.slice(transaction.began).filter(isCommitted);
-  const isOverwritten = rivals.some((rival) => writtenByBoth(transaction, rival));
+  const concurrentCommits = history.ended.slice(transaction.began).filter(isCommitted);
+  const hasWriteConflict = concurrentCommits.some((writer) => writtenByBoth(transaction, writer));
   const hasWrites = Object.keys(transaction.writes).length > 0;
-  const isOutdated = hasWrites && rivals.some((rival) => readAndWritten(transaction, rival));
+  const hasStaleRead = hasWrites && concurrentCommits.some((writer) => readAndWritten(transaction, writer));
 
   const refuses = {
     "read committed": false,
-    "repeatable read": isOverwritten,
-    serializable: isOverwritten || isOutdated,
+    "repeatable read": hasWriteConflict,
+    serializable: hasWriteConflict || hasStaleRead,
   };
   return { type: refuses[history.level] ? "refused" : "committed" };
 }
@@ -78,9 +78,11 @@ const patterns: Readonly<Record<Anomaly, Pattern>> = {
 
   "read skew": (history, reader, writer) => {
     const { missed, seen } = classifyReads(history, reader, writer);
-    const [pair] = missed.flatMap((old) => seen.filter((key) => key !== old).map((key) => [old, key]));
-    if (!pair) return undefined;
-    return `${reader.tx} read ${pair[0]} from before ${writer.tx}, and ${pair[1]} from after ${writer.tx}`;
+    const [skew] = missed.flatMap((oldKey) =>
+      seen.filter((key) => key !== oldKey).map((newKey) => ({ oldKey, newKey })),
+    );
+    if (!skew) return undefined;
+    return `${reader.tx} read ${skew.oldKey} from before ${writer.tx}, and ${skew.newKey} from after ${writer.tx}`;
   },
 
   phantom: (history, reader, writer) => {

@@ -84,10 +84,10 @@ export function scheduleOf(answer: unknown): Schedule | string {
   for (const command of commands) {
     const [, tx = "", words = ""] = /^(T[123]) (.*)$/.exec(String(command)) ?? [];
     const operation = operationOf(words);
-    const which = `command ${steps.length + 1}`;
+    const label = `command ${steps.length + 1}`;
     if (!operation)
-      return `${which}: a key must consist of letters, digits, / and -, and a value must be an integer of up to 9 digits`;
-    if (hasEnded(tx)) return `${which}: ${tx} has already ended; use another transaction`;
+      return `${label}: a key must consist of letters, digits, / and -, and a value must be an integer of up to 9 digits`;
+    if (hasEnded(tx)) return `${label}: ${tx} has already ended; use another transaction`;
 
     steps.push({ tx, operation, words });
   }
