@@ -28,7 +28,10 @@ function crashInDuel(id: string, { timeouts = 1 } = {}): Search {
   return { ballots: twoLeaders, faults: { crashes: { [id]: 1 }, restarts: { [id]: 1 }, timeouts: { l1: timeouts } } };
 }
 
-/** No two outcomes may come of these. At a second timeout, l1 also proposes to an acceptor that hasn't promised. */
+/**
+ * Two leaders compete, and must still agree. At a second timeout, l1 also proposes to an acceptor that hasn't
+ * promised.
+ */
 const duels: Record<string, Search> = {
   "the resource manager crashes": crashInDuel("rm1"),
   "an active acceptor crashes": crashInDuel("a2"),
@@ -175,16 +178,17 @@ requirement(
 
     // Ballot 10 has chosen `prepared`. As text, it comes before ballot 9.
     const cluster = takeover({ values: ["aborted", "prepared", "prepared"], ballots: [9, 10, 10] });
-    const stands = always("a chosen value stands", ({ nodes }) => {
-      return (
-        nodes.some(({ decision }) => decision === "abort") && {
-          code: "chosen-value-ignored",
-          sentence: "a leader aborts, but ballot 10 has chosen prepared",
-          subjects: [],
-        }
-      );
+    const chosenValueStands = always("a chosen value stands", ({ nodes }) => {
+      const hasAborted = nodes.some(({ decision }) => decision === "abort");
+      const sentence = "a leader aborts, but ballot 10 has chosen prepared";
+      return hasAborted && { code: "chosen-value-ignored", sentence, subjects: [] };
     });
-    const mayCommit = { always: [stands], sometimes: [everybody(sometimes, "commit", ["l2"])] };
-    expect(await explore(cluster, { network: "multiset", faults: none, ...mayCommit })).toHold();
+    const result = await explore(cluster, {
+      network: "multiset",
+      faults: none,
+      always: [chosenValueStands],
+      sometimes: [everybody(sometimes, "commit", ["l2"])],
+    });
+    expect(result).toHold();
   },
 );

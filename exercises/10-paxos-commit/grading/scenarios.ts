@@ -10,16 +10,16 @@ export const faults = { ...calm, crash: 0.1, drop: 0.6, duplicate: 0.2, partitio
 
 /** The first six also run in a large cluster, in which one role has many nodes. */
 export const scenarios = {
-  "leaders duel": (rng: Rng) => duel(deploy(rng, { f: large(rng, 12) })),
+  "leaders duel": (rng: Rng) => duel(deploy(rng, { f: sizeIfLarge(rng, 12) })),
   "one of several leaders is left": (rng: Rng) =>
-    lastLeader(rng, deploy(rng, { leaders: large(rng, 12) ?? 2 + rng.size(3), f: rng.below(2) })),
+    lastLeader(rng, deploy(rng, { leaders: sizeIfLarge(rng, 12) ?? 2 + rng.size(3), f: rng.below(2) })),
   "leaders duel, and nodes have names like a1 and a10": (rng: Rng) =>
-    duel(deploy(rng, { managers: large(rng, 12), confusable: true })),
+    duel(deploy(rng, { managers: sizeIfLarge(rng, 12), confusable: true })),
   "only a majority of the acceptors is left": (rng: Rng) =>
-    lastLeader(rng, deploy(rng, { f: large(rng, 12) ?? rng.size(3) })),
+    lastLeader(rng, deploy(rng, { f: sizeIfLarge(rng, 12) ?? rng.size(3) })),
   "the last leader crashes and restarts": (rng: Rng) =>
-    restartingLeader(rng, deploy(rng, { managers: large(rng, 12) })),
-  "no faults": (rng: Rng) => faultless(deploy(rng, { managers: large(rng, 24), refusals: 0 })),
+    restartingLeader(rng, deploy(rng, { managers: sizeIfLarge(rng, 12) })),
+  "no faults": (rng: Rng) => faultless(deploy(rng, { managers: sizeIfLarge(rng, 24), refusals: 0 })),
   "each vote reaches only one acceptor": (rng: Rng) => splitVotes(deploy(rng, { f: 1, refusals: 0 })),
   "the only vote reaches only one acceptor": (rng: Rng) => splitVotes(deploy(rng, { f: 1, refusals: 0, managers: 1 })),
   "each vote reaches only one acceptor, and two leaders duel": (rng: Rng) =>
@@ -27,7 +27,7 @@ export const scenarios = {
 };
 
 /** The size of a role in a large cluster. Other clusters leave it to chance. */
-function large(rng: Rng, size: number): number | undefined {
+function sizeIfLarge(rng: Rng, size: number): number | undefined {
   return rng.isLargeCluster ? Math.min(rng.size(0, size), 150) : undefined;
 }
 
@@ -52,9 +52,13 @@ function deploy(rng: Rng, shape: Shape) {
   const managers = votes.map((_, nth) => `rm${numbers[nth]}`);
   const acceptors = rng.list(2 * f + 1, (nth) => `a${numbers[nth]}`);
   const leaders = rng.list(shape.leaders ?? rng.size(4), (nth) => `l${nth}`);
-  const later = rng.list(rng.size(24), () => rng.oneOf(leaders));
-  const ballots = [...leaders, ...rng.list(rng.oneOf([0, 6]), () => gone), ...later];
+
+  // Each leader gets one ballot, and random leaders get the later ones. Unused ballots raise those numbers.
+  const laterBallots = rng.list(rng.size(24), () => rng.oneOf(leaders));
+  const unusedBallots = rng.list(rng.oneOf([0, 6]), () => gone);
+  const ballots = [...leaders, ...unusedBallots, ...laterBallots];
   const wiring = { votes, f, ballots, active: f + 1 + rng.below(f + 1), ...(confusable ? { numbers } : {}) };
+
   const validity = votes.includes("aborted") ? [nobodyCommits] : [];
   // Too few promises are reported first, so that a value that isn't allowed can only mean a wrong choice (rule 5).
   const always = [
@@ -64,6 +68,7 @@ function deploy(rng: Rng, shape: Shape) {
     ...validity,
     abortIsChosen(2 * f + 1),
   ];
+
   return { wiring, managers, acceptors, leaders, always };
 }
 
@@ -74,6 +79,7 @@ function duel({ wiring, managers, always }: Deployment) {
 
 /** The leaders hear from different acceptors, so their ballots propose different values. */
 function splitVotes({ wiring, managers, acceptors, leaders, always }: Deployment) {
+  // Each resource manager is cut off from two of the three acceptors.
   const cut = managers.flatMap((id, nth) => acceptors.toSpliced(nth % 3, 1).map((to) => [`${id}->${to}`, 100]));
   const lossy = leaders.flatMap((id) => acceptors.map((to) => [`${id}->${to}`, 0.7]));
   const drop = Object.fromEntries([...cut, ...lossy]);
@@ -97,8 +103,10 @@ function faultless(deployment: Deployment) {
  */
 function lastLeader(rng: Rng, deployment: Deployment, alsoCrashing: readonly string[] = []) {
   const { wiring, managers, acceptors, leaders, always } = deployment;
-  const lost = [...leaders.slice(0, -1), ...acceptors.toSpliced(rng.below(wiring.f + 1), wiring.f + 1)];
+  const lostAcceptors = acceptors.toSpliced(rng.below(wiring.f + 1), wiring.f + 1);
+  const lost = [...leaders.slice(0, -1), ...lostAcceptors];
   const crash = Object.fromEntries([...managers, ...acceptors, ...alsoCrashing].map((id) => [id, faults.crash]));
+
   return {
     cluster: paxosCommit({ ...wiring, lost }),
     faults: { ...faults, crash },

@@ -6,7 +6,7 @@
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import type { Accepted, Ballot, Phase1b, Phase2a, Phase2b, Value } from "#given/messages.ts";
 
-/** By name, in a fixed order: it is part of the state of a search. */
+/** A record with sorted keys. It's part of a search's state, which must not depend on insertion order. */
 type Sorted<T> = Readonly<Record<string, T>>;
 
 interface Ballots {
@@ -27,7 +27,7 @@ interface Ballots {
 
 type Message = Phase1b | Phase2a | Phase2b;
 
-/** @param acceptors their number */
+/** @param acceptors the number of acceptors */
 function followBallots(acceptors: number): Monitor<Ballots> {
   return {
     name: "ballots",
@@ -35,122 +35,121 @@ function followBallots(acceptors: number): Monitor<Ballots> {
     initial: () => ({ proposed: {}, accepted: {}, promised: {}, reports: {} }),
     observe: (state, event) => {
       if (event.kind !== "send" || state.broken !== undefined) return state;
+
       const message = event.message as unknown as Message;
-      if (message.type === "phase2a") return proposes(state, event.node, message, acceptors / 2);
-      if (message.type === "phase1b") return promises(state, event.node, message);
-      return message.type === "phase2b" ? accepts(state, event.node, message) : state;
+      if (message.type === "phase2a") return afterProposal(state, event.node, message, acceptors / 2);
+      if (message.type === "phase1b") return afterPromise(state, event.node, message);
+      return message.type === "phase2b" ? afterAcceptance(state, event.node, message) : state;
     },
   };
 }
 
-/** Rules 3 and 5: one value in each ballot, and one that the promises allow. */
-function proposes(state: Ballots, node: NodeId, { ballot, values }: Phase2a, half: number): Ballots {
+function withViolation(state: Ballots, node: NodeId, code: string, sentence: string): Ballots {
+  return { ...state, broken: { code, sentence, subjects: [node] } };
+}
+
+/** Rules 3 and 5: a ballot proposes only one value per instance, and the promises must allow that value. */
+function afterProposal(state: Ballots, node: NodeId, { ballot, values }: Phase2a, half: number): Ballots {
   const reports = Object.values(state.reports[ballot] ?? {});
-  const isFirst = ballot > 0 && !hasProposal(state, ballot);
+  const startsPhase2 = ballot > 0 && !hasProposal(state, ballot);
+
   let next = state;
   for (const [instance, value] of Object.entries(values)) {
-    const what = `${instance} ${ballot}`;
-    const before = next.proposed[what];
+    const key = `${instance} ${ballot}`;
+    const before = next.proposed[key];
     if (before === value) continue;
-    const says = `${node} proposed ${value} for ${instance} in ballot ${ballot}`;
-    if (before !== undefined)
-      return {
-        ...state,
-        broken: {
-          code: "two-values-in-a-ballot",
-          sentence: `${says}, and ${before} was proposed in the same ballot`,
-          subjects: [node],
-        },
-      };
-    if (isFirst && !isAllowed(value, instance, reports, half))
-      return {
-        ...state,
-        broken: {
-          code: "value-not-allowed",
-          sentence: `${says}, and no majority of the acceptors has made promises that allow this`,
-          subjects: [node],
-        },
-      };
-    next = { ...next, proposed: withField(next.proposed, what, value) };
+
+    const description = `${node} proposed ${value} for ${instance} in ballot ${ballot}`;
+    if (before !== undefined) {
+      const sentence = `${description}, and ${before} was proposed in the same ballot`;
+      return withViolation(state, node, "two-values-in-a-ballot", sentence);
+    }
+    if (startsPhase2 && !isAllowed(value, instance, reports, half)) {
+      const sentence = `${description}, and no majority of the acceptors has made promises that allow this`;
+      return withViolation(state, node, "value-not-allowed", sentence);
+    }
+
+    next = { ...next, proposed: withField(next.proposed, key, value) };
   }
+
   // The reports are no longer needed, and dropping them saves states.
-  return isFirst ? { ...next, reports: withField(next.reports, `${ballot}`, {}) } : next;
+  return startsPhase2 ? { ...next, reports: withField(next.reports, `${ballot}`, {}) } : next;
 }
 
 function hasProposal({ proposed }: Ballots, ballot: Ballot): boolean {
-  return Object.keys(proposed).some((what) => what.endsWith(` ${ballot}`));
+  return Object.keys(proposed).some((key) => key.endsWith(` ${ballot}`));
 }
 
-/** True if some majority reports this value as its last one, or reports nothing, and the value is `aborted`. */
+/**
+ * True if, in some majority of the promises, this is the value with the highest ballot. If a majority has accepted
+ * nothing, `aborted` is allowed.
+ */
 function isAllowed(value: Value, instance: NodeId, reports: readonly Phase1b["accepted"][], half: number): boolean {
   const last = reports.map((report) => report[instance]);
-  const upTo = (most: Ballot) => last.filter((it) => it === undefined || it.ballot <= most).length;
-  if (value === "aborted" && upTo(-1) > half) return true;
-  return last.some((it) => it?.value === value && upTo(it.ballot) > half);
+  const countUpTo = (maxBallot: Ballot) =>
+    last.filter((accepted) => accepted === undefined || accepted.ballot <= maxBallot).length;
+  if (value === "aborted" && countUpTo(-1) > half) return true;
+  return last.some((accepted) => accepted?.value === value && countUpTo(accepted.ballot) > half);
 }
 
 /** Rule 5: a promise reports what its acceptor accepted last. */
-function promises(state: Ballots, node: NodeId, { ballot, accepted }: Phase1b): Ballots {
+function afterPromise(state: Ballots, node: NodeId, { ballot, accepted }: Phase1b): Ballots {
   let next = state;
-  for (const [instance, last] of Object.entries(accepted)) next = accepting(next, node, instance, last);
-  const forgotten = Object.entries(next.accepted).find(([what, ballots]) => {
-    const [acceptor, instance = ""] = what.split(" ");
+  for (const [instance, last] of Object.entries(accepted)) next = recordAcceptance(next, node, instance, last);
+
+  const forgotten = Object.entries(next.accepted).find(([key, ballots]) => {
+    const [acceptor, instance = ""] = key.split(" ");
     return acceptor === node && (accepted[instance]?.ballot ?? -1) < ballots.at(-1)!;
   });
   if (next.broken === undefined && forgotten) {
-    const [what, ballots] = forgotten;
-    const broken = {
-      code: "acceptance-not-reported",
-      sentence: `${node} promised ballot ${ballot}, but did not report what it accepted for ${what.split(" ")[1]} in ballot ${ballots.at(-1)}`,
-      subjects: [node],
-    };
-    return { ...next, broken };
+    const [key, ballots] = forgotten;
+    const sentence = `${node} promised ballot ${ballot}, but did not report what it accepted for ${key.split(" ")[1]} in ballot ${ballots.at(-1)}`;
+    return withViolation(next, node, "acceptance-not-reported", sentence);
   }
+
   const known = next.reports[ballot];
   if (!hasProposal(next, ballot) && !known?.[node])
     next = { ...next, reports: withField(next.reports, `${ballot}`, withField(known ?? {}, node, accepted)) };
+
   if ((next.promised[node] ?? 0) >= ballot) return next;
   return { ...next, promised: withField(next.promised, node, ballot) };
 }
 
-function accepts(state: Ballots, node: NodeId, { ballot, values }: Phase2b): Ballots {
+function afterAcceptance(state: Ballots, node: NodeId, { ballot, values }: Phase2b): Ballots {
   let next = state;
-  for (const [instance, value] of Object.entries(values)) next = accepting(next, node, instance, { ballot, value });
+  for (const [instance, value] of Object.entries(values))
+    next = recordAcceptance(next, node, instance, { ballot, value });
   return next;
 }
 
 /** Rule 4: an acceptor accepts only what was proposed, and nothing in a lower ballot than it has promised. */
-function accepting(state: Ballots, node: NodeId, instance: NodeId, { ballot, value }: Accepted): Ballots {
+function recordAcceptance(state: Ballots, node: NodeId, instance: NodeId, { ballot, value }: Accepted): Ballots {
   if (state.broken !== undefined) return state;
-  const says = `${node} reported that it had accepted ${value} for ${instance} in ballot ${ballot}`;
+
+  const description = `${node} reported that it had accepted ${value} for ${instance} in ballot ${ballot}`;
   if (state.proposed[`${instance} ${ballot}`] !== value)
-    return {
-      ...state,
-      broken: {
-        code: "value-not-proposed",
-        sentence: `${says}, but that value was never proposed in that ballot`,
-        subjects: [node],
-      },
-    };
-  const what = `${node} ${instance}`;
-  const ballots = state.accepted[what] ?? [];
+    return withViolation(
+      state,
+      node,
+      "value-not-proposed",
+      `${description}, but that value was never proposed in that ballot`,
+    );
+
+  const key = `${node} ${instance}`;
+  const ballots = state.accepted[key] ?? [];
   if (ballots.includes(ballot)) return state;
+
   const promised = state.promised[node] ?? 0;
   if (ballot < promised)
-    return {
-      ...state,
-      broken: {
-        code: "promise-broken",
-        sentence: `${says}, after it had promised ballot ${promised}`,
-        subjects: [node],
-      },
-    };
-  const all = [...ballots, ballot].sort((one, other) => one - other);
-  return { ...state, accepted: withField(state.accepted, what, all) };
+    return withViolation(state, node, "promise-broken", `${description}, after it had promised ballot ${promised}`);
+
+  const all = [...ballots, ballot].sort((left, right) => left - right);
+  return { ...state, accepted: withField(state.accepted, key, all) };
 }
 
 function withField<T>(record: Sorted<T>, name: string, value: T): Sorted<T> {
   if (Object.hasOwn(record, name)) return { ...record, [name]: value };
+
   const sorted: Record<string, T> = {};
   for (const key of [...Object.keys(record), name].sort()) sorted[key] = key === name ? value : record[key]!;
   return sorted;

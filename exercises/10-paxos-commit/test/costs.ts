@@ -61,23 +61,25 @@ export async function measure(
   n: number,
   f: number,
   placement: Placement,
-  right: readonly Counted[],
+  acceptedCosts: readonly Counted[],
 ): Promise<void> {
   const votes = Array.from({ length: n }, () => "prepared" as const);
   const meter = new Meter(hostOf(placement));
-  const most = (what: keyof Counted) => Math.max(...right.map((cost) => cost[what]));
-  const dearest = {
-    messages: most("messages"),
-    delaysToDecide: most("delaysToDecide"),
-    writesToDecide: most("writesToDecide"),
+
+  const maxOf = (metric: keyof Counted) => Math.max(...acceptedCosts.map((cost) => cost[metric]));
+  const maxCost = {
+    messages: maxOf("messages"),
+    delaysToDecide: maxOf("delaysToDecide"),
+    writesToDecide: maxOf("writesToDecide"),
   };
+
   const result = await simulate(paxosCommit({ votes, f, ballots: ["l0"], active: f + 1 }), {
     seeds: 1,
     latency: constant(1),
     faults: calm,
     ...beforeAnyTimer,
     observe: (event) => meter.observe(event),
-    always: [costsAtMost(dearest, hostOf(placement))],
+    always: [costsAtMost(maxCost, hostOf(placement))],
     sometimes: [
       everybody(
         sometimes,
@@ -88,9 +90,10 @@ export async function measure(
   });
   expect(result).toHold();
   if (result.todos.length > 0 || result.runs.length === 0) return;
+
   const { messages, delaysToDecide, writesToDecide } = meter.cost;
   const where = `with ${n} resource managers, F = ${f}, ${placement}`;
-  expect(right, `${where}, the cost of a commit doesn't match the paper`).toContainEqual({
+  expect(acceptedCosts, `${where}, the cost of a commit doesn't match the paper`).toContainEqual({
     messages,
     delaysToDecide,
     writesToDecide,

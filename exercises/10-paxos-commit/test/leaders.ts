@@ -28,8 +28,10 @@ const begun: Monitor<Begun> = {
   observe: (state, event) => {
     const { node } = event;
     if (event.kind !== "send") return { ...state, earlier: { ...state.earlier, [node]: state.now[node] ?? -1 } };
+
     const { type, ballot } = event.message as unknown as Phase1a;
     if (type !== "phase1a") return state;
+
     const last = state.earlier[node] ?? -1;
     if (ballot <= last)
       return {
@@ -64,6 +66,7 @@ export function abortIsChosen(acceptors: number): Always {
     initial: () => ({ reporters: {}, isSettled: false }),
     observe: (state, event) => {
       if (event.kind !== "send" || state.isSettled) return state;
+
       const message = event.message as unknown as Decided | Phase1b | Phase2b;
       if (message.type === "decision" && message.decision === "abort")
         return {
@@ -74,25 +77,32 @@ export function abortIsChosen(acceptors: number): Always {
             subjects: [event.node],
           },
         };
-      return abortedIn(message).reduce(({ reporters, ...before }, [instance, ballot]) => {
-        const all = [...new Set([...(reporters[`${instance} ${ballot}`] ?? []), event.node])];
-        const isSettled = before.isSettled || ballot === 0 || all.length > acceptors / 2;
-        return { ...before, reporters: { ...reporters, [`${instance} ${ballot}`]: all }, isSettled };
-      }, state);
+
+      let next = state;
+      for (const { instance, ballot } of abortedIn(message)) {
+        const key = `${instance} ${ballot}`;
+        const reporters = [...new Set([...(next.reporters[key] ?? []), event.node])];
+        // In ballot 0, `aborted` is the resource manager's own vote, which needs no majority.
+        const isSettled = next.isSettled || ballot === 0 || reporters.length > acceptors / 2;
+        const { reporters: earlier, ...rest } = next;
+        next = { ...rest, reporters: { ...earlier, [key]: reporters }, isSettled };
+      }
+      return next;
     },
   };
   return always("an abort is chosen", monitor, ({ broken }) => broken);
 }
 
 /** The instances for which a message reports `aborted`, each with its ballot. */
-function abortedIn(message: Decided | Phase1b | Phase2b): (readonly [NodeId, Ballot])[] {
+function abortedIn(message: Decided | Phase1b | Phase2b): { instance: NodeId; ballot: Ballot }[] {
   if (message.type === "phase1b")
-    return Object.entries(message.accepted).flatMap(([id, { value, ballot }]) =>
-      value === "aborted" ? [[id, ballot] as const] : [],
+    return Object.entries(message.accepted).flatMap(([instance, { value, ballot }]) =>
+      value === "aborted" ? [{ instance, ballot }] : [],
     );
   if (message.type !== "phase2b") return [];
-  return Object.entries(message.values).flatMap(([id, value]) =>
-    value === "aborted" ? [[id, message.ballot] as const] : [],
+
+  return Object.entries(message.values).flatMap(([instance, value]) =>
+    value === "aborted" ? [{ instance, ballot: message.ballot }] : [],
   );
 }
 

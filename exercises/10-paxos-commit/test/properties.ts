@@ -7,7 +7,7 @@ import { ballotsAreRight } from "./ballots.ts";
 /** The resource managers that have these votes. */
 export const namesOf = (votes: readonly Value[]) => votes.map((_, index) => `rm${index + 1}`);
 
-/** The properties, for the votes of the resource managers and a number of acceptors. */
+/** The safety properties of a cluster with these votes and this many acceptors. */
 export function consistent(votes: readonly Value[], acceptors = 3, managers = namesOf(votes)) {
   return [
     agreement,
@@ -19,8 +19,10 @@ export function consistent(votes: readonly Value[], acceptors = 3, managers = na
   ];
 }
 
+/** The votes of two resource managers that are both prepared. */
 export const both = ["prepared", "prepared"] as const;
 
+/** l0 leads ballot 0, and l1 can take over with ballot 1. */
 export const twoLeaders = ["l0", "l1"];
 
 /**

@@ -22,7 +22,7 @@ import { fasterPaxosCommitCost, measure, paxosCommitCost, twoPhaseCommitCost } f
 import { decidesWhatItAnnounces } from "./leaders.ts";
 import { both, consistent, namesOf, outcomes, twoLeaders } from "./properties.ts";
 
-const assignments: readonly (readonly Value[])[] = [
+const voteCombinations: readonly (readonly Value[])[] = [
   ["prepared"],
   ["aborted"],
   ["prepared", "prepared"],
@@ -41,7 +41,7 @@ requirement(
   "without a failure, the transaction commits if all resource managers are prepared, and aborts otherwise",
   { id: "AC4", points: 5, concept: "atomic commit", mutant: "free-leader-proposes-prepared", hint: "the-happy-path" },
   async ({ explore, simulate }) => {
-    for (const votes of assignments) {
+    for (const votes of voteCombinations) {
       const unanimous = !votes.includes("aborted");
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0"], active: 2 }), {
         network: "multiset",
@@ -101,16 +101,16 @@ requirement(
     hint: "what-is-free",
   },
   async ({ explore }) => {
-    for (const { gone, left } of [
-      { gone: "rm1", left: "rm2" },
-      { gone: "rm2", left: "rm1" },
+    for (const { crashed, survivor } of [
+      { crashed: "rm1", survivor: "rm2" },
+      { crashed: "rm2", survivor: "rm1" },
     ] as const) {
       const result = await explore(paxosCommit({ votes: both, f: 1, ballots: twoLeaders, active: 2 }), {
         network: "multiset",
-        faults: { ...none, crashes: { [gone]: 1 } },
+        faults: { ...none, crashes: { [crashed]: 1 } },
         always: consistent(both),
-        sometimes: [everybody(sometimes, "abort", [left]), everybody(sometimes, "commit", [left])],
-        eventually: [everybodyDecides(eventually, [left])],
+        sometimes: [everybody(sometimes, "abort", [survivor]), everybody(sometimes, "commit", [survivor])],
+        eventually: [everybodyDecides(eventually, [survivor])],
       });
       expect(result).toHold();
     }
@@ -169,12 +169,12 @@ requirement(
       expect(result).toHold();
     }
 
-    await addsUpNoBallots(tools);
+    await checkMajorityPerBallot(tools);
   },
 );
 
 /** Three ballots have left a value at one acceptor each. None is chosen, although two acceptors name the same one. */
-async function addsUpNoBallots({ explore }: RequirementTools): Promise<void> {
+async function checkMajorityPerBallot({ explore }: RequirementTools): Promise<void> {
   for (const { twice, once } of [
     { twice: "aborted", once: "prepared" },
     { twice: "prepared", once: "aborted" },
@@ -194,19 +194,19 @@ requirement(
   "resource managers and acceptors force their logs before they send",
   { id: "forces-first", points: 10, concept: "acceptors", mutant: "answers-before-it-forces", hint: "what-to-force" },
   async ({ explore }) => {
-    for (const { votes, early } of [
-      { votes: ["prepared"], early: 1 },
-      { votes: ["prepared", "prepared"], early: 0 },
-      { votes: ["aborted"], early: 0 },
+    for (const { votes, earlyTimeouts } of [
+      { votes: ["prepared"], earlyTimeouts: 1 },
+      { votes: ["prepared", "prepared"], earlyTimeouts: 0 },
+      { votes: ["aborted"], earlyTimeouts: 0 },
     ] as const) {
       const names = namesOf(votes);
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0", "l1"], active: 2 }), {
         network: "forgetless",
-        faults: { ...none, timeouts: { l1: early } },
+        faults: { ...none, timeouts: { l1: earlyTimeouts } },
         always: [forcesBeforeItTells([...names, "a1", "a2", "a3"])],
         sometimes: [
           everybody(sometimes, votes[0] === "aborted" ? "abort" : "commit", names),
-          ...(early > 0 ? [everybody(sometimes, "abort", names)] : []),
+          ...(earlyTimeouts > 0 ? [everybody(sometimes, "abort", names)] : []),
         ],
       });
       expect(result).toHold();

@@ -42,8 +42,9 @@ requirement(
   async (tools) => {
     await checkBusyOrders(tools, { plans: ["ship-decides"], busyReplies: 1, crashes: 2, timeouts: 2 });
 
-    // The pause between two attempts may double each time.
-    expect(await tools.fuzz({ clusters: 24, healingMs: 31_536_000_000, scenarios })).toHold();
+    // The pause between two attempts may double each time, so the sagas get a year to finish.
+    const yearMs = 31_536_000_000;
+    expect(await tools.fuzz({ clusters: 24, healingMs: yearMs, scenarios })).toHold();
   },
 );
 

@@ -16,36 +16,45 @@ export const scenarios = {
 };
 
 function manyStepsBeforePivot(rng: Rng, drop: number) {
-  const plan = basket(rng, many(rng), rng.below(2));
-  // These two names need a separator before the number of a step.
-  return shop(rng, withRefusal(rng, plan), ["order-1", "order-11"], drop);
+  const plan = basket(rng, randomCount(rng), rng.below(2));
+  // Keys made from these two names collide unless a separator precedes the step number.
+  return marketScenario(rng, withRefusal(rng, plan), ["order-1", "order-11"], drop);
 }
 
 function manyOrders(rng: Rng, drop: number) {
   const plan = rng.happens(0.5) ? "ship-decides" : basket(rng, rng.below(2), rng.below(2));
-  return shop(rng, withRefusal(rng, plan), ids(rng, "order", many(rng)), drop);
+  return marketScenario(rng, withRefusal(rng, plan), confusableIds(rng, "order", randomCount(rng)), drop);
 }
 
 function manyStepsAfterPivot(rng: Rng, drop: number) {
-  const plan = basket(rng, rng.below(2), many(rng));
-  return shop(rng, { plan, refuses: "none", busy: rng.below(20) }, ids(rng, "order", 1 + rng.below(2)), drop);
+  const plan = basket(rng, rng.below(2), randomCount(rng));
+  return marketScenario(
+    rng,
+    { plan, refuses: "none", busy: rng.below(20) },
+    confusableIds(rng, "order", 1 + rng.below(2)),
+    drop,
+  );
 }
 
 /**
  * A number of steps or orders. Beyond 80, a plan is unrealistic, and takes longer to test than the rest of the grade.
  */
-function many(rng: Rng): number {
+function randomCount(rng: Rng): number {
   return Math.min(rng.size(8, 20), 80);
 }
 
 /** IDs in ascending or descending order. */
-function ids(rng: Rng, stem: string, count: number): string[] {
+function confusableIds(rng: Rng, stem: string, count: number): string[] {
   const ascending = rng.list(count, (nth) => confusableId(stem, nth));
   return rng.oneOf([ascending, ascending.toReversed()]);
 }
 
 function basket(rng: Rng, books: number, parcels: number) {
-  return { reserves: ids(rng, "book", books), ships: ids(rng, "parcel", parcels), deposit: rng.happens(0.5) };
+  return {
+    reserves: confusableIds(rng, "book", books),
+    ships: confusableIds(rng, "parcel", parcels),
+    deposit: rng.happens(0.5),
+  };
 }
 
 /** Usually the pivot is rejected, because that leaves the most to compensate. Otherwise any step is, or none. */
@@ -55,16 +64,23 @@ function withRefusal(rng: Rng, plan: Environment["plan"]): Environment {
 }
 
 /** @param drop the probability of message loss. With loss, the client may never hear how its saga ended. */
-function shop(rng: Rng, environment: Environment, orders: string[], drop: number) {
-  const purchases = purchasesOf(orders, ids(rng, "client", 1 + rng.below(2)));
+function marketScenario(rng: Rng, environment: Environment, orders: string[], drop: number) {
+  const purchases = purchasesOf(orders, confusableIds(rng, "client", 1 + rng.below(2)));
   const { guarantee, truthful, named, ends, wordOfEnd } = guaranteeOf(environment, purchases);
   // After a fault, a saga may compensate although no step was rejected.
-  const most = recordsOf(environment.refuses === "none" ? environments([environment.plan]).at(-1)! : environment);
+  const worstCase = environment.refuses === "none" ? environments([environment.plan]).at(-1)! : environment;
+  const maxRecords = recordsOf(worstCase);
   const crash = Object.fromEntries(purchases.map(({ coordinator }) => [coordinator, 0.1]));
+
   return {
     cluster: market({ ...environment, purchases }),
     faults: { ...calm, crash, drop, slow: 0.3, outage: uniform(1, 1_000) },
-    always: [guarantee, truthful, named, ...purchases.map(({ coordinator }) => logHoldsAtMost(coordinator, most))],
+    always: [
+      guarantee,
+      truthful,
+      named,
+      ...purchases.map(({ coordinator }) => logHoldsAtMost(coordinator, maxRecords)),
+    ],
     eventually: drop === 0 ? [ends, wordOfEnd] : [ends],
   };
 }

@@ -25,31 +25,34 @@ import { type PlanName, plans, type Step, stepsOf } from "#given/plan.ts";
 import { type Entry, isAction, nameOf } from "#given/service.ts";
 
 /** The order of a cluster that has only one. */
-const only: readonly Purchase[] = [{ saga: "order-1", client: "client", coordinator: "coordinator" }];
+const singlePurchase: readonly Purchase[] = [{ saga: "order-1", client: "client", coordinator: "coordinator" }];
 
 /** A step with the names of its two effects, such as `reserve book` and `release book`. */
-function described(step: Step): SagaStep {
+function toSagaStep(step: Step): SagaStep {
   if (step.kind !== "compensatable") return { action: step.name, pivot: step.kind === "pivot" };
   const [, ...item] = step.name.split(" ");
   return { action: step.name, compensation: [step.compensation("").type, ...item].join(" ") };
 }
 
 /** Reads an effect of the plan from a forced record of a service. Rejections and tombstones aren't effects. */
-function effectsOf(steps: readonly SagaStep[], services: readonly string[], purchases: readonly Purchase[]) {
+function effectReader(steps: readonly SagaStep[], services: readonly string[], purchases: readonly Purchase[]) {
   return (event: Observed): SagaEffect | undefined => {
     if (event.kind !== "stable" || !services.includes(event.node)) return undefined;
+
     const entry = event.record as unknown as Entry;
     if (entry.type === "refused" || entry.type === "tombstone") return undefined;
+
     const { saga } = purchases[entry.order ?? 0]!;
     if (isAction(entry))
       return { saga, step: steps.findIndex((step) => step.action === nameOf(entry)), kind: "action" };
+
     const name = entry.item === undefined ? entry.type : `${entry.type} ${entry.item}`;
     return { saga, step: steps.findIndex(({ compensation }) => compensation === name), kind: "compensation" };
   };
 }
 
 /** Reads what one of these clients is told. */
-function toldTo(purchases: readonly Purchase[]) {
+function claimReader(purchases: readonly Purchase[]) {
   return (event: Observed): SagaClaim | undefined => {
     if (event.kind !== "emit" || !purchases.some(({ client }) => client === event.node)) return undefined;
     const { saga, status } = event.observation as unknown as SagaClaim;
@@ -59,22 +62,24 @@ function toldTo(purchases: readonly Purchase[]) {
 
 /** A client hears only of the sagas that it has begun. */
 function namesAreRight(purchases: readonly Purchase[]): Always {
-  const told = toldTo(purchases);
-  const strangers: Monitor<string | null> = {
+  const readClaim = claimReader(purchases);
+  const unknownSagas: Monitor<string | null> = {
     name: "sagas that the client does not know",
     watches: ["emit"],
     initial: () => null,
     observe: (found, event) => {
-      const heard = told(event);
-      if (found !== null || !heard) return found;
+      const claim = readClaim(event);
+      if (found !== null || !claim) return found;
+
       const begun = purchases.filter(({ client }) => client === event.node).map(({ saga }) => saga);
-      if (begun.includes(heard.saga)) return null;
-      return `the client began "${begun.join('" and "')}", but was told how "${heard.saga}" ended`;
+      if (begun.includes(claim.saga)) return null;
+      return `the client began "${begun.join('" and "')}", but was told how "${claim.saga}" ended`;
     },
   };
+
   return always(
     "the right name",
-    strangers,
+    unknownSagas,
     (found) => found !== null && { code: "unknown-saga", sentence: found, subjects: [] },
   );
 }
@@ -95,39 +100,51 @@ export function bothComplete(plan: PlanName): Goal {
       return step ? { ...all, [step.name]: (all[step.name] ?? 0) + 1 } : all;
     },
   };
-  const short = (all: Readonly<Record<string, number>>) => plans[plan].find(({ name }) => all[name] !== 2)?.name;
+
+  const findMiscountedStep = (all: Readonly<Record<string, number>>) =>
+    plans[plan].find(({ name }) => all[name] !== 2)?.name;
   return eventually(
     "every step of both orders",
     counts,
-    (all) => !short(all),
+    (all) => !findMiscountedStep(all),
     (all) => ({
       code: "step-missing",
-      sentence: `the step ${short(all)} doesn't take effect once for each of the two orders`,
+      sentence: `the step ${findMiscountedStep(all)} doesn't take effect once for each of the two orders`,
       nodes: [],
     }),
   );
 }
 
-/** The saga guarantee for an order, or for several identical ones. */
-export function guaranteeOf({ plan, refuses }: Environment, purchases = only) {
-  const steps = stepsOf(plan).map(described);
+/** The invariants and goals of an order, or of several identical ones. */
+export function guaranteeOf({ plan, refuses }: Environment, purchases = singlePurchase) {
+  const steps = stepsOf(plan).map(toSagaStep);
   const services = [...new Set(stepsOf(plan).map(({ service }) => service))];
-  const read = effectsOf(steps, services, purchases);
-  const sagas = followSagas(steps, read);
-  const claims = followClaims(steps, read, toldTo(purchases));
-  const refused = steps.findIndex(({ action }) => action === refuses);
+  const readEffect = effectReader(steps, services, purchases);
+  const sagas = followSagas(steps, readEffect);
+  const claims = followClaims(steps, readEffect, claimReader(purchases));
+
+  const rejectedIndex = steps.findIndex(({ action }) => action === refuses);
   const endOf = (): Goal => {
-    if (refused < 0) return sagaCompletes(sometimes, sagas, steps);
-    return refused === 0 ? sagaIsSaid(sometimes, claims, "compensated") : sagaGoesBack(sometimes, sagas, refused);
+    if (rejectedIndex < 0) return sagaCompletes(sometimes, sagas, steps);
+    return rejectedIndex === 0
+      ? sagaIsSaid(sometimes, claims, "compensated")
+      : sagaGoesBack(sometimes, sagas, rejectedIndex);
   };
+
   return {
+    /** Invariant: the effects are T1 … Tn, or T1 … Tj Cj … C1, or a prefix of either. */
     guarantee: sagaGuarantee(sagas),
+    /** Every saga that has had an effect is eventually completed or fully compensated. */
     ends: sagasEnd(eventually, sagas, steps),
     /** The end that the saga reaches in this environment when nothing fails. */
     end: endOf(),
+    /** Invariant: the outcome that a client receives is true, and stays true. */
     truthful: truthfulEnd(claims),
+    /** Invariant: a client receives outcomes only for its own sagas. */
     named: namesAreRight(purchases),
+    /** A client eventually receives this outcome. */
     isTold: (status: SagaStatus) => sagaIsSaid(eventually, claims, status),
+    /** The outcome of every saga that has had an effect eventually reaches its client. */
     wordOfEnd: sagaEndsAreSaid(eventually, claims),
     completes: sagaCompletes(eventually, sagas, steps),
   };

@@ -59,8 +59,8 @@ export async function checkEndlessLosses(
   { explore }: RequirementTools,
   propertiesOf: ExtraInvariants = () => [],
 ): Promise<void> {
-  for (const story of Object.values(retriedOrders)) {
-    const environment = { ...story, busy: 0 };
+  for (const scenario of Object.values(retriedOrders)) {
+    const environment = { ...scenario, busy: 0 };
     const { guarantee, truthful, named, ends } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",
@@ -74,15 +74,15 @@ export async function checkEndlessLosses(
 
 /** Checks the guarantee through losses and outages that outlast every limit in your code. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  const given = "Only the coordinator crashes.";
+  const reason = "Only the coordinator crashes.";
   const exempt = {
-    crashes: { client: given, inventory: given, payment: given, shipping: given },
+    crashes: { client: reason, inventory: reason, payment: reason, shipping: reason },
     duplicates: "The network of this exercise duplicates nothing.",
     drops: { "coordinator->client": "The coordinator doesn't have to retransmit `ended`." },
   };
 
-  for (const story of Object.values(retriedOrders)) {
-    const environment = { ...story, busy: 0 };
+  for (const scenario of Object.values(retriedOrders)) {
+    const environment = { ...scenario, busy: 0 };
     const { guarantee, truthful, named, ends, wordOfEnd } = guaranteeOf(environment);
     const properties = { always: [guarantee, truthful, named], eventually: [ends, wordOfEnd] };
     expect(await outlast(order(environment), { ...properties, exempt })).toHold();
@@ -94,8 +94,8 @@ export async function checkEndlessBusy(
   { explore }: RequirementTools,
   propertiesOf: ExtraInvariants = () => [],
 ): Promise<void> {
-  for (const story of Object.values(busyOrders)) {
-    const environment = { ...story, busy: forEver };
+  for (const scenario of Object.values(busyOrders)) {
+    const environment = { ...scenario, busy: forEver };
     const { guarantee, truthful, named } = guaranteeOf(environment);
     const result = await explore(longOrder(environment), {
       network: "multiset",

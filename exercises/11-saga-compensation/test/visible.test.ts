@@ -85,10 +85,11 @@ requirement(
   { id: "keys", points: 10, concept: "saga_id + step_id", mutant: "new-keys-after-a-restart", hint: "whose-key" },
   async (tools) => {
     await checkOrders(tools, environments(["two-items"]), coordinatorFaults(1, 1));
+
     const plan = "ship-decides";
     const environment = { plan, refuses: "none", busy: 0 } as const;
-    const both = { network: "multiset", faults: none, eventually: [bothComplete(plan)] } as const;
-    expect(await tools.explore(twoOrders(environment), both)).toHold();
+    const options = { network: "multiset", faults: none, eventually: [bothComplete(plan)] } as const;
+    expect(await tools.explore(twoOrders(environment), options)).toHold();
   },
 );
 

@@ -1,4 +1,7 @@
-/** The hidden requirements: crashes at every effect, events that arrive twice or late, and canceled orders. */
+/**
+ * The hidden requirements: crashes at every effect, events that arrive twice or late, and canceled orders. Each
+ * `checkShop` also checks the safety properties, and that every order ends.
+ */
 
 import { requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
@@ -41,14 +44,11 @@ requirement(
   { id: "apart", points: 10, concept: "saga_id + step_id", mutant: "ignores-the-saga", hint: "whose-event" },
   async (tools) => {
     const pair = ["well", "no money"] as const;
-    for (const crashes of oneCrash)
-      await checkShop(
-        tools,
-        { fates: pair, cancels: false },
-        withRestarts(crashes, { duplicates: 1 }),
-        pair.map(endOf),
-        truthfulNews,
-      );
+    for (const crashes of oneCrash) {
+      const faults = withRestarts(crashes, { duplicates: 1 });
+      await checkShop(tools, { fates: pair, cancels: false }, faults, pair.map(endOf), truthfulNews);
+    }
+
     await checkLongFaults(tools);
     expect(await tools.fuzz({ clusters: 30, latency: uniform(1, 400), scenarios })).toHold();
   },

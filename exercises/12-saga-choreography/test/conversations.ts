@@ -5,7 +5,7 @@ import type { Deliver, Publish } from "#given/messages.ts";
 
 const services = ["inventory", "payment", "shipping"];
 
-const direct: Monitor<Diagnosis | null> = {
+const directMessages: Monitor<Diagnosis | null> = {
   name: "messages past the bus",
   watches: ["send"],
   initial: () => null,
@@ -16,7 +16,7 @@ const direct: Monitor<Diagnosis | null> = {
 };
 
 /** No service sends to another. */
-export const onlyThroughTheBus: Always = always("only through the bus", direct, (found) => found ?? undefined);
+export const onlyThroughTheBus: Always = always("only through the bus", directMessages, (found) => found ?? undefined);
 
 /**
  * How often one event may be published. After a restart the bus redelivers all events, so a service may republish its
@@ -32,6 +32,7 @@ const published: Monitor<Readonly<Record<string, number>>> = {
     if (event.kind !== "send" || !services.includes(event.node) || event.to !== "bus") return counts;
     const message = event.message as unknown as Publish;
     if (message.type !== "publish") return counts;
+
     const name = `${event.node} ${message.event.type} ${message.event.saga}`;
     // Counting stops at one more than allowed: a higher count says nothing new.
     return { ...counts, [name]: Math.min(maxPublications.restarted + 1, (counts[name] ?? 0) + 1) };
@@ -42,10 +43,10 @@ const published: Monitor<Readonly<Record<string, number>>> = {
 export function comesToRest(after: keyof typeof maxPublications): Always {
   return always("the shop comes to rest", published, (counts) => {
     const [name] = Object.entries(counts).find(([, count]) => count > maxPublications[after]) ?? [];
-    const [service = "", type, saga] = name?.split(" ") ?? [];
-    const failed = after === "calm" ? "nothing has failed" : "the order could have ended long ago";
     if (!name) return undefined;
 
+    const [service = "", type, saga] = name.split(" ");
+    const failed = after === "calm" ? "nothing has failed" : "the order could have ended long ago";
     return {
       code: "keeps-publishing",
       sentence: `${service} keeps publishing ${type} for ${saga}, although ${failed}`,
@@ -66,14 +67,17 @@ const causes: Monitor<Causes> = {
   initial: () => ({ counts: noFields }),
   observe: (state, event) => {
     if (!services.includes(event.node)) return state;
+
     const count = (name: string) => fieldOf(state.counts, `${event.node} ${name}`) ?? 0;
-    const oneMore = (name: string) => ({ counts: withField(state.counts, `${event.node} ${name}`, count(name) + 1) });
-    if (event.kind !== "deliver" && event.kind !== "send") return oneMore("restarts");
+    const increment = (name: string) => ({ counts: withField(state.counts, `${event.node} ${name}`, count(name) + 1) });
+    if (event.kind !== "deliver" && event.kind !== "send") return increment("restarts");
+
     const { type, saga } = (event.message as unknown as Partial<Deliver | Publish>).event ?? {};
     if (type === undefined) return state;
-    if (event.kind === "deliver") return oneMore(`hears ${saga}`);
-    if (count(`${type} ${saga}`) < maxPublications.calm * (1 + count("restarts") + count(`hears ${saga}`)))
-      return oneMore(`${type} ${saga}`);
+    if (event.kind === "deliver") return increment(`hears ${saga}`);
+
+    const causeCount = 1 + count("restarts") + count(`hears ${saga}`);
+    if (count(`${type} ${saga}`) < maxPublications.calm * causeCount) return increment(`${type} ${saga}`);
     return {
       ...state,
       wrong: {

@@ -1,5 +1,5 @@
 /** An event that reports a change is published only after the change is in a ledger. */
-import { type Always, always, type Monitor } from "@workbook/harness";
+import { type Always, always, type Monitor, type Observed, type Plain } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { ShopEvent } from "#given/events.ts";
 import type { EffectType, Entry } from "#given/ledger.ts";
@@ -27,15 +27,19 @@ const ledgerEntries: Monitor<LedgerEntries> = {
   observe: (state, event) => {
     if (event.kind === "send") {
       const message = event.message as unknown as Publish;
-      return message.type === "publish"
-        ? { ...state, untrue: state.untrue ?? findFalseEvent(state, message.event) }
-        : state;
+      if (message.type !== "publish") return state;
+      return { ...state, untrue: state.untrue ?? findFalseEvent(state, message.event) };
     }
-    const records = event.kind === "compact" ? event.records : event.kind === "stable" ? [event.record] : [];
-    const entries = records.map((record) => nameOf(record as unknown as Entry));
+
+    const entries = storedRecords(event).map((record) => nameOf(record as unknown as Entry));
     return { ...state, entries: entries.reduce((all, entry) => withField(all, entry, true), state.entries) };
   },
 };
+
+function storedRecords(event: Observed): readonly Plain[] {
+  if (event.kind === "compact") return event.records;
+  return event.kind === "stable" ? [event.record] : [];
+}
 
 function nameOf({ type, saga }: Entry): string {
   return `${type} ${saga}`;

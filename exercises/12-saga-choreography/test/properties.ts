@@ -21,8 +21,10 @@ export function withRestarts(crashes: Readonly<Record<string, number>>, others: 
   return { ...none, crashes, restarts: crashes, ...others };
 }
 
+/** Every way to distribute one crash over the services. */
 export const oneCrash = [{ inventory: 1 }, { payment: 1 }, { shipping: 1 }];
 
+/** Every way to distribute two crashes over the services. */
 export const twoCrashes = [
   { inventory: 2 },
   { payment: 2 },

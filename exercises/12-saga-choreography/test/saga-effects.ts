@@ -7,6 +7,7 @@ import {
   type Goal,
   type Monitor,
   type Observed,
+  type Plain,
   sometimes,
 } from "@workbook/harness";
 import {
@@ -44,20 +45,22 @@ const ledgers: Readonly<Record<string, readonly string[]>> = {
 /** The effect in a forced record. */
 function effectOf(event: Observed): SagaEffect | undefined {
   if (event.kind !== "stable") return undefined;
+
   const { type, saga } = event.record as unknown as Entry;
   if (!ledgers[event.node]?.includes(type)) return undefined;
+
   const step = steps.findIndex(({ action, compensation }) => type === action || type === compensation);
   return { saga, step, kind: steps[step]!.action === type ? "action" : "compensation" };
 }
 
-function told(event: Observed): SagaClaim | undefined {
+function claimOf(event: Observed): SagaClaim | undefined {
   if (event.kind !== "emit" || event.node !== "customer") return undefined;
   const { saga, status } = event.observation as { saga: string; status: string };
   return { saga, status: status === "completed" ? "completed" : "compensated" };
 }
 
 const sagas = followSagas(steps, effectOf);
-const claims = followClaims(steps, effectOf, told);
+const claims = followClaims(steps, effectOf, claimOf);
 
 /** T1 … T3, or T1 … Tj Cj … C1, or a prefix of either. [GMS87] */
 export const guarantee = sagaGuarantee(sagas);
@@ -79,18 +82,21 @@ export function endOf(fate: Fate): Goal {
 /** A saga has had the effects T1 … Tj Cj … C1. */
 export const goesBack = (j: number) => sagaGoesBack(sometimes, sagas, j);
 
-const tidyNames = (fates: readonly Fate[]) => fates.map((_, index) => `order-${index + 1}`);
+const defaultNames = (fates: readonly Fate[]) => fates.map((_, index) => `order-${index + 1}`);
 
 /**
  * Every order has ended as its fate demands: all its effects are left, or none. A canceled order may end either way.
  */
-export function allEnd(fates: readonly Fate[], cancels: Cancels, names = tidyNames(fates)): Goal {
+export function allEnd(fates: readonly Fate[], cancels: Cancels, names = defaultNames(fates)): Goal {
   const findOpen = (all: SaidSagas) =>
     names.findIndex((saga, index) => {
       const { standing = 0, status } = all[saga] ?? {};
       if (status === "completed") return fates[index] !== "well" || standing !== steps.length;
-      return status !== "compensated" || standing > 0 || (fates[index] === "well" && !isCancelled(cancels, saga));
+
+      const mustComplete = fates[index] === "well" && !isCancelled(cancels, saga);
+      return status !== "compensated" || standing > 0 || mustComplete;
     });
+
   return eventually(
     "the end of every order",
     claims,
@@ -124,20 +130,22 @@ function diagnoseOpenOrder(
       nodes: [],
     };
 
-  const mustGoBack = standing < done || (fate !== "well" && done >= doneAtEnd[fate]);
-  if (standing === (mustGoBack ? 0 : steps.length))
+  const mustCompensate = standing < done || (fate !== "well" && done >= doneAtEnd[fate]);
+  if (standing === (mustCompensate ? 0 : steps.length))
     return { code: "end-unreported", sentence: `the customer never learns how ${saga} ended`, nodes: [] };
 
-  const undo = standing > 0 && `${services[standing - 1]} never ${steps[standing - 1]!.compensation}s ${saga}`;
-  if (mustGoBack && undo) return { code: "compensation-missing", sentence: undo, nodes: [services[standing - 1]!] };
+  const missingCompensation =
+    standing > 0 && `${services[standing - 1]} never ${steps[standing - 1]!.compensation}s ${saga}`;
+  if (mustCompensate && missingCompensation)
+    return { code: "compensation-missing", sentence: missingCompensation, nodes: [services[standing - 1]!] };
 
-  const goOn = `${services[done]} never ${steps[done]!.action}s ${saga}`;
-  const sentence = cancelled && undo ? `${goOn}, and ${undo}` : goOn;
+  const missingStep = `${services[done]} never ${steps[done]!.action}s ${saga}`;
+  const sentence = cancelled && missingCompensation ? `${missingStep}, and ${missingCompensation}` : missingStep;
   return { code: "step-missing", sentence, nodes: [services[done]!] };
 }
 
 /** An order ends as canceled only if the customer canceled it or a service rejects it. */
-export function noneWithoutNeed(fates: readonly Fate[], cancels: Cancels, names = tidyNames(fates)): Always {
+export function noneWithoutNeed(fates: readonly Fate[], cancels: Cancels, names = defaultNames(fates)): Always {
   return always("no order is cancelled without need", claims, (all) => {
     const saga = names.find((name, index) => {
       return all[name]?.status === "compensated" && fates[index] === "well" && !isCancelled(cancels, name);
@@ -155,6 +163,7 @@ export function noneWithoutNeed(fates: readonly Fate[], cancels: Cancels, names 
 interface Cancellation {
   /** Shipping's handler has finished. */
   readonly handled?: boolean;
+  /** Whether the order was shipped before or after shipping handled the cancellation. */
   readonly shipped?: "before" | "after";
 }
 
@@ -168,14 +177,20 @@ const cancellations: Monitor<Readonly<Record<string, Cancellation>>> = {
       const { type, saga } = event.observation as { type: string; saga: string };
       return type === "handled" ? { ...all, [saga]: { ...all[saga], handled: true } } : all;
     }
-    const records = event.kind === "compact" ? event.records : event.kind === "stable" ? [event.record] : [];
+
+    const records = storedRecords(event);
     const sagas = records.flatMap((record) => effectOf({ kind: "stable", node: event.node, record })?.saga ?? []);
-    return { ...all, ...Object.fromEntries(sagas.map((saga) => [saga, sent(all[saga])])) };
+    return { ...all, ...Object.fromEntries(sagas.map((saga) => [saga, withShipment(all[saga])])) };
   },
 };
 
-/** A log that is replaced contains the earlier shipments again. */
-function sent(before: Cancellation = {}): Cancellation {
+function storedRecords(event: Observed): readonly Plain[] {
+  if (event.kind === "compact") return event.records;
+  return event.kind === "stable" ? [event.record] : [];
+}
+
+/** Records only the first shipment, because a compacted log contains the earlier shipments again. */
+function withShipment(before: Cancellation = {}): Cancellation {
   return before.shipped ? before : { ...before, shipped: before.handled ? "after" : "before" };
 }
 

@@ -45,8 +45,7 @@ requirement(
 requirement(
   "a service both changes its state and publishes, or does neither, despite two crashes and a duplicate message",
   {
-    // This requirement does not check the events themselves, so that its shortest run shows what a false event leads
-    // to.
+    // `truthfulNews` is left out here, so that the shortest counterexample shows what a false event leads to.
     id: "atomic",
     points: 20,
     concept: "event-driven architecture",
@@ -55,10 +54,10 @@ requirement(
   },
   async (tools) => {
     for (const fate of ["well", "undeliverable"] as const)
-      for (const crashes of twoCrashes)
-        await checkShop(tools, { fates: [fate], cancels: false }, withRestarts(crashes, { duplicates: 1 }), [
-          endOf(fate),
-        ]);
+      for (const crashes of twoCrashes) {
+        const faults = withRestarts(crashes, { duplicates: 1 });
+        await checkShop(tools, { fates: [fate], cancels: false }, faults, [endOf(fate)]);
+      }
   },
 );
 
@@ -77,23 +76,17 @@ requirement(
   async (tools) => {
     // A service that publishes on a timer needs an early timeout to overtake the cancellation.
     const timeouts = { inventory: 1, payment: 1 };
-    for (const crashes of oneCrash)
-      await checkShop(
-        tools,
-        { fates: ["well"], cancels: true },
-        withRestarts(crashes, { duplicates: 1, timeouts }),
-        [endOf("well"), isToldCancelled],
-        truthfulNews,
-      );
+    for (const crashes of oneCrash) {
+      const faults = withRestarts(crashes, { duplicates: 1, timeouts });
+      const reachable = [endOf("well"), isToldCancelled];
+      await checkShop(tools, { fates: ["well"], cancels: true }, faults, reachable, truthfulNews);
+    }
+
     for (const fate of ["out of stock", "no money", "undeliverable"] as const)
-      for (const crashes of oneCrash)
-        await checkShop(
-          tools,
-          { fates: [fate], cancels: true },
-          withRestarts(crashes, { duplicates: 1 }),
-          [isToldCancelled],
-          truthfulNews,
-        );
+      for (const crashes of oneCrash) {
+        const faults = withRestarts(crashes, { duplicates: 1 });
+        await checkShop(tools, { fates: [fate], cancels: true }, faults, [isToldCancelled], truthfulNews);
+      }
 
     const result = await tools.explore(shop({ fates: ["well"], cancels: true }), {
       network: "multiset",

@@ -14,7 +14,7 @@ import { safety } from "../test/safety.ts";
 import { completes, endsAsFated } from "../test/saga-effects.ts";
 import { scenarios } from "./scenarios.ts";
 
-/** What else goes wrong while a service stumbles on every attempt at a command. */
+/** The faults that are added while every attempt at a poisoned command fails. */
 const otherFaults = {
   nothing: none,
   "two crashes": crashes(2),
@@ -62,10 +62,13 @@ requirement(
     const { fuzz, simulate } = tools;
     expect(await fuzz({ clusters: 40, healingMs, scenarios })).toHold();
 
-    const ends = { always: [everyChance], eventually: [everyPoisonedSagaIsLeft(stuck)] };
+    // A stuck saga gets every attempt and its dead letter, despite crash loops, long outages or constant polling.
+    const properties = { always: [everyChance], eventually: [everyPoisonedSagaIsLeft(stuck)] };
     for (const profile of crashProfiles)
-      expect(await simulate(orders({ fates: stuck }), { ...profile, ...ends })).toHold();
-    expect(await simulate(rush({ sagas: 1, fates: stuck, tireless: true }), { ...faultFreeRun, ...ends })).toHold();
+      expect(await simulate(orders({ fates: stuck }), { ...profile, ...properties })).toHold();
+    expect(
+      await simulate(rush({ sagas: 1, fates: stuck, tireless: true }), { ...faultFreeRun, ...properties }),
+    ).toHold();
 
     await checkLongFaults(tools);
   },

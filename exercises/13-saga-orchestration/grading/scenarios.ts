@@ -17,22 +17,24 @@ import { allAreTold, isSaid } from "../test/statuses.ts";
 const everyFate = [...fates, "ship poisoned"] as const;
 
 export const scenarios = {
-  "sagas of every kind, on a fast network": (rng: Rng) => onFastNetwork(deal(rng, everyFate)),
-  "sagas of every kind, with late and lost replies": (rng: Rng) => onLossyNetwork(deal(rng, everyFate)),
-  "only healthy sagas, on a fast network": (rng: Rng) => onFastNetwork(deal(rng, ["well"])),
-  "a burst of sagas, with late and lost replies": (rng: Rng) => onLossyNetwork(deal(rng, everyFate, { burst: true })),
-  "only poisoned sagas, on a fast network": (rng: Rng) => onFastNetwork(deal(rng, poisoned)),
-  "sagas of one kind, with late and lost replies": (rng: Rng) => onLossyNetwork(deal(rng, [rng.oneOf(everyFate)])),
-  "sagas of one kind, on a fast network": (rng: Rng) => onFastNetwork(deal(rng, [rng.oneOf(everyFate)])),
+  "sagas of every kind, on a fast network": (rng: Rng) => onFastNetwork(randomWorkload(rng, everyFate)),
+  "sagas of every kind, with late and lost replies": (rng: Rng) => onLossyNetwork(randomWorkload(rng, everyFate)),
+  "only healthy sagas, on a fast network": (rng: Rng) => onFastNetwork(randomWorkload(rng, ["well"])),
+  "a burst of sagas, with late and lost replies": (rng: Rng) =>
+    onLossyNetwork(randomWorkload(rng, everyFate, { burst: true })),
+  "only poisoned sagas, on a fast network": (rng: Rng) => onFastNetwork(randomWorkload(rng, poisoned)),
+  "sagas of one kind, with late and lost replies": (rng: Rng) =>
+    onLossyNetwork(randomWorkload(rng, [rng.oneOf(everyFate)])),
+  "sagas of one kind, on a fast network": (rng: Rng) => onFastNetwork(randomWorkload(rng, [rng.oneOf(everyFate)])),
 };
 
-type Workload = ReturnType<typeof deal>;
+type Workload = ReturnType<typeof randomWorkload>;
 
 /**
  * Generates sagas with these fates, and the number of transient failures of each command. In a `burst`, all sagas begin
  * at once.
  */
-function deal(rng: Rng, kinds: readonly Fate[], { burst = false } = {}) {
+function randomWorkload(rng: Rng, kinds: readonly Fate[], { burst = false } = {}) {
   const sagas = Math.min(rng.size(20, 50), 300);
   const dealt = Object.fromEntries(rng.list(sagas, (nth) => [confusableId("order", nth), rng.oneOf(kinds)]));
   const stumbles = rng.oneOf([0, rng.below(maxAttempts)]);

@@ -18,9 +18,11 @@ const attemptCounts: Monitor<AttemptCounts> = {
   initial: () => ({ sent: noFields, lately: noFields }),
   observe: (state, event) => {
     if (event.kind === "restart") return event.node === "orchestrator" ? { ...state, lately: noFields } : state;
+
     const message = messageOf(event);
     if (!message) return state;
     if (message.type === "deadLetter") return { ...state, ...describeEarlyGiveUp(state, message) };
+
     const name = `${message.type} for ${message.saga}`;
     return { ...state, sent: withOneMore(state.sent, name), lately: withOneMore(state.lately, name) };
   },

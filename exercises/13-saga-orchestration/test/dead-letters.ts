@@ -5,7 +5,7 @@ import type { Command, CommandName, DeadLetter, HistoryEntry, StatusReport } fro
 import { messageOf } from "./chances.ts";
 import { factOf } from "./saga-effects.ts";
 
-interface Case {
+interface SagaRecord {
   /** The facts in the services' ledgers, in order. */
   readonly facts: readonly string[];
   /** The history in the last dead letter. */
@@ -15,23 +15,24 @@ interface Case {
   readonly late?: string | undefined;
 }
 
-type Cases = Readonly<Record<string, Case>>;
+type SagaRecords = Readonly<Record<string, SagaRecord>>;
 
-const cases: Monitor<Cases> = {
+const sagaRecords: Monitor<SagaRecords> = {
   name: "dead letters",
   watches: ["stable", "emit"],
   initial: () => ({}),
   observe: (all, event) => {
     const fact = factOf(event);
     if (fact) {
-      const { [fact.saga]: before = { facts: [] } } = all;
+      const before = all[fact.saga] ?? { facts: [] };
       const facts = [...before.facts, `${fact.command} ${fact.outcome}`];
       const late = before.letter && !fact.idle ? fact.command : undefined;
       return { ...all, [fact.saga]: { ...before, facts, late: before.late ?? late } };
     }
+
     if (event.kind !== "emit" || event.node !== "operator") return all;
     const { saga, history } = event.observation as unknown as DeadLetter;
-    const { [saga]: before = { facts: [] } } = all;
+    const before = all[saga] ?? { facts: [] };
     return {
       ...all,
       [saga]: { ...before, letter: history, wrong: before.wrong ?? checkHistory(before.facts, history) },
@@ -50,31 +51,36 @@ function checkHistory(facts: readonly string[], history: readonly HistoryEntry[]
       sentence: "the orchestrator gave up on a saga, but the last command in its history isn't unanswered",
       subjects: ["orchestrator"],
     };
-  const left = [...facts];
+
+  const unmatched = [...facts];
   for (const { command, outcome } of history) {
-    if (outcome !== "unanswered" && left[0] !== `${command} ${outcome}` && !isIdle(facts, command, outcome))
+    const isSupported =
+      outcome === "unanswered" ||
+      unmatched[0] === `${command} ${outcome}` ||
+      isNoOpCompensation(facts, command, outcome);
+    if (!isSupported)
       return {
         code: "false-history",
         sentence: `the history says that ${command} was ${outcome}, but the ledgers say: ${facts.join(", ") || "nothing"}`,
         subjects: [],
       };
     // The service may have executed or rejected an unanswered command although its reply was lost.
-    if ([`${command} done`, `${command} refused`].includes(left[0] ?? "")) left.shift();
+    if ([`${command} done`, `${command} refused`].includes(unmatched[0] ?? "")) unmatched.shift();
   }
-  if (left.length === 0) return undefined;
+  if (unmatched.length === 0) return undefined;
 
-  const sentence = `the history leaves out what the ledgers say: ${left.join(", ")}`;
+  const sentence = `the history leaves out what the ledgers say: ${unmatched.join(", ")}`;
   return { code: "incomplete-history", sentence, subjects: [] };
 }
 
 /** A service replies `done` to the compensation of a step that it has rejected, and writes nothing. */
-function isIdle(facts: readonly string[], command: CommandName, outcome: HistoryEntry["outcome"]): boolean {
+function isNoOpCompensation(facts: readonly string[], command: CommandName, outcome: HistoryEntry["outcome"]): boolean {
   const undone = { refund: "charge", release: "reserve" }[command as string];
   return outcome === "done" && undone !== undefined && facts.includes(`${undone} refused`);
 }
 
 /** A dead letter lists all that has happened and all that is unknown. */
-export const truthfulHistory: Always = always("truthful history", cases, (all) => {
+export const truthfulHistory: Always = always("truthful history", sagaRecords, (all) => {
   return Object.values(all).find(({ wrong }) => wrong)?.wrong;
 });
 
@@ -82,7 +88,7 @@ export const truthfulHistory: Always = always("truthful history", cases, (all) =
  * No command takes effect after a dead letter. This holds only if timers wait for the replies: a command that is given
  * up may still be in flight.
  */
-export const nothingFollows: Always = always("nothing follows a dead letter", cases, (all) => {
+export const nothingFollows: Always = always("nothing follows a dead letter", sagaRecords, (all) => {
   const late = Object.values(all).find((it) => it.late)?.late;
   if (!late) return undefined;
 
@@ -103,14 +109,14 @@ interface Sent {
   readonly wrong?: Diagnosis | undefined;
 }
 
-const sendings: Monitor<Readonly<Record<string, Sent>>> = {
+const sentCommands: Monitor<Readonly<Record<string, Sent>>> = {
   name: "commands and dead letters",
   watches: ["send"],
   initial: () => ({}),
   observe: (all, event) => {
     const message = messageOf(event);
     if (!message) return all;
-    const { [message.saga]: before = { commands: [] } } = all;
+    const before = all[message.saga] ?? { commands: [] };
     return { ...all, [message.saga]: afterSending(before, message) };
   },
 };
@@ -133,7 +139,7 @@ function findMissingEntry(commands: readonly CommandName[], history: readonly Hi
 }
 
 /** The orchestrator sends no command for a saga after its dead letter. */
-export const overIsOver: Always = always("a saga that is given up is over", sendings, (all) => {
+export const overIsOver: Always = always("a saga that is given up is over", sentCommands, (all) => {
   const [saga, sent] = Object.entries(all).find(([, { next }]) => next) ?? [];
   if (!saga) return undefined;
 
@@ -145,13 +151,13 @@ export const overIsOver: Always = always("a saga that is given up is over", send
 });
 
 /** A dead letter has one entry for each command, in the order in which the commands were sent. */
-export const wholeHistory: Always = always("whole history", sendings, (all) => {
+export const wholeHistory: Always = always("whole history", sentCommands, (all) => {
   return Object.values(all).find(({ wrong }) => wrong)?.wrong;
 });
 
 /** The orchestrator gives up only on poisoned sagas. */
 export function onlyThePoisonedDie(dealt: Deal): Always {
-  return always("no saga is given up without need", cases, (all) => {
+  return always("no saga is given up without need", sagaRecords, (all) => {
     const [saga] = Object.entries(all).find(([name, { letter }]) => letter && !mayDie(fateOf(dealt, name))) ?? [];
     if (!saga) return undefined;
 
@@ -165,10 +171,11 @@ export function onlyThePoisonedDie(dealt: Deal): Always {
 
 /** The operator has a dead letter for every poisoned saga that has begun. */
 export function everyPoisonedSagaIsLeft(dealt: Deal): Goal {
-  const unreported = (all: Cases) => Object.keys(all).find((saga) => !all[saga]!.letter && dies(fateOf(dealt, saga)));
+  const unreported = (all: SagaRecords) =>
+    Object.keys(all).find((saga) => !all[saga]!.letter && isPoisonedFate(fateOf(dealt, saga)));
   return eventually(
     "a dead letter of every poisoned saga",
-    cases,
+    sagaRecords,
     (all) => unreported(all) === undefined,
     (all) => ({
       code: "dead-letter-missing",
@@ -180,10 +187,10 @@ export function everyPoisonedSagaIsLeft(dealt: Deal): Goal {
 
 /** The operator has `count` dead letters. */
 export function deadLetters(kind: typeof eventually, count: number): Goal {
-  const letters = (all: Cases) => Object.values(all).filter(({ letter }) => letter !== undefined).length;
+  const letters = (all: SagaRecords) => Object.values(all).filter(({ letter }) => letter !== undefined).length;
   return kind(
     `${count} dead letters`,
-    cases,
+    sagaRecords,
     (all) => letters(all) === count,
     (all) => ({
       code: "wrong-dead-letter-count",
@@ -193,13 +200,13 @@ export function deadLetters(kind: typeof eventually, count: number): Goal {
   );
 }
 
-function dies(fate: Fate): boolean {
+function isPoisonedFate(fate: Fate): boolean {
   return fate.endsWith("poisoned");
 }
 
 /** If a service replies to a step only once and the reply is lost, every retry fails. */
 function mayDie(fate: Fate): boolean {
-  return dies(fate) || fate === "well once";
+  return isPoisonedFate(fate) || fate === "well once";
 }
 
 /** The sagas that the orchestrator has reported as dead, or sent a dead letter for. */

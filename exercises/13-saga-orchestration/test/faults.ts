@@ -1,4 +1,4 @@
-/** The properties and fault budgets that several requirements share. */
+/** The fault budgets, fault profiles and fates that several requirements share. */
 import { type Faults, none } from "@workbook/harness";
 import { calm, constant, uniform } from "@workbook/simulator";
 

@@ -34,6 +34,7 @@ interface Attempts {
   readonly last: PersistentRecord<Attempt>;
   /** The commands to which a service has sent a definite reply. */
   readonly answered: PersistentRecord<true>;
+  /** Describes the first pause that was too short. */
   readonly hasty?: string | undefined;
 }
 
@@ -49,8 +50,10 @@ const attempts: Monitor<Attempts> = {
       if (type !== "done" && type !== "refused") return state;
       return { ...state, answered: withField(state.answered, `${command} ${saga}`, true) };
     }
+
     const next = stampOf(event);
     if (!next) return state;
+
     const before = fieldOf(state.last, next.saga);
     const count = before && before.command === next.command ? before.count + 1 : 1;
     const last = withField(state.last, next.saga, next.type === "deadLetter" ? undefined : { ...next, count });
@@ -63,15 +66,18 @@ function describeShortPause(
   last: Attempt,
   { type, saga, command, atMs }: Stamp,
 ): string | undefined {
-  const goesOn = type !== "deadLetter" && command !== last.command && fieldOf(answered, `${last.command} ${saga}`);
+  const isNextCommand =
+    type !== "deadLetter" && command !== last.command && fieldOf(answered, `${last.command} ${saga}`);
   // The number of attempts is checked elsewhere.
-  if (goesOn || last.count > maxAttempts) return undefined;
-  const least = pauseMs(last.count);
+  if (isNextCommand || last.count > maxAttempts) return undefined;
+
+  const minPauseMs = pauseMs(last.count);
   // After years of virtual time, a difference of two times is no longer exact.
-  const passed = Math.round(10 * (atMs - last.atMs)) / 10;
-  if (passed >= least) return undefined;
+  const elapsedMs = Math.round(10 * (atMs - last.atMs)) / 10;
+  if (elapsedMs >= minPauseMs) return undefined;
+
   const next = type === "deadLetter" ? "the dead letter" : "the next attempt";
-  return `${next} came ${passed} ms after attempt ${last.count} at ${last.command} for ${saga}, but the pause must last at least ${least} ms`;
+  return `${next} came ${elapsedMs} ms after attempt ${last.count} at ${last.command} for ${saga}, but the pause must last at least ${minPauseMs} ms`;
 }
 
 /** Each pause is at least as long as `pauseMs` says. */

@@ -18,6 +18,7 @@ const resumption: Monitor<Resumed> = {
   initial: () => "never restarted",
   observe: (state, event) => {
     if (event.kind === "restart") return event.node === "orchestrator" && state !== "both" ? "restarted" : state;
+
     const message = state === "restarted" || state === "first" ? messageOf(event) : undefined;
     if (!message) return state;
     if (message.saga !== nameOfSaga(0)) return state === "first" ? "both" : state;
@@ -32,7 +33,7 @@ export const resumesTogether: Goal = sometimes(
   (state) => state === "both",
 );
 
-/** The command of a saga since the orchestrator started last. */
+/** A saga's current command, and its attempts since the orchestrator last started. */
 interface Turn {
   readonly command: string;
   /** The moment of its first attempt. */
@@ -40,7 +41,7 @@ interface Turn {
   readonly count: number;
 }
 
-/** Moments are counted in commands that the orchestrator has sent. */
+/** Detects head-of-line blocking. Time is a logical clock, which ticks at the first attempt at each command. */
 interface Turns {
   readonly now: number;
   /**
@@ -51,6 +52,7 @@ interface Turns {
   readonly busy: PersistentRecord<Turn>;
   /** The latest first attempt at a command that has been given up since the orchestrator started last. */
   readonly spent: number;
+  /** Describes the command that was blocked. */
   readonly stopped?: string | undefined;
 }
 
@@ -61,6 +63,7 @@ const turns: Monitor<Turns> = {
   observe: (state, event) => {
     if (event.node !== "orchestrator") return state;
     if (event.kind !== "send" && event.kind !== "deliver") return { ...state, busy: noFields, spent: -1 };
+
     const message = messageOf(event);
     if (message) return afterSending(state, message);
     const reply = event.message as unknown as Reply | StatusReport;
@@ -80,8 +83,10 @@ function afterSending(state: Turns, { type, saga }: Command | DeadLetter): Turns
     return before?.count === maxAttempts ? { ...state, spent: Math.max(spent, before.since) } : state;
   if (before?.command === type)
     return { ...state, busy: withField(busy, saga, { ...before, count: before.count + 1 }) };
+
   // A command that was outstanding at a crash is ready at the restart.
-  const readyAt = fieldOf(ready, saga) === null && !before ? 0 : (fieldOf(ready, saga) ?? now);
+  const wasInterrupted = fieldOf(ready, saga) === null && !before;
+  const readyAt = wasInterrupted ? 0 : (fieldOf(ready, saga) ?? now);
   return {
     now: now + 1,
     ready: withField(ready, saga, null),

@@ -12,15 +12,19 @@ import { rightStatus } from "./statuses.ts";
 
 /** The safety properties that hold for sagas with these fates under these faults. */
 export function safety(dealt: Deal, { crashes, timeouts }: Faults = none): readonly Always[] {
-  // If all timers of a command are early, a saga is given up although its service is well, and the command is still in
-  // flight.
-  const isPatient = atOrchestrator(timeouts) < maxAttempts;
+  // If every attempt at a command times out early, the orchestrator gives up on a healthy service, while the command
+  // is still in flight.
+  const waitsForReplies = atOrchestrator(timeouts) < maxAttempts;
   // After a restart the orchestrator may count the attempts from one again.
-  const isSteady = atOrchestrator(crashes) === 0;
+  const neverCrashes = atOrchestrator(crashes) === 0;
   return [
-    ...[guarantee, rightStatus, truthfulHistory, wholeHistory, overIsOver],
-    ...(isPatient ? [nothingFollows, onlyThePoisonedDie(dealt)] : []),
-    ...(isSteady ? [capped, everyChance] : []),
+    guarantee,
+    rightStatus,
+    truthfulHistory,
+    wholeHistory,
+    overIsOver,
+    ...(waitsForReplies ? [nothingFollows, onlyThePoisonedDie(dealt)] : []),
+    ...(neverCrashes ? [capped, everyChance] : []),
   ];
 }
 

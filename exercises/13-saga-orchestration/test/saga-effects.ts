@@ -36,7 +36,10 @@ const actions: readonly CommandName[] = ["reserve", "charge", "ship"];
 /** The fact in a forced record of a service. */
 export function factOf(event: Observed): LedgerFact | undefined {
   if (event.kind !== "stable" || !["inventory", "payment", "shipping"].includes(event.node)) return undefined;
+
   const entry = event.record as unknown as Entry;
+
+  // A key is the saga's name and a one-digit step number, such as `order-1/2`.
   const saga = entry.key.slice(0, -"/1".length);
   const step = entry.key.at(-1);
   if (entry.type === "tombstone")
@@ -49,6 +52,7 @@ export function factOf(event: Observed): LedgerFact | undefined {
 export function effectOf(event: Observed): SagaEffect | undefined {
   const fact = factOf(event);
   if (!fact || fact.outcome === "refused" || fact.idle) return undefined;
+
   const { saga, command } = fact;
   const step = sagaSteps.findIndex(({ action, compensation }) =>
     [action, compensation].some((name) => name?.split(" ")[0] === command),
@@ -133,6 +137,7 @@ function standingAtEnd(fate: Fate): number {
   return standing[fate] ?? 0;
 }
 
+/** The number of steps that take effect before a rejection. */
 function doneAtEnd(fate: Fate): number {
   const done: Partial<Record<Fate, number>> = { "charge refused": 1, "ship refused": 2 };
   return done[fate] ?? 0;

@@ -18,7 +18,7 @@ interface SagaProgress {
 
 type StatusState = Readonly<Record<string, SagaProgress>>;
 
-const nothing: SagaProgress = { done: 0, standing: 0, said: "unknown" };
+const notStarted: SagaProgress = { done: 0, standing: 0, said: "unknown" };
 
 const statuses: Monitor<StatusState> = {
   name: "statuses",
@@ -27,14 +27,16 @@ const statuses: Monitor<StatusState> = {
   observe: (all, event) => {
     const effect = effectOf(event);
     if (effect) {
-      const { [effect.saga]: before = nothing } = all;
-      const action = effect.kind === "action";
-      const done = before.done + (action ? 1 : 0);
-      return { ...all, [effect.saga]: { ...before, done, standing: before.standing + (action ? 1 : -1) } };
+      const before = all[effect.saga] ?? notStarted;
+      const isAction = effect.kind === "action";
+      const done = before.done + (isAction ? 1 : 0);
+      return { ...all, [effect.saga]: { ...before, done, standing: before.standing + (isAction ? 1 : -1) } };
     }
+
     const report = findReport(event);
     if (!report) return all;
-    const { [report.saga]: before = nothing } = all;
+
+    const before = all[report.saga] ?? notStarted;
     const { status } = report;
     if (report.saga in all && status === before.said && !findFalseStatus(before, status)) return all;
     return {
@@ -51,7 +53,7 @@ function findReport(event: Observed): StatusReport | undefined {
 }
 
 /** The statuses that may follow each status. */
-const after: Readonly<Record<Status, readonly Status[]>> = {
+const successors: Readonly<Record<Status, readonly Status[]>> = {
   unknown: ["unknown", "running", "compensating", "completed", "compensated", "dead"],
   running: ["running", "compensating", "completed", "compensated", "dead"],
   compensating: ["compensating", "compensated", "dead"],
@@ -61,7 +63,7 @@ const after: Readonly<Record<Status, readonly Status[]>> = {
 };
 
 function findFalseStatus({ done, standing, said }: SagaProgress, status: Status): string | undefined {
-  if (!after[said].includes(status)) return `the status went from ${said} to ${status}`;
+  if (!successors[said].includes(status)) return `the status went from ${said} to ${status}`;
   if (status === "unknown" && done > 0)
     return `the status was unknown, although ${sagaSteps[0]!.action} had taken effect`;
   if (status === "running" && standing < done)
@@ -116,7 +118,7 @@ export function allAreTold(kind: typeof sometimes, sagas: number): Goal {
     finalStatuses,
     (all) => Object.values(all).filter(hasEnded).length === sagas,
     (all) => {
-      const [saga, { status, hasLetter } = {}] = Object.entries(all).find(([, one]) => !hasEnded(one)) ?? [];
+      const [saga, { status, hasLetter } = {}] = Object.entries(all).find(([, report]) => !hasEnded(report)) ?? [];
       if (saga === undefined)
         return {
           code: "status-unreported",

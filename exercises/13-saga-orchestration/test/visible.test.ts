@@ -41,12 +41,12 @@ requirement(
   "when a service rejects a step, the completed steps are compensated in reverse",
   { id: "turns-back", points: 10, concept: "compensation", mutant: "compensates-forward", hint: "the-way-back" },
   async ({ explore }) => {
-    for (const [j, fate] of (["reserve refused", "charge refused", "ship refused"] as const).entries()) {
+    for (const [completedSteps, fate] of (["reserve refused", "charge refused", "ship refused"] as const).entries()) {
       const result = await explore(orders({ fates: [fate], inquiries: 0 }), {
         network: "multiset",
         faults: none,
         always: safety([fate]),
-        sometimes: j > 0 ? [goesBack(sometimes, j)] : [],
+        sometimes: completedSteps > 0 ? [goesBack(sometimes, completedSteps)] : [],
         eventually: [allEndAsFated([fate])],
       });
       expect(result).toHold();
@@ -141,14 +141,14 @@ requirement(
     }
 
     // The inquiry may arrive before the first `begin`.
-    const asksEarly = await explore(orders({ fates: ["well"], inquiries: 1 }), {
+    const earlyInquiry = await explore(orders({ fates: ["well"], inquiries: 1 }), {
       network: "multiset",
       faults: none,
       always: safety(["well"]),
       sometimes: [isSaid("unknown")],
       eventually: [allEndAsFated(["well"])],
     });
-    expect(asksEarly).toHold();
+    expect(earlyInquiry).toHold();
   },
 );
 
@@ -166,10 +166,10 @@ requirement(
 
     // First the services fail transiently. Then some of their replies are lost, and an orchestrator that compensates
     // may need no dead letter.
-    const lost = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };
+    const lostReplies = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };
     for (const { seeds, faults, ends } of [
       { seeds: 1, faults: calm, ends: [deadLetters(eventually, 2)] },
-      { seeds: 10, faults: { ...calm, drop: lost }, ends: [] },
+      { seeds: 10, faults: { ...calm, drop: lostReplies }, ends: [] },
     ])
       for (const fate of poisoned) {
         const result = await simulate(patience({ fate }), {

@@ -27,36 +27,36 @@ import {
 } from "../test/settings.ts";
 
 /** Two crashes: of one node, or one of each. */
-const crashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
+const twoCrashes = [{ receiver: 2 }, { sender: 2 }, { sender: 1, receiver: 1 }];
 /** Links that can lose a request or a response. */
-const losses = ["sender->receiver", "receiver->sender"];
+const lossyLinks = ["sender->receiver", "receiver->sender"];
 
 /**
  * The number of payments, senders or keys. The properties take too long for more than 150, except with the given
  * clients.
  */
-const many = (rng: Rng, max = 150) => Math.min(rng.size(12, 24), max);
+const randomCount = (rng: Rng, max = 150) => Math.min(rng.size(12, 24), max);
 
 /**
  * Two clients use the same keys, three at a time. The bank may decline at first, and the receiver may get a `timing` of
  * a hundred years.
  */
 function sharedKeys(rng: Rng, bank: "idempotent" | "forgetful", passes: Passes["passes"]): Scenario {
-  const keys = many(rng, Infinity);
+  const keys = randomCount(rng, Infinity);
   const years = bank === "idempotent" ? rng.oneOf([0, 100]) : 0;
   return twoClientsScenario({ keys, atOnce: 3, declines: rng.oneOf([0, 0, keys]), passes, bank, years });
 }
 
 const scenarios: Record<string, (rng: Rng) => Scenario> = {
-  "one sender with many payments": (rng) => manySagas(1, many(rng)),
-  "many charges at the bank at once": (rng) => concurrentCharges(many(rng)),
+  "one sender with many payments": (rng) => manySagas(1, randomCount(rng)),
+  "many charges at the bank at once": (rng) => concurrentCharges(randomCount(rng)),
   "a charge, then any requests under its key": (rng) => sharedKeys(rng, "idempotent", ["charge", "any", "any"]),
-  "keys that expire": (rng) => expiringKeys(many(rng), rng.oneOf([8_000, 2_000, 100]), rng.oneOf([50, 3_000])),
-  "many senders": (rng) => manySagas(many(rng), 2),
+  "keys that expire": (rng) => expiringKeys(randomCount(rng), rng.oneOf([8_000, 2_000, 100]), rng.oneOf([50, 3_000])),
+  "many senders": (rng) => manySagas(randomCount(rng), 2),
   "a refund before its charge": (rng) => sharedKeys(rng, "idempotent", ["refund", "any"]),
   "a bank that knows no keys": (rng) => sharedKeys(rng, "forgetful", ["any", "any", "charge"]),
   "a receiver that is busy or silent for long": (rng) =>
-    unavailableReceiver(rng.oneOf(["conflict", "silence"]), many(rng)),
+    unavailableReceiver(rng.oneOf(["conflict", "silence"]), randomCount(rng)),
 };
 
 requirement(
@@ -70,7 +70,7 @@ requirement(
   },
   async (tools) => {
     const { explore, fuzz } = tools;
-    const faultPairs = crashes.flatMap((crashes) => losses.map((link) => ({ crashes, drops: { [link]: 1 } })));
+    const faultPairs = twoCrashes.flatMap((crashes) => lossyLinks.map((link) => ({ crashes, drops: { [link]: 1 } })));
     for (const { crashes, drops } of faultPairs) {
       const result = await explore(order({ payments: 1, bank: "idempotent", declines: 0 }), {
         network: "multiset",

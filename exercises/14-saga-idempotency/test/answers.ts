@@ -4,13 +4,14 @@ import type { Answer, Charged, Refused } from "#given/messages.ts";
 import { entriesOf } from "./ledger.ts";
 import { type AllTold, changedWord, chargesIn, entered, nothingTold, type Told, untrueOf, withTold } from "./told.ts";
 
-/** Facts known of each key. */
+/** Tracks each key's ledger entries and the receiver's responses. */
 const answers: Monitor<AllTold> = {
   name: "answers",
   watches: ["stable", "compact", "send"],
   initial: () => nothingTold,
   observe: (all, event) => {
-    if (event.kind === "send" && event.node === "receiver") return answered(all, event.message as unknown as Answer);
+    if (event.kind === "send" && event.node === "receiver")
+      return afterResponse(all, event.message as unknown as Answer);
     return entriesOf(event).reduce((now, entry) => {
       return withTold(now, entry.key, (told) => entered(told, nameOf(entry), entry));
     }, all);
@@ -21,7 +22,7 @@ function nameOf({ key }: { readonly key: string }): string {
   return `the charge with key ${key}`;
 }
 
-function answered(all: AllTold, answer: Answer): AllTold {
+function afterResponse(all: AllTold, answer: Answer): AllTold {
   const name = nameOf(answer);
   switch (answer.type) {
     case "charged":
@@ -32,15 +33,10 @@ function answered(all: AllTold, answer: Answer): AllTold {
       });
     case "refunded":
       return withTold(all, answer.key, (told) => {
-        const untrue =
-          told.charge === "stands"
-            ? {
-                code: "refunded-without-entry",
-                sentence: `${name} was reported as refunded, but it is still in effect`,
-                subjects: [],
-              }
-            : undefined;
-        return { ...told, refunded: true, untrue };
+        if (told.charge !== "stands") return { ...told, refunded: true, untrue: undefined };
+
+        const sentence = `${name} was reported as refunded, but it is still in effect`;
+        return { ...told, refunded: true, untrue: { code: "refunded-without-entry", sentence, subjects: [] } };
       });
     case "mismatch":
       return withTold(all, answer.key, (told) => ({ ...told, mismatched: true }));
@@ -54,17 +50,15 @@ function describeAnswer(answer: Charged | Refused): string {
 }
 
 function findFalseAnswer({ charge }: Told, name: string, type: "charged" | "refused"): Diagnosis | undefined {
-  if (type === "charged")
-    return charge
-      ? undefined
-      : {
-          code: "charged-without-entry",
-          sentence: `${name} was reported as charged, but it is not in the ledger`,
-          subjects: [],
-        };
-  return charge
-    ? { code: "refused-with-entry", sentence: `${name} was reported as refused, but it is in the ledger`, subjects: [] }
-    : undefined;
+  if (type === "charged" && !charge) {
+    const sentence = `${name} was reported as charged, but it is not in the ledger`;
+    return { code: "charged-without-entry", sentence, subjects: [] };
+  }
+  if (type === "refused" && charge) {
+    const sentence = `${name} was reported as refused, but it is in the ledger`;
+    return { code: "refused-with-entry", sentence, subjects: [] };
+  }
+  return undefined;
 }
 
 /** Each answer is true when it is sent, stays true, and is the same each time. */

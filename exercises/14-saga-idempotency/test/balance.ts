@@ -1,21 +1,18 @@
-/**
- * When a shorter log replaces a longer one, it accounts for the same money: that in the ledger, and that which is still
- * to be entered.
- */
+/** Log compaction loses no money: neither the ledger's balance, nor a debit that has no ledger entry yet. */
 import { type Always, always, type Monitor } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Movement } from "#given/bank.ts";
 import type { Answer } from "#given/messages.ts";
 import { centsIn, entriesOf, recordsOf } from "./ledger.ts";
 
-interface Kept {
+interface LedgerTotal {
   /** All entries so far. */
   readonly entries: PersistentRecord<true>;
   readonly cents: number;
   readonly lost?: string;
 }
 
-const balance: Monitor<Kept> = {
+const balance: Monitor<LedgerTotal> = {
   name: "the ledger's balance",
   watches: ["stable", "compact"],
   initial: () => ({ entries: noFields, cents: 0 }),
@@ -23,9 +20,10 @@ const balance: Monitor<Kept> = {
     const added = entriesOf(event).filter(({ kind, key }) => !fieldOf(kept.entries, `${kind} ${key}`));
     const entries = added.reduce((all, { kind, key }) => withField(all, `${kind} ${key}`, true), kept.entries);
     const cents = kept.cents + centsIn(added);
-    const now = event.kind === "compact" && event.node === "receiver" ? centsIn(recordsOf(event)) : cents;
-    const lost = `the ledger held ${cents} cents, but after the log was compacted it holds ${now}`;
-    return { ...kept, entries, cents, ...(now === cents ? {} : { lost }) };
+
+    const centsInLog = event.kind === "compact" && event.node === "receiver" ? centsIn(recordsOf(event)) : cents;
+    const lost = `the ledger held ${cents} cents, but after the log was compacted it holds ${centsInLog}`;
+    return { ...kept, entries, cents, ...(centsInLog === cents ? {} : { lost }) };
   },
 };
 
@@ -36,13 +34,13 @@ export const balanceIsKept: Always = always(
   ({ lost }) => lost && { code: "balance-changed", sentence: lost, subjects: [] },
 );
 
-interface Open {
+interface UnrecordedDebits {
   /** The keys under which the bank has taken money that the receiver has not entered yet. */
   readonly keys: PersistentRecord<true>;
   readonly forgotten?: string;
 }
 
-const open: Monitor<Open> = {
+const unrecordedDebits: Monitor<UnrecordedDebits> = {
   name: "debits without an entry",
   watches: ["stable", "compact", "send"],
   initial: () => ({ keys: noFields }),
@@ -64,7 +62,7 @@ const open: Monitor<Open> = {
 /**
  * However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show.
  */
-export const begunIsKept: Always = always("begun charges", open, ({ forgotten }) => {
+export const begunIsKept: Always = always("begun charges", unrecordedDebits, ({ forgotten }) => {
   if (!forgotten) return undefined;
 
   return {

@@ -1,4 +1,4 @@
-/** Keys that come with more than one request, and keys that come at the same time. */
+/** When the receiver must respond `mismatch` or `conflict`, and that it works on different keys concurrently. */
 import {
   type Always,
   always,
@@ -28,9 +28,9 @@ const mismatches: Monitor<Mismatches> = {
   observe: (before, event) => {
     const message = event.node === "receiver" ? messageOf(event) : undefined;
     if (message?.type === "charge") {
-      const what = describeCharge(message);
-      const known = fieldOf(before.come, message.key) ?? what;
-      return { ...before, come: withField(before.come, message.key, known === what ? what : "several") };
+      const charge = describeCharge(message);
+      const known = fieldOf(before.come, message.key) ?? charge;
+      return { ...before, come: withField(before.come, message.key, known === charge ? charge : "several") };
     }
     if (message?.type !== "mismatch" || before.unearned !== undefined) return before;
 
@@ -50,8 +50,8 @@ export const mismatchIsEarned: Always = always("an earned mismatch", mismatches,
   );
 });
 
-interface Use {
-  /** Counts each request under the key. A request is known by its account and cents. */
+interface KeyUsage {
+  /** How often each distinct charge has arrived with this key. A charge is identified by its account and cents. */
   readonly come: PersistentRecord<number>;
   /** Account and cents of the charge for which the receiver has asked the bank. */
   readonly begun: string | undefined;
@@ -59,14 +59,14 @@ interface Use {
   readonly answered: number;
   /** The number of its `mismatch` answers. */
   readonly mismatched: number;
-  /** True while the last request is another charge than the begun one; `put off` once it has got `conflict`. */
+  /** True while the latest request is a charge that differs from `begun`, and `put off` once that got `conflict`. */
   readonly other: true | "put off" | undefined;
 }
 
-const unused: Use = { come: noFields, begun: undefined, answered: 0, mismatched: 0, other: undefined };
+const unused: KeyUsage = { come: noFields, begun: undefined, answered: 0, mismatched: 0, other: undefined };
 
-interface Uses {
-  readonly all: PersistentRecord<Use>;
+interface KeyUsages {
+  readonly all: PersistentRecord<KeyUsage>;
   /**
    * Counts the requests under each key that still have to get their `mismatch`. A crash ends the work on all of them.
    */
@@ -74,7 +74,7 @@ interface Uses {
   readonly wrong: Diagnosis | undefined;
 }
 
-const uses: Monitor<Uses> = {
+const uses: Monitor<KeyUsages> = {
   name: "uses of keys",
   watches: ["deliver", "send", "crash"],
   initial: () => ({ all: noFields, owed: noFields, wrong: undefined }),
@@ -84,19 +84,20 @@ const uses: Monitor<Uses> = {
 
     const message = messageOf(event);
     if (message?.key === undefined) return before; // A reply of the bank.
+
     const { type, key } = message;
-    const use = used(fieldOf(before.all, key) ?? unused, message);
-    const owed =
-      (fieldOf(before.owed, key) ?? 0) + Number(type === "charge" && !!use.other) - Number(type === "mismatch");
+    const use = afterMessage(fieldOf(before.all, key) ?? unused, message);
+    const needsMismatch = type === "charge" && use.other !== undefined;
+    const owed = (fieldOf(before.owed, key) ?? 0) + Number(needsMismatch) - Number(type === "mismatch");
     return {
       all: withField(before.all, key, use),
       owed: withField(before.owed, key, owed > 0 ? owed : undefined),
-      wrong: before.wrong ?? misuse(key, use),
+      wrong: before.wrong ?? findWrongResponse(key, use),
     };
   },
 };
 
-function misuse(key: string, { come, begun, answered, mismatched, other }: Use): Diagnosis | undefined {
+function findWrongResponse(key: string, { come, begun, answered, mismatched, other }: KeyUsage): Diagnosis | undefined {
   if (begun === undefined) return undefined;
   if (other === "put off")
     return {
@@ -105,22 +106,19 @@ function misuse(key: string, { come, begun, answered, mismatched, other }: Use):
       subjects: [],
     };
 
-  const same = fieldOf(come, begun) ?? 0;
-  if (answered > same)
+  const matchingRequests = fieldOf(come, begun) ?? 0;
+  if (answered > matchingRequests)
     return {
       code: "response-instead-of-mismatch",
       sentence: `a different request with key ${key} got the original request's response instead of mismatch`,
       subjects: [],
     };
 
-  const others = fieldsOf(come).reduce((sum, [, count]) => sum + count, -same);
-  return mismatched > others
-    ? {
-        code: "mismatch-for-a-retry",
-        sentence: `a retry of the original request with key ${key} got mismatch`,
-        subjects: [],
-      }
-    : undefined;
+  const differentRequests = fieldsOf(come).reduce((sum, [, count]) => sum + count, -matchingRequests);
+  if (mismatched <= differentRequests) return undefined;
+
+  const sentence = `a retry of the original request with key ${key} got mismatch`;
+  return { code: "mismatch-for-a-retry", sentence, subjects: [] };
 }
 
 type Message = Request | Answer | Debit | Credit;
@@ -130,7 +128,7 @@ function messageOf(event: Observed): Message | undefined {
 }
 
 /** Builds the result without spreads, which are slow for objects whose fields come and go. */
-function used({ come, begun, answered, mismatched, other }: Use, message: Message): Use {
+function afterMessage({ come, begun, answered, mismatched, other }: KeyUsage, message: Message): KeyUsage {
   switch (message.type) {
     case "charged":
     case "refused":
@@ -150,9 +148,9 @@ function used({ come, begun, answered, mismatched, other }: Use, message: Messag
       other = undefined;
       break;
     case "charge": {
-      const what = describeCharge(message);
-      come = withField(come, what, (fieldOf(come, what) ?? 0) + 1);
-      other = begun !== undefined && begun !== what ? true : undefined;
+      const charge = describeCharge(message);
+      come = withField(come, charge, (fieldOf(come, charge) ?? 0) + 1);
+      other = begun !== undefined && begun !== charge ? true : undefined;
     }
   }
   return { come, begun, answered, mismatched, other };
@@ -169,7 +167,7 @@ function describeCharge({ account, cents }: Charge | Debit): string {
  */
 export const responsesMatchRequests: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
 
-/** Each request for another charge than the begun one gets its `mismatch`, unless the receiver crashes. */
+/** Every charge that differs from the one begun with its key gets `mismatch`, unless the receiver crashes. */
 export const reportsEveryMismatch: Goal = eventually(
   "a mismatch for each other request under a known key",
   uses,
@@ -214,7 +212,9 @@ function workAfter(work: Work | undefined, type: Message["type"]): Work {
   if (type === "credit" || (type === "refund" && work !== "refunded")) return "refunding";
   if (work === "refunding" || work === "refunded") return work;
   if (type === "charged" || type === "refused") return "answered";
-  return (work === "first request" ? type === "charge" : type === "debit") ? "charging" : work;
+
+  const startsCharging = work === "first request" ? type === "charge" : type === "debit";
+  return startsCharging ? "charging" : work;
 }
 
 /** A request gets no `conflict` if it is the first under its key, or if the work under its key is done. */
@@ -246,7 +246,7 @@ export const twoAreAtTheBank: Goal = sometimes("two charges at the bank at once"
   return debits === 2 && entries === 0;
 });
 
-/** The receiver asks the bank for so many charges before the first reply comes, unless it crashes. */
+/** The receiver sends this many debits to the bank before the first reply, unless it crashes. */
 export function allAreAtTheBank(charges: number): Goal {
   const monitor: Monitor<{ readonly asked: number; readonly hasWaited?: true }> = {
     name: "charges before the first reply",
@@ -259,7 +259,7 @@ export function allAreAtTheBank(charges: number): Goal {
       if (event.node === "bank") return { ...before, hasWaited: true };
       if (event.node !== "receiver") return before;
       if (event.kind === "send") return event.to === "bank" ? { asked: before.asked + 1 } : before;
-      return { asked: charges };
+      return { asked: charges }; // After a crash, the goal counts as reached.
     },
   };
   const missing = ({ asked }: { readonly asked: number }) => ({

@@ -6,7 +6,7 @@ import type { Balance, Credit, Debit, Entry } from "#given/messages.ts";
 
 type Ledger = { readonly type?: string } & Partial<Entry> & Partial<Balance>;
 
-/** The entry that a record is, if it is one. */
+/** The record as a ledger entry, or `undefined` if it's another kind of record. */
 export function entryOf(record: Plain): Entry | undefined {
   return (record as Ledger | null)?.type === "entry" ? (record as unknown as Entry) : undefined;
 }
@@ -20,7 +20,7 @@ export function recordsOf(event: Observed): readonly Plain[] {
   return event.kind === "stable" ? [event.record] : [];
 }
 
-/** The entries among them. */
+/** The ledger entries that an event puts on the receiver's stable storage. */
 export function entriesOf(event: Observed): Entry[] {
   // Several monitors call this for each event, and `flatMap` takes ten times as long as a loop.
   const entries: Entry[] = [];
@@ -47,14 +47,14 @@ export const effectsByKey = followEffects((node, record) => nameOf(node, record,
 /** Effects by amount. For clusters with your sender, which chooses its own keys: each payment has another amount. */
 export const effectsByAmount = followEffects((node, record) => nameOf(node, record, ({ cents }) => `of ${cents}`));
 
-function nameOf(node: NodeId, record: Plain, which: (it: Entry | Debit | Credit) => string): string | undefined {
+function nameOf(node: NodeId, record: Plain, identify: (effect: Entry | Debit | Credit) => string): string | undefined {
   const entry = node === "receiver" ? entryOf(record) : undefined;
-  if (entry) return `the ${entry.kind} ${which(entry)}`;
+  if (entry) return `the ${entry.kind} ${identify(entry)}`;
   if (node !== "bank") return undefined;
 
   const movement = record as unknown as Movement;
   if (movement.type === "declined") return undefined;
-  return `the bank's ${movement.type} ${which(movement)}`;
+  return `the bank's ${movement.type} ${identify(movement)}`;
 }
 
 /** The money in the accounts at the bank, and the money in the receiver's ledger. */
@@ -70,7 +70,7 @@ export const money = followAmounts("money", { accounts: 10_000 }, (event, heldIn
   return [{ place: "ledger", amount: event.kind === "compact" ? cents - heldIn("ledger") : cents }];
 });
 
-/** So many cents have been charged and not refunded. */
+/** Eventually, the charges minus the refunds add up to this many cents. */
 export function allArePaid(cents: number): Goal {
   return eventually(
     `${cents} cents in the ledger`,

@@ -15,13 +15,15 @@ import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/p
 import type { Answer, Outcome, Request } from "#given/messages.ts";
 import { type Payment, patience } from "#given/payments.ts";
 
-/** A payment for which its sender has asked. */
+/** A payment that its sender has requested. */
 interface Begun {
   readonly key: string;
+  /** The definite responses that the sender has received. */
   readonly heard: readonly Answer["type"][];
   /** The requests for its charge since the sender started. */
   readonly charges: number;
   readonly gaveUp?: true;
+  /** The outcome that the sender has reported. */
   readonly shown?: Outcome["outcome"];
 }
 
@@ -40,7 +42,7 @@ interface Senders {
 
 const atStart: Progress = { begun: [], conflicts: 0 };
 
-/** The senders keep rules 7 and 8, and each shows an outcome of every payment in its list. */
+/** An invariant and a goal: the senders follow rules 7 and 8, and each reports an outcome for all its payments. */
 export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment[]>>): [Always, Goal] {
   const senders: Monitor<Senders> = {
     name: "lists of payments",
@@ -58,8 +60,9 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
           : { all: withField(before.all, node, now), owners };
       if (event.kind === "deliver") return next(afterResponse(progress, event.message as unknown as Answer));
       if (event.kind === "emit") return next(afterOutcome(progress, list, event.observation as unknown as Outcome));
+      // A crash resets the sender's counts.
       if (event.kind !== "send")
-        return next({ begun: progress.begun.map((it) => ({ ...it, charges: 0 })), conflicts: 0 });
+        return next({ begun: progress.begun.map((payment) => ({ ...payment, charges: 0 })), conflicts: 0 });
 
       const request = event.message as unknown as Request;
       const owner = fieldOf(before.owners, request.key) ?? node;
@@ -71,6 +74,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
       return next(afterRequest(progress, list, request), withField(before.owners, request.key, node));
     },
   };
+
   const missing = ({ all }: Senders) => {
     for (const [sender, list] of Object.entries(lists)) {
       const open = list.find((_, index) => !fieldOf(all, sender)?.begun[index]?.shown);
@@ -83,6 +87,7 @@ export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment
     }
     return undefined;
   };
+
   return [
     always("the list of payments", senders, ({ broken }) => broken),
     eventually("an outcome of every payment", senders, (state) => missing(state) === undefined, missing),
@@ -93,14 +98,16 @@ function afterResponse(progress: Progress, { type, key }: Answer): Progress {
   if (type === "conflict") return { ...progress, conflicts: progress.conflicts + 1 };
   return {
     ...progress,
-    begun: progress.begun.map((it) => (it.key === key ? { ...it, heard: [...it.heard, type] } : it)),
+    begun: progress.begun.map((payment) =>
+      payment.key === key ? { ...payment, heard: [...payment.heard, type] } : payment,
+    ),
   };
 }
 
-/** Returns an error message without its subject if the request breaks a rule. */
+/** If the request breaks a rule, returns a diagnosis. The caller prefixes its sentence with the sender's name. */
 function afterRequest(progress: Progress, list: readonly Payment[], request: Request): Progress | Diagnosis {
   const { key } = request;
-  const index = progress.begun.findIndex((it) => it.key === key);
+  const index = progress.begun.findIndex((payment) => payment.key === key);
   if (index < 0) {
     if (progress.begun.at(-1)?.heard.length === 0)
       return {
@@ -133,7 +140,7 @@ function afterRequest(progress: Progress, list: readonly Payment[], request: Req
   return updatePayment(progress, index, { charges: charges + 1 });
 }
 
-/** Returns an error message without its subject if the outcome is not the one that the sender has heard. */
+/** Like `afterRequest`, for a reported outcome. It must match a response that the sender has received. */
 function afterOutcome(
   progress: Progress,
   list: readonly Payment[],
@@ -141,7 +148,7 @@ function afterOutcome(
 ): Progress | Diagnosis {
   if (type !== "outcome") return progress;
 
-  const index = list.findIndex((it) => it.step === step);
+  const index = list.findIndex((payment) => payment.step === step);
   const begun = progress.begun[index];
   if (!begun)
     return {

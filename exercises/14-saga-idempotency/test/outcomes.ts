@@ -1,4 +1,4 @@
-/** The outcomes that the sender shows: they are true and never change. */
+/** The outcomes that the sender reports are true, and never change. */
 import { type Always, always, type Diagnosis, eventually, type Goal, type Monitor, sometimes } from "@workbook/harness";
 import { fieldOf } from "@workbook/properties";
 import type { Outcome } from "#given/messages.ts";
@@ -15,7 +15,8 @@ const outcomes: Monitor<AllTold> = {
   watches: ["stable", "compact", "emit"],
   initial: () => nothingTold,
   observe: (all, event) => {
-    if (event.kind === "emit" && event.node === "sender") return shown(all, event.observation as unknown as Outcome);
+    if (event.kind === "emit" && event.node === "sender")
+      return afterOutcome(all, event.observation as unknown as Outcome);
     return entriesOf(event).reduce((now, entry) => {
       const step = stepsByCents.get(entry.cents) ?? "an unknown charge";
       return withTold(now, step, (told) => {
@@ -34,20 +35,20 @@ const outcomes: Monitor<AllTold> = {
   },
 };
 
-function shown(all: AllTold, { step, outcome }: Outcome): AllTold {
+function afterOutcome(all: AllTold, { step, outcome }: Outcome): AllTold {
   return withTold(all, step, (told) => {
-    const stands = told.charge === "stands";
-    const so = stands === (outcome === "paid");
+    const isInEffect = told.charge === "stands";
+    const isTrue = isInEffect === (outcome === "paid");
     const wrong = {
       code: "false-outcome",
-      sentence: `${step} was reported as ${outcome}, but its charge ${stands ? "is in effect" : "is not in effect"}`,
+      sentence: `${step} was reported as ${outcome}, but its charge ${isInEffect ? "is in effect" : "is not in effect"}`,
       subjects: [],
     };
-    return { ...told, said: outcome, untrue: so ? changedWord(told, step, outcome) : wrong };
+    return { ...told, said: outcome, untrue: isTrue ? changedWord(told, step, outcome) : wrong };
   });
 }
 
-/** Each outcome that the sender shows is true and never changes. */
+/** Each outcome that the sender reports is true and never changes. */
 export const truthfulOutcomes: Always = always("truthful outcome", outcomes, untrueOf);
 
 /** A payment has this outcome. */
@@ -57,7 +58,7 @@ export function reportsOutcome(outcome: Outcome["outcome"]): Goal {
   );
 }
 
-/** Names the first of so many payments whose outcome is missing, or is not the expected one. */
+/** Names the first payment whose outcome is missing, or isn't the expected one. */
 function diagnoseMissing({ charges }: AllTold, payments: number, expected?: Outcome["outcome"]): Diagnosis | undefined {
   for (const { step } of orderOf(payments)) {
     const said = fieldOf(charges, step)?.said;
@@ -77,7 +78,7 @@ function diagnoseMissing({ charges }: AllTold, payments: number, expected?: Outc
   return undefined;
 }
 
-/** The sender has shown an outcome for this number of payments. */
+/** Eventually, the sender has reported an outcome for this many payments. */
 export function allOutcomesReported(payments: number): Goal {
   const reached = (all: AllTold) => chargesIn(all).filter(({ said }) => said !== undefined).length === payments;
   return eventually("an outcome of every payment", outcomes, reached, (all) => diagnoseMissing(all, payments));
@@ -87,7 +88,7 @@ export function allOutcomesReported(payments: number): Goal {
 export function allAre(outcome: Outcome["outcome"], payments: number): Goal {
   const reached = (all: AllTold) => {
     const said = chargesIn(all).map((told) => told.said);
-    return said.length === payments && said.every((it) => it === outcome);
+    return said.length === payments && said.every((reported) => reported === outcome);
   };
   return eventually(`every payment ${outcome}`, outcomes, reached, (all) => diagnoseMissing(all, payments, outcome));
 }

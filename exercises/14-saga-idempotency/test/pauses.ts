@@ -5,6 +5,7 @@ import type { Answer } from "#given/messages.ts";
 interface Paused {
   /** The last event at the sender was a `conflict`. */
   readonly told: boolean;
+  /** The sender has sent a request right after a `conflict`. */
   readonly hasty: boolean;
 }
 

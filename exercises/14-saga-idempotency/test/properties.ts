@@ -25,8 +25,8 @@ export const receiverInvariants: readonly Always[] = [
 export const receiverGoals: readonly Goal[] = [allAnswered, eachRequestIsAnswered, conserved(eventually, money)];
 
 /**
- * For runs with one sender of the learner's and any receiver. The runs with two crashes leave this out: they have one
- * payment, and would have more than half as many states again.
+ * For runs with one of your senders and any receiver. The runs with two crashes leave these out: they have only
+ * one payment, and would need over 50% more states.
  */
 export const senderInvariants: readonly Always[] = [pausesAfterConflict, oneAfterAnother, givesUpAtPatience];
 

@@ -18,6 +18,7 @@ interface Account {
   readonly charge?: string;
   /** The number of the bank's debit. */
   readonly receipt?: number;
+  /** The bank has credited the money back. */
   readonly returned?: true;
   readonly declined?: true;
 }
@@ -32,25 +33,27 @@ interface Books {
   readonly untrue?: string;
 }
 
-const nothing: Account = { asked: [] };
+const emptyAccount: Account = { asked: [] };
 
 const books: Monitor<Books> = {
   name: "the bank's receipts",
   watches: ["stable", "compact", "send"],
   initial: () => ({ accounts: noFields, moved: 0 }),
   observe: (before, event) => {
-    if (event.kind === "send") return sent(before, event);
+    if (event.kind === "send") return afterSend(before, event);
     if (event.kind === "stable" && event.node === "bank")
       return afterBankRecord(before, event.record as unknown as Movement);
-    return entriesOf(event).reduce((now, entry) => moved(now, entry, entry.kind === "charge", "in the ledger"), before);
+    return entriesOf(event).reduce((now, entry) => checkAmount(now, entry), before);
   },
 };
 
-function sent(before: Books, { node, message }: Extract<Observed, { readonly kind: "send" }>): Books {
+function afterSend(before: Books, { node, message }: Extract<Observed, { readonly kind: "send" }>): Books {
   if (node === "bank") return before;
   if (node === "receiver") {
-    const untrue = before.untrue ?? findFalseReceipt(before, message as unknown as Answer);
-    return untrue === before.untrue ? before : { ...before, untrue: untrue! };
+    if (before.untrue !== undefined) return before;
+
+    const untrue = findFalseReceipt(before, message as unknown as Answer);
+    return untrue === undefined ? before : { ...before, untrue };
   }
 
   const request = message as unknown as Request;
@@ -58,9 +61,9 @@ function sent(before: Books, { node, message }: Extract<Observed, { readonly kin
   if (request.type === "refund")
     return account.unwanted ? before : withAccount(before, request.key, { unwanted: true });
 
-  const what = describeCharge(request);
-  if (account.asked.includes(what)) return before;
-  return withAccount(before, request.key, { asked: [...account.asked, what].sort() });
+  const description = describeCharge(request);
+  if (account.asked.includes(description)) return before;
+  return withAccount(before, request.key, { asked: [...account.asked, description].sort() });
 }
 
 function afterBankRecord(before: Books, movement: Movement): Books {
@@ -69,20 +72,26 @@ function afterBankRecord(before: Books, movement: Movement): Books {
   if (type === "declined") return withAccount(next, key, { declined: true });
 
   const noted = withAccount(next, key, type === "debit" ? { receipt: next.moved } : { returned: true });
-  return moved(noted, movement, type === "debit", "at the bank");
+  return checkAmount(noted, movement);
 }
 
 /** A charge has to be one that was asked for. A refund has to give back what was charged. */
-function moved(before: Books, movement: Debit | Credit | Entry, isCharge: boolean, where: string): Books {
+function checkAmount(before: Books, movement: Debit | Credit | Entry): Books {
+  const isCharge = movement.type === "entry" ? movement.kind === "charge" : movement.type === "debit";
   const { asked, charge } = accountOf(before, movement.key);
-  const what = describeCharge(movement);
-  if (before.unasked || what === charge) return before;
-  if (isCharge && charge === undefined && asked.includes(what))
-    return withAccount(before, movement.key, { charge: what });
+  const description = describeCharge(movement);
+  if (before.unasked || description === charge) return before;
+  if (isCharge && charge === undefined && asked.includes(description))
+    return withAccount(before, movement.key, { charge: description });
 
-  const right = charge ?? ((isCharge && asked.join(" or ")) || "nothing");
+  const requested = isCharge ? asked.join(" or ") : "";
+  const expected = charge ?? (requested || "nothing");
+  const where = movement.type === "entry" ? "in the ledger" : "at the bank";
   const kind = isCharge ? "charge" : "refund";
-  return { ...before, unasked: `the ${kind} with key ${movement.key} ${where} is for ${what} instead of ${right}` };
+  return {
+    ...before,
+    unasked: `the ${kind} with key ${movement.key} ${where} is for ${description} instead of ${expected}`,
+  };
 }
 
 function findFalseReceipt(books: Books, answer: Answer): string | undefined {
@@ -103,7 +112,7 @@ function describeCharge({ account, cents }: { readonly account: string; readonly
 }
 
 function accountOf({ accounts }: Books, key: string): Account {
-  return fieldOf(accounts, key) ?? nothing;
+  return fieldOf(accounts, key) ?? emptyAccount;
 }
 
 function withAccount(books: Books, key: string, change: Partial<Account>): Books {

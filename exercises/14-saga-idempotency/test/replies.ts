@@ -15,11 +15,12 @@ const unanswered: Monitor<PersistentRecord<number>> = {
     if (event.node !== "receiver") return before;
     if (event.kind !== "deliver" && event.kind !== "send") return noFields;
 
-    const [sender, change] = event.kind === "deliver" ? [event.from, 1] : [event.to, -1];
+    const isRequest = event.kind === "deliver";
+    const sender = isRequest ? event.from : event.to;
     if (sender === "bank") return before;
 
     const name = `${sender} with key ${(event.message as unknown as Request | Answer).key}`;
-    const open = (fieldOf(before, name) ?? 0) + change;
+    const open = (fieldOf(before, name) ?? 0) + (isRequest ? 1 : -1);
     return withField(before, name, open > 0 ? open : undefined);
   },
 };

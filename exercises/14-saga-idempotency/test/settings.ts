@@ -24,8 +24,8 @@ export type Scenario = ReturnType<NonNullable<Parameters<RequirementTools["fuzz"
  */
 function faultsOf(nodes: readonly string[], crash: Swarm["crash"], loss: number): Swarm {
   const links = nodes.flatMap((node) => [`${node}->receiver`, `receiver->${node}`]);
-  const each = (chance: number) => Object.fromEntries(links.map((link) => [link, chance]));
-  return { ...calm, crash, drop: each(loss), duplicate: each(0.3) };
+  const onEveryLink = (chance: number) => Object.fromEntries(links.map((link) => [link, chance]));
+  return { ...calm, crash, drop: onEveryLink(loss), duplicate: onEveryLink(0.3) };
 }
 
 /**
@@ -37,8 +37,8 @@ export const faultsOfOrders: Swarm = {
   atMost: { duplicates: 2 },
 };
 
-const receiving = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
-const answering = [eachRequestIsAnswered, reportsEveryMismatch];
+const fuzzInvariants = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
+const responseGoals = [eachRequestIsAnswered, reportsEveryMismatch];
 
 /** The properties of senders with these lists of payments. */
 export function senderProperties(lists: Readonly<Record<string, readonly Payment[]>>) {
@@ -57,7 +57,7 @@ export function manySagas(sagas: number, payments: number): Scenario {
   };
 }
 
-/** Your sender, and a receiver that answers so many requests with `conflict`, or not at all. */
+/** Your sender, and a receiver that responds to this many requests with `conflict`, or not at all. */
 export function unavailableReceiver(kind: "conflict" | "silence", requests: number): Scenario {
   const isBusy = kind === "conflict";
   return {
@@ -69,13 +69,13 @@ export function unavailableReceiver(kind: "conflict" | "silence", requests: numb
   };
 }
 
-/** Your receiver and two clients. It crashes only if the bank knows keys. */
+/** Your receiver and two clients. The receiver crashes only if the bank is idempotent. */
 export function twoClientsScenario(params: Parameters<typeof twoClients>[0]): Scenario {
   const crash = params.bank === "idempotent" ? { receiver: Math.min(0.1, 1 / params.keys) } : 0;
   return {
     cluster: twoClients(params),
     faults: faultsOf(["client", "other-client"], crash, 0.2),
-    always: receiving,
+    always: fuzzInvariants,
     eventually: [...receiverGoals, reportsEveryMismatch],
   };
 }
@@ -98,8 +98,8 @@ export function concurrentCharges(keys: number): Scenario {
 }
 
 /**
- * A day on which your receiver needs so many keys at once, and may forget as many. No message is later than `timing`
- * says.
+ * Your receiver has to remember this many keys at a time, and may expire as many again. No message is later than
+ * `timing` allows.
  */
 export function expiringKeys(keys: number, retryForMs: number, maxDelayMs: number): Scenario {
   const spacingMs = Math.ceil((retryForMs + maxDelayMs) / keys);
@@ -110,8 +110,8 @@ export function expiringKeys(keys: number, retryForMs: number, maxDelayMs: numbe
     latency: uniform(1, maxDelayMs),
     faults: { ...faults, outage: exponential(maxDelayMs), delayedDuplicate: 0, sleepMs: 0 },
     faultsMs: 3 * keys * spacingMs,
-    always: receiving,
-    eventually: answering,
+    always: fuzzInvariants,
+    eventually: responseGoals,
   };
 }
 

@@ -51,24 +51,20 @@ export function chargesIn({ charges }: AllTold): Told[] {
 export function entered(told: Told, name: string, { kind }: Entry): Told {
   if (kind === "refund") {
     if (told.charge === "undone") return told;
+    if (told.charge) return { ...told, charge: "undone", untrue: undefined };
 
-    const untrue = told.charge
-      ? undefined
-      : {
-          code: "refund-without-charge",
-          sentence: `the ledger has a refund of ${name}, but no charge to refund`,
-          subjects: [],
-        };
-    return { ...told, charge: "undone", untrue };
+    const sentence = `the ledger has a refund of ${name}, but no charge to refund`;
+    return { ...told, charge: "undone", untrue: { code: "refund-without-charge", sentence, subjects: [] } };
   }
   if (told.charge) return told;
 
-  const word = told.refunded ? "refunded" : told.said?.replace(/ .*/, "");
-  const sentence = `${name} was reported as ${word}, and then it took effect`;
+  // Of a response such as `refused (insufficient funds)`, keep the first word.
+  const reported = told.refunded ? "refunded" : told.said?.replace(/ .*/, "");
+  const sentence = `${name} was reported as ${reported}, and then it took effect`;
   return {
     ...told,
     charge: "stands",
-    untrue: word ? { code: "effect-after-report", sentence, subjects: [] } : undefined,
+    untrue: reported ? { code: "effect-after-report", sentence, subjects: [] } : undefined,
   };
 }
 

@@ -1,4 +1,7 @@
-/** The visible requirements. The hidden ones add faults. */
+/**
+ * The visible requirements. The hidden ones add faults. In a client's script (`says`), `charge k 4200` charges
+ * 4200 cents with the key `k`. A comma waits for the responses so far, and a plus sends requests concurrently.
+ */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
@@ -228,10 +231,12 @@ requirement(
   },
 );
 
+/** A simulation of key expiry: the parameters of the cluster, its faults, and the number of runs. */
 type Day = Parameters<typeof courseOfTime>[0] & {
   crash: Swarm["crash"];
   outageMs: number;
   seeds: number;
+  /** If true, every run uses the full fault rates. */
   exact?: boolean;
 };
 
@@ -247,8 +252,8 @@ function simulateDay(
 }
 
 const usual = { retryForMs: 2_000, maxDelayMs: 1_000, outageMs: 200, crash: {}, seeds: 40 };
-const slowly = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
-const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowly } as const;
+const slowNetwork = { retryForMs: 500, maxDelayMs: 3_000, outageMs: 5_000, crash: { receiver: 0.05 }, seeds: 40 };
+const slowDay = { payments: 20, spacingMs: 500, bank: "idempotent", declines: 0, ...slowNetwork } as const;
 const days: Record<string, Day> = {
   "no retries": {
     payments: 30,
@@ -284,6 +289,7 @@ const days: Record<string, Day> = {
 };
 
 // The brief days come first, because a failing run includes every request that is sent before the failure.
+// In `sends`, `charge@1` is a charge at the end of the retry window, and a `mistake` has a different amount.
 const brief = { payments: 1, spacingMs: 500, bank: "idempotent", declines: 0, ...usual } as const;
 const briefDays: readonly Day[] = [
   { ...brief, sends: "charge@0 charge@1", seeds: 100 },
@@ -301,13 +307,13 @@ requirement(
   "the receiver forgets a key once no request with it can arrive, and not before; it never forgets the money",
   { id: "expiry", points: 5, concept: "deduplication", mutant: "forgets-too-early", hint: "how-long" },
   async (tools) => {
-    const isCorrect = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
-    for (const day of briefDays) expect(await simulateDay(tools, day, { always: isCorrect })).toHold();
+    const invariants = [...receiverInvariants, responsesMatchRequests, balanceIsKept];
+    for (const day of briefDays) expect(await simulateDay(tools, day, { always: invariants })).toHold();
 
     for (const day of Object.values(days)) {
       // Twice the keys that can be needed at once, with four records each: a charge and a refund, each begun and made.
       const maxRecords = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
-      const always = [...isCorrect, logHoldsAtMost("receiver", maxRecords)];
+      const always = [...invariants, logHoldsAtMost("receiver", maxRecords)];
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }

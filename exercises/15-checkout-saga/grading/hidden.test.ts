@@ -1,7 +1,4 @@
-/**
- * The same with this exercise's faults: crashes, lost and duplicated messages, early timeouts. Also races, and a busy
- * day.
- */
+/** The hidden requirements: two crashes during each kind of order, long outages, and fuzzing with many orders. */
 
 import { requirement } from "@workbook/grading";
 import { lookalike } from "@workbook/harness";
@@ -15,18 +12,23 @@ import { allAreSatisfied, allAreTold, allOrNothing, anOrderEnds, begunOrdersEnd 
 import { checkLongFaults } from "../test/outlast.ts";
 import { allInvariants, checkCheckout, kinds } from "../test/properties.ts";
 
-/** A market with this many orders. By default, one node places them all, and asks until it has heard how each ended. */
-function marketDay(
+/**
+ * A market of a random size, from which `paramsOf` derives its parameters. By default it has `size` orders, and
+ * one node places them all and polls until it has every outcome.
+ */
+function marketScenario(
   rng: Rng,
-  differences: (many: number) => Pick<Market, "names" | "supply" | "withinMs"> & Partial<Market>,
+  paramsOf: (size: number) => Pick<Market, "names" | "supply" | "withinMs"> & Partial<Market>,
 ) {
-  const many = Math.min(rng.size(16, 40), 600);
+  const size = Math.min(rng.size(16, 40), 600);
   const undeliverable = rng.oneOf([0.05, 0.5]);
-  const sizes = { orders: many, customers: 1, undeliverable, leave: false, ...differences(many) };
-  const heard = sizes.leave
+  const sizes = { orders: size, customers: 1, undeliverable, leave: false, ...paramsOf(size) };
+
+  const customerGoals = sizes.leave
     ? []
     : [allAreTold(sizes.orders, (index) => lookalike("order", index)), allAreSatisfied(sizes.customers)];
-  const eventually = [...heard, begunOrdersEnd, allOrNothing];
+  const eventually = [...customerGoals, begunOrdersEnd, allOrNothing];
+
   return {
     cluster: market(sizes),
     ...marketProfile(sizes.orders),
@@ -48,28 +50,28 @@ function dayInLargeShop(rng: Rng) {
 
 const scenarios = {
   "one item sells out": (rng: Rng) =>
-    marketDay(rng, (many) => ({ names: 1, supply: many, orders: many + 3, withinMs: 2_000 })),
+    marketScenario(rng, (size) => ({ names: 1, supply: size, orders: size + 3, withinMs: 2_000 })),
   "customers order at once, and never ask again": (rng: Rng) =>
-    marketDay(rng, (many) => ({ names: 2, supply: many, withinMs: 0, leave: true })),
+    marketScenario(rng, (size) => ({ names: 2, supply: size, withinMs: 0, leave: true })),
   "a busy day in a large shop": dayInLargeShop,
   "many customers compete for scarce items": (rng: Rng) =>
-    marketDay(rng, (many) => ({
-      names: many,
+    marketScenario(rng, (size) => ({
+      names: size,
       supply: 1,
-      orders: 2 * many,
+      orders: 2 * size,
       withinMs: 5_000,
-      customers: Math.min(many, 12),
+      customers: Math.min(size, 12),
     })),
   // Money and stock come back all the time, while duplicates of rejected requests are in flight.
   "the carrier is on strike": (rng: Rng) =>
-    marketDay(rng, (many) => ({
+    marketScenario(rng, (size) => ({
       names: 1,
-      supply: rng.oneOf([2, many]),
+      supply: rng.oneOf([2, size]),
       undeliverable: 0.95,
       withinMs: 0,
       leave: rng.happens(0.5),
     })),
-  "names that look alike": (rng: Rng) => marketDay(rng, () => ({ names: 10, supply: 2, withinMs: 200 })),
+  "names that look alike": (rng: Rng) => marketScenario(rng, () => ({ names: 10, supply: 2, withinMs: 200 })),
 };
 
 requirement(

@@ -21,11 +21,13 @@ export function asOrdered(shop: Shop): Always {
     initial: () => ({ placed: noFields }),
     observe: (before, event) => {
       if (before.broken !== undefined) return before;
+
       const message = event.kind === "send" ? (event.message as unknown as Place | Refused) : undefined;
       if (message?.type === "place") {
         const known = fieldOf(before.placed, message.order);
         return known ? before : { placed: withField(before.placed, message.order, message) };
       }
+
       const broken =
         message?.type === "refused"
           ? findNeedlessRefusal(shop, fieldOf(before.placed, message.order), message)
@@ -35,6 +37,7 @@ export function asOrdered(shop: Shop): Always {
       return broken === undefined ? before : { ...before, broken };
     },
   };
+
   return always("as ordered", monitor, ({ broken }) => broken);
 }
 
@@ -57,6 +60,7 @@ function findNeedlessRefusal(
       subjects: [],
     };
   if (command !== "ship" || !place || !shop.addresses.includes(place.address)) return undefined;
+
   return {
     code: "deliverable-but-rejected",
     sentence: `shipping rejected order ${order}, although the carrier delivers to ${place.address}`,
@@ -76,22 +80,25 @@ function findUnorderedEffect(
       sentence: `the ${type} of order ${order} took effect, but no customer placed that order`,
       subjects: [],
     };
-  const right: Record<string, Plain> = { ...place, cents: catalogue[place.item]?.cents ?? 0 };
-  const given = command as unknown as Record<string, Plain>;
-  const wrong = ["item", "account", "cents", "address"].find((what) => what in given && given[what] !== right[what]);
-  if (wrong)
+
+  const expected: Record<string, Plain> = { ...place, cents: catalogue[place.item]?.cents ?? 0 };
+  const actual = command as unknown as Record<string, Plain>;
+  const wrongField = ["item", "account", "cents", "address"].find(
+    (field) => field in actual && actual[field] !== expected[field],
+  );
+  if (wrongField)
     return {
       code: "wrong-field",
-      sentence: `the ${type} of order ${order} has the ${wrong} ${given[wrong]} instead of ${right[wrong]}`,
+      sentence: `the ${type} of order ${order} has the ${wrongField} ${actual[wrongField]} instead of ${expected[wrongField]}`,
       subjects: [],
     };
-  return type === "ship" && !addresses.includes(place.address)
-    ? {
-        code: "undeliverable-but-shipped",
-        sentence: `order ${order} was shipped to ${place.address}, where the carrier does not deliver`,
-        subjects: [],
-      }
-    : undefined;
+
+  if (type !== "ship" || addresses.includes(place.address)) return undefined;
+  return {
+    code: "undeliverable-but-shipped",
+    sentence: `order ${order} was shipped to ${place.address}, where the carrier does not deliver`,
+    subjects: [],
+  };
 }
 
 interface Refusals {
@@ -105,9 +112,10 @@ const refusals: Monitor<Refusals> = {
   watches: ["send"],
   initial: () => ({ given: noFields }),
   observe: (before, event) => {
-    const said = findReason(event);
-    if (!said || before.invented) return before;
-    const { type, order, reason } = said;
+    const report = findReason(event);
+    if (!report || before.invented) return before;
+
+    const { type, order, reason } = report;
     const known = fieldOf(before.given, order) ?? [];
     if (known.includes(reason)) return before;
     if (type === "orderStatus") return { ...before, invented: { order, reason } };

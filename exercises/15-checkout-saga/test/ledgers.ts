@@ -23,7 +23,7 @@ import { services } from "#given/cluster.ts";
 import type { Command, Reply } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
 
-const keepers: Readonly<Record<Command["type"], NodeId>> = {
+const serviceOf: Readonly<Record<Command["type"], NodeId>> = {
   reserve: services.inventory,
   release: services.inventory,
   charge: services.payment,
@@ -34,14 +34,18 @@ const keepers: Readonly<Record<Command["type"], NodeId>> = {
 /** The command that has taken effect, if this record is in the log of the service that executes it. */
 export function commandOf(node: NodeId, record: Plain): Command | undefined {
   const { type } = (record ?? {}) as { readonly type?: string };
-  if (type === undefined || keepers[type as Command["type"]] !== node) return undefined;
+  if (type === undefined || serviceOf[type as Command["type"]] !== node) return undefined;
   return record as unknown as Command;
 }
 
 /** The effects that an event puts on stable storage. When a log is replaced, these are all its effects, old and new. */
 export function effectsOf(event: Observed): readonly Command[] {
-  const records = event.kind === "compact" ? event.records : event.kind === "stable" ? [event.record] : [];
-  return records.filter((record) => commandOf(event.node, record)) as unknown as Command[];
+  return storedRecords(event).filter((record) => commandOf(event.node, record)) as unknown as Command[];
+}
+
+function storedRecords(event: Observed): readonly Plain[] {
+  if (event.kind === "compact") return event.records;
+  return event.kind === "stable" ? [event.record] : [];
 }
 
 /** For a monitor that adds effects up: when a log is replaced, it sees only the new effects, one at a time. */
@@ -54,6 +58,7 @@ export function withNewEffects<S extends object>(monitor: Monitor<S>): Monitor<S
       effectsOf(event).reduce((now, record) => {
         const name = `${record.type} ${record.order}`;
         if (event.kind === "compact" && fieldOf(now.had, name)) return now;
+
         const after = monitor.observe(now, { kind: "stable", node: event.node, record: { ...record } });
         return { ...after, had: withField(now.had, name, true) };
       }, before),
@@ -79,21 +84,17 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
       const { type, command, order } = event.message as unknown as Reply;
       // A compensation may find nothing to undo.
       if (type !== "done" || command === "release" || command === "refund") return before;
+
       const name = nameOf(node, { type: command, order });
-      return name && !fieldOf(before.all, name)
-        ? {
-            ...before,
-            lost: {
-              code: "done-without-record",
-              sentence: `${node} replied done, but its log doesn't contain ${name}`,
-              subjects: [node],
-            },
-          }
-        : before;
+      if (!name || fieldOf(before.all, name)) return before;
+
+      const sentence = `${node} replied done, but its log doesn't contain ${name}`;
+      return { ...before, lost: { code: "done-without-record", sentence, subjects: [node] } };
     }
+
     if (node === "orchestrator") return before;
     const kept = new Set(effectsOf(event).map((command) => nameOf(node, { ...command })!));
-    const replaced = event.kind === "compact" ? fieldsOf(before.all, (keeper) => keeper === node) : [];
+    const replaced = event.kind === "compact" ? fieldsOf(before.all, (service) => service === node) : [];
     const lost = replaced.find(([name]) => !kept.has(name));
     if (lost)
       return {
@@ -104,6 +105,7 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
           subjects: [node],
         },
       };
+
     return { ...before, all: [...kept].reduce((all, name) => withField(all, name, node), before.all) };
   },
 };
@@ -118,10 +120,10 @@ export function stockOf({ catalogue }: Shop) {
   return withNewEffects(stock);
 
   function stockMoved(command: Command): Movement[] {
-    const aside = `the reservation for order ${command.order}`;
-    if (command.type === "reserve") return moved(`the stock of ${command.item}`, aside, 1);
-    if (command.type === "release") return moved(aside, `the stock of ${command.item}`, 1);
-    return command.type === "ship" ? moved(aside, `the parcel of order ${command.order}`, 1) : [];
+    const reservation = `the reservation for order ${command.order}`;
+    if (command.type === "reserve") return transfer(`the stock of ${command.item}`, reservation, 1);
+    if (command.type === "release") return transfer(reservation, `the stock of ${command.item}`, 1);
+    return command.type === "ship" ? transfer(reservation, `the parcel of order ${command.order}`, 1) : [];
   }
 }
 
@@ -133,14 +135,15 @@ export function moneyOf({ accounts }: Shop) {
       if (command.type !== "charge" && command.type !== "refund") return [];
       const account = `the account of ${command.account}`;
       const paid = `the payment for order ${command.order}`;
-      const [from, to] = command.type === "charge" ? [account, paid] : [paid, account];
-      return moved(from, to, command.cents);
+      return command.type === "charge"
+        ? transfer(account, paid, command.cents)
+        : transfer(paid, account, command.cents);
     }),
   );
   return withNewEffects(money);
 }
 
-function moved(from: string, to: string, amount: number): Movement[] {
+function transfer(from: string, to: string, amount: number): Movement[] {
   return [
     { place: from, amount: -amount },
     { place: to, amount },

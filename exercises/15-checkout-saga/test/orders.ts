@@ -36,7 +36,7 @@ interface Orders {
   readonly broken?: string;
 }
 
-const nothing: OrderState = { reserved: 0, cents: 0, shipped: 0 };
+const noEffects: OrderState = { reserved: 0, cents: 0, shipped: 0 };
 
 const orders: Monitor<Orders> = withNewEffects<Orders>({
   name: "orders",
@@ -47,31 +47,31 @@ const orders: Monitor<Orders> = withNewEffects<Orders>({
 
 function withEffect(before: Orders, command: Command): Orders {
   const { order } = command;
-  const now = moved(fieldOf(before.all, order) ?? nothing, command);
-  const broken = before.broken ?? unpaid(order, now);
-  return { all: withField(before.all, order, isNothing(now) ? undefined : now), ...(broken ? { broken } : {}) };
+  const now = applyCommand(fieldOf(before.all, order) ?? noEffects, command);
+  const broken = before.broken ?? describeEarlyShipment(order, now);
+  return { all: withField(before.all, order, hasNoEffects(now) ? undefined : now), ...(broken ? { broken } : {}) };
 }
 
-function isNothing({ reserved, cents, shipped }: OrderState): boolean {
+function hasNoEffects({ reserved, cents, shipped }: OrderState): boolean {
   return reserved === 0 && cents === 0 && shipped === 0;
 }
 
-function moved(of: OrderState, command: Command): OrderState {
+function applyCommand(state: OrderState, command: Command): OrderState {
   switch (command.type) {
     case "reserve":
-      return { ...of, reserved: of.reserved + 1 };
+      return { ...state, reserved: state.reserved + 1 };
     case "release":
-      return { ...of, reserved: of.reserved - 1 };
+      return { ...state, reserved: state.reserved - 1 };
     case "charge":
-      return { ...of, cents: of.cents + command.cents };
+      return { ...state, cents: state.cents + command.cents };
     case "refund":
-      return { ...of, cents: of.cents - command.cents };
+      return { ...state, cents: state.cents - command.cents };
     case "ship":
-      return { ...of, shipped: of.shipped + 1 };
+      return { ...state, shipped: state.shipped + 1 };
   }
 }
 
-function unpaid(order: string, { reserved, cents, shipped }: OrderState): string | undefined {
+function describeEarlyShipment(order: string, { reserved, cents, shipped }: OrderState): string | undefined {
   if (shipped === 0) return undefined;
   if (cents <= 0) return `order ${order} was shipped without being paid for`;
   return reserved < 1 ? `order ${order} was shipped without a reservation` : undefined;
@@ -84,32 +84,39 @@ export const nothingShipsUnpaid: Always = always(
   ({ broken }) => broken && { code: "shipped-too-early", sentence: broken, subjects: [] },
 );
 
-function isWhole({ reserved, cents, shipped }: OrderState): boolean {
-  return reserved === shipped && (cents !== 0) === (shipped !== 0);
+function isAllOrNothing({ reserved, cents, shipped }: OrderState): boolean {
+  const isPaid = cents !== 0;
+  const isShipped = shipped !== 0;
+  return reserved === shipped && isPaid === isShipped;
 }
 
 /** Describes what's left of the first half-finished order. */
 function diagnoseLeftover({ all }: Orders): Diagnosis | undefined {
-  const [order, left] = fieldsOf(all, (it) => !isWhole(it))[0] ?? [];
-  if (!left) return undefined;
-  if (left.reserved < 0)
+  const [order, leftover] = fieldsOf(all, (state) => !isAllOrNothing(state))[0] ?? [];
+  if (!leftover) return undefined;
+
+  if (leftover.reserved < 0)
     return {
       code: "released-too-much",
       sentence: `the inventory released an item that order ${order} did not hold`,
       nodes: [],
     };
-  if (left.cents < 0)
+  if (leftover.cents < 0)
     return { code: "refunded-too-much", sentence: `payment refunded more than order ${order} paid`, nodes: [] };
-  if (left.shipped > 0)
+  if (leftover.shipped > 0)
     return {
       code: "ledgers-differ",
       sentence: `order ${order} is shipped, but its reservations and charges never match its parcel`,
       nodes: [],
     };
-  const undone = [left.reserved > 0 && "its item is never released", left.cents > 0 && "its charge is never refunded"];
+
+  const omissions = [
+    leftover.reserved > 0 && "its item is never released",
+    leftover.cents > 0 && "its charge is never refunded",
+  ];
   return {
     code: "compensation-missing",
-    sentence: `order ${order} never ships, and ${undone.filter(Boolean).join(" and ")}`,
+    sentence: `order ${order} never ships, and ${omissions.filter(Boolean).join(" and ")}`,
     nodes: [],
   };
 }
@@ -118,7 +125,7 @@ function diagnoseLeftover({ all }: Orders): Diagnosis | undefined {
 export const allOrNothing: Goal = eventually(
   "an all-or-nothing result of every order",
   orders,
-  ({ all }) => fieldsOf(all).every(([, order]) => isWhole(order)),
+  ({ all }) => fieldsOf(all).every(([, order]) => isAllOrNothing(order)),
   diagnoseLeftover,
 );
 
@@ -127,14 +134,14 @@ const stages = [["pending"], ["completed", "cancelled"]];
 /** The orchestrator never takes back a status: from pending, an order becomes completed or cancelled, and stays so. */
 export const oneTruth: Always = monotoneStatus(
   followStatus(stages, (event) => {
-    const said = findReportedStatus(event);
-    return said && { of: `order ${said.order}`, status: said.status };
+    const report = findReportedStatus(event);
+    return report && { of: `order ${report.order}`, status: report.status };
   }),
 );
 
 function findReportedStatus(event: Observed): OrderStatus | undefined {
-  const said = event.kind === "send" && event.node === "orchestrator" && (event.message as unknown as OrderStatus);
-  return said && said.type === "orderStatus" ? said : undefined;
+  const report = event.kind === "send" && event.node === "orchestrator" && (event.message as unknown as OrderStatus);
+  return report && report.type === "orderStatus" ? report : undefined;
 }
 
 /** What the ledger and the orchestrator say about each order, and the first false statement. */
@@ -148,26 +155,31 @@ const reports: Monitor<Reports> = {
   watches: ["stable", "compact", "send"],
   initial: () => ({ all: noFields }),
   observe: (before, event) => {
-    const said = findReportedStatus(event);
-    if (said) return said.status === "pending" ? before : withReport(before, said.order, said.status);
+    const report = findReportedStatus(event);
+    if (report) return report.status === "pending" ? before : withReport(before, report.order, report.status);
+
     const shipped = effectsOf(event).filter(({ type }) => type === "ship");
     return shipped.reduce((now, { order }) => withReport(now, order, "shipped"), before);
   },
 };
 
-function withReport(before: Reports, order: string, word: "shipped" | "completed" | "cancelled"): Reports {
+function withReport(before: Reports, order: string, update: "shipped" | "completed" | "cancelled"): Reports {
   const known = fieldOf(before.all, order);
-  const untrue = before.untrue ?? findFalseReport(order, known, word);
+  const untrue = before.untrue ?? findFalseReport(order, known, update);
   if (untrue !== undefined) return { ...before, untrue };
-  return known || word === "completed" ? before : { all: withField(before.all, order, word) };
+  return known || update === "completed" ? before : { all: withField(before.all, order, update) };
 }
 
-function findFalseReport(order: string, known: "shipped" | "cancelled" | undefined, word: string): string | undefined {
-  if (word === "completed" && known !== "shipped")
+function findFalseReport(
+  order: string,
+  known: "shipped" | "cancelled" | undefined,
+  update: string,
+): string | undefined {
+  if (update === "completed" && known !== "shipped")
     return `order ${order} was reported as completed, but it hasn't shipped`;
-  if (word === "cancelled" && known === "shipped")
+  if (update === "cancelled" && known === "shipped")
     return `order ${order} was reported as cancelled, but it has shipped`;
-  if (word !== "shipped" || known !== "cancelled") return undefined;
+  if (update !== "shipped" || known !== "cancelled") return undefined;
   return `order ${order} was reported as cancelled, and then it was shipped`;
 }
 
@@ -194,19 +206,19 @@ const ends: Monitor<Ends> = {
 
 /** A customer was told this outcome. */
 export function anOrderEnds(end: "completed" | Reason): Goal {
-  return sometimes(`an order that is ${end}`, ends, (all) => fieldsOf(all, (how) => how === end).length > 0);
+  return sometimes(`an order that is ${end}`, ends, (all) => fieldsOf(all, (outcome) => outcome === end).length > 0);
 }
 
 /** Customers are told only outcomes that are possible here. */
 export function endsAreAmong(possible: readonly ("completed" | Reason)[]): Always {
   return always("the true reason", ends, (all) => {
-    const [order, how] = fieldsOf(all, (how) => !possible.includes(how))[0] ?? [];
+    const [order, outcome] = fieldsOf(all, (outcome) => !possible.includes(outcome))[0] ?? [];
     if (!order) return undefined;
 
     const allowed = possible.map((end) => `"${end}"`).join(" or ");
     return {
       code: "false-reason",
-      sentence: `the customer of order ${order} was told "${how}", but it should be ${allowed}`,
+      sentence: `the customer of order ${order} was told "${outcome}", but it should be ${allowed}`,
       subjects: [],
     };
   });
@@ -217,8 +229,9 @@ export function ordersEnd(...expected: ("completed" | Reason)[]): Goal {
   const missing = (all: Ends) => {
     const index = expected.findIndex((end, at) => fieldOf(all, `${at + 1}`) !== end);
     if (index < 0) return undefined;
-    const told = fieldOf(all, `${index + 1}`);
-    if (told === undefined)
+
+    const reported = fieldOf(all, `${index + 1}`);
+    if (reported === undefined)
       return {
         code: "end-unreported",
         sentence: `the customer of order ${index + 1} never learns how it ended`,
@@ -226,7 +239,7 @@ export function ordersEnd(...expected: ("completed" | Reason)[]): Goal {
       };
     return {
       code: "wrong-end",
-      sentence: `the customer of order ${index + 1} is told "${told}", and never "${expected[index]}"`,
+      sentence: `the customer of order ${index + 1} is told "${reported}", and never "${expected[index]}"`,
       nodes: [],
     };
   };
@@ -282,13 +295,14 @@ const decisions: Monitor<PersistentRecord<"begun" | "decided">> = {
   initial: () => noFields,
   observe: (all, event) => {
     if (event.kind !== "send" || event.node.startsWith("customers")) return all;
+
     const message = event.message as unknown as Command | OrderStatus | Reply;
     const decides = message.type === "refused" || (message.type === "done" && message.command === "ship");
     return withField(all, message.order, decides ? "decided" : (fieldOf(all, message.order) ?? "begun"));
   },
 };
 
-const undecided = (all: PersistentRecord<string>) => fieldsOf(all, (it) => it === "begun")[0]?.[0];
+const undecided = (all: PersistentRecord<string>) => fieldsOf(all, (state) => state === "begun")[0]?.[0];
 
 /** Each order that the orchestrator has begun is shipped or rejected, whether its customer asks or not. */
 export const begunOrdersEnd: Goal = eventually(

@@ -22,8 +22,8 @@ import { answersStand, refusalsAreEarned } from "./refusals.ts";
 
 /** The properties that hold in every run. */
 export function invariants(shop: Shop) {
-  const counted = [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), exactlyOnce(effects)];
-  return [...counted, nothingShipsUnpaid, oneTruth, trueWords];
+  const ledgerInvariants = [neverNegative(stockOf(shop)), neverNegative(moneyOf(shop)), exactlyOnce(effects)];
+  return [...ledgerInvariants, nothingShipsUnpaid, oneTruth, trueWords];
 }
 
 /**
@@ -43,19 +43,22 @@ export interface CheckoutSearch {
   readonly ends: readonly ("completed" | Reason)[];
 }
 
-/** Searches concurrent orders, each given as an account, an item and an address: `ann book home, ben book nowhere`. */
+/**
+ * Checks every schedule of concurrent orders: the invariants hold, each order is all or nothing, and each customer
+ * learns the outcome. An order is an account, an item and an address: `ann book home, ben book nowhere`.
+ */
 export async function checkCheckout(
   { explore }: RequirementTools,
   orders: string,
   { faults, books = 1, states, ends }: CheckoutSearch,
 ): Promise<void> {
   const shop = smallShop(books);
-  const judged = [refusalsAreEarned(shop), endsAreAmong(ends), asOrdered(shop), reasonsAreGiven];
+  const outcomeInvariants = [refusalsAreEarned(shop), endsAreAmong(ends), asOrdered(shop), reasonsAreGiven];
   const result = await explore(checkout({ orders, books }), {
     network: "multiset",
     faults: { ...none, ...faults },
     ...(states && { bound: { states } }),
-    always: [...invariants(shop), ...judged],
+    always: [...invariants(shop), ...outcomeInvariants],
     sometimes: ends.map(anOrderEnds),
     eventually: [allAreTold(orders.split(", ").length), allOrNothing],
   });

@@ -57,16 +57,19 @@ export function refusalsAreEarned(shop: Shop): Always {
         event.kind === "deliver"
           ? withRequest(before, event.message as unknown as Reserve | Charge)
           : { ...before, stock: stock.observe(before.stock, event), money: money.observe(before.money, event) };
-      return fieldsOf(now.open).reduce(withNeed, now);
+      return fieldsOf(now.open).reduce(dropIfUnmet, now);
     },
   };
+
   return always("earned refusals", needs, ({ unearned }) => unearned);
 }
 
 function withRequest(before: Needs, request: Reserve | Charge): Needs {
   if (request.type !== "reserve" && request.type !== "charge") return before;
+
   const name = `${request.type} ${request.order}`;
   if (fieldOf(before.arrived, name)) return before;
+
   const need =
     request.type === "reserve"
       ? { place: `the stock of ${request.item}`, amount: 1 }
@@ -74,7 +77,8 @@ function withRequest(before: Needs, request: Reserve | Charge): Needs {
   return { ...before, arrived: withField(before.arrived, name, true), open: withField(before.open, name, need) };
 }
 
-function withNeed(now: Needs, [name, need]: [string, Need]): Needs {
+/** Stops tracking a request once there isn't enough for it, because a rejection is then justified. */
+function dropIfUnmet(now: Needs, [name, need]: [string, Need]): Needs {
   const held = fieldOf(now.stock.held, need.place) ?? fieldOf(now.money.held, need.place) ?? 0;
   return held < need.amount ? { ...now, open: withField(now.open, name, undefined) } : now;
 }
@@ -107,6 +111,7 @@ const answers: Monitor<Answers> = {
   observe: (before, event) => {
     const { type, command, order } = (event.kind === "send" ? event.message : {}) as Partial<Reply>;
     if ((type !== "done" && type !== "refused") || before.changed !== undefined) return before;
+
     const name = `the ${command} of order ${order}`;
     const first = fieldOf(before.all, name);
     if (first === undefined) return { all: withField(before.all, name, type) };

@@ -12,11 +12,14 @@ import { allOrNothing, anOrderEnds, nothingShipsUnpaid, oneTruth, ordersEnd, tru
 import { checkCheckout, invariants, kinds } from "./properties.ts";
 import { answersStand, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
 
+/**
+ * Checks that these orders have these outcomes when nothing fails. Each order is an account, an item and an
+ * address. The account `poor` can't pay for a book, and the address `nowhere` is undeliverable.
+ */
 async function checkOutcomes(
   { explore }: RequirementTools,
   orders: string,
-  books: number,
-  ...end: ("completed" | Reason)[]
+  { books, ends }: { books: number; ends: ("completed" | Reason)[] },
 ) {
   const shop = smallShop(books);
   const result = await explore(checkout({ orders, books }), {
@@ -30,7 +33,7 @@ async function checkOutcomes(
       oneTruth,
       trueWords,
     ],
-    eventually: [ordersEnd(...end), allOrNothing],
+    eventually: [ordersEnd(...ends), allOrNothing],
   });
   expect(result).toHold();
 }
@@ -39,8 +42,8 @@ requirement(
   "an order is reserved, paid for and shipped, and its customer is notified",
   { id: "completes", points: 10, concept: "e-commerce saga", mutant: "ships-first", hint: "the-steps" },
   async (tools) => {
-    await checkOutcomes(tools, "ann book home", 1, "completed");
-    await checkOutcomes(tools, "ann book home, ben book home", 2, "completed", "completed");
+    await checkOutcomes(tools, "ann book home", { books: 1, ends: ["completed"] });
+    await checkOutcomes(tools, "ann book home, ben book home", { books: 2, ends: ["completed", "completed"] });
   },
 );
 
@@ -53,7 +56,7 @@ requirement(
   "an item that is out of stock is not sold, and any rejected order is canceled with the true reason",
   { id: "out-of-stock", points: 5, concept: "inventory reservation", mutant: "oversells", hint: "who-counts" },
   async (tools) => {
-    await checkOutcomes(tools, "ann book home", 0, "out of stock");
+    await checkOutcomes(tools, "ann book home", { books: 0, ends: ["out of stock"] });
 
     // These orders leave something to compensate, which the next step checks.
     for (const { orders, reason } of laterRejections) {
@@ -73,8 +76,11 @@ requirement(
     hint: "the-way-back",
   },
   async (tools) => {
-    await checkOutcomes(tools, "poor book home", 1, "insufficient funds");
-    await checkOutcomes(tools, "poor book home, poor card home", 1, "insufficient funds", "completed");
+    await checkOutcomes(tools, "poor book home", { books: 1, ends: ["insufficient funds"] });
+    await checkOutcomes(tools, "poor book home, poor card home", {
+      books: 1,
+      ends: ["insufficient funds", "completed"],
+    });
   },
 );
 
@@ -82,20 +88,23 @@ requirement(
   "if an order cannot be delivered, the money is refunded and the item is put back",
   { id: "undeliverable", points: 10, concept: "shipment creation", mutant: "forgets-to-refund", hint: "the-way-back" },
   async (tools) => {
-    await checkOutcomes(tools, "ann book nowhere", 1, "undeliverable");
-    await checkOutcomes(tools, "ann book nowhere, poor book home", 2, "undeliverable", "insufficient funds");
+    await checkOutcomes(tools, "ann book nowhere", { books: 1, ends: ["undeliverable"] });
+    await checkOutcomes(tools, "ann book nowhere, poor book home", {
+      books: 2,
+      ends: ["undeliverable", "insufficient funds"],
+    });
   },
 );
 
 /** There's enough for only one of two orders. The first is undeliverable, so it gives back what it took. */
-const returns = {
+const scarceResources = {
   "the last book": { service: "inventory", orders: "ann book nowhere, ben book home", books: 1 },
   "the last of the money": { service: "payment", orders: "ben book nowhere, ben book home", books: 2 },
 };
 
 /** A service hands out neither more nor less than it has, even after a crash. */
 async function checkBookkeeping({ explore }: RequirementTools): Promise<void> {
-  for (const { service, orders, books } of Object.values(returns)) {
+  for (const { service, orders, books } of Object.values(scarceResources)) {
     const shop = smallShop(books);
     const result = await explore(checkout({ orders, books }), {
       network: "multiset",
@@ -127,11 +136,15 @@ requirement(
 );
 
 /** A service doesn't forget its rejections, not even after a crash or after a thousand others. */
-async function refusalsLast({ explore, simulate }: RequirementTools, service: "inventory" | "payment"): Promise<void> {
+async function checkRejections(
+  { explore, simulate }: RequirementTools,
+  service: "inventory" | "payment",
+): Promise<void> {
   const options = { always: [...invariants(smallShop(1)), answersStand], eventually: [everyRequestIsAnswered] };
-  const one = { [service]: 1 };
-  const faults = { ...none, crashes: one, restarts: one };
+  const once = { [service]: 1 };
+  const faults = { ...none, crashes: once, restarts: once };
   expect(await explore(refusedBefore({ service, refusals: 2 }), { network: "multiset", faults, ...options })).toHold();
+
   const many = await simulate(refusedBefore({ service, refusals: 1_000 }), { seeds: 3, ...busyDayProfile, ...options });
   expect(many).toHold();
 }
@@ -142,15 +155,18 @@ requirement(
   async (tools) => {
     const ends = ["undeliverable", "completed", "out of stock"] as const;
     const inventory = { inventory: 1 };
-    const late = { duplicates: { "orchestrator->inventory": 1 } };
-    const askedAgain = { crashes: inventory, restarts: inventory, timeouts: { orchestrator: 1 } };
-    for (const faults of [late, askedAgain])
+    const lateDuplicate = { duplicates: { "orchestrator->inventory": 1 } };
+    const retryAfterCrash = { crashes: inventory, restarts: inventory, timeouts: { orchestrator: 1 } };
+    for (const faults of [lateDuplicate, retryAfterCrash])
       await checkCheckout(tools, "ann book nowhere, ben book home", { faults, ends });
+
     await checkCheckout(tools, "ann book nowhere", { faults: { duplicates: 2 }, ends: ["undeliverable"] });
-    const paidBack = ["undeliverable", "completed", "insufficient funds"] as const;
+
+    const paymentEnds = ["undeliverable", "completed", "insufficient funds"] as const;
     const restart = { crashes: { payment: 1 }, restarts: { payment: 1 } };
-    await checkCheckout(tools, "ben book nowhere, ben book home", { faults: restart, books: 2, ends: paidBack });
-    for (const service of ["inventory", "payment"] as const) await refusalsLast(tools, service);
+    await checkCheckout(tools, "ben book nowhere, ben book home", { faults: restart, books: 2, ends: paymentEnds });
+
+    for (const service of ["inventory", "payment"] as const) await checkRejections(tools, service);
   },
 );
 
@@ -181,9 +197,10 @@ requirement(
         ...options,
         faults: { crashes: 1, restarts: 1, duplicates: 1, timeouts: 1 },
       });
+
     const orchestrator = { orchestrator: 2 };
-    const unheard = { drops: { "orchestrator->customers": 1 }, timeouts: { customers: 1 } };
-    const faults = { crashes: orchestrator, restarts: orchestrator, ...unheard };
+    const lostStatus = { drops: { "orchestrator->customers": 1 }, timeouts: { customers: 1 } };
+    const faults = { crashes: orchestrator, restarts: orchestrator, ...lostStatus };
     await checkCheckout(tools, "ann book home", { faults, ends: ["completed"] });
   },
 );

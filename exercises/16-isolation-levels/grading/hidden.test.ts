@@ -34,8 +34,7 @@ requirement(
 async function checkInLockstep(
   { simulate }: RequirementTools,
   kind: Kind,
-  workload: Workload,
-  seeds = 1,
+  { seeds = 1, ...workload }: Workload & { readonly seeds?: number },
 ): Promise<void> {
   const { cluster, ...properties } = storeWithProperties(kind, workload);
   expect(await simulate(cluster, { seeds, latency: constant(1), faults: calm, ...properties })).toHold();
@@ -52,18 +51,16 @@ requirement(
     // T2 probes one key. If it also reads what T1 writes, a missed conflict closes a cycle. If not, a rejection may be
     // needless.
     const rows = { k: 0 };
-    await checkInLockstep(
-      tools,
-      "snapshot",
-      { rows, transactions: `${anyOperation}, ${anyOperation}, s k | ${anyWrite}` },
-      300,
-    );
-    await checkInLockstep(
-      tools,
-      "serializable",
-      { rows, transactions: `${anyOperation}, ${anyOperation}, w x 1 | r x or r y, ${anyWrite}` },
-      1000,
-    );
+    await checkInLockstep(tools, "snapshot", {
+      rows,
+      transactions: `${anyOperation}, ${anyOperation}, s k | ${anyWrite}`,
+      seeds: 300,
+    });
+    await checkInLockstep(tools, "serializable", {
+      rows,
+      transactions: `${anyOperation}, ${anyOperation}, w x 1 | r x or r y, ${anyWrite}`,
+      seeds: 1000,
+    });
   },
 );
 
@@ -72,7 +69,7 @@ const manyCommits = [12, 300].map((count) => `${count} times w ann -#; r ann`);
 
 /** T2 conflicts with none of T1's queries, with the first, or with the last. */
 const manyQueries = ["r k#/a", "s k#/"].flatMap((query) =>
-  ["w bob 2", "r ann, w k1/a 2", "r ann, w k100/a 2"].map((other) => `100 times ${query}, w ann 1 | ${other}`),
+  ["w bob 2", "r ann, w k1/a 2", "r ann, w k100/a 2"].map((t2) => `100 times ${query}, w ann 1 | ${t2}`),
 );
 
 requirement(
@@ -102,21 +99,25 @@ const prefixes = ["", "k", "k1", "room/", "room/1", "x/", "1"];
 
 /** Clients with many small transactions. T1 runs one long transaction, and waits `pauseMs` between its operations. */
 function busyStore(rng: Rng, kind: Kind, pauseMs: number) {
-  const used = keys.filter((_, index) => index < 2 || rng.below(3) > 0);
-  let written = 0;
+  const usedKeys = keys.filter((_, index) => index < 2 || rng.below(3) > 0);
+
+  let nextValue = 0;
   // The snapshot store also gets repeated values. Serializability is checked by value, so there every value is unique.
-  const value = () => (kind === "snapshot" ? rng.below(4) - 1 : written++);
-  const read = () => `r ${rng.oneOf(used)}`;
-  const write = () => `w ${rng.oneOf(used)} ${value()}`;
+  const value = () => (kind === "snapshot" ? rng.below(4) - 1 : nextValue++);
+  const read = () => `r ${rng.oneOf(usedKeys)}`;
+  const write = () => `w ${rng.oneOf(usedKeys)} ${value()}`;
   const scan = () => `s ${rng.oneOf(prefixes)}`.trim();
-  const transaction = (most: number) => {
-    const operations = rng.list(1 + rng.below(most), () => rng.oneOf([read, read, scan, write, write])());
+  const transaction = (maxOperations: number) => {
+    const operations = rng.list(1 + rng.below(maxOperations), () => rng.oneOf([read, read, scan, write, write])());
     return [...operations, ...(rng.below(8) === 0 ? ["abort"] : [])].join(", ");
   };
-  const others = rng.size(5, 34);
-  const each = rng.size(Math.ceil(30 / others));
-  const clients = [transaction(12), ...rng.list(others, () => rng.list(each, () => transaction(4)).join("; "))];
-  const rows = Object.fromEntries(used.filter(() => rng.below(2) === 0).map((key) => [key, value()]));
+
+  const otherClients = rng.size(5, 34);
+  const perClient = rng.size(Math.ceil(30 / otherClients));
+  const longTransaction = transaction(12);
+  const shortTransactions = rng.list(otherClients, () => rng.list(perClient, () => transaction(4)).join("; "));
+  const clients = [longTransaction, ...shortTransactions];
+  const rows = Object.fromEntries(usedKeys.filter(() => rng.below(2) === 0).map((key) => [key, value()]));
   return storeWithProperties(kind, { transactions: clients.join(" | "), rows, pauseMs });
 }
 

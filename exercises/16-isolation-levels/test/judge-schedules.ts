@@ -1,4 +1,4 @@
-/** Checks the answers of `schedules.ts`. It plays them on the course's model, and answers a mistake with a run. */
+/** Checks the answers in `schedules.ts` by running them on the course's model. A wrong one gets a counterexample. */
 import { type Command, type ExamineOptions, playScript } from "@workbook/grading";
 import type { Violation } from "@workbook/harness";
 import { bank, model } from "#given/cluster.ts";
@@ -39,7 +39,7 @@ function runOf({ level, steps }: Schedule) {
   return { cluster: model({ level, names, transactions: plans.join(" | ") }), script };
 }
 
-async function findViolation(
+async function buildViolation(
   { cluster, script }: ReturnType<typeof runOf>,
   name: string,
   sentence: string,
@@ -56,10 +56,11 @@ export const yourAudit: ExamineOptions = {
   questions: async () => [{ type: "audit" }],
   judge: async ([answer]) => {
     const steps = auditOf(answer);
-    if (typeof steps === "string") return findViolation(runOfAudit([]), "a schedule", steps);
+    if (typeof steps === "string") return buildViolation(runOfAudit([]), "a schedule", steps);
     if (totalOnModel(steps) !== 2 * opening) return undefined;
+
     const sentence = `the auditor finds ${2 * opening}, which is correct: it sees the transfer in both databases or in neither`;
-    return findViolation(runOfAudit(steps), "the auditor finds a wrong total", sentence);
+    return buildViolation(runOfAudit(steps), "the auditor finds a wrong total", sentence);
   },
 };
 
@@ -78,16 +79,20 @@ export function yourSchedule(anomaly: Anomaly): ExamineOptions {
     questions: async () => [{ type: "schedule", anomaly }],
     judge: async ([answer]) => {
       const schedule = scheduleOf(answer);
-      if (typeof schedule === "string") return findViolation(noRun(), "a schedule", schedule);
+      if (typeof schedule === "string") return buildViolation(noRun(), "a schedule", schedule);
+
       const { level } = schedule;
       const evidence = evidenceOf(anomaly, playOnModel(schedule));
       if (!evidence) {
         const sentence = `at ${level}, your schedule shows no ${anomaly}: ${explainMiss(anomaly, schedule)}`;
-        return findViolation(runOf(schedule), `the schedule shows a ${anomaly}`, sentence);
+        return buildViolation(runOf(schedule), `the schedule shows a ${anomaly}`, sentence);
       }
-      if (level === levels.findLast((other) => findExample(anomaly, other))) return undefined;
+
+      const strongestLevel = levels.findLast((candidate) => findExample(anomaly, candidate));
+      if (level === strongestLevel) return undefined;
+
       const sentence = `at ${level}, your schedule shows a ${anomaly}: ${evidence}. But a stronger level also permits a ${anomaly}`;
-      return findViolation(runOf(schedule), "the strongest level", sentence);
+      return buildViolation(runOf(schedule), "the strongest level", sentence);
     },
   };
 }
@@ -108,11 +113,12 @@ export const yourTable: ExamineOptions = {
     for (const level of levels) {
       const row: unknown = Object(answer)[level];
       if (!Array.isArray(row) || !row.every((name) => anomalies.includes(name)))
-        return findViolation(
+        return buildViolation(
           noRun(),
           "a table",
           `"${level}" needs a list containing any of these names: ${anomalies.join(", ")}`,
         );
+
       const anomaly = anomalies.find((name) => row.includes(name) !== (findExample(name, level) !== undefined));
       if (anomaly) return wrongCell(anomaly, level);
     }
@@ -124,11 +130,12 @@ function wrongCell(anomaly: Anomaly, level: Level): Promise<Violation> {
   const example = findExample(anomaly, level);
   if (example) {
     const sentence = `your table says that ${level} prevents a ${anomaly}, but here ${evidenceOf(anomaly, playOnModel(example))}`;
-    return findViolation(runOf(example), "the table", sentence);
+    return buildViolation(runOf(example), "the table", sentence);
   }
+
   const attempt = { ...findExample(anomaly, "read committed")!, level };
   const sentence = `your table says that ${level} permits a ${anomaly}, but ${explainMiss(anomaly, attempt)}`;
-  return findViolation(runOf(attempt), "the table", sentence);
+  return buildViolation(runOf(attempt), "the table", sentence);
 }
 
 /** Two transactions that can show each anomaly. */
@@ -150,10 +157,10 @@ function stepsOf(tx: string, text: string): Step[] {
   return text.split(", ").map((words) => ({ tx, words, operation: operationOf(words)! }));
 }
 
-function interleavings(one: readonly Step[], other: readonly Step[]): Step[][] {
-  if (one.length === 0 || other.length === 0) return [[...one, ...other]];
+function interleavings(left: readonly Step[], right: readonly Step[]): Step[][] {
+  if (left.length === 0 || right.length === 0) return [[...left, ...right]];
   return [
-    ...interleavings(one.slice(1), other).map((rest) => [one[0]!, ...rest]),
-    ...interleavings(one, other.slice(1)).map((rest) => [other[0]!, ...rest]),
+    ...interleavings(left.slice(1), right).map((rest) => [left[0]!, ...rest]),
+    ...interleavings(left, right.slice(1)).map((rest) => [right[0]!, ...rest]),
   ];
 }

@@ -47,33 +47,36 @@ export function historyMonitor(
     name: "history",
     watches: ["deliver", "send"],
     initial: () => ({ history: emptyHistory(level, rows) }),
-    observe: (seen, event) => {
-      if (event.node !== "db" || seen.breach) return seen;
-      if (event.kind === "deliver") return { ...seen, request: event.message as Request };
-      if (event.kind !== "send" || !seen.request) return seen;
+    observe: (state, event) => {
+      if (event.node !== "db" || state.breach) return state;
+      if (event.kind === "deliver") return { ...state, request: event.message as Request };
+      if (event.kind !== "send" || !state.request) return state;
+
       const answer = event.message as Answer;
-      for (const [rule, judge] of Object.entries(rules)) {
-        const failure = judge(seen.history, seen.request, answer);
-        if (failure) return { history: seen.history, breach: { rule, failure } };
+      for (const [rule, check] of Object.entries(rules)) {
+        const failure = check(state.history, state.request, answer);
+        if (failure) return { history: state.history, breach: { rule, failure } };
       }
-      return { history: recorded(seen.history, seen.request.tx, operationIn(seen.request), answer) };
+      return { history: recorded(state.history, state.request.tx, operationIn(state.request), answer) };
     },
   };
 }
 
 const readsItsSnapshot: AnswerRule = (history, request, answer) => {
   if ((request.type !== "read" && request.type !== "scan") || answer.type !== "found") return undefined;
+
   const { tx } = request;
-  const right = visibleRows(history, transactionOf(history, tx), request);
-  if (isSame(answer.rows, right)) return undefined;
-  const asked = request.type === "read" ? `read of ${request.key}` : `scan of "${request.prefix}"`;
-  const sentence = `${tx}'s ${asked} returned ${shown(answer.rows)}, but given its snapshot and its own writes it should return ${shown(right)}`;
-  return { code: classifyWrongRead(history, request, Object(answer.rows), right), sentence, subjects: [] };
+  const expected = visibleRows(history, transactionOf(history, tx), request);
+  if (isSame(answer.rows, expected)) return undefined;
+
+  const queryText = request.type === "read" ? `read of ${request.key}` : `scan of "${request.prefix}"`;
+  const sentence = `${tx}'s ${queryText} returned ${formatRows(answer.rows)}, but given its snapshot and its own writes it should return ${formatRows(expected)}`;
+  return { code: classifyWrongRead(history, request, Object(answer.rows), expected), sentence, subjects: [] };
 };
 
 /** Tells by the first wrong row whether the store has mishandled uncommitted writes, versions, or something else. */
-function classifyWrongRead(history: History, request: Request & Query, found: Rows, right: Rows): string {
-  const key = Object.keys({ ...right, ...found }).find((candidate) => found[candidate] !== right[candidate]);
+function classifyWrongRead(history: History, request: Request & Query, found: Rows, expected: Rows): string {
+  const key = Object.keys({ ...expected, ...found }).find((candidate) => found[candidate] !== expected[candidate]);
   if (key === undefined || !covers(request, key)) return "wrong-rows";
 
   const reader = transactionOf(history, request.tx);
@@ -90,7 +93,7 @@ function classifyWrongRead(history: History, request: Request & Query, found: Ro
   return writers.some(isCommitted) && !isMissingFromScan ? "wrong-version" : "wrong-rows";
 }
 
-function shown(rows: Rows): string {
+function formatRows(rows: Rows): string {
   if (rows === null || typeof rows !== "object" || Array.isArray(rows))
     return "something other than an object of keys and values";
   const entries = Object.entries(rows).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
@@ -99,12 +102,15 @@ function shown(rows: Rows): string {
 
 const firstCommitterWins: AnswerRule = (history, { type, tx }, answer) => {
   if (type !== "commit") return undefined;
-  const asker = transactionOf(history, tx);
-  const winner = history.ended.slice(asker.began).find((other) => isCommitted(other) && writtenByBoth(asker, other));
+
+  const transaction = transactionOf(history, tx);
+  const winner = history.ended
+    .slice(transaction.began)
+    .find((other) => isCommitted(other) && writtenByBoth(transaction, other));
   if (winner && answer.type === "committed")
     return {
       code: "second-committer-wins",
-      sentence: `${tx} committed, although ${winner.tx} had committed a write to ${writtenByBoth(asker, winner)} since ${tx} began`,
+      sentence: `${tx} committed, although ${winner.tx} had committed a write to ${writtenByBoth(transaction, winner)} since ${tx} began`,
       subjects: [],
     };
   if (!winner && answer.type === "refused")
@@ -116,19 +122,29 @@ const firstCommitterWins: AnswerRule = (history, { type, tx }, answer) => {
   return undefined;
 };
 
-/** The second reason is for stores that note conflicts in two flags, and so cannot take one back [CRF08]. */
+/**
+ * A store may reject a transaction that conflicts with a concurrent one that is open or has committed. It may also
+ * reject a pivot, which has read-write conflicts in both directions, even if the other transactions didn't commit:
+ * a store that records conflicts in two flags can't take one back [CRF08].
+ */
 const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
   if (answer.type !== "refused") return undefined;
-  const asker = transactionOf(history, tx);
-  const concurrent = [...history.ended.slice(asker.began), ...history.open].filter((other) => other !== asker);
+
+  const transaction = transactionOf(history, tx);
+  const concurrent = [...history.ended.slice(transaction.began), ...history.open].filter(
+    (other) => other !== transaction,
+  );
   const conflicts = (other: Transaction) =>
-    writtenByBoth(asker, other) ?? readAndWritten(asker, other) ?? readAndWritten(other, asker);
-  const rivals = concurrent.filter(conflicts);
-  if (rivals.some((other) => other.end === undefined || isCommitted(other))) return undefined;
+    writtenByBoth(transaction, other) ?? readAndWritten(transaction, other) ?? readAndWritten(other, transaction);
+  const conflicting = concurrent.filter(conflicts);
+  if (conflicting.some((other) => other.end === undefined || isCommitted(other))) return undefined;
+
   const isPivot =
-    rivals.some((other) => readAndWritten(asker, other)) && rivals.some((other) => readAndWritten(other, asker));
+    conflicting.some((other) => readAndWritten(transaction, other)) &&
+    conflicting.some((other) => readAndWritten(other, transaction));
   if (isPivot) return undefined;
-  if (rivals.length === 0)
+
+  if (conflicting.length === 0)
     return {
       code: "needless-abort",
       sentence: `${tx} was rejected, although it conflicts with no concurrent transaction`,
@@ -136,7 +152,7 @@ const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
     };
   return {
     code: "needless-abort",
-    sentence: `${tx} was rejected, although it conflicts only with ${rivals.map((other) => other.tx).join(" and ")}, which did not commit`,
+    sentence: `${tx} was rejected, although it conflicts only with ${conflicting.map((other) => other.tx).join(" and ")}, which did not commit`,
     subjects: [],
   };
 };
@@ -145,27 +161,29 @@ const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
  * The most serious cycle among the committed transactions. A scan reads every key with its prefix, including those that
  * it didn't find. [Adya99]
  */
-function findCycle(history: History, counts: (look: Look) => boolean = () => true): string | undefined {
+function findCycle(history: History, isIncluded: (look: Look) => boolean = () => true): string | undefined {
   const committed = history.ended.filter(isCommitted);
   const versionOf = (writer: Transaction, key: string) => `${writer.tx}'s ${writer.writes[key]}`;
   const versions: Record<string, string[]> = {};
-  const transactions = committed.map((one) => {
-    const reads = one.looks.filter(counts).flatMap((look) =>
+
+  const transactions = committed.map((transaction) => {
+    const reads = transaction.looks.filter(isIncluded).flatMap((look) =>
       keysOf(history, look).map((key): Access => {
         const writer = history.ended[sourceOf(history, look, key)];
         return { kind: "read", key, value: writer ? versionOf(writer, key) : null };
       }),
     );
-    const writes = Object.keys(one.writes).map((key): Access => {
-      versions[key] = [...(versions[key] ?? []), versionOf(one, key)];
-      return { kind: "write", key, value: versionOf(one, key) };
+    const writes = Object.keys(transaction.writes).map((key): Access => {
+      versions[key] = [...(versions[key] ?? []), versionOf(transaction, key)];
+      return { kind: "write", key, value: versionOf(transaction, key) };
     });
-    return { id: one.tx, outcome: "committed", operations: [...reads, ...writes] } as const;
+    return { id: transaction.tx, outcome: "committed", operations: [...reads, ...writes] } as const;
   });
+
   return checkIsolation({ transactions, versions }).anomalies.find(({ cycle }) => cycle)?.sentence;
 }
 
-/** Tells a cycle that reads of single keys are enough for from one that needs a scan. */
+/** Reports a cycle as a stale read if single-key reads are enough to form one, and as a stale scan otherwise. */
 function diagnoseCycle(history: History): Diagnosis | undefined {
   const sentence = findCycle(history);
   if (!sentence) return undefined;
@@ -182,7 +200,7 @@ const rulesOf: Readonly<Record<Kind, Record<string, AnswerRule>>> = {
   serializable: { "snapshot reads": readsItsSnapshot, "no needless refusal": refusesForAReason },
 };
 
-/** The cluster of one of your stores, with all that this store promises. */
+/** The cluster for one of your stores, and the properties that this store must satisfy. */
 export function storeWithProperties(kind: Kind, workload: Workload) {
   const monitor = historyMonitor("repeatable read", workload.rows ?? firstRows, rulesOf[kind]);
   const invariants: Always[] = Object.keys(rulesOf[kind]).map((rule) =>
@@ -190,6 +208,7 @@ export function storeWithProperties(kind: Kind, workload: Workload) {
   );
   if (kind === "serializable")
     invariants.push(always("serializability", monitor, ({ history }) => diagnoseCycle(history)));
+
   const count = transactionsIn(workload.transactions).flat().length;
   return {
     cluster: (kind === "snapshot" ? snapshotStore : serializableStore)(workload),
@@ -198,7 +217,7 @@ export function storeWithProperties(kind: Kind, workload: Workload) {
   };
 }
 
-/** Searches every schedule of each workload. `given/cluster.ts` explains the words of a workload. */
+/** Checks every schedule of each workload. `Workload` in `given/cluster.ts` explains the syntax. */
 export async function checkStore(
   { explore }: RequirementTools,
   kind: Kind,
