@@ -6,6 +6,7 @@ import { Database } from "./database.ts";
 import type { Ack, Applied, Publish, Row } from "./messages.ts";
 import { historyOf, type Shop, scriptOf } from "./scripts.ts";
 
+/** A cluster of the database, your relay and this consumer. */
 function withRelay(shop: Shop, name: Naming, consumer: NodeFactory) {
   const script = scriptOf(shop, name);
   const database: NodeFactory = (ctx) => new Database(ctx, script);
@@ -42,8 +43,8 @@ class StuckConsumer implements Node<Publish> {
   onPublish(from: NodeId, { id, key, event }: Publish): void {
     if (key === this.stuckKey) return;
 
-    const isKnown = this.ctx.log.records.some((record) => record.id === id);
-    if (!isKnown) this.ctx.log.force({ type: "applied", id, key, event });
+    const isDuplicate = this.ctx.log.records.some((record) => record.id === id);
+    if (!isDuplicate) this.ctx.log.force({ type: "applied", id, key, event });
     this.ctx.send(from, { type: "ack", id });
   }
 }
@@ -57,6 +58,7 @@ export const dayMs = 86_400_000;
 class RepeatingRelay implements Node<Ack> {
   readonly ctx: Context<Publish>;
   readonly rows: readonly Row[];
+  /** The number of rows acknowledged so far, which is also the index of the row to publish. */
   acks = 0;
 
   constructor(ctx: Context<Publish>, rows: readonly Row[]) {

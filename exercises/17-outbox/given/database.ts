@@ -22,10 +22,13 @@ const commitLength = 100;
 export class Database implements Node<Statement> {
   readonly ctx: Context;
   readonly script: Script;
+  /** The number of the script's bursts that have run. */
   bursts = 0;
+  /** The log sequence number (LSN) at which the latest commit record ends. */
   lsn = 0;
-  /** The committed rows, by id. */
+  /** The committed rows, sorted by id. */
   table: readonly Row[] = [];
+  /** The commits that the replication slot hasn't been advanced past, in commit order. */
   slot: readonly Commit[] = [];
 
   constructor(ctx: Context, script: Script) {
@@ -37,6 +40,7 @@ export class Database implements Node<Statement> {
     this.onTimer();
   }
 
+  /** Runs the next burst of the script. */
   onTimer(): void {
     const burst = this.script[this.bursts] ?? [];
     this.bursts++;

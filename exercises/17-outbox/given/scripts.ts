@@ -13,7 +13,10 @@ export type Action =
 /** Actions grouped into bursts. Any amount of time can pass between bursts. */
 export type Script = readonly (readonly Action[])[];
 
-/** Each string is a burst. `T1 2 paid` means that transaction T1 inserts the event `paid` for order 2. */
+/**
+ * Each string is a burst, whose actions are separated by commas. `T1 2 paid` means that transaction T1 inserts the
+ * event `paid` for order 2. `T1 commit` and `T1 rollback` end the transaction.
+ */
 const scenarios = {
   one: ["T1 1 placed, T1 commit"],
   late: ["T1 1 placed, T2 2 placed, T2 commit", "T1 commit"],
@@ -23,7 +26,7 @@ const scenarios = {
   "late-pair": ["T1 1 placed, T2 2 placed, T2 commit", "T1 commit, T3 1 paid, T3 commit"],
   "two-orders": ["T1 1 placed, T1 2 placed, T1 commit", "T2 1 paid, T2 2 paid, T2 2 shipped, T2 commit"],
   "similar-keys": ["T1 11 placed, T1 1 placed, T1 commit", "T2 11 paid, T2 commit"],
-  "twenty-orders": [`${Array.from({ length: 20 }, (_, at) => `T1 ${at + 1} placed, `).join("")}T1 commit`],
+  "twenty-orders": [`${Array.from({ length: 20 }, (_, index) => `T1 ${index + 1} placed, `).join("")}T1 commit`],
   backlog: [`${"T1 1 changed, ".repeat(1_100)}T1 commit`, "T2 2 placed, T2 commit"],
 };
 
@@ -45,15 +48,16 @@ export function scriptOf(shop: Shop, name: Naming = (prefix, nth) => `${prefix}$
 
   let inserts = 0;
   const parseAction = (text: string): Action => {
-    const [by = "", what, event = ""] = text.split(" ");
-    if (what === "commit" || what === "rollback") return { type: what, by };
+    const [by = "", orderOrOutcome, event = ""] = text.split(" ");
+    if (orderOrOutcome === "commit" || orderOrOutcome === "rollback") return { type: orderOrOutcome, by };
 
     const id = firstId + idStep * inserts;
     inserts++;
-    return { type: "insert", by, id, key: name("order-", Number(what)), event };
+    return { type: "insert", by, id, key: name("order-", Number(orderOrOutcome)), event };
   };
 
-  const bursts = "scenario" in shop ? scenarios[shop.scenario] : generate(shop.transactions, shop.orders, shop.seed);
+  const bursts =
+    "scenario" in shop ? scenarios[shop.scenario] : generateBursts(shop.transactions, shop.orders, shop.seed);
   return bursts.map((burst) => burst.split(", ").map(parseAction));
 }
 
@@ -84,33 +88,36 @@ export function historyOf(rows: number): Row[] {
 /**
  * Generates transactions that overlap and end in any sequence. Each has one or two rows, and one in five rolls back.
  */
-function generate(transactions: number, orders: number, seed: number): string[] {
+function generateBursts(transactions: number, orders: number, seed: number): string[] {
   // A Lehmer random number generator (MINSTD).
   let state = seed + 1;
-  const below = (limit: number) => {
+  const pickBelow = (limit: number) => {
     state = (state * 48_271) % 2_147_483_647;
     return state % limit;
   };
 
   const bursts: string[] = [];
+  // For each locked order, the open transaction that holds its lock.
   const lockedBy = new Map<number, string>();
   const end = (by: string) => {
-    bursts.push(`${by} ${below(5) === 0 ? "rollback" : "commit"}`);
+    bursts.push(`${by} ${pickBelow(5) === 0 ? "rollback" : "commit"}`);
     for (const [order, holder] of lockedBy) if (holder === by) lockedBy.delete(order);
   };
-  const endAny = () => end([...lockedBy.values()][below(lockedBy.size)]!);
+  const endAny = () => end([...lockedBy.values()][pickBelow(lockedBy.size)]!);
 
   for (let nth = 1; nth <= transactions; nth++) {
-    for (let rows = below(4) === 0 ? 2 : 1; rows > 0; rows--) {
-      const order = 1 + below(orders);
+    const transaction = `T${nth}`;
+    const rowCount = pickBelow(4) === 0 ? 2 : 1;
+    for (let rowsLeft = rowCount; rowsLeft > 0; rowsLeft--) {
+      const order = 1 + pickBelow(orders);
       const holder = lockedBy.get(order);
-      const isBlocked = holder !== undefined && holder !== `T${nth}`;
+      const isBlocked = holder !== undefined && holder !== transaction;
       if (isBlocked) end(holder);
 
-      lockedBy.set(order, `T${nth}`);
-      bursts.push(`T${nth} ${order} ${below(2) === 0 ? "changed" : "paid"}`);
+      lockedBy.set(order, transaction);
+      bursts.push(`${transaction} ${order} ${pickBelow(2) === 0 ? "changed" : "paid"}`);
     }
-    if (below(2) === 0) endAny();
+    if (pickBelow(2) === 0) endAny();
   }
 
   while (lockedBy.size > 0) endAny();

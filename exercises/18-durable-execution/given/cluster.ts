@@ -18,8 +18,8 @@ export type Shop = {
 const service: NodeFactory = (ctx) => new Service(ctx);
 
 /** A shop whose workers are `worker1`, `worker2`, and so on. */
-export const shop = defineCluster("shop", ({ releases: each, starts = 1, items, orders = 1 }: Shop, name) => {
-  const releases = each.flatMap((release) => Array.from({ length: starts }, () => release));
+export const shop = defineCluster("shop", ({ releases: sequence, starts = 1, items, orders = 1 }: Shop, name) => {
+  const releases = sequence.flatMap((release) => Array.from({ length: starts }, () => release));
   const workers = Array.from({ length: orders }, (_, index): [string, NodeFactory] => {
     const order = name("order-", index + 1);
     return [name("worker", index + 1), (ctx) => new Worker(ctx, { order, items, releases })];

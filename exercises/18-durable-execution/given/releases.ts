@@ -19,6 +19,7 @@ async function chargeAndShip(flow: Flow): Promise<Answer> {
 
 /** The releases by name. All the others are variations on `first`. */
 export const releases: Readonly<Record<ReleaseName, Release>> = {
+  /** Reserves the items one by one, charges a price of 42, and ships. */
   async first(flow, items) {
     await reserve(flow, items);
     return await chargeAndShip(flow);
@@ -45,6 +46,7 @@ export const releases: Readonly<Record<ReleaseName, Release>> = {
     }
   },
 
+  /** Reserves all items concurrently, and then charges. */
   async "at-once"(flow, items) {
     await Promise.all(items.map((item) => flow.step("reserve", item)));
     return await flow.step("charge", 42);
@@ -62,11 +64,13 @@ export const releases: Readonly<Record<ReleaseName, Release>> = {
     return await flow.step("charge", 42);
   },
 
+  /** Adds a step after the last one of `first`. */
   async survey(flow, items) {
     await releases.first(flow, items);
     return await flow.step("mail", "survey");
   },
 
+  /** Like `fraud-check`, but guards the new step with `patched`. */
   async "patched-check"(flow, items) {
     await reserve(flow, items);
     if (flow.patched("fraud") && (await flow.step("check-fraud", 42))) return await cancel(flow, items);
@@ -123,9 +127,15 @@ export type ReleaseName =
   | "pay-later";
 
 /**
- * A release written as one line, such as `[reserve:book+check-fraud:42 gift?mail:card charge:42]`. Its terms run from
- * left to right. Steps joined by `+` start concurrently, and steps prefixed with `gift?` run only if `patched("gift")`
- * is true.
+ * A release written as one line, such as `[reserve:book+check-fraud:42 gift?mail:card charge:42]`. Its terms are
+ * separated by spaces, and run from left to right.
+ *
+ * | term | what the workflow does |
+ * | --- | --- |
+ * | `charge:42` | runs the step `charge` with the input 42 |
+ * | `reserve:book+charge:42` | starts both steps concurrently, and waits for both |
+ * | `gift?mail:card` | runs the steps after the `?` only if `patched("gift")` is true |
+ * | `gift?` | only calls `patched("gift")` |
  */
 export type Written = `[${string}]`;
 
@@ -136,6 +146,7 @@ export function codeOf(release: ReleaseName | Written): Release {
   return async (flow) => {
     let answers: readonly Answer[] = [];
     for (const term of release.slice(1, -1).split(" ")) {
+      // The prefix `change?` is optional, so the parts are taken from the right.
       const [steps = "", change] = term.split("?").reverse();
       if (change !== undefined && !flow.patched(change)) continue;
 

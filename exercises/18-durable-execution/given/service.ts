@@ -39,8 +39,8 @@ export class Service implements SingleHandlerNode<Request> {
 
   onMessage(_from: NodeId, { type, key }: Request): { type: "done"; answer: Answer } {
     const { records } = this.ctx.log;
-    const known = records.find((done) => done.key === key);
-    if (known) return { type: "done", answer: known.answer };
+    const previous = records.find((done) => done.key === key);
+    if (previous) return { type: "done", answer: previous.answer };
 
     const nth = records.filter((done) => done.type === type).length + 1;
     const answer = steps[type].answer(nth);

@@ -39,6 +39,7 @@ export class Worker {
 
   async onStart(): Promise<void> {
     const { ctx, job } = this;
+    // Each start logs a deployment, so that the next start runs the next release, until the last one is reached.
     const deployed = ctx.log.records.filter(isDeployment).length;
     const release = job.releases[deployed]!;
     if (deployed < job.releases.length - 1) ctx.log.force({ type: "deployed", release });
@@ -61,6 +62,7 @@ function isDeployment(record: unknown): boolean {
 class ShownFlow implements Flow {
   readonly ctx: Context<Request>;
   readonly flow: Flow;
+  /** The number of steps that the workflow has requested in this run. */
   asked = 0;
 
   constructor(ctx: Context<Request>, flow: Flow) {
@@ -91,6 +93,7 @@ class ShownFlow implements Flow {
   }
 }
 
+/** The `Host` that your execution gets: the order's history, and calls to the services. */
 class OrderHost<R> implements Host<R> {
   readonly #ctx: Context<Request>;
   readonly order: string;

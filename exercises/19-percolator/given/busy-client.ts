@@ -8,8 +8,9 @@ export interface Load {
   /** The client's number, which makes its values unique. */
   readonly number: number;
   readonly keys: readonly string[];
-  /** The number of its transactions, and the most keys that one of them uses. */
+  /** The number of transactions that it runs. */
   readonly each: number;
+  /** The maximum number of keys in one transaction. */
   readonly width: number;
 }
 
@@ -23,6 +24,7 @@ export class BusyClient extends Client {
   }
 
   override async onStart(): Promise<void> {
+    // The log's only record is the number of transactions begun, which is where a restarted client resumes.
     for (let nth = this.ctx.log.records[0] ?? 0; nth < this.load.each; nth++) {
       this.ctx.log.compact([nth + 1]);
       await this.run(this.pickSteps(nth));
@@ -35,12 +37,13 @@ export class BusyClient extends Client {
   /** Most writes follow a read of the same key, which tells the checker the order of the versions. */
   private pickSteps(nth: number): Step[] {
     const { number, keys, each, width } = this.load;
-    const pick = (limit: number) => Math.floor(limit * this.ctx.random());
+    const pickBelow = (limit: number) => Math.floor(limit * this.ctx.random());
     const value = (number - 1) * each + nth;
 
     const unused = [...keys];
-    const chosen = Array.from({ length: 1 + pick(width) }, () => unused.splice(pick(unused.length), 1)).flat();
-    const isReadOnly = pick(4) === 0;
+    const keyCount = 1 + pickBelow(width);
+    const chosen = Array.from({ length: keyCount }, () => unused.splice(pickBelow(unused.length), 1)).flat();
+    const isReadOnly = pickBelow(4) === 0;
 
     return chosen.flatMap((key): Step[] => {
       const read = { kind: "read", key } as const;
@@ -48,7 +51,7 @@ export class BusyClient extends Client {
       if (isReadOnly) return [{ kind: "pause" }, read];
 
       const patterns = [[read], [write], [read, write], [read, write], [read, write, read]];
-      return patterns[pick(patterns.length)]!;
+      return patterns[pickBelow(patterns.length)]!;
     });
   }
 }

@@ -90,6 +90,7 @@ export class Client {
   }
 }
 
+/** The part of the context that a transaction may use. */
 function restrict({ id, call, send, sleep, now, random }: Context<Message, number>): ClientContext<Message> {
   return { id, call, send, sleep, now, random };
 }

@@ -27,9 +27,10 @@ function createServers(shards: ShardMap): Record<NodeId, NodeFactory> {
   return { ...Object.fromEntries(nodes), oracle: () => new Oracle() };
 }
 
+/** Returns a function that opens one of your transactions on these shards. */
 function connect(shards: ShardMap): OpenTransaction {
   const shardOf = (key: string): NodeId => {
-    const shard = Object.keys(shards).find((id) => shards[id]!.includes(key));
+    const shard = Object.keys(shards).find((id) => shards[id]?.includes(key));
     if (shard === undefined) throw new Error(`no shard holds the key ${JSON.stringify(key)}; pass a key to shardOf`);
     return shard;
   };
@@ -55,7 +56,7 @@ export const hotKey = defineCluster("hot-key", ({ T1 }: { readonly T1: string })
   const shards = { A: ["ann"] };
   const plans = parsePlans(T1).map((plan) => ({ ...plan, attempts: Number.MAX_SAFE_INTEGER }));
   const nodes: Record<NodeId, NodeFactory> = {
-    T1: (ctx) => new Client(ctx, (own) => connect(shards)(yieldToWriters(own)), plans),
+    T1: (ctx) => new Client(ctx, (restricted) => connect(shards)(yieldToWriters(restricted)), plans),
     writers: (ctx) => new DyingWriters(ctx, connect(shards)),
     ...createServers(shards),
     oracle: () => new Oracle(lastOldTimestamp),
@@ -68,7 +69,7 @@ export type BusyStore = {
   readonly clients: number;
   /** The number of transactions per client. */
   readonly each: number;
-  /** The most keys that one transaction uses. */
+  /** The maximum number of keys in one transaction. */
   readonly width: number;
   readonly shards: number;
   readonly keys: number;
@@ -83,9 +84,11 @@ export type BusyStore = {
  */
 export const busyStore = defineCluster("busy-store", (size: BusyStore) => {
   const { each, width, lastAtMs } = size;
-  const keys = Array.from({ length: size.keys }, (_, at) => (size.lookalikes ? lookalike("k", at) : `k${at + 1}`));
+  const nameKey = (index: number) => (size.lookalikes ? lookalike("k", index) : `k${index + 1}`);
+  const keys = Array.from({ length: size.keys }, (_, index) => nameKey(index));
+  const keysOfShard = (shard: number) => keys.filter((_, index) => index % size.shards === shard);
   const shards = Object.fromEntries(
-    Array.from({ length: size.shards }, (_, nth) => [`s${nth + 1}`, keys.filter((_, at) => at % size.shards === nth)]),
+    Array.from({ length: size.shards }, (_, shard) => [`s${shard + 1}`, keysOfShard(shard)]),
   );
 
   const clients = Array.from({ length: size.clients }, (_, index): [NodeId, NodeFactory] => [

@@ -15,6 +15,7 @@ type Call = ClientContext<Message>["call"];
 export class DyingWriters {
   readonly ctx: Context<Message>;
   readonly open: OpenTransaction;
+  /** The number of writers so far, which is also the latest one's start timestamp. */
   writers = 0;
 
   constructor(ctx: Context<Message>, open: OpenTransaction) {
@@ -22,6 +23,7 @@ export class DyingWriters {
     this.open = open;
   }
 
+  /** Runs writers until one dies while it holds the lock, or `maxWritersPerLock` have tried. */
   async onRelock(): Promise<Message> {
     for (let tried = 0; tried < maxWritersPerLock; tried++) {
       const hasDied = await new Promise<boolean>((resolve) => void this.runWriter(resolve));
@@ -30,6 +32,7 @@ export class DyingWriters {
     return { type: "relocked" };
   }
 
+  /** Reports its end through a callback, because the `commit` of a writer that dies never returns. */
   private async runWriter(onEnd: (hasDied: boolean) => void): Promise<void> {
     this.writers += 1;
     const transaction = this.open(createMortalContext(this.ctx, this.writers, () => onEnd(true)));
@@ -43,7 +46,8 @@ export class DyingWriters {
 }
 
 /**
- * The first request to the oracle gets `startTs`. The second is for the commit timestamp, and the client dies there.
+ * A context whose client dies between its prewrite and its commit. Its first request to the oracle gets `startTs`. The
+ * second is for the commit timestamp: from then on, it sends nothing, and its calls and sleeps never return.
  */
 function createMortalContext(ctx: Context<Message>, startTs: Timestamp, onDeath: () => void): ClientContext<Message> {
   let timestamps = 0;
@@ -53,10 +57,12 @@ function createMortalContext(ctx: Context<Message>, startTs: Timestamp, onDeath:
   const call = async (...args: Parameters<Call>) => {
     const [to] = args;
     if (to === "oracle") timestamps += 1;
-    if (!isDead()) return to === "oracle" ? { ok: true, reply: { type: "time", ts: startTs } } : ctx.call(...args);
+    if (isDead()) {
+      onDeath();
+      return hang();
+    }
 
-    onDeath();
-    return hang();
+    return to === "oracle" ? { ok: true, reply: { type: "time", ts: startTs } } : ctx.call(...args);
   };
 
   const send = (to: NodeId, message: Message) => {
@@ -66,7 +72,7 @@ function createMortalContext(ctx: Context<Message>, startTs: Timestamp, onDeath:
   return { id: ctx.id, now: ctx.now, random: ctx.random, call: call as Call, send, sleep };
 }
 
-/** Lets the next writer get ahead of each of a client's requests to a shard. */
+/** Wraps a client's context, so that a new writer locks the key before each of the client's requests to a shard. */
 export function yieldToWriters(ctx: ClientContext<Message>): ClientContext<Message> {
   const call = async (...args: Parameters<Call>) => {
     const [to] = args;

@@ -28,11 +28,11 @@ export interface Plan {
 /** Parses a client's transactions, which are separated by semicolons: `r x, w x 1, retry; pause, r x, r y`. */
 export function parsePlans(text: string): Plan[] {
   return text.split("; ").map((transaction) => {
-    const words = transaction.split(", ");
-    const startsLate = words[0] === "pause";
-    const retries = words.at(-1) === "retry";
-    const steps = words.slice(startsLate ? 1 : 0, retries ? -1 : undefined).map(parseStep);
-    return { startsLate, steps, attempts: retries ? 5 : 1 };
+    const parts = transaction.split(", ");
+    const startsLate = parts[0] === "pause";
+    const hasRetry = parts.at(-1) === "retry";
+    const steps = parts.slice(startsLate ? 1 : 0, hasRetry ? -1 : undefined).map(parseStep);
+    return { startsLate, steps, attempts: hasRetry ? 5 : 1 };
   });
 }
 

@@ -25,7 +25,8 @@ export type Workload = {
 /** The jobs are named a to z, and then a2 to z2, and so on. */
 function nameJob(index: number): string {
   const round = 1 + Math.floor(index / 26);
-  return `${"abcdefghijklmnopqrstuvwxyz"[index % 26]}${round > 1 ? round : ""}`;
+  const letter = "abcdefghijklmnopqrstuvwxyz".charAt(index % 26);
+  return round > 1 ? `${letter}${round}` : letter;
 }
 
 /** Each worker's name, with the names of its jobs. */
@@ -39,7 +40,8 @@ export const workers = defineCluster("workers", (workload: Workload) => {
   const { workMs = 0, lastAtMs = 0, zombie, readsEveryMs } = workload;
 
   const clients = assignJobs(workload).map(([id, jobs], index, all): [NodeId, NodeFactory] => {
-    const plan = { jobs, workMs, startMs: index === all.length - 1 ? lastAtMs : 0 };
+    const isLast = index === all.length - 1;
+    const plan = { jobs, workMs, startMs: isLast ? lastAtMs : 0 };
     return [id, (ctx) => new Runner(ctx, (restricted) => new Worker(restricted), plan)];
   });
   if (zombie) clients.unshift(["zombie", (ctx) => new Zombie(ctx, zombie)]);

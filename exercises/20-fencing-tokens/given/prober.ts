@@ -14,6 +14,7 @@ const waitsMs = [0, 0, leaseMs / 3, (2 * leaseMs) / 3, leaseMs - 250, leaseMs + 
 /** Its requests are what slow, restarted or duplicated workers could send: it uses only tokens that it was granted. */
 export class Prober {
   readonly ctx: Context<ToLeases>;
+  /** The tokens that it has been granted, oldest first. */
   readonly tokens: Token[] = [];
 
   constructor(ctx: Context<ToLeases>) {
@@ -34,7 +35,9 @@ export class Prober {
     const latest = this.tokens.at(-1);
     const type = this.pick(["acquire", "acquire", "renew", "renew", "release"] as const);
     if (type === "acquire" || latest === undefined) return { type: "acquire" };
-    return { type, token: this.pick([latest, this.tokens.at(-2) ?? latest]) };
+
+    const previous = this.tokens.at(-2) ?? latest;
+    return { type, token: this.pick([latest, previous]) };
   }
 
   private pick<T>(options: readonly T[]): T {

@@ -2,7 +2,7 @@
 import type { Context } from "@workbook/harness";
 import type { ToLeases, ToStorage } from "./messages.ts";
 
-/** It follows the rules, and never stops. */
+/** Acquires the lease, reads the list and releases the lease, as a correct client would, in an endless loop. */
 export class Reader {
   readonly ctx: Context<ToLeases | ToStorage>;
   readonly intervalMs: number;

@@ -14,31 +14,37 @@ type Replicas = Membership["replicas"];
 /** The keys of the participant groups in a busy store start with these letters. */
 const keyLetters = ["a", "b", "d", "e"];
 
-const anyTime: Elections = { afterRecords: 0, termMs: 2_000, notices: 1 };
+/** Elections that don't wait for any record, and are each announced once. */
+const defaultElections: Elections = { afterRecords: 0, termMs: 2_000, notices: 1 };
 
 function nameReplicas(group: Group, count: number): NodeId[] {
   return Array.from({ length: count }, (_, index) => `${group}${index + 1}`);
 }
 
+/** A group's replicas, which run your code, and its log. */
 function createGroup(group: Group, replicas: Replicas, elections: Elections): Record<NodeId, NodeFactory> {
   const log = `log${group}`;
-  const members = replicas[group]!.map((id, index): [NodeId, NodeFactory] => {
+  const memberIds = replicas[group];
+  if (!memberIds) throw new Error(`the cluster has no group ${group}`);
+
+  const members = memberIds.map((id, index): [NodeId, NodeFactory] => {
     const membership = { log, isFirstLeader: index === 0, replicas };
     const replica: NodeFactory = (ctx) =>
       group === coordinatorGroup ? new Coordinator(ctx, membership) : new Participant(ctx, membership);
     return [id, replica];
   });
 
-  return { ...Object.fromEntries(members), [log]: (ctx) => new ReplicatedLog(ctx, replicas[group]!, elections) };
+  return { ...Object.fromEntries(members), [log]: (ctx) => new ReplicatedLog(ctx, memberIds, elections) };
 }
 
+/** A client for each script, and the groups that these replicas belong to. */
 function createStore(
   scripts: Readonly<Record<NodeId, string>>,
-  ids: readonly NodeId[],
+  replicaIds: readonly NodeId[],
   electionsOf: (nth: number) => Elections,
 ): Record<NodeId, NodeFactory> {
   const replicas: Record<Group, NodeId[]> = {};
-  for (const id of ids) {
+  for (const id of replicaIds) {
     const group = id.charAt(0);
     replicas[group] = [...(replicas[group] ?? []), id];
   }
@@ -57,7 +63,7 @@ export type ParticipantAlone = { readonly script: string; readonly replicas: num
 export const participantAlone = defineCluster("participant", ({ script, replicas, after = 0 }: ParticipantAlone) => {
   const groups = { [coordinatorGroup]: ["coordinator"], A: nameReplicas("A", replicas) };
   const coordinator: NodeFactory = (ctx) => new ScriptedCoordinator(ctx, groups, script);
-  const nodes = { coordinator, ...createGroup("A", groups, { ...anyTime, afterRecords: after }) };
+  const nodes = { coordinator, ...createGroup("A", groups, { ...defaultElections, afterRecords: after }) };
   return { nodes, inFlightCap: 60, answersAtOnce: true };
 });
 
@@ -66,7 +72,7 @@ export type Store = { readonly script: string; readonly replicas: string };
 
 /** Your coordinator and your participants, with one client. */
 export const store = defineCluster("store", ({ script, replicas }: Store) => ({
-  nodes: createStore({ client: script }, replicas.split(" "), () => anyTime),
+  nodes: createStore({ client: script }, replicas.split(" "), () => defaultElections),
   inFlightCap: 60,
   answersAtOnce: true,
 }));
@@ -81,6 +87,7 @@ export type Workload = {
   readonly calmAtMs: number;
 };
 
+/** The interval at which a log repeats `elected` to its last leader. */
 const noticeMs = 400;
 
 /** The cluster for a generated workload. */
@@ -93,9 +100,12 @@ export const workload = defineCluster("workload", ({ scripts, elections, calmAtM
     const Scripted = id === "coordinator" ? ScriptedCoordinator : Client;
     nodes[id] = (ctx) => new Scripted(ctx, replicas, script);
   }
+
   for (const [group, times] of Object.entries(elections)) {
     const firstTermsMs = times.map((atMs, index) => atMs - (times[index - 1] ?? 0));
-    const notices = 2 + Math.ceil(Math.max(0, calmAtMs - (times.at(-1) ?? 0)) / noticeMs);
+    const lastElectionMs = times.at(-1) ?? 0;
+    const remainingFaultsMs = Math.max(0, calmAtMs - lastElectionMs);
+    const notices = 2 + Math.ceil(remainingFaultsMs / noticeMs);
     Object.assign(nodes, createGroup(group, replicas, { afterRecords: 0, firstTermsMs, termMs: noticeMs, notices }));
   }
 
@@ -107,13 +117,15 @@ export type BusyStore = {
   readonly clients: number;
   /** The number of transactions per client. */
   readonly each: number;
-  /** The number of participant groups, up to four, and the keys in each. */
+  /** The number of participant groups, up to four. */
   readonly groups: number;
+  /** The number of keys in each group. */
   readonly keys: number;
   /** The number of different values. By default, each transaction writes its own. */
   readonly values?: number;
-  /** The number of replicas per group, and about how long each leads. */
+  /** The number of replicas per group. */
   readonly replicas: number;
+  /** Roughly how long each replica leads. */
   readonly termMs: number;
   /** When the faults have stopped, and the client `last` starts to read. */
   readonly calmAtMs: number;
@@ -126,11 +138,13 @@ function writeScript(client: number, { each, groups, keys, values = Infinity }: 
 
   for (let nth = 0; nth < each; nth++) {
     const number = client * each + nth + 1;
+    // Every transaction writes to the first group. Each other group takes part in two out of three.
     const letters = keyLetters.slice(0, groups).filter((_, index) => index === 0 || (number + index) % 3 > 0);
     const written = letters.map((letter, index) => `${letter}${(number + index * client) % keys}`);
     const value = (number - 1) % values;
     const writes = written.map((key) => `${key}=${value}`).join(" ");
-    phases.push(`${number % 4 === 0 ? "abandon" : "begin"} T${number} ${writes}`);
+    const action = number % 4 === 0 ? "abandon" : "begin";
+    phases.push(`${action} T${number} ${writes}`);
 
     const unread = written.filter((key) => !keysRead.has(key));
     for (const key of unread) phases.push(`get ${key}`);
@@ -161,6 +175,8 @@ export const busyStore = defineCluster("busy-store", (size: BusyStore) => {
     .flatMap((letter) => Array.from({ length: size.keys }, (_, index) => `get ${letter}${index}`));
   scripts["last"] = `pause ${size.calmAtMs}; ${reads.join("; ")}`;
 
+  // The last election is announced until after the faults stop. Each group has its own term length, which staggers the
+  // elections.
   const notices = 2 + Math.ceil(size.calmAtMs / size.termMs);
   const electionsOf = (nth: number) => ({ afterRecords: 0, termMs: size.termMs + 70 * nth, notices });
   return { nodes: createStore(scripts, listReplicas(size), electionsOf), inFlightCap: 5_000, answersAtOnce: true };

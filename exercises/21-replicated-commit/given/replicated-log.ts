@@ -17,7 +17,8 @@ export type Elections = {
 };
 
 /**
- * Accepts requests only from the current leader, and makes each replica the leader in turn. It never tells the old one.
+ * Accepts requests only from the current leader, and makes each replica the leader in turn. It never tells a leader
+ * that it has been deposed.
  */
 export class ReplicatedLog implements Node<Append<Message & Plain> | Read> {
   readonly ctx: Context<Elected>;
@@ -33,6 +34,7 @@ export class ReplicatedLog implements Node<Append<Message & Plain> | Read> {
 
     this.leader = replicas[0]!;
     this.successors = replicas.slice(1);
+    // Electing the last replica again is how its `elected` message is retransmitted.
     for (let notice = 1; notice < elections.notices && replicas.length > 1; notice++)
       this.successors.push(replicas.at(-1)!);
   }
@@ -63,6 +65,7 @@ export class ReplicatedLog implements Node<Append<Message & Plain> | Read> {
     if (this.successors.length === 0) return;
 
     const { firstTermsMs = [], termMs } = this.elections;
+    // Replicas lead in the order of their names, so A2 leads in term 2.
     const term = Number(this.leader.slice(1));
     this.ctx.setTimer("election", firstTermsMs[term - 1] ?? termMs);
   }

@@ -17,7 +17,7 @@ import { type Action, groupOfKey, parseScript } from "./script.ts";
 const retryMs = 500;
 
 /** A request, and the group that it goes to. */
-interface Addressed {
+interface PendingRequest {
   readonly group: Group;
   readonly request: Begin | Inquire | Get | Prepare;
 }
@@ -31,7 +31,8 @@ export class Client {
   readonly replicas: Membership["replicas"];
   /** The phases that have yet to start. */
   readonly phases: Action[][];
-  waitingFor: Addressed[] = [];
+  /** The requests of the current phase that have no response yet. */
+  waitingFor: PendingRequest[] = [];
 
   constructor(ctx: Context<Message>, replicas: Membership["replicas"], script: string) {
     this.ctx = ctx;
@@ -95,7 +96,7 @@ export class Client {
     }
   }
 
-  protected ask(group: Group, request: Addressed["request"]): void {
+  protected ask(group: Group, request: PendingRequest["request"]): void {
     this.waitingFor.push({ group, request });
     this.sendToGroup(group, request);
   }
@@ -105,7 +106,7 @@ export class Client {
   }
 }
 
-function isResponseTo(request: Addressed["request"], message: FromReplica): boolean {
+function isResponseTo(request: PendingRequest["request"], message: FromReplica): boolean {
   if (request.type === "get") return message.type === "value" && message.key === request.key;
   if (request.type === "prepare") return message.type === "vote" && message.tx === request.tx;
   return message.type === "decision" && message.tx === request.tx;
@@ -116,8 +117,11 @@ function isResponseTo(request: Addressed["request"], message: FromReplica): bool
  * retransmission.
  */
 export class ScriptedCoordinator extends Client {
-  /** What the first vote on each transaction calls for. */
+  /**
+   * Each transaction's outcome: what its first vote calls for, unless the script aborts it or decides before any vote.
+   */
   readonly verdicts: Record<Tx, Decision> = {};
+  /** The transactions whose decisions have been announced. */
   readonly decided: Tx[] = [];
 
   override onMessage(from: NodeId, message: FromReplica): void {

@@ -21,7 +21,7 @@ export type Market = {
   readonly laterMs?: number;
 };
 
-/** The later customer's name. */
+/** The name of the customer who arrives at `laterMs`, to buy whatever is left. */
 export const laterCustomer = "zoe";
 
 /** Each customer's plan, by name. */
@@ -50,16 +50,16 @@ export function planCustomers(market: Market): Map<NodeId, Plan> {
 /** The providers `airline` and `hotel`, with an agency and its customers on either side. */
 export const travel = defineCluster("travel", (market: Market) => {
   const nodes: [NodeId, NodeFactory][] = [
-    ...listOffice(market, "agency"),
+    ...listAgencyNodes(market, "agency"),
     ["airline", (ctx) => new Airline(ctx, market.seats)],
     ["hotel", (ctx) => new Hotel(ctx, market.rooms)],
-    ...listOffice(market, "agency2").reverse(),
+    ...listAgencyNodes(market, "agency2").reverse(),
   ];
   return { nodes: Object.fromEntries(nodes), inFlightCap: 200 };
 });
 
 /** An agency's customers, followed by the agency itself if it has any. */
-function listOffice(market: Market, agency: NodeId): [NodeId, NodeFactory][] {
+function listAgencyNodes(market: Market, agency: NodeId): [NodeId, NodeFactory][] {
   const customers = [...planCustomers(market)]
     .filter(([, plan]) => plan.agency === agency)
     .map(([name, plan]): [NodeId, NodeFactory] => [name, (ctx) => new Customer(ctx, plan)]);

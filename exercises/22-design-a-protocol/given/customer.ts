@@ -1,4 +1,4 @@
-/** A customer, who books trips one after another, and repeats each request until it's answered. */
+/** A customer, who books trips one after another, and retries each request until it's answered. */
 import type { Context, NodeId } from "@workbook/harness";
 import { type Answer, type Book, retryMs, type Trip } from "./messages.ts";
 
@@ -6,8 +6,9 @@ import { type Answer, type Book, retryMs, type Trip } from "./messages.ts";
 export interface Plan {
   readonly agency: NodeId;
   readonly startMs: number;
-  /** The customer stops after this many trips, or after this many refusals in a row. */
+  /** The customer stops after this many trips, whether they're booked or refused. */
   readonly maxTrips: number;
+  /** The customer also stops after this many refusals in a row. */
   readonly maxRefusals: number;
   /** The wait before the next trip, by the answer to the last one. */
   readonly waitMs: Readonly<Record<Answer["type"], number>>;
@@ -17,7 +18,9 @@ export interface Plan {
 export class Customer {
   readonly ctx: Context<Book>;
   readonly plan: Plan;
+  /** The number of trips that have been booked or refused. */
   answered = 0;
+  /** The number of refusals since the last booking. */
   refusals = 0;
 
   constructor(ctx: Context<Book>, plan: Plan) {

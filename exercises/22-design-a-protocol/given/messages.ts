@@ -1,12 +1,12 @@
-/** All that is fixed: what a customer says and hears, and how a provider records a sale. */
+/** The only fixed parts of the protocol: a customer's request and its answers, and a provider's record of a sale. */
 
 /** A trip's id, such as `ann-1`. No two trips share one, even at different agencies. */
 export type Trip = string;
 
-/** From a customer to their agency, again and again until they get an answer. */
+/** A customer's request to their agency, which they retry until they get an answer. */
 export type Book = { readonly type: "book"; readonly trip: Trip };
 
-/** To the customer, with `ctx.send`. */
+/** The outcome of a trip. Send it to the customer with `ctx.send`. */
 export type Answer =
   | { readonly type: "booked"; readonly trip: Trip }
   | { readonly type: "refused"; readonly trip: Trip };
@@ -17,5 +17,5 @@ export type Answer =
  */
 export type Sale = { readonly type: "sale"; readonly trip: Trip };
 
-/** How long a customer waits before repeating a request. It's a good length for your own timers too. */
+/** How long a customer waits before retrying a request. It's a good length for your own timers too. */
 export const retryMs = 1_000;

@@ -31,11 +31,12 @@ export class Account {
     this.log = log;
   }
 
-  /** In the order in which they were committed. */
+  /** All versions, in commit order. */
   get versions(): Version[] {
     return [opening, ...this.log.records.filter((record) => record.type === "version")];
   }
 
+  /** The current lock, or `undefined` if the account is unlocked. */
   get lock(): Lock | undefined {
     // The shard may keep records of its own in the same log.
     const last = this.log.records.findLast(({ type }) => type === "lock" || type === "version");

@@ -7,7 +7,9 @@ import type { Numbered } from "./server.ts";
 
 /** A gateway's connection to the shards. */
 export interface Channel {
+  /** Sends a request, and resolves with its first reply other than `busy`. */
   ask<R extends Request>(shard: NodeId, request: R): Promise<Reply<R>>;
+  /** Call this with each reply that the node receives. */
   receive(reply: Numbered<Reply | Busy>): void;
   /** Call this when the node's timer fires. */
   retransmit(): void;

@@ -14,17 +14,17 @@ export interface GatewayApi {
   audit(shards: readonly NodeId[]): Promise<Balances>;
 }
 
-/** A payment, or else an audit. */
+/** A payment, or an audit of `shards` if it has no `payment`. */
 export interface Job {
   readonly shards: readonly NodeId[];
   readonly payment?: Payment;
-  /** It begins only once this person has phoned. */
+  /** The job begins only after a phone call from this person. */
   readonly after?: NodeId;
-  /** It begins after a quiet second. */
+  /** The job begins after a second of idle time. */
   readonly isLate?: boolean;
-  /** Who gets a call when it's done. */
+  /** The person to phone when the job is done. */
   readonly phones?: NodeId;
-  /** That call is made as soon as the gateway sends a commit. */
+  /** Makes that phone call as soon as the gateway sends a commit. */
   readonly phonesEarly?: boolean;
 }
 
@@ -40,13 +40,15 @@ type Outgoing = Phone | { readonly type: "idle"; readonly ms: number };
 
 const quietMs = 1_000;
 
-/** Never crashes. The gateway hears nothing of the phone calls. */
+/** Runs one person's jobs, and never crashes. Phone calls are a side channel that the gateway can't see. */
 export class Client {
   readonly ctx: Context<Outgoing>;
   readonly gateway: GatewayApi;
   readonly jobs: readonly Job[];
   readonly channel: Channel;
+  /** The people who have phoned this person. */
   readonly callers = new Set<NodeId>();
+  /** The people whom this person has phoned. */
   readonly phoned = new Set<NodeId>();
   jobsDone = 0;
 
@@ -82,6 +84,7 @@ export class Client {
     return caller !== undefined && !this.callers.has(caller);
   }
 
+  /** Runs jobs until none is left, or the next one has to wait for a phone call. */
   private async runJobs(): Promise<void> {
     while (!this.awaitsCall()) {
       const job = this.jobs[this.jobsDone];
@@ -126,7 +129,8 @@ export class Client {
   private ask<R extends Request>(shard: NodeId, request: R): Promise<Reply<R>> {
     // A payment may still be committing in the background, so the shards of earlier jobs count too.
     const jobs = this.jobs.slice(0, this.jobsDone + 1);
-    if (!jobs.some(({ shards }) => shards.includes(shard)))
+    const isPartOfJob = jobs.some(({ shards }) => shards.includes(shard));
+    if (!isPartOfJob)
       throw new Error(
         `the gateway asks ${shard}, which isn't part of its job; ask only the shards that pay or audit was given`,
       );

@@ -10,7 +10,7 @@ import { Server } from "./server.ts";
 import { type Plan, planRush, type Rush, type Story, stories } from "./stories.ts";
 import { type Offset, Time } from "./time.ts";
 
-/** A story, and its clocks. */
+/** A workload from `stories.ts`, and the skew of each node's clock. */
 export type Setup = {
   readonly story: Story;
   /** The nodes whose clocks are ε ahead. All others are ε behind. */
@@ -45,7 +45,7 @@ function buildCluster(plan: Plan, offsetOf: (node: NodeId, index: number) => Off
   return { nodes, inFlightCap: 2_000, answersAtOnce: true };
 }
 
-/** A few people, whose clocks are as wrong as they may be. */
+/** A few people, with the maximum clock skew that ε allows. */
 export const bank = defineCluster("bank", ({ story, fast = [], setBack = [], annsClock }: Setup) =>
   buildCluster(stories[story], (node) => {
     if (node === "ann" && annsClock) return annsClock;
@@ -54,6 +54,7 @@ export const bank = defineCluster("bank", ({ story, fast = [], setBack = [], ann
   }),
 );
 
+/** The nodes of a large cluster get these offsets in turn, starting at a position that depends on the seed. */
 const mixedOffsets: readonly Offset[] = [epsilonMs, -epsilonMs, "erratic", epsilonMs, -epsilonMs, 1, "erratic"];
 
 /** Many people and jobs, with all kinds of clocks. */

@@ -98,7 +98,8 @@ export type Story = keyof typeof stories;
 /** With more payments, a balance would lose its precision. */
 const maxPayments = 48;
 
-const scopes = [both, ["y", "x"], ["y", "z"], ["z", "x"], ["x", "y", "z"], ["z", "y", "x"], x, y];
+/** The lists of shards that a random job can use. */
+const shardChoices = [both, ["y", "x"], ["y", "z"], ["z", "x"], ["x", "y", "z"], ["z", "y", "x"], x, y];
 
 /** A large plan, in which the people c1, c2 and so on each have `jobs` jobs on the shards x, y and z. */
 export type Rush = { readonly people: number; readonly jobs: number; readonly seed: number };
@@ -113,8 +114,9 @@ export function planRush({ people, jobs, seed }: Rush): Plan {
 
   let payments = 0;
   const pickJob = () => {
-    const shards = scopes[pickBelow(scopes.length)] ?? both;
-    if (pickBelow(3) > 0 || payments === maxPayments) return audit(shards);
+    const shards = shardChoices[pickBelow(shardChoices.length)] ?? both;
+    const isAudit = pickBelow(3) > 0;
+    if (isAudit || payments === maxPayments) return audit(shards);
 
     payments += 1;
     return pay(payments, shards);

@@ -1,5 +1,5 @@
 /**
- * The node `time` plays every node's clock, because only it knows the true time and each clock's offset. It isn't a
+ * The node `time` models every node's clock, because only it knows the true time and each clock's offset. It isn't a
  * service of the database. Time passes only when somebody waits, which is the worst case for clock skew, and keeps a
  * search finite.
  */
@@ -15,7 +15,7 @@ export type Offset = number | readonly number[] | "erratic";
 /** Reads the sender's clock. With `ticks`, some time passes first. */
 export type Now = { readonly type: "now"; readonly ticks?: true };
 
-/** Ends a wait. */
+/** The reply to a `wait`, with the amount of true time that has passed. */
 export type Waited = { readonly type: "waited"; readonly ms: number };
 
 type Wait = { readonly type: "wait"; readonly ts: Timestamp };
@@ -44,6 +44,7 @@ export class Time {
     return { type: "reading", earliest: local - epsilonMs, latest: local + epsilonMs, offset };
   }
 
+  /** Advances the true time just far enough that the sender's `earliest` is above `ts`. */
   onWait(from: NodeId, { ts }: Wait): Waited {
     const earliest = this.trueTime + this.pickOffset(from) - epsilonMs;
     const ms = Math.max(0, Math.floor(ts) + 1 - earliest);
@@ -58,6 +59,7 @@ export class Time {
   private pickOffset(node: NodeId): number {
     const offset = this.offsets[node] ?? 0;
     if (typeof offset === "number") return offset;
+    // One of -ε, 0 and +ε.
     if (offset === "erratic") return (Math.floor(3 * this.ctx.random()) - 1) * epsilonMs;
 
     if (offset.length > 1) this.offsets[node] = offset.slice(1);

@@ -16,14 +16,20 @@ export const retryTimer = "ask again";
 
 /** The calling side. */
 export interface Channel {
+  /** Sends a message, and resolves with its first reply other than `busy`. */
   ask(to: NodeId, message: AnyMessage): Promise<never>;
+  /** Call this with each reply that the node receives. */
   receive(reply: Envelope): void;
+  /** Call this when `retryTimer` fires. */
   retransmit(): void;
 }
 
 type Pending = { readonly to: NodeId; readonly request: Envelope; readonly resolve: (reply: never) => void };
 
-/** A reply can outlast a crash, so each incarnation needs ids of its own. */
+/**
+ * Records a restart, if there was one, and returns the number recorded. A reply can outlast a crash, so each
+ * incarnation of a node needs request ids of its own.
+ */
 function countIncarnation({ log, restarted }: Context): number {
   if (restarted) forceProvided(log, { type: "restarted" });
   return readProvided(log, "restarted").length;
@@ -35,13 +41,13 @@ function countIncarnation({ log, restarted }: Context): number {
 export function createChannel(ctx: Context): Channel {
   const pending = new Map<string, Pending>();
   let incarnation: number | undefined;
-  let asked = 0;
+  let requestCount = 0;
 
   return {
     ask: async (to, message) => {
       incarnation ??= countIncarnation(ctx);
-      asked += 1;
-      const request = { ...message, askId: `${incarnation}.${asked}` };
+      requestCount += 1;
+      const request = { ...message, askId: `${incarnation}.${requestCount}` };
       ctx.send(to, request);
       if (pending.size === 0) ctx.setTimer(retryTimer, retryMs);
 
@@ -53,6 +59,7 @@ export function createChannel(ctx: Context): Channel {
 
       pending.delete(answersAsk);
       if (pending.size === 0) ctx.cancelTimer(retryTimer);
+      // `sendReply` wraps a value that isn't a message in one of type `returns`.
       call.resolve((reply.type === "returns" ? reply.value : reply) as never);
     },
     retransmit: () => {

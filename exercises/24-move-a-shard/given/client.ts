@@ -29,6 +29,7 @@ export type Report =
   | { readonly type: "begins"; readonly job: Job }
   | { readonly type: "ends"; readonly key: string; readonly result: Result; readonly shard: NodeId };
 
+/** A request without its epoch, which the client fills in from the current route each time it sends it. */
 type Unrouted = Omit<Request, "epoch"> & { readonly askId: string };
 
 const resultTypes = ["balance", "declined", "prepared", "ok"];
@@ -47,7 +48,8 @@ export function listKeys({ key, payer }: Job): string[] {
 export function listRequests(client: NodeId, job: Job, index: number): Unrouted[] {
   const { amount = 0 } = job;
   const id = `${client}-${job.repeats ?? index + 1}`;
-  const kinds: Request["kind"][] = job.kind === "transfer" ? ["prepare", job.aborts ? "abort" : "commit"] : [job.kind];
+  const decision = job.aborts ? "abort" : "commit";
+  const kinds: Request["kind"][] = job.kind === "transfer" ? ["prepare", decision] : [job.kind];
 
   return kinds.flatMap((kind) =>
     listKeys(job).map((key): Unrouted => {
@@ -65,10 +67,11 @@ export function listRequests(client: NodeId, job: Job, index: number): Unrouted[
   );
 }
 
-/** Never crashes, and never gives up. After a rejection or a silence, it looks up the route. */
+/** Never crashes, and never gives up. After a rejection or a timeout, it looks up the route again. */
 export class Client {
   readonly ctx: Context<AnyMessage>;
   readonly jobs: readonly Job[];
+  /** The route cache. A range without an entry uses its route of epoch 0. */
   routes: Record<Range, Route> = {};
   jobsDone = 0;
   /** What's left of the current job. */

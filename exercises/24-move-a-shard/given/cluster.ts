@@ -16,10 +16,10 @@ function buildCluster(plan: Plan): ClusterShape {
   for (const [id, jobs] of Object.entries(clients)) nodes[id] = (ctx) => new Client(ctx, jobs);
   for (const id of shards) {
     const opening = createOpening(plan, id);
-    nodes[id] = (ctx) => new Server(ctx, shards, (own) => new Shard(own, openStore(ctx.log, opening)));
+    nodes[id] = (ctx) => new Server(ctx, shards, (nodeContext) => new Shard(nodeContext, openStore(ctx.log, opening)));
   }
   for (const [id, itinerary] of Object.entries(movers))
-    nodes[id] = (ctx) => new Operator(ctx, shards, itinerary, (own) => new Mover(own));
+    nodes[id] = (ctx) => new Operator(ctx, shards, itinerary, (nodeContext) => new Mover(nodeContext));
   nodes.directory = (ctx) => new Directory(ctx);
 
   return { nodes, inFlightCap: 2_000, stepLimit: 5_000_000 };

@@ -16,7 +16,7 @@ export function firstRouteOf(range: Range): Route {
   return { owner, epoch: 0 };
 }
 
-/** Tells nobody about a change unless they ask. */
+/** Serves lookups and swaps. It sends no notifications, so a node learns of a new route only by asking. */
 export class Directory {
   readonly ctx: Context;
 

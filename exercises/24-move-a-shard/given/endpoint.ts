@@ -6,7 +6,7 @@ import { type Channel, createChannel, type Envelope, retryTimer, sendReply } fro
 import { OwnLog } from "./log.ts";
 import type { AnyMessage, NodeContext } from "./messages.ts";
 
-/** The handlers that any node may have, beside one for each type of message. */
+/** The handlers that any node may have, besides one for each type of message. */
 export type Handlers = object & {
   onStart?(): unknown;
   onTimer?(name: string): unknown;
@@ -16,7 +16,9 @@ export type Handlers = object & {
 /** What the process around your class calls. */
 export interface Endpoint {
   createContext(shards: readonly NodeId[]): NodeContext<never>;
+  /** Passes a reply to the `ask` that waits for it, and any other message to the node's handler. */
   deliver(node: Handlers, from: NodeId, envelope: Envelope): unknown;
+  /** Handles the retransmission timer, and passes any other timer to the node. */
   fire(node: Handlers, timer: string): unknown;
 }
 

@@ -17,7 +17,7 @@ export function readProvided<R extends { readonly type: string }>(log: Log, ...t
   return records.filter(({ type }) => types.includes(type));
 }
 
-function requireOwn(record: Plain): Plain {
+function rejectReservedField(record: Plain): Plain {
   if (isProvided(record)) throw new Error("the field byCourse of a log record is reserved; choose another name");
   return record;
 }
@@ -35,15 +35,15 @@ export class OwnLog implements Log {
   }
 
   write(record: Plain): void {
-    this.log.write(requireOwn(record));
+    this.log.write(rejectReservedField(record));
   }
 
   force(record?: Plain): void {
     if (record === undefined) this.log.force();
-    else this.log.force(requireOwn(record));
+    else this.log.force(rejectReservedField(record));
   }
 
   compact(records: readonly Plain[]): void {
-    this.log.compact([...this.log.records.filter(isProvided), ...records.map(requireOwn)]);
+    this.log.compact([...this.log.records.filter(isProvided), ...records.map(rejectReservedField)]);
   }
 }

@@ -22,7 +22,7 @@ export type Returned = { readonly type: "returned"; readonly isLast: boolean };
 
 type MoverApi = Handlers & { move(move: Move): Promise<unknown> };
 
-const pauseMs = 1_000;
+const retryPauseMs = 1_000;
 
 /** Moves one range. */
 export class Operator {
@@ -68,15 +68,19 @@ export class Operator {
     return readProvided<Returned>(this.ctx.log, "returned");
   }
 
-  /** Returns whether this attempt was the last. */
+  /**
+   * Makes the move with this id, and returns whether it was the last. Ids count from 1, and those beyond the number of
+   * stops retry the last stop.
+   */
   private async attempt(id: number): Promise<boolean> {
     const { range, stops, insists, delayMs } = this.itinerary;
     const to = stops[id - 1] ?? stops.at(-1);
     if (to === undefined) return true;
 
     if (id === 1 && delayMs) await this.ctx.sleep(delayMs);
-    if (id > stops.length) await this.ctx.sleep(pauseMs);
+    if (id > stops.length) await this.ctx.sleep(retryPauseMs);
     await this.mover.move({ id, range, to });
+
     if (id < stops.length) return false;
     if (!insists) return true;
 

@@ -17,7 +17,7 @@ export type Receipt = { readonly id: string; readonly result: Result };
 /** A transfer that has prepared on this key, and is waiting for its decision. */
 export type Lock = { readonly id: string; readonly key: string; readonly amount: number };
 
-/** All that a store has of one range. */
+/** A store's data for one range. */
 export type Contents = {
   readonly rows: readonly Row[];
   readonly receipts: readonly Receipt[];
@@ -47,11 +47,12 @@ export type Change = Partial<Contents> & {
   readonly unlocks?: string;
 };
 
-/** All that a store has. */
+/** A store's contents, by range. */
 export type Ranges = Readonly<Record<Range, Contents>>;
 
 const empty: Contents = { rows: [], receipts: [], locks: [] };
 
+/** Adds entries to a list that's sorted by `field`. Each replaces the old entry with the same value of that field. */
 function merge<F extends string, T extends Record<F, string>>(field: F, old: readonly T[], added: readonly T[] = []) {
   if (added.length === 0) return old;
 
@@ -72,6 +73,7 @@ export function applyChange(ranges: Ranges, change: Change): Ranges {
 
 type Execution = { readonly result: Result | Busy; readonly writes?: Omit<Change, "type" | "range"> };
 
+/** Computes a request's result, and the writes that it needs, without applying them. */
 function planExecution({ rows, receipts, locks }: Contents, { kind, id, key, amount }: Request): Execution {
   const balance = rows.find((row) => row.key === key)?.balance ?? null;
   const lock = locks.find((candidate) => candidate.key === key);
@@ -89,20 +91,21 @@ function planExecution({ rows, receipts, locks }: Contents, { kind, id, key, amo
   if (lock) return { result: { type: "busy" } };
   if (kind === "read") return { result: { type: "balance", balance } };
 
-  const remember = (result: Result, writes = {}) => ({ result, writes: { ...writes, receipts: [{ id, result }] } });
-  if (kind === "prepare") return remember({ type: "prepared" }, { locks: [{ id, key, amount }] });
-  if (kind === "delete") return remember({ type: "ok" }, { rows: [{ key, balance: null, version }] });
+  const withReceipt = (result: Result, writes = {}) => ({ result, writes: { ...writes, receipts: [{ id, result }] } });
+  if (kind === "prepare") return withReceipt({ type: "prepared" }, { locks: [{ id, key, amount }] });
+  if (kind === "delete") return withReceipt({ type: "ok" }, { rows: [{ key, balance: null, version }] });
 
   const sum = (balance ?? 0) + amount;
-  if (amount < 0 && sum < 0) return remember({ type: "declined" });
-  return remember({ type: "balance", balance: sum }, { rows: [{ key, balance: sum, version }] });
+  const wouldOverdraw = amount < 0 && sum < 0;
+  if (wouldOverdraw) return withReceipt({ type: "declined" });
+  return withReceipt({ type: "balance", balance: sum }, { rows: [{ key, balance: sum, version }] });
 }
 
 /** Leaves out what's already stored, so that a duplicate doesn't grow the log. */
-function findNews(old: Contents, added: Partial<Contents>): Partial<Contents> {
+function findNewEntries(old: Contents, added: Partial<Contents>): Partial<Contents> {
   if (!added || Array.isArray(added)) throw new Error("store.put needs an object, as in store.put(range, { rows })");
 
-  const news: Record<string, unknown[]> = {};
+  const newEntries: Record<string, unknown[]> = {};
   for (const part of ["rows", "receipts", "locks"] as const) {
     const entries = added[part] ?? [];
     if (!Array.isArray(entries)) throw new Error(`store.put got ${part} that aren't a list; pass an array`);
@@ -110,9 +113,9 @@ function findNews(old: Contents, added: Partial<Contents>): Partial<Contents> {
 
     const known = new Set(old[part].map((entry) => canonical(entry)));
     const unknown = entries.filter((entry) => !known.has(canonical(entry)));
-    if (unknown.length > 0) news[part] = JSON.parse(JSON.stringify(unknown));
+    if (unknown.length > 0) newEntries[part] = JSON.parse(JSON.stringify(unknown));
   }
-  return news;
+  return newEntries;
 }
 
 /** Recovers a store from its log. Its state is in a closure, which keeps it out of the diagrams. */
@@ -140,8 +143,8 @@ export function openStore(log: Log, opening: Ranges): Store {
     receipts: (range) => contentsOf(range).receipts.map((receipt) => ({ ...receipt, result: { ...receipt.result } })),
     locks: (range) => contentsOf(range).locks.map((lock) => ({ ...lock })),
     put: (range, contents) => {
-      const news = findNews(contentsOf(range), contents);
-      if (Object.keys(news).length > 0) save({ type: "stored", range, ...news });
+      const newEntries = findNewEntries(contentsOf(range), contents);
+      if (Object.keys(newEntries).length > 0) save({ type: "stored", range, ...newEntries });
     },
     drop: (range) => {
       if (contentsOf(range) !== empty) save({ type: "dropped", range });

@@ -5,7 +5,7 @@ import { firstOwners, moveTimeoutMs } from "./messages.ts";
 import type { Itinerary } from "./operator.ts";
 import type { Ranges, Row } from "./store.ts";
 
-/** Everybody works concurrently. */
+/** A cluster's workload. All clients and movers run concurrently. */
 export interface Plan {
   readonly clients: Readonly<Record<NodeId, readonly Job[]>>;
   readonly movers: Readonly<Record<NodeId, Itinerary>>;
@@ -19,7 +19,9 @@ export interface Plan {
 /** Nobody writes this row. It stands for the bulk of the range x, and its balance is easy to spot in any message. */
 export const coldRow: Row = { key: "x0", balance: 7919, version: 1 };
 
-/** Like the cold row, each has a balance of its own. */
+/**
+ * The extra rows of x. Like the cold row, each has a unique balance, by which the checker recognizes it in a message.
+ */
 export function listExtraRows({ rows, extraRows = 0 }: Plan): (Row & { readonly balance: number })[] {
   return Array.from({ length: extraRows }, (_, index) => {
     const number = rows + 1 + index;
@@ -27,15 +29,19 @@ export function listExtraRows({ rows, extraRows = 0 }: Plan): (Row & { readonly 
   });
 }
 
+function listOpeningRows(plan: Plan, range: string): Row[] {
+  const createRow = (index: number) => ({ key: `${range}${index + 1}`, balance: 100, version: index + 2 });
+  if (range !== "x") return [createRow(0)];
+
+  const accounts = Array.from({ length: plan.rows }, (_, index) => createRow(index));
+  return [coldRow, ...accounts, ...listExtraRows(plan)];
+}
+
 /** What a shard's store starts with. */
 export function createOpening(plan: Plan, shard: NodeId): Ranges {
   const owned = Object.keys(firstOwners).filter((range) => firstOwners[range] === shard);
   const entries = owned.map((range) => {
-    const createRow = (index: number) => ({ key: `${range}${index + 1}`, balance: 100, version: index + 2 });
-    const rows =
-      range === "x"
-        ? [coldRow, ...Array.from({ length: plan.rows }, (_, index) => createRow(index)), ...listExtraRows(plan)]
-        : [createRow(0)];
+    const rows = listOpeningRows(plan, range);
     rows.sort((left, right) => (left.key < right.key ? -1 : 1));
     return [range, { rows, receipts: [], locks: [] }];
   });
@@ -53,7 +59,7 @@ function listJobs(length: number, createJob: (index: number) => Job): Job[] {
 }
 
 /** Each kind of job in turn. The deposit after the delete is an insert. */
-function pickKind(index: number): Job {
+function cycleThroughKinds(index: number): Job {
   const jobs: Job[] = [deposit, transfer, read, { kind: "delete", key: "x1" }];
   return jobs[index % jobs.length] ?? deposit;
 }
@@ -103,7 +109,7 @@ const stories = {
   "late-deposit": () => ({ ann: [deposit, { ...deposit, delayMs: 200 }] }),
   "steady-deposits": () => ({ ann: listJobs(40, () => ({ ...deposit, delayMs: 35 })) }),
   // Ann is never idle for long, and keeps going for longer than a move may take.
-  "every-kind": () => ({ ann: listJobs(250, (index) => ({ ...pickKind(index), delayMs: 8 })) }),
+  "every-kind": () => ({ ann: listJobs(250, (index) => ({ ...cycleThroughKinds(index), delayMs: 8 })) }),
   "busy-other-ranges": () => ({ ann: listReadsAndDeposits("y1"), bob: listReadsAndDeposits("z1") }),
   // In the order of the keys, Ann and Bob work near the start of a large range, and Cat at its end.
   "scattered-writes": () => ({
@@ -127,7 +133,7 @@ export type Setup = {
   readonly moveAtMs?: number;
 };
 
-/** Spells out a small plan. */
+/** Expands a setup into its full plan. */
 export function planStory({ story, stops = ["b"], extraRows = 0, moveAtMs }: Setup): Plan {
   const shards = [...new Set(["a", "b", ...stops])];
   const mover = { range: "x", stops, ...(moveAtMs !== undefined && { delayMs: moveAtMs }) };
@@ -148,7 +154,7 @@ export type Rush = {
 
 type Picker = <T>(options: readonly T[]) => T;
 
-/** The Park-Miller generator. */
+/** Returns a function that picks a random option, using the Park-Miller generator. */
 function createPicker(seed: number): Picker {
   let state = seed + 1;
   return <T>(options: readonly T[]) => {
@@ -193,10 +199,13 @@ export function planRush(rush: Rush): Plan {
   const shards = ["a", "b", "c"];
 
   const movers: Record<NodeId, Itinerary> = {};
-  for (const [index, range] of ["x", pick(["y", "y", "z"])].slice(0, rush.movers).entries()) {
+  const movingRanges = ["x", pick(["y", "y", "z"])].slice(0, rush.movers);
+  for (const [index, range] of movingRanges.entries()) {
     const stops: NodeId[] = [];
-    while (stops.length < rush.moves)
-      stops.push(pick(shards.filter((shard) => shard !== (stops.at(-1) ?? firstOwners[range]))));
+    while (stops.length < rush.moves) {
+      const owner = stops.at(-1) ?? firstOwners[range];
+      stops.push(pick(shards.filter((shard) => shard !== owner)));
+    }
     movers[index === 0 ? "mover" : "mover2"] = { range, stops, insists: true };
   }
 
