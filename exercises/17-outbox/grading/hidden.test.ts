@@ -1,6 +1,6 @@
 /** The same guarantees under unlimited losses, very late duplicates, and all faults together. */
 
-import { requirement } from "@workbook/grading";
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, type Monitor, sometimes } from "@workbook/harness";
 import { calm, constant, exponential, type Rng } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -21,6 +21,8 @@ const histories = {
   "many keys": { rows: 300, crashProbability: 0 },
   "crashes with a long log": { rows: 2_500, crashProbability: 0.003 },
 };
+
+type History = (typeof histories)[keyof typeof histories];
 
 const aCrash = sometimes("a crash", ({ nodes }) => nodes.some(({ crashes }) => crashes > 0));
 
@@ -56,6 +58,28 @@ function randomShop(rng: Rng, { firstIds, orders }: Record<"firstIds" | "orders"
   return { cluster: outbox(shop), ...outboxProperties(shop) };
 }
 
+/**
+ * Simulates the consumer with a provided relay, which publishes a history and then duplicates some of its rows. Each
+ * row must take effect once, and each duplicate must be acknowledged.
+ */
+async function checkLateDuplicates({ simulate }: RequirementTools, { rows, crashProbability }: History): Promise<void> {
+  const properties = allTakeEffect(historyOf(rows));
+  const result = await simulate(replay({ rows }), {
+    seeds: 1,
+    latency: constant(1),
+    faultsMs: 1_000 * rows,
+    healingMs: 1_000 * rows,
+    // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of ticks.
+    faults: { ...calm, crash: { consumer: crashProbability }, exact: true, outage: constant(10), sleepMs: 400 * dayMs },
+    shrinkingEvents: 20_000,
+    waitsForGoals: true,
+    ...properties,
+    sometimes: crashProbability > 0 ? [aCrash] : properties.sometimes,
+    eventually: [...properties.eventually, allAreAcknowledged],
+  });
+  expect(result).toHold();
+}
+
 requirement(
   "the relay republishes a row until its ack arrives, however many messages are lost",
   { id: "never-gives-up", points: 4, concept: "message retries", mutant: "gives-a-row-up", hint: "copies" },
@@ -69,33 +93,10 @@ requirement(
     for (const link of links)
       await check(tools, { scenario: "pair", firstId: 9 }, { duplicates: { [link]: 1 }, timeouts: { relay: 1 } });
 
-    // Row 2 of order-11 and row 12 of order-1.
+    // Row 2 of order-11 and row 12 of order-1 look the same to a consumer that concatenates key and id.
     await check(tools, { scenario: "similar-keys", firstId: 2, idStep: 10 }, {});
 
-    for (const { rows, crashProbability } of Object.values(histories)) {
-      const properties = allTakeEffect(historyOf(rows));
-      const result = await tools.simulate(replay({ rows }), {
-        seeds: 1,
-        latency: constant(1),
-        faultsMs: 1_000 * rows,
-        healingMs: 1_000 * rows,
-        // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of
-        // ticks.
-        faults: {
-          ...calm,
-          crash: { consumer: crashProbability },
-          exact: true,
-          outage: constant(10),
-          sleepMs: 400 * dayMs,
-        },
-        shrinkingEvents: 20_000,
-        waitsForGoals: true,
-        ...properties,
-        sometimes: crashProbability > 0 ? [aCrash] : properties.sometimes,
-        eventually: [...properties.eventually, allAreAcknowledged],
-      });
-      expect(result).toHold();
-    }
+    for (const history of Object.values(histories)) await checkLateDuplicates(tools, history);
   },
 );
 

@@ -8,6 +8,7 @@ const reliable = "The database never fails, and neither does the connection to i
 const toAndFromDatabase = { "*->database": reliable, "database->*": reliable };
 const exempt = { drops: toAndFromDatabase, duplicates: toAndFromDatabase, crashes: { database: reliable } };
 
+/** Checks all guarantees under long faults of the relay, the consumer and the links between them. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const shop = { scenario: "late-pair" } as const;
   expect(await outlast(outbox(shop), { ...outboxProperties(shop), exempt })).toHold();

@@ -31,17 +31,17 @@ export function outboxProperties(shop: Shop): OutboxProperties {
 /** Each of these rows takes effect once, after the earlier rows of its key. No other row takes effect. */
 export function allTakeEffect(rows: readonly Row[]): OutboxProperties {
   const monitor = effectsOf(rows);
-  const kept = (name: RuleViolation["of"]) => always(name, monitor, ({ breach }) => breach?.of === name && breach);
-  const missing = ({ due: [row] }: Effects) =>
-    row && { code: "row-lost", sentence: `the consumer never applies ${named(row)}`, nodes: ["consumer"] };
+  const invariant = (name: RuleViolation["of"]) => always(name, monitor, ({ breach }) => breach?.of === name && breach);
+  const diagnose = ({ due: [row] }: Effects) =>
+    row && { code: "row-lost", sentence: `the consumer never applies ${describeRow(row)}`, nodes: ["consumer"] };
   return {
-    always: [kept("only committed rows"), kept("each effect once"), kept("the order of each key")],
+    always: [invariant("only committed rows"), invariant("each effect once"), invariant("the order of each key")],
     sometimes: [sometimes("all rows are applied", monitor, ({ due }) => due.length === 0)],
-    eventually: [eventually("no row is lost", monitor, ({ due }) => due.length === 0, missing)],
+    eventually: [eventually("no row is lost", monitor, ({ due }) => due.length === 0, diagnose)],
   };
 }
 
-function named({ id, key, event }: Row): string {
+function describeRow({ id, key, event }: Row): string {
   return `row ${id} (${key} ${event})`;
 }
 
@@ -70,14 +70,22 @@ function effectsOf(rows: readonly Row[]): Monitor<Effects> {
     const breach = checkRecord(record, byId.get(record.id), before.due);
     return breach ? { ...before, breach } : { ...before, due: before.due.filter(({ id }) => id !== record.id) };
   };
-  /** A record that the log held before is no new effect. */
+
+  /** A compaction rewrites the log. The first copy of a record that was already there isn't a new effect. */
   const compact = (before: Effects, records: readonly Applied[]): Effects => {
-    const elsewhere = new Set([...before.due.map(({ id }) => id), ...before.archived]);
-    const held = new Set(rows.map(({ id }) => id).filter((id) => !elsewhere.has(id)));
-    const after = records.filter(({ id }) => !held.delete(id)).reduce(apply, before);
-    return { ...after, archived: [...before.archived, ...held].sort((a, b) => a - b) };
+    const notInLog = new Set([...before.due.map(({ id }) => id), ...before.archived]);
+    const unmatched = new Set(rows.map(({ id }) => id).filter((id) => !notInLog.has(id)));
+
+    let after = before;
+    for (const record of records) {
+      const wasInLog = unmatched.delete(record.id);
+      if (!wasInLog) after = apply(after, record);
+    }
+    return { ...after, archived: [...before.archived, ...unmatched].sort((a, b) => a - b) };
   };
-  const appliedIn = (records: readonly Plain[]) => records.filter((it) => typeOf(it) === "applied") as Applied[];
+
+  const appliedIn = (records: readonly Plain[]) =>
+    records.filter((record) => typeOf(record) === "applied") as Applied[];
   return {
     name: "effects",
     watches: ["stable", "compact"],
@@ -95,9 +103,10 @@ function checkRecord(record: Applied, row: Row | undefined, due: readonly Row[])
     return {
       of: "only committed rows",
       code: "uncommitted-row",
-      sentence: `the consumer applied ${named(record)}, which no transaction committed`,
+      sentence: `the consumer applied ${describeRow(record)}, which no transaction committed`,
       subjects: ["consumer"],
     };
+
   if (!due.some(({ id }) => id === row.id))
     return {
       of: "each effect once",
@@ -105,6 +114,7 @@ function checkRecord(record: Applied, row: Row | undefined, due: readonly Row[])
       sentence: `the consumer applied row ${row.id} twice`,
       subjects: ["consumer"],
     };
+
   const next = due.find(({ key }) => key === row.key)!;
   if (next.id === row.id) return undefined;
   return {
@@ -117,7 +127,7 @@ function checkRecord(record: Applied, row: Row | undefined, due: readonly Row[])
 
 // Cleanup.
 
-/** The ids that table and slot hold or will hold. A place is left out until the relay has read it. */
+/** The ids that the table and the slot hold or will hold. The relay only has to clean up what it reads from. */
 interface Leftovers {
   readonly table: readonly number[];
   readonly slot: readonly number[];
@@ -131,30 +141,33 @@ function isCleanedUp(rows: readonly Row[]): Goal {
     name: "leftovers",
     watches: ["send", "emit"],
     initial: () => ({ table: ids, slot: ids, readsTable: false, readsSlot: false }),
-    observe: leftAfter,
+    observe: observeLeftovers,
   };
-  const missing = ({ table, slot, readsTable, readsSlot }: Leftovers) => {
+
+  const diagnose = ({ table, slot, readsTable, readsSlot }: Leftovers) => {
     if (readsTable && table.length > 0)
       return {
         code: "row-not-deleted",
         sentence: `the relay never deletes row ${table[0]} from the table`,
         nodes: ["relay"],
       };
-    return readsSlot && slot.length > 0
-      ? {
-          code: "slot-not-advanced",
-          sentence: `the relay never advances the slot past row ${slot[0]}`,
-          nodes: ["relay"],
-        }
-      : undefined;
+    if (readsSlot && slot.length > 0)
+      return {
+        code: "slot-not-advanced",
+        sentence: `the relay never advances the slot past row ${slot[0]}`,
+        nodes: ["relay"],
+      };
+    return undefined;
   };
-  return eventually("the outbox is cleaned up", monitor, (left) => missing(left) === undefined, missing);
+
+  return eventually("the outbox is cleaned up", monitor, (left) => diagnose(left) === undefined, diagnose);
 }
 
-function leftAfter(before: Leftovers, event: Observed): Leftovers {
+function observeLeftovers(before: Leftovers, event: Observed): Leftovers {
   if (event.kind === "send" && typeOf(event.message) === "select") return { ...before, readsTable: true };
   if (event.kind === "send" && typeOf(event.message) === "peek") return { ...before, readsSlot: true };
   if (event.kind !== "emit" || event.node !== "database") return before;
+
   const { type, ids } = event.observation as Removal;
   const without = (left: readonly number[]) => left.filter((id) => !ids.includes(id));
   if (type === "deleted") return { ...before, table: without(before.table) };
@@ -201,7 +214,7 @@ const reads: Monitor<number> = {
   observe: (count, event) => (isRead(event) ? count + 1 : count),
 };
 
-/** The pauses are long enough. For a simulation that lasts so many seconds. */
+/** The relay reads at most 100 times per second, on average, in a simulation that lasts this many seconds. */
 export function pollsCalmly(seconds: number): Always {
   const sentence = "the relay reads the database more than 100 times per second while idle";
   return always(

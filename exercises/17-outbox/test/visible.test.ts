@@ -1,4 +1,9 @@
-/** The visible requirements, whose scenarios are in `given/scripts.ts`. The hidden ones add faults. */
+/**
+ * The visible requirements, whose scenarios are in `given/scripts.ts`. The hidden ones add faults.
+ *
+ * `check(tools, shop, faults)` runs the database, your relay and your consumer. In every schedule, each committed row
+ * must take effect once, in its key's order, and the outbox must be cleaned up.
+ */
 import { requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
 import { calm, constant } from "@workbook/simulator";
@@ -80,21 +85,19 @@ requirement(
   "an unacknowledged key doesn't hold up other keys",
   { id: "stuck-key", points: 10, concept: "message ordering", mutant: "one-row-at-a-time", hint: "other-keys" },
   async (tools) => {
-    for (const { scenario, order } of [
+    const stuckShops = [
       { scenario: "two-orders", order: 1 },
       { scenario: "late-pair", order: 2 },
       { scenario: "similar-keys", order: 1 },
       { scenario: "similar-keys", order: 11 },
-    ] as const)
-      await checkStuck(tools, { scenario, order }, {});
+    ] as const;
+    for (const shop of stuckShops) await checkStuck(tools, shop, {});
     for (const link of links) await checkStuck(tools, { scenario: "two-orders", order: 1 }, { drops: { [link]: 1 } });
-    expect(
-      await tools.simulate(stuck({ scenario: "backlog", order: 1 }), {
-        ...oneRun(4),
-        waitsForGoals: true,
-        ...othersGoOn({ scenario: "backlog", order: 1 }),
-      }),
-    ).toHold();
+
+    // The row of order 2 is behind more than a thousand rows of the stuck order.
+    const backlog = { scenario: "backlog", order: 1 } as const;
+    const result = await tools.simulate(stuck(backlog), { ...oneRun(4), waitsForGoals: true, ...othersGoOn(backlog) });
+    expect(result).toHold();
   },
 );
 

@@ -60,11 +60,11 @@ requirement(
   { id: "crash-loop", points: 5, concept: "failure recovery", mutant: "gives-up-when-often-stuck", hint: "stuck" },
   async (tools) => {
     const params = { releases: ["first", "new-price", "first"], items: [], starts: 25 } as const;
-    const again = [
+    const crashAndRestart = [
       { do: "crash", node: "worker1" },
       { do: "restart", node: "worker1" },
     ] as const;
-    const restarts = Array.from({ length: 2 * params.starts }, () => again).flat();
+    const restarts = Array.from({ length: 2 * params.starts }, () => crashAndRestart).flat();
     await tools.play(shop(params), [...restarts, { do: "settle" }], { always: propertiesOf(params).always });
   },
 );
@@ -114,8 +114,13 @@ function randomTerms(rng: Rng, length: number): string[] {
 
 /** Two to five releases. Each adds, removes or replaces one term of this workflow, or leaves it as it is. */
 function withEdits(rng: Rng, terms: readonly string[]) {
-  const edit = () => terms.toSpliced(rng.below(terms.length), rng.below(2), ...randomTerms(rng, rng.below(2)));
-  return withFaults({ releases: rng.list(2 + rng.below(4), () => `[${edit().join(" ")}]` as const), items: [] });
+  const editedRelease = () => {
+    const position = rng.below(terms.length);
+    const removedCount = rng.below(2);
+    const added = randomTerms(rng, rng.below(2));
+    return `[${terms.toSpliced(position, removedCount, ...added).join(" ")}]` as const;
+  };
+  return withFaults({ releases: rng.list(2 + rng.below(4), editedRelease), items: [] });
 }
 
 /** Up to four releases of `given/releases.ts`, in any order. */
@@ -125,6 +130,7 @@ function withGivenReleases(rng: Rng, orders: number) {
   return withFaults({ releases: deployed, items, orders });
 }
 
+/** A shop whose workers crash, on a network that drops, duplicates and delays messages. All guarantees must hold. */
 function withFaults(params: Shop) {
   const { workers, always, eventually } = propertiesOf(params);
   const crash = Object.fromEntries(workers.map((worker) => [worker, 0.15]));

@@ -31,6 +31,7 @@ interface RuleViolation {
 /** A step or a patch marker. `at` is the number of steps before it. */
 interface Entry {
   readonly at: number;
+  /** The entry as a failure message shows it, such as `charge(42)`. */
   readonly what: string;
   /** The key under which a step has left the worker. A marker has none. */
   readonly key?: string;
@@ -78,56 +79,57 @@ export function observerOf(worker: NodeId): Monitor<Order> {
     initial: () => newOrder,
     observe: (order, event) => {
       if (order.breach) return order;
-      return event.node === worker ? atWorker(order, event) : atOtherNode(order, event);
+      return event.node === worker ? observeWorker(order, event) : observeService(order, event);
     },
   };
 }
 
-function atOtherNode(order: Order, event: Observed): Order {
+/** Notes a step's response when a service records it. */
+function observeService(order: Order, event: Observed): Order {
   if (event.kind !== "stable" || event.node.startsWith("worker")) return order;
 
   const { key, answer } = event.record as unknown as Done;
   const entry = order.sure.find((known) => known.key === String(key));
-  return entry ? changed(order, entry, { answer }) : order;
+  return entry ? updateEntry(order, entry, { answer }) : order;
 }
 
-function atWorker(order: Order, event: Observed): Order {
-  if (event.kind === "send") return sends(order, event.message as unknown as Request);
+function observeWorker(order: Order, event: Observed): Order {
+  if (event.kind === "send") return onRequestSent(order, event.message as unknown as Request);
   if (event.kind === "crash") {
     const { outcome: _, ...rest } = order;
     return { ...rest, run: newRun };
   }
   if (event.kind !== "emit") return order;
 
-  const shown = Object(event.observation) as Shown;
-  switch (shown.type) {
+  const report = Object(event.observation) as Shown;
+  switch (report.type) {
     case "runs":
       return { ...order, run: newRun };
     case "asks":
-      return asks(order, shown.step);
+      return onStepRequested(order, report.step);
     case "gets":
-      return gets(order, shown);
+      return onStepResult(order, report);
     case "catches":
-      return inRun(order, { isBroken: true });
+      return updateRun(order, { isBroken: true });
     case "asks-patched":
-      return asksPatched(order, markOf(shown.change));
+      return onPatchedCalled(order, describeMarker(report.change));
     case "gets-patched":
-      return getsPatched(order, shown);
+      return onPatchedResult(order, report);
     case "returns":
-      return returns(order, shown.result);
+      return onWorkflowReturned(order, report.result);
     case "finished":
-      return finishes(order, shown.result);
+      return onFinished(order, report.result);
     case "stuck":
-      return isStuck(order);
+      return onStuck(order);
     default:
-      return broken("a true outcome", 'run must return { type: "finished", result } or { type: "stuck", reason }');
+      return violate("a true outcome", 'run must return { type: "finished", result } or { type: "stuck", reason }');
   }
 }
 
 // The workflow and the history.
 
 /** The entries at the run's position that the run has not passed yet: markers first, then the step. */
-function ahead({ steps, paths }: Run, entries: readonly Entry[]): readonly Entry[] {
+function entriesAhead({ steps, paths }: Run, entries: readonly Entry[]): readonly Entry[] {
   return entries.filter(({ at, what }) => at >= steps.length && !paths[what]);
 }
 
@@ -135,17 +137,17 @@ function ahead({ steps, paths }: Run, entries: readonly Entry[]): readonly Entry
 function compareWithHistory(order: Order, what: string): Order {
   const { run } = order;
   const differs = (entry: Entry) => entry.what !== what && (entry.at === run.steps.length || what === "the end");
-  const other = ahead(run, order.sure).find(differs);
-  if (!other) return ahead(run, order.perhaps).some(differs) ? inRun(order, { mayBeStuck: true }) : order;
+  const other = entriesAhead(run, order.sure).find(differs);
+  if (!other) return entriesAhead(run, order.perhaps).some(differs) ? updateRun(order, { mayBeStuck: true }) : order;
 
   const sentence = `the code has ${what} where the history has ${other.what}`;
   const code = what === "the end" ? "ends-before-marker" : undefined;
-  if (other.key === undefined) return inRun(order, { mismatch: { promise: "version marks", sentence, code } });
-  if (what === "the end") return inRun(order, { mismatch: { promise: "the end", sentence } });
-  if (other.isSeen) return inRun(order, { mismatch: { promise: "agreement", sentence } });
+  if (other.key === undefined) return updateRun(order, { mismatch: { promise: "version marks", sentence, code } });
+  if (what === "the end") return updateRun(order, { mismatch: { promise: "the end", sentence } });
+  if (other.isSeen) return updateRun(order, { mismatch: { promise: "agreement", sentence } });
 
-  const underWay = `the code has ${what} where ${other.what} was in flight at a crash`;
-  return inRun(order, { mismatch: { promise: "steps under way", sentence: underWay } });
+  const inFlight = `the code has ${what} where ${other.what} was in flight at a crash`;
+  return updateRun(order, { mismatch: { promise: "steps under way", sentence: inFlight } });
 }
 
 /** True if the rest of the run must leave no trace. */
@@ -153,113 +155,127 @@ function isOver({ run, isFinished }: Order): boolean {
   return Boolean(run.mismatch ?? run.isBroken ?? isFinished);
 }
 
-function asks(before: Order, step: string): Order {
+function onStepRequested(before: Order, step: string): Order {
   const order = isOver(before) ? before : compareWithHistory(before, step);
-  return isOver(order) ? order : inRun(addPossibleEntry(order, step), { steps: [...order.run.steps, step] });
+  return isOver(order) ? order : updateRun(addPossibleEntry(order, step), { steps: [...order.run.steps, step] });
 }
 
-function gets(order: Order, { nth, step, answer }: Extract<Shown, { type: "gets" }>): Order {
+/** The workflow must get the response that a service recorded for the step at this position. */
+function onStepResult(order: Order, { nth, step, answer }: Extract<Shown, { type: "gets" }>): Order {
   const entry = stepAt(order, nth - 1);
   if (entry?.what === step && entry.answer === answer && answer !== undefined)
-    return changed(order, entry, { isSeen: true });
+    return updateEntry(order, entry, { isSeen: true });
 
   const owner = order.sure.find((other) => other.answer === answer && answer !== undefined);
-  const whose = owner ? `which is the response to ${owner.what}` : "which no service returned for it";
-  const sentence = `${step} got ${JSON.stringify(answer)}, ${whose}${owner?.what === step ? " at another position" : ""}`;
-  return broken(
-    order.run.mismatch?.promise ?? (entry?.what === step || !order.isFinished ? "replay" : "the end"),
-    sentence,
-    owner && "response-of-another-step",
-  );
+  const origin = owner ? `which is the response to ${owner.what}` : "which no service returned for it";
+  const position = owner?.what === step ? " at another position" : "";
+  const sentence = `${step} got ${JSON.stringify(answer)}, ${origin}${position}`;
+
+  const isPastTheEnd = order.isFinished && entry?.what !== step;
+  const guarantee = order.run.mismatch?.promise ?? (isPastTheEnd ? "the end" : "replay");
+  return violate(guarantee, sentence, owner && "response-of-another-step");
 }
 
-function sends(order: Order, request: Request): Order {
+/**
+ * A request must either retry a step that has no response yet, under the same key, or start a new step with a new key.
+ */
+function onRequestSent(order: Order, request: Request): Order {
   const what = `${request.type}(${request.input})`;
   const key = String(request.key);
   const { steps, mismatch } = order.run;
   const known = order.sure.find((entry) => entry.key === key);
-  const at = unsent(order, what);
-  if (known?.what === what && known.isSeen && at >= 0)
-    return broken("one key a step", `two steps have the key ${key}: the second ${what} will not take effect`);
-  if (known?.what === what)
-    return known.isSeen
-      ? broken("replay", `${what} is sent again, although the workflow already received its response`)
-      : order;
-  if (order.isFinished) return broken("the end", `${what} is sent, although the order is finished`);
-  if (at < 0 && mismatch)
-    return broken(
+  const at = findUnsentStep(order, what);
+  const isNewStep = at >= 0;
+
+  if (known?.what === what) {
+    if (!known.isSeen) return order; // A retry of a step that's still in flight.
+    if (isNewStep)
+      return violate("one key a step", `two steps have the key ${key}: the second ${what} will not take effect`);
+    return violate("replay", `${what} is sent again, although the workflow already received its response`);
+  }
+
+  if (order.isFinished) return violate("the end", `${what} is sent, although the order is finished`);
+  if (!isNewStep && mismatch)
+    return violate(
       mismatch.promise,
       `${what} is sent, although ${mismatch.sentence}`,
       mismatch.code ?? "sent-despite-mismatch",
     );
-  if (known) return broken("one key a step", `${what} is sent with the key ${key}, which belongs to ${known.what}`);
-  if (at >= 0) return addRecordedEntry(order, { at, what, key });
+  if (known) return violate("one key a step", `${what} is sent with the key ${key}, which belongs to ${known.what}`);
+  if (isNewStep) return addRecordedEntry(order, { at, what, key });
   if (!steps.includes(what))
-    return broken("agreement", `${what} is sent, although the workflow isn't waiting for this step`, "sent-unasked");
+    return violate("agreement", `${what} is sent, although the workflow isn't waiting for this step`, "sent-unasked");
 
   const first = stepAt(order, steps.lastIndexOf(what))?.key;
-  return broken("one key a step", `${what} had the key ${first} and now has ${key}, so it will take effect twice`);
+  return violate("one key a step", `${what} had the key ${first} and now has ${key}, so it will take effect twice`);
 }
 
-/** The position of such a step that the run has asked for, and that has never left the worker; or -1. */
-function unsent(order: Order, what: string): number {
+/** The first position at which the run has requested this step, but the worker has never sent it, or -1. */
+function findUnsentStep(order: Order, what: string): number {
   return order.run.steps.findIndex((step, at) => step === what && !stepAt(order, at));
 }
 
 // Patch markers.
 
-function markOf(change: string): string {
+function describeMarker(change: string): string {
   return `the patch marker "${change}"`;
 }
 
-function asksPatched(order: Order, mark: string): Order {
-  return isOver(order) || mark in order.run.paths ? order : addPossibleEntry(order, mark);
+function onPatchedCalled(order: Order, marker: string): Order {
+  return isOver(order) || marker in order.run.paths ? order : addPossibleEntry(order, marker);
 }
 
-function getsPatched(order: Order, { change, path }: Extract<Shown, { type: "gets-patched" }>): Order {
+function onPatchedResult(order: Order, { change, path }: Extract<Shown, { type: "gets-patched" }>): Order {
   if (isOver(order)) return order;
 
   const { run } = order;
-  const what = markOf(change);
-  const answer = path === "new";
-  const wrong = (why: string) => broken("version marks", `patched("${change}") is ${answer}, although ${why}`);
-  if (what in run.paths) return run.paths[what] === answer ? order : wrong(`it was ${!answer} earlier in this run`);
+  const what = describeMarker(change);
+  const isPatched = path === "new";
+  const wrong = (why: string) => violate("version marks", `patched("${change}") is ${isPatched}, although ${why}`);
+  if (what in run.paths)
+    return run.paths[what] === isPatched ? order : wrong(`it was ${!isPatched} earlier in this run`);
 
-  const entries = ahead(run, order.sure);
-  const isHere = (entry: Entry) => entry.what === what && entry.at === run.steps.length;
-  const next = inRun(order, { paths: { ...run.paths, [what]: answer } });
-  if (entries[0] && isHere(entries[0])) return answer ? next : wrong("it was true here before the crash");
-  if (entries[0])
-    return answer
-      ? wrong(`older code already ran past this point: the history continues with ${entries[0].what}`)
-      : next;
-  if (answer) return addRecordedEntry(next, { at: run.steps.length, what });
-  return ahead(run, order.perhaps).some((entry) => !isHere(entry)) ? next : wrong("the history ends here");
+  const [upcoming] = entriesAhead(run, order.sure);
+  const isThisMarker = (entry: Entry) => entry.what === what && entry.at === run.steps.length;
+  const next = updateRun(order, { paths: { ...run.paths, [what]: isPatched } });
+
+  // During a replay, the result must be true exactly if this marker comes next in the history.
+  if (upcoming) {
+    if (isThisMarker(upcoming)) return isPatched ? next : wrong("it was true here before the crash");
+    if (!isPatched) return next;
+    return wrong(`older code already ran past this point: the history continues with ${upcoming.what}`);
+  }
+
+  // At the end of the history it must be true, unless a crash has hidden whether another entry was recorded.
+  if (isPatched) return addRecordedEntry(next, { at: run.steps.length, what });
+  const historyMayContinue = entriesAhead(run, order.perhaps).some((entry) => !isThisMarker(entry));
+  return historyMayContinue ? next : wrong("the history ends here");
 }
 
 // Outcomes.
 
-function returns(before: Order, result: Answer): Order {
+function onWorkflowReturned(before: Order, result: Answer): Order {
   const order = isOver(before) ? before : compareWithHistory(before, "the end");
   return isOver(order) || order.results.includes(result) ? order : { ...order, results: [...order.results, result] };
 }
 
-function finishes(order: Order, result: Answer): Order {
+function onFinished(order: Order, result: Answer): Order {
   if (order.results.includes(result)) return { ...order, results: [result], isFinished: true, outcome: "finished" };
 
   const { mismatch, isBroken } = order.run;
   const finished = `the order finished with ${JSON.stringify(result)}`;
-  if (order.isFinished) return broken("the end", `${finished}, but its result was ${JSON.stringify(order.results[0])}`);
-  if (mismatch) return broken(mismatch.promise, `${finished}, although ${mismatch.sentence}`, mismatch.code);
+  if (order.isFinished)
+    return violate("the end", `${finished}, but its result was ${JSON.stringify(order.results[0])}`);
+  if (mismatch) return violate(mismatch.promise, `${finished}, although ${mismatch.sentence}`, mismatch.code);
   if (isBroken)
-    return broken("agreement", `${finished}, although a step has thrown an error`, "finished-despite-error");
-  return broken("a true outcome", `${finished}, which the workflow didn't return`);
+    return violate("agreement", `${finished}, although a step has thrown an error`, "finished-despite-error");
+  return violate("a true outcome", `${finished}, which the workflow didn't return`);
 }
 
-function isStuck(order: Order): Order {
-  if (order.isFinished) return broken("the end", "the order is stuck, although it had already finished");
+function onStuck(order: Order): Order {
+  if (order.isFinished) return violate("the end", "the order is stuck, although it had already finished");
   if (order.run.mismatch ?? order.run.mayBeStuck) return { ...order, outcome: "stuck" };
-  return broken("a true outcome", "the order is stuck, although the code has matched the history so far");
+  return violate("a true outcome", "the order is stuck, although the code has matched the history so far");
 }
 
 // Changes of the observer's knowledge.
@@ -282,15 +298,15 @@ function addRecordedEntry(order: Order, entry: Entry): Order {
   return { ...order, sure: [...order.sure, entry], perhaps: rest, results: [] };
 }
 
-function changed(order: Order, entry: Entry, change: Partial<Entry>): Order {
+function updateEntry(order: Order, entry: Entry, change: Partial<Entry>): Order {
   return { ...order, sure: order.sure.map((other) => (other === entry ? { ...entry, ...change } : other)) };
 }
 
-function inRun(order: Order, change: Partial<Run>): Order {
+function updateRun(order: Order, change: Partial<Run>): Order {
   return { ...order, run: { ...order.run, ...change } };
 }
 
-function broken(promise: RuleViolation["promise"], sentence: string, code?: string): Order {
+function violate(promise: RuleViolation["promise"], sentence: string, code?: string): Order {
   return { ...newOrder, breach: { promise, sentence, code } };
 }
 

@@ -16,6 +16,7 @@ import type { Outcome } from "#given/contract.ts";
 import type { Done, Request } from "#given/service.ts";
 import { guarantees, type Order, observerOf } from "./observer.ts";
 
+/** For each idempotency key, the worker that used it first. `shared` is set once another worker uses it too. */
 const owners: Monitor<{ readonly of: Readonly<Record<string, string>>; readonly shared?: Diagnosis }> = {
   name: "the owners of keys",
   watches: ["send"],
@@ -26,21 +27,16 @@ const owners: Monitor<{ readonly of: Readonly<Record<string, string>>; readonly 
     const key = `the key ${(event.message as unknown as Request).key}`;
     const owner = state.of[key];
     if (owner === undefined) return { of: { ...state.of, [key]: event.node } };
-    return owner === event.node
-      ? state
-      : {
-          of: {},
-          shared: {
-            code: "key-shared",
-            sentence: `${owner} and ${event.node} both use ${key}`,
-            subjects: [owner, event.node],
-          },
-        };
+    if (owner === event.node) return state;
+
+    const sentence = `${owner} and ${event.node} both use ${key}`;
+    return { of: {}, shared: { code: "key-shared", sentence, subjects: [owner, event.node] } };
   },
 };
 
-const keysApart = lasting(always("no key in two orders", owners, ({ shared }) => shared));
+const noSharedKey = lasting(always("no key in two orders", owners, ({ shared }) => shared));
 
+/** Counts the charges that take effect, up to two. */
 const charges: Monitor<number> = {
   name: "charges",
   watches: ["stable"],
@@ -58,32 +54,22 @@ const chargedOnce = always(
     count > 1 && { code: "charged-twice", sentence: "the customer is charged twice for one order", subjects: [] },
 );
 
-/**
- * The last guarantee that a requirement checks. A run that breaks a later one is left to the requirements of later
- * steps.
- */
-type UpTo = (typeof guarantees)[number];
+/** The name of a guarantee. */
+type Guarantee = (typeof guarantees)[number];
 
 /** The guarantees for each order, and that each order reaches an outcome. */
-export function propertiesOf({ orders = 1 }: Shop, upTo: UpTo = "version marks") {
+export function propertiesOf({ orders = 1 }: Shop, upTo: Guarantee = "version marks") {
   const workers = Array.from({ length: orders }, (_, index) => `worker${index + 1}`);
   const observers = workers.map(observerOf);
-  const invariants = observers.flatMap((observer, index) =>
-    guarantees.slice(0, guarantees.indexOf(upTo) + 1).map((guarantee): Always => {
-      const whose = orders > 1 ? `${workers[index]}: ` : "";
-      return lasting(
-        always(guarantee, observer, ({ breach }) => {
-          if (breach?.promise !== guarantee) return undefined;
+  const checked = guarantees.slice(0, guarantees.indexOf(upTo) + 1);
+  const invariants = observers.flatMap((observer, index) => {
+    const namedWorker = orders > 1 ? workers[index] : undefined;
+    return checked.map((guarantee) => createInvariant(guarantee, observer, namedWorker));
+  });
 
-          const sentence = whose + breach.sentence;
-          return { code: breach.code ?? "invariant-violated", sentence, subjects: orders > 1 ? [workers[index]!] : [] };
-        }),
-      );
-    }),
-  );
   return {
     workers,
-    always: orders > 1 ? [keysApart, ...invariants] : invariants,
+    always: orders > 1 ? [noSharedKey, ...invariants] : invariants,
     eventually: observers.map((observer, index) =>
       eventually(
         `an outcome at ${workers[index]}`,
@@ -94,6 +80,17 @@ export function propertiesOf({ orders = 1 }: Shop, upTo: UpTo = "version marks")
     ),
     reaches: (type: Outcome["type"]) => sometimes(`a ${type} order`, observers[0]!, ({ outcome }) => outcome === type),
   };
+}
+
+/** One guarantee for one order. If `worker` is given, a failure names it. */
+function createInvariant(guarantee: Guarantee, observer: Monitor<Order>, worker: string | undefined): Always {
+  const diagnose = ({ breach }: Order) => {
+    if (breach?.promise !== guarantee) return undefined;
+
+    const sentence = worker ? `${worker}: ${breach.sentence}` : breach.sentence;
+    return { code: breach.code ?? "invariant-violated", sentence, subjects: worker ? [worker] : [] };
+  };
+  return lasting(always(guarantee, observer, diagnose));
 }
 
 /** Says what an order without an outcome waits for. */
@@ -107,13 +104,10 @@ function diagnoseWait(worker: string, { run, sure }: Order): Diagnosis {
     };
 
   const unanswered = run.steps.find((_, at) => !sure.some((entry) => entry.at === at && entry.isSeen));
-  return unanswered
-    ? {
-        code: "result-missing",
-        sentence: `the workflow at ${worker} never gets the result of ${unanswered}`,
-        nodes: [],
-      }
-    : { code: "never-returns", sentence: neverEnds, nodes: [worker] };
+  if (!unanswered) return { code: "never-returns", sentence: neverEnds, nodes: [worker] };
+
+  const sentence = `the workflow at ${worker} never gets the result of ${unanswered}`;
+  return { code: "result-missing", sentence, nodes: [] };
 }
 
 /** A search: the shop, and the crashes of its first worker. An order has one book, unless `items` says otherwise. */
@@ -121,8 +115,9 @@ export interface Trial extends Partial<Shop> {
   readonly releases: Shop["releases"];
   /** By default, one for each change of the release. */
   readonly crashes?: number;
-  readonly upTo?: UpTo;
-  /** The outcome that some run must have. */
+  /** The last guarantee to check. A run that breaks a later one is left to the requirements of later steps. */
+  readonly upTo?: Guarantee;
+  /** The outcome that some run must have. By default, `finished`. */
   readonly reaches?: Outcome["type"];
 }
 

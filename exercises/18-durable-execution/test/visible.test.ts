@@ -1,4 +1,10 @@
-/** The visible requirements. The hidden ones check the same rules with more crashes, releases and orders. */
+/**
+ * The visible requirements. The hidden ones check the same rules with more crashes, releases and orders.
+ *
+ * In `check`, the worker may crash at any moment, and restarts with the next of its `releases` (`given/releases.ts`).
+ * Every schedule must keep the guarantees listed in `observer.ts`, as far as `upTo`, and some schedule must have the
+ * outcome `reaches`.
+ */
 import { requirement } from "@workbook/grading";
 import { check, checkCharges } from "./properties.ts";
 

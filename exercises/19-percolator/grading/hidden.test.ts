@@ -16,8 +16,8 @@ requirement(
     const T2 = "w x 2, pause, w z 2; pause, r y, r x";
     await check(tools, { T1: "w x 1, pause, w y 1", T2, T3: "pause, w z 3" }, { crashes: { T1: 1 } });
 
-    // T2 rolls T1.2 back, and then has to roll itself back on the same keys. A duplicate of T1.2's prewrite is still in
-    // flight.
+    // T2 rolls back T1.2, the second transaction of T1, and then has to roll itself back on the same keys. A
+    // duplicate of T1.2's prewrite is still in flight.
     const plans = { T1: "w bob 1; w x 1, w y 1; pause, r x, r y", T2: "w y 2, w x 2, w bob 2" };
     await check(tools, plans, { duplicates: { "T1->A": 1 }, timeouts: { T2: 1 } });
   },
@@ -33,6 +33,7 @@ interface Scenario extends Omit<BusyStore, "each" | "width" | "lastAtMs"> {
   readonly faults?: Partial<Swarm>;
 }
 
+/** A busy store under these faults. It must provide snapshot isolation, and every client must finish. */
 function createScenario({ transactionsPerClient: each, keysPerTransaction: width, crash, faults, ...size }: Scenario) {
   const clients = Array.from({ length: size.clients }, (_, index) => `c${index + 1}`);
   const shards = Array.from({ length: size.shards }, (_, index) => `s${index + 1}`);
@@ -107,11 +108,10 @@ requirement(
   "many clients on several shards get snapshot isolation under random faults",
   { id: "everything", points: 8, concept: "snapshot isolation", mutant: "keeps-four-versions", hint: "duplicates" },
   async (tools) => {
-    const { fuzz } = tools;
     await checkLongFaults(tools);
     await checkRepeatedLocks(tools);
 
     const network = { latency: logNormal(8, 120), faultsMs, healingMs: 600_000 };
-    expect(await fuzz({ clusters: 10, ...network, scenarios })).toHold();
+    expect(await tools.fuzz({ clusters: 10, ...network, scenarios })).toHold();
   },
 );

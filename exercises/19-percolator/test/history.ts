@@ -29,6 +29,7 @@ export interface Attempt {
 /** The transactions by name, and how far each client has come. */
 export interface Seen {
   readonly attempts: PersistentRecord<Attempt>;
+  /** The number of transactions that each client has begun. */
   readonly begun: PersistentRecord<number>;
   /** The clients that have finished or are down. */
   readonly stopped: PersistentRecord<"done" | "crashed">;
@@ -73,6 +74,7 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
   if ("key" in report) return { ...before, attempts: update({ accesses: [...attempt.accesses, report] }) };
   if (report.type === "abort") return { ...before, attempts: update({ decision: "abort" }) };
 
+  // The half puts this commit after every begin so far, and before every later one.
   const attempts = update({ decision: "commit", endedAt: before.commits + 0.5 });
   return { ...before, attempts, commits: before.commits + 1 };
 }
@@ -86,9 +88,14 @@ export function listTransactions({ attempts }: Seen): Transaction[] {
   const versionsRead = new Set(all.flatMap(([, { accesses }]) => listForeignReads(accesses).map(nameVersion)));
   return all.map(([id, { accesses, beganAt, decision, endedAt }]): Transaction => {
     const isVisible = accesses.some((access) => access.type === "write" && versionsRead.has(nameVersion(access)));
-    const outcome = decision === "abort" ? "aborted" : decision || isVisible ? "committed" : "unknown";
+    const outcome = outcomeOf(decision, isVisible);
     return { id, outcome, operations: accesses.map(toOperation), beganAt, ...(endedAt ? { endedAt } : {}) };
   });
+}
+
+function outcomeOf(decision: Decision | undefined, isVisible: boolean): Transaction["outcome"] {
+  if (decision === "abort") return "aborted";
+  return decision === "commit" || isVisible ? "committed" : "unknown";
 }
 
 function rank({ decision, beganAt }: Attempt): number {
@@ -112,5 +119,10 @@ export function nameVersion({ key, value }: Access): string {
 /** The isolation checker expects every key to start as `null`, so that's what an opening balance becomes. */
 function toOperation({ type, key, value }: Access): Operation {
   if (type === "write") return { kind: type, key, value };
-  return { kind: type, key, value: value === (openingBalances.get(key) ?? null) ? null : (value ?? "nothing") };
+
+  const initialValue = openingBalances.get(key) ?? null;
+  if (value === initialValue) return { kind: type, key, value: null };
+
+  // A read that finds an account empty must not pass for a read of its opening balance.
+  return { kind: type, key, value: value ?? "nothing" };
 }

@@ -17,14 +17,10 @@ import { listForeignReads, listTransactions, nameAttempt, nameVersion, type Seen
 const rightTotal = always("a right total", seen, ({ attempts }) => {
   const audits = fieldsOf(attempts, ({ client, accesses }) => client === "auditor" && accesses.length === 2);
   const totals = audits.map(([, { accesses }]) => accesses.reduce((sum, { value }) => sum + (value ?? 0), 0));
-  const wrong = totals.find((total) => total !== 200);
-  return (
-    wrong !== undefined && {
-      code: "wrong-total",
-      sentence: `the auditor finds ${wrong} instead of 200`,
-      subjects: ["auditor"],
-    }
-  );
+  const wrongTotal = totals.find((total) => total !== 200);
+  if (wrongTotal === undefined) return false;
+
+  return { code: "wrong-total", sentence: `the auditor finds ${wrongTotal} instead of 200`, subjects: ["auditor"] };
 });
 
 /**
@@ -44,14 +40,18 @@ function diagnoseFracturedRead({ attempts }: Seen): Diagnosis | undefined {
   for (const [reader, { accesses }] of all) {
     const reads = listForeignReads(accesses).map((read) => ({ ...read, writer: writers.get(nameVersion(read)) }));
     for (const { key, writer } of reads) {
+      if (!writer) continue;
+
       const missed = reads.find((other) => {
-        if (other.key === key || other.writer === writer || !writer?.keys.has(other.key)) return false;
-        return other.value === (openingBalances.get(other.key) ?? null) || other.writer?.keys.has(key);
+        if (other.key === key || other.writer === writer || !writer.keys.has(other.key)) return false;
+
+        const isInitialValue = other.value === (openingBalances.get(other.key) ?? null);
+        return isInitialValue || other.writer?.keys.has(key);
       });
       if (missed)
         return {
           code: "fractured-read",
-          sentence: `${reader} sees ${writer!.name}'s write to ${key}, but not its write to ${missed.key}`,
+          sentence: `${reader} sees ${writer.name}'s write to ${key}, but not its write to ${missed.key}`,
           subjects: [],
         };
     }
@@ -68,9 +68,8 @@ function isForbidden(name: AnomalyName): boolean {
 }
 
 function describeAnomaly(state: Seen): Diagnosis | undefined {
-  const anomaly = checkIsolation({ transactions: listTransactions(state) }).anomalies.find(({ name }) =>
-    isForbidden(name),
-  );
+  const { anomalies } = checkIsolation({ transactions: listTransactions(state) });
+  const anomaly = anomalies.find(({ name }) => isForbidden(name));
   if (!anomaly) return undefined;
 
   const { name, sentence, dependencies } = anomaly;
@@ -103,14 +102,14 @@ export function allFinish(clients: readonly NodeId[]): Goal {
 
 function diagnoseStuck({ attempts, begun }: Seen, client: NodeId): Diagnosis {
   const name = nameAttempt(client, fieldOf(begun, client) ?? 0);
-  const aborts = fieldsOf(attempts, (it) => it.client === client && it.decision === "abort").length;
+  const aborts = fieldsOf(attempts, (attempt) => attempt.client === client && attempt.decision === "abort").length;
   return aborts > 3
     ? { code: "keeps-aborting", sentence: `${client} aborts ${aborts} times, and never gets through`, nodes: [client] }
     : { code: "never-finishes", sentence: `${name} never finishes`, nodes: [client] };
 }
 
 function hasCommitted({ attempts }: Seen, client: NodeId): boolean {
-  return fieldsOf(attempts, (it) => it.client === client && it.decision === "commit").length > 0;
+  return fieldsOf(attempts, (attempt) => attempt.client === client && attempt.decision === "commit").length > 0;
 }
 
 /** In some run, a transaction of this client commits. */

@@ -36,6 +36,8 @@ export async function check(
   mustCommit: readonly string[] = [],
 ): Promise<void> {
   const clients = Object.keys(plans);
+  const readOnly = Object.entries(plans).flatMap(([client, plan]) => listReadOnly(client, plan));
+
   const result = await explore(store(plans), {
     network: "multiset",
     faults: { ...none, ...faults },
@@ -43,7 +45,7 @@ export async function check(
     // A client that sends many requests at once has far more schedules than the reference, and is then tested with
     // random runs. Executions take most of the time here, and the reference needs less than half of these.
     bound: { states: 120_000, executions: 3_000 },
-    always: [...safety, neverAborts([...mustCommit, ...clients.flatMap((id) => listReadOnly(id, plans[id]!))])],
+    always: [...safety, neverAborts([...mustCommit, ...readOnly])],
     sometimes: clients.map((client) => canCommit(client)),
     eventually: [allFinish(clients)],
   });

@@ -1,6 +1,9 @@
 /**
- * The visible requirements, in the order of the steps. `given/plan.ts` explains the notation. A client that crashes
- * never comes back.
+ * The visible requirements, in the order of the steps. A client that crashes never comes back.
+ *
+ * `check(tools, plans, faults, mustCommit)` runs one client per plan on two shards: A holds ann, x and z, and B holds
+ * bob and y. Every schedule must provide snapshot isolation, and no transaction in `mustCommit` may abort. `T1.2` is
+ * T1's second transaction, and `given/plan.ts` explains the notation of plans.
  */
 import { requirement } from "@workbook/grading";
 import { calm, constant } from "@workbook/simulator";

@@ -64,9 +64,8 @@ requirement(
     hint: "fence",
   },
   async (tools) => {
-    const { fuzz } = tools;
     await checkLongFaults(tools);
-    expect(await fuzz({ clusters: 8, latency: logNormal(10, 200), faultsMs, healingMs, scenarios })).toHold();
+    expect(await tools.fuzz({ clusters: 8, latency: logNormal(10, 200), faultsMs, healingMs, scenarios })).toHold();
     await checkRepeatedFencing(tools);
   },
 );

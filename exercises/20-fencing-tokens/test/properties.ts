@@ -19,7 +19,9 @@ export const noLostUpdate = invariant<Progress>("no lost update", {
     const { found, done } = state;
     if (done.includes(job)) return state;
     if (report.type === "work") return { done, found: { ...found, [job]: report.found } };
-    if (!found[job])
+
+    const seenByJob = found[job];
+    if (!seenByJob)
       return {
         ...state,
         violation: {
@@ -29,7 +31,7 @@ export const noLostUpdate = invariant<Progress>("no lost update", {
         },
       };
 
-    const unseen = done.find((other) => !found[job]!.includes(other) && !found[other]!.includes(job));
+    const unseen = done.find((other) => !seenByJob.includes(other) && !found[other]?.includes(job));
     if (!unseen) return { found, done: [...done, job].sort() };
     return {
       ...state,
@@ -104,24 +106,24 @@ export const tokensGrow = invariant<Verdict & { readonly latest?: Lease }>("toke
 });
 
 /** The highest token so far, and the token of the request that the server is handling. */
-type Tokens = Verdict & { readonly highest: Token; readonly asked?: Token };
+type Tokens = Verdict & { readonly highest: Token; readonly pending?: Token };
 
 /** Once a newer lease is granted, an older one can't be renewed. */
 export const noStaleRenewal = invariant<Tokens>("no stale renewal", {
   watches: ["send", "deliver"],
   initial: () => ({ highest: 0 }),
   observe(state, event) {
-    const { highest, asked = highest } = state;
+    const { highest, pending = highest } = state;
     const message = messageOf(event);
     if (event.node !== "leases") return state;
-    if (message?.type === "renew") return { highest, asked: message.token };
+    if (message?.type === "renew") return { highest, pending: message.token };
     if (message?.type === "granted") return { highest: message.token };
-    if (message?.type !== "renewed" || asked >= highest) return { highest };
+    if (message?.type !== "renewed" || pending >= highest) return { highest };
     return {
       highest,
       violation: {
         code: "stale-token-renewed",
-        sentence: `the lease service renews token ${asked}, although it has granted token ${highest}`,
+        sentence: `the lease service renews token ${pending}, although it has granted token ${highest}`,
         subjects: ["leases"],
       },
     };
@@ -136,17 +138,17 @@ export const noNeedlessRejection = invariant<Tokens>("no needless rejection", {
   watches: ["send", "deliver"],
   initial: () => ({ highest: 0 }),
   observe(state, event) {
-    const { highest, asked = highest } = state;
+    const { highest, pending = highest } = state;
     const message = messageOf(event);
     if (event.node !== "storage") return state;
     if (message?.type === "read" || message?.type === "write")
-      return { highest: Math.max(highest, message.token), asked: message.token };
-    if (message?.type !== "fenced" || asked < highest) return { highest };
+      return { highest: Math.max(highest, message.token), pending: message.token };
+    if (message?.type !== "fenced" || pending < highest) return { highest };
     return {
       highest,
       violation: {
         code: "current-token-rejected",
-        sentence: `the storage rejects token ${asked}, although it has seen no higher one`,
+        sentence: `the storage rejects token ${pending}, although it has seen no higher one`,
         subjects: ["storage"],
       },
     };
@@ -157,7 +159,7 @@ export const noNeedlessRejection = invariant<Tokens>("no needless rejection", {
 interface Writes {
   readonly tokens: readonly Token[];
   readonly entries: Entries;
-  readonly asked?: Write | undefined;
+  readonly pending?: Write | undefined;
   readonly stale?: string;
   readonly unwritten?: Diagnosis;
 }
@@ -192,9 +194,9 @@ const writes: Monitor<Writes> = {
     if (event.node !== "storage") return state;
 
     const message = messageOf(event);
-    const { asked, ...idle } = state;
-    if (message?.type === "write") return { ...idle, asked: message };
-    return message?.type === "written" && asked ? acknowledge(idle, asked) : idle;
+    const { pending, ...idle } = state;
+    if (message?.type === "write") return { ...idle, pending: message };
+    return message?.type === "written" && pending ? acknowledge(idle, pending) : idle;
   },
 };
 

@@ -1,4 +1,9 @@
-/** The visible requirements, in the order of the steps. */
+/**
+ * The visible requirements, in the order of the steps.
+ *
+ * `search` checks every schedule, and `sample` checks random runs. Both take a workload, the invariants, and then the
+ * faults. The workload `{ jobs: [2, 1] }` runs the lease service, the storage, w1 with two jobs, and w2 with one.
+ */
 
 import { requirement } from "@workbook/grading";
 import { uniform } from "@workbook/simulator";

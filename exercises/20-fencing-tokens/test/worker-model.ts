@@ -43,7 +43,7 @@ interface Attempt {
 interface Attempts extends Verdict {
   readonly byWorker: Readonly<Record<NodeId, Attempt | undefined>>;
   /** The token of the latest renewal that the service has received. */
-  readonly askedToken?: Token;
+  readonly renewalToken?: Token;
 }
 
 /** A worker that watches the clock may give up a lease that has run out, or nearly so, for all that it knows. */
@@ -99,12 +99,12 @@ function followService(state: Attempts, event: Observed, nowMs: number): Attempt
   const message = messageOf(event);
   if (!attempt) return state;
   if (message?.type === "granted") return withAttempt(state, worker, { ...attempt, token: message.token });
-  if (message?.type === "expired" && state.askedToken === attempt.token) return withAttempt(state, worker, undefined);
+  if (message?.type === "expired" && state.renewalToken === attempt.token) return withAttempt(state, worker, undefined);
   if (message?.type !== "renew") return state;
 
-  const asked = { ...state, askedToken: message.token };
-  if (message.token !== attempt.token) return asked;
-  return withAttempt(asked, worker, { ...attempt, renewedMs: nowMs, renewedBeforeMs: attempt.renewedMs });
+  const next = { ...state, renewalToken: message.token };
+  if (message.token !== attempt.token) return next;
+  return withAttempt(next, worker, { ...attempt, renewedMs: nowMs, renewedBeforeMs: attempt.renewedMs });
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Duplicate votes, and busy stores under random faults. */
+/** Duplicate votes, and busy stores under random faults. `given/script.ts` explains the notation of scripts. */
 import { requirement } from "@workbook/grading";
 import { calm, constant, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -12,9 +12,8 @@ requirement(
   "a duplicate of one group's Yes doesn't count for another group",
   { id: "duplicate-votes", points: 4, concept: "idempotency", mutant: "counts-votes-not-groups", hint: "counting" },
   async (tools) => {
-    await checkStore(tools, { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" }, { duplicates: { "A1->C1": 1 } }, [
-      abortsOnlyIfSlow,
-    ]);
+    const twoGroups = { script: "begin T1 ann=1 bob=1", replicas: "C1 A1 B1" };
+    await checkStore(tools, twoGroups, { duplicates: { "A1->C1": 1 } }, [abortsOnlyIfSlow]);
 
     // The old and the new leader of group A both vote.
     const twoVoters = { script: "abandon T1 ann=1 bob=1", replicas: "C1 A1 A2 B1" };

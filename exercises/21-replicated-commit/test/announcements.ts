@@ -32,8 +32,8 @@ const audience: Monitor<Audience> = {
     if (status === "waiting" && type === "decision") status = "settled";
     if (status === "waiting" && !isYes && first === "decision") status = "overdue";
 
-    const firsts =
-      type === "decision" || type === "inquire" ? withField(state.firsts, tx, first ?? type) : state.firsts;
+    const isDecisionOrInquiry = type === "decision" || type === "inquire";
+    const firsts = isDecisionOrInquiry ? withField(state.firsts, tx, first ?? type) : state.firsts;
     return { parties: withField(state.parties, party, status), firsts };
   },
 };
@@ -74,8 +74,8 @@ const doubts: Monitor<PersistentRecord<boolean>> = {
     if (message?.type === "decision") return withField(state, `${message.tx} ${groupOfNode(event.to)}`, false);
     if (message?.type !== "vote" || message.vote !== "yes") return state;
 
-    const promise = `${message.tx} ${groupOfNode(event.node)}`;
-    return withField(state, promise, fieldOf(state, promise) ?? true);
+    const party = `${message.tx} ${groupOfNode(event.node)}`;
+    return withField(state, party, fieldOf(state, party) ?? true);
   },
 };
 
@@ -83,7 +83,8 @@ function diagnoseDoubt(state: PersistentRecord<boolean>): Diagnosis | undefined 
   const [doubt] = fieldsOf(state, (isInDoubt) => isInDoubt);
   if (!doubt) return undefined;
 
-  const [tx, group] = doubt[0].split(" ");
+  const [party] = doubt;
+  const [tx, group] = party.split(" ");
   return {
     code: "stays-in-doubt",
     sentence: `group ${group} has voted Yes for ${tx}, and never gets the decision`,

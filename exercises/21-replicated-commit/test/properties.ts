@@ -91,10 +91,12 @@ export function allFinish(clients: readonly NodeId[]): Goal {
     "a response to every request",
     followRequests(clients),
     (state) => findStuck(state) === undefined,
-    (state) => ({
-      code: "request-unanswered",
-      sentence: `${findStuck(state)} never gets ${fieldOf(state, findStuck(state)!) ?? "a response"}`,
-      nodes: [findStuck(state)!],
-    }),
+    (state) => {
+      const client = findStuck(state);
+      if (client === undefined) return undefined;
+
+      const sentence = `${client} never gets ${fieldOf(state, client) ?? "a response"}`;
+      return { code: "request-unanswered", sentence, nodes: [client] };
+    },
   );
 }

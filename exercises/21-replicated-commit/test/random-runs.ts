@@ -15,9 +15,10 @@ const network = { latency: logNormal(15, 800), faultsMs };
 
 const lossy: Swarm = { ...calm, drop: 0.15, duplicate: 0.3, outage: constant(Infinity) };
 
-/** Nothing arrives in the middle of the audit. */
+/** Turns off long-delayed duplicates and clock jumps, so that nothing arrives in the middle of a workload's audit. */
 const noExtremes = { delayedDuplicate: 0, sleepMs: 0 };
 
+/** A workload on a lossy network, with these faults and invariants in addition to the usual ones. */
 function createTrial(params: Workload, faults: Partial<Swarm>, invariants: readonly Always[]) {
   // Before step 9, only a scripted coordinator can get a key unlocked, so a reader may wait in vain once that has
   // finished.
@@ -34,10 +35,11 @@ function createTrial(params: Workload, faults: Partial<Swarm>, invariants: reado
 
 /** Your participant with one leader, whose requests to the log often time out. */
 export async function fuzzTimeouts({ fuzz }: RequirementTools): Promise<void> {
+  const hasElections = false;
   const scenarios = {
-    "a slow log": (rng: Rng) => createTrial(generateForParticipant(rng, false), {}, []),
+    "a slow log": (rng: Rng) => createTrial(generateForParticipant(rng, hasElections), {}, []),
     "a log that is hard to reach": (rng: Rng) =>
-      createTrial(generateForParticipant(rng, false), { drop: { "A1->logA": 1, "logA->A1": 0.5 } }, []),
+      createTrial(generateForParticipant(rng, hasElections), { drop: { "A1->logA": 1, "logA->A1": 0.5 } }, []),
   };
   expect(await fuzz({ clusters: 4, ...network, faults: lossy, scenarios })).toHold();
 }
@@ -51,9 +53,10 @@ export async function simulateHandovers({ simulate }: RequirementTools): Promise
 
 /** Your participant, with elections at any moment. */
 export async function fuzzParticipant({ fuzz }: RequirementTools): Promise<void> {
+  const hasElections = true;
   const scenarios = {
     "reads, late records and elections": (rng: Rng) =>
-      createTrial(generateForParticipant(rng, true), {}, [confirmedReads]),
+      createTrial(generateForParticipant(rng, hasElections), {}, [confirmedReads]),
   };
   expect(await fuzz({ clusters: 28, ...network, faults: lossy, scenarios })).toHold();
 }

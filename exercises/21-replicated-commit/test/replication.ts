@@ -30,26 +30,17 @@ const logged: Monitor<Logged> = {
 
     const isLogged = fieldOf(state.facts, `${group} ${tx}`);
     const unlogged = `${tx}, which isn't in its group's log yet`;
-    if (message.type === "vote")
-      return message.vote !== "yes" || isLogged
-        ? state
-        : {
-            ...state,
-            earlyYes: {
-              code: "vote-not-replicated",
-              sentence: `${event.node} votes Yes for ${unlogged}`,
-              subjects: [event.node],
-            },
-          };
-    if (group === coordinatorGroup && !isLogged)
-      return {
-        ...state,
-        earlyDecision: {
-          code: "decision-not-replicated",
-          sentence: `${event.node} announces ${message.decision} for ${unlogged}`,
-          subjects: [event.node],
-        },
-      };
+    if (message.type === "vote") {
+      if (message.vote !== "yes" || isLogged) return state;
+
+      const sentence = `${event.node} votes Yes for ${unlogged}`;
+      return { ...state, earlyYes: { code: "vote-not-replicated", sentence, subjects: [event.node] } };
+    }
+
+    if (group === coordinatorGroup && !isLogged) {
+      const sentence = `${event.node} announces ${message.decision} for ${unlogged}`;
+      return { ...state, earlyDecision: { code: "decision-not-replicated", sentence, subjects: [event.node] } };
+    }
     return { ...state, facts: withField(state.facts, tx, true) };
   },
 };

@@ -1,6 +1,9 @@
 /**
- * The visible requirements, in the order of the steps. `given/script.ts` explains the notation. A replica that crashes
- * never comes back.
+ * The visible requirements, in the order of the steps. A replica that crashes never comes back.
+ *
+ * `checkParticipant` runs group A with a scripted coordinator, and `checkStore` runs the listed replicas with a
+ * scripted client. `given/script.ts` explains the notation. Both check `safety` in every schedule, and that each
+ * request gets a response. Their last two arguments add faults and further properties.
  */
 
 import { requirement } from "@workbook/grading";
@@ -36,6 +39,7 @@ requirement(
     // T2's abort must not release T1's lock.
     const loser = "prepare T1 ann=1; prepare T2 ann=2; decide T2; pause; prepare T3 ann=3; decide T1; get ann";
     await checkParticipant(tools, { script: loser, replicas: 1 });
+
     const inTurn = "prepare T1 ann=1; prepare T2 amy=2; decide T1; pause; prepare T3 ann=3; decide T2, decide T3";
     await checkParticipant(tools, { script: inTurn, replicas: 1 }, {}, [abortsOnlyIfSlow]);
 
@@ -73,6 +77,7 @@ requirement(
     // The records of two writers of one key must reach the log in an order that the new leader can replay.
     const handover = "prepare T1 ann=1; decide T1, prepare T2 ann=2; decide T2; pause; get ann";
     await checkParticipant(tools, { script: handover, replicas: 2 });
+
     const histories = [
       ...listHistories(["committed"], ["committed", "inDoubt"]),
       ...listHistories(["aborted"], ["inDoubt"]),
@@ -101,10 +106,9 @@ requirement(
   async (tools) => {
     const transfer = "begin T1 ann=70 bob=130; get ann; get bob";
     await checkStore(tools, { script: transfer, replicas: "C1 A1 B1" }, {}, [abortsOnlyIfSlow, announcesToAll]);
-    await checkStore(tools, { script: "begin T1 ann=1 bob=1, abandon T2 bob=2", replicas: "C1 A1 B1" }, {}, [
-      announcesToAll,
-      replicatedDecision,
-    ]);
+
+    const conflicting = "begin T1 ann=1 bob=1, abandon T2 bob=2";
+    await checkStore(tools, { script: conflicting, replicas: "C1 A1 B1" }, {}, [announcesToAll, replicatedDecision]);
 
     // Neither a duplicate nor a transaction on another key is a reason to abort.
     for (const other of ["T1 ann=1", "T2 amy=2"])
@@ -132,8 +136,10 @@ requirement(
     await checkParticipant(tools, participant, { drops: { "A1->logA": 1 } }, [replicatedYes]);
     await checkParticipant(tools, participant, { drops: { "logA->A1": 1 } });
     await checkParticipant(tools, participant, { timeouts: { A1: 1 } }, [replicatedYes]);
+
     const asksTwice = { script: "begin T1 ann=1; begin T1 ann=1", replicas: "C1 A1" };
     await checkStore(tools, asksTwice, { timeouts: { C1: 1 } });
+
     const asksSuccessor = { script: "begin T1 ann=1; pause; begin T1 ann=1", replicas: "C1 C2 A1" };
     await checkStore(tools, asksSuccessor, { timeouts: { C1: 1 } });
     await checkStore(tools, { script: "begin T1 ann=1", replicas: "C1 A1" }, { drops: { "logC->C1": 1 } });
@@ -143,6 +149,7 @@ requirement(
       const script = `${rivals}; decide T1; pause; prepare T3 ann=3`;
       await checkParticipant(tools, { script, replicas: 2 }, { timeouts: { A1: 1 } });
     }
+
     await simulateHandovers(tools);
     await checkLongFaultsOfParticipant(tools);
     await fuzzTimeouts(tools);
@@ -154,6 +161,7 @@ requirement(
   { id: "stale-reads", points: 8, concept: "stale reads", mutant: "reads-from-memory", hint: "deposed" },
   async (tools) => {
     await checkParticipant(tools, { script: oneWrite, replicas: 2 }, { timeouts: failover("A") });
+
     const overlapping = "prepare T1 ann=1; decide T1, get ann, get amy";
     const { todos } = await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
 

@@ -70,8 +70,8 @@ export function generateForParticipant(rng: Rng, hasElections: boolean): Workloa
     return { phases, repeat: fates.committed(tx, write) };
   });
 
-  const lives = transactions.map(({ phases }) => phases);
-  const history = rng.happens(0.4) ? interleave(rng, lives) : lives.flat();
+  const phasesByTransaction = transactions.map(({ phases }) => phases);
+  const history = rng.happens(0.4) ? interleave(rng, phasesByTransaction) : phasesByTransaction.flat();
   const repeats = transactions.map(({ repeat }) => repeat).reverse();
   const audit = [...repeats, "get ann, get amy", longPause, `prepare ${lastTx} ann=99; decide ${lastTx}`];
 

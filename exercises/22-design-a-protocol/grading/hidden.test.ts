@@ -22,7 +22,8 @@ requirement(
     await search(tools, [single], { crashes: { agency: 1 }, timeouts: 1, drops: 1 });
 
     const crash = { ...providerCrashes, agency: 0.1 };
-    await sample(tools, { ...networkFaults, pause, crash, outage: exponential(1_500), sparesStarts: true }, 150);
+    const seeds = 150;
+    await sample(tools, { ...networkFaults, pause, crash, outage: exponential(1_500), sparesStarts: true }, seeds);
   },
 );
 
@@ -52,7 +53,8 @@ requirement(
     await checkLongFaults(tools);
 
     const outages = { crash: { agency: 0.3, airline: 0.6, hotel: 0.6 }, outage: uniform(60_000, 120_000) };
-    const { cluster, ...options } = withLaterCustomer(single, outages, 120_000);
+    const faultsMs = 120_000;
+    const { cluster, ...options } = withLaterCustomer(single, outages, faultsMs);
     expect(await simulate(cluster, { ...options, seeds: 60, waitsForGoals: true })).toHold();
 
     expect(await fuzz({ clusters: 9, scenarios })).toHold();

@@ -8,9 +8,9 @@ import { single } from "./search.ts";
 
 /** What {@link compareCosts} measures for the reference, and for the variants `chain` and `peers`. */
 const knownDesigns = [
-  ["one provider decides", "7", "3", "3"],
-  ["a chain", "6", "3", "3"],
-  ["the providers vote", "8", "4", "2"],
+  { design: "one provider decides", messages: 7, forcedWrites: 3, roundTrips: 3 },
+  { design: "a chain", messages: 6, forcedWrites: 3, roundTrips: 3 },
+  { design: "the providers vote", messages: 8, forcedWrites: 4, roundTrips: 2 },
 ];
 
 const latencyMs = 5;
@@ -41,10 +41,12 @@ export async function compareCosts({ simulate }: RequirementTools) {
   expect(await simulate(travel(single), { ...timing, seeds: 1, faults: calm, audits: false, observe })).toHold();
 
   const answer = hops.find(({ to }) => to === "ann");
-  const own = [hops.length, forcedWrites, (answer?.depth ?? 0) / 2];
+  const measured = { design: "yours", messages: hops.length, forcedWrites, roundTrips: (answer?.depth ?? 0) / 2 };
   return {
     caption: `The cost of one booking without faults; see "After you pass" in the lesson.`,
     columns: ["design", "messages", "forced writes", "round trips"],
-    rows: [["yours", ...own.map(String)], ...knownDesigns],
+    rows: [measured, ...knownDesigns].map((cost) =>
+      [cost.design, cost.messages, cost.forcedWrites, cost.roundTrips].map(String),
+    ),
   };
 }

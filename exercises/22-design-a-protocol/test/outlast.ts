@@ -7,6 +7,7 @@ import { single } from "./search.ts";
 
 const exempt = { crashes: { ann: "Customers never crash." } };
 
+/** Checks one customer's trip under long faults. If the agency crashes, it stays down. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const { safety, liveness } = createProperties(single);
   const properties = { always: safety, eventually: liveness };

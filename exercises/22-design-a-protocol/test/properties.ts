@@ -50,12 +50,12 @@ function findDoubleSale({ entries }: Ledger, market: Market): Diagnosis | undefi
 
 function findFalseAnswer({ entries }: Ledger, market: Market): Diagnosis | undefined {
   for (const entry of entries.filter(({ refused }) => refused)) {
-    const told = `${entry.customer} is told that ${entry.trip} is refused`;
-    if (entry.booked) return { code: "both-answers", sentence: `${told}, and also that it's booked`, subjects: [] };
+    const refusal = `${entry.customer} is told that ${entry.trip} is refused`;
+    if (entry.booked) return { code: "both-answers", sentence: `${refusal}, and also that it's booked`, subjects: [] };
 
     const seller = findSeller(entry);
     if (seller)
-      return { code: "refused-but-sold", sentence: `${told}, but its ${goods[seller]} is sold`, subjects: [] };
+      return { code: "refused-but-sold", sentence: `${refusal}, but its ${goods[seller]} is sold`, subjects: [] };
   }
 
   // An answer may come before the sales, as long as they can still follow.
@@ -73,10 +73,10 @@ function findFalseAnswer({ entries }: Ledger, market: Market): Diagnosis | undef
 function findDoomedTrip({ entries }: Ledger, market: Market): Diagnosis | undefined {
   const scarce = findScarceProvider(market);
   const other = scarce === "airline" ? "hotel" : "airline";
-  const half = entries.find((entry) => entry[other] > 0 && entry[scarce] === 0);
-  const shortage = half && describeShortage(entries, market);
+  const halfSold = entries.find((entry) => entry[other] > 0 && entry[scarce] === 0);
+  const shortage = halfSold && describeShortage(entries, market);
   if (!shortage) return undefined;
-  return { code: "doomed", sentence: `the ${goods[other]} for ${half.trip} is sold, ${shortage}`, subjects: [] };
+  return { code: "doomed", sentence: `the ${goods[other]} for ${halfSold.trip} is sold, ${shortage}`, subjects: [] };
 }
 
 function findIncompleteTrip({ entries }: Ledger): Diagnosis | undefined {
@@ -150,7 +150,8 @@ function stockOf({ seats, rooms }: Market, provider: Provider): number {
 
 function describeStock(market: Market, provider: Provider): string {
   const stock = stockOf(market, provider);
-  return `${stock === 0 ? "no" : `only ${stock}`} ${goods[provider]}${stock === 1 ? "" : "s"}`;
+  const quantity = stock === 0 ? "no" : `only ${stock}`;
+  return `${quantity} ${goods[provider]}${stock === 1 ? "" : "s"}`;
 }
 
 function listTrips(entries: readonly Entry[]): string {

@@ -1,4 +1,9 @@
-/** The visible requirements. Each step adds one kind of fault. */
+/**
+ * The visible requirements. Each step adds one kind of fault.
+ *
+ * `search(tools, markets, faults)` checks rules 1 to 3 in every schedule of each market. `sample(tools, faults, seeds)`
+ * checks random runs, after which one more customer must get whatever is left. `search.ts` defines the markets.
+ */
 import { requirement } from "@workbook/grading";
 import { compareCosts } from "./costs.ts";
 import {
@@ -24,9 +29,13 @@ requirement(
   { id: "one-customer", points: 10, concept: "atomic commit", mutant: "sells-without-asking", hint: "final" },
   async (tools) => {
     await search(tools, alone);
-    await checkAvailability(tools, 1, 1);
-    await checkAvailability(tools, 2, 3);
-    await checkAvailability(tools, 3, 2);
+
+    const stocks = [
+      { seats: 1, rooms: 1 },
+      { seats: 2, rooms: 3 },
+      { seats: 3, rooms: 2 },
+    ];
+    for (const { seats, rooms } of stocks) await checkAvailability(tools, seats, rooms);
   },
 );
 

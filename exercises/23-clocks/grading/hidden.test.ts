@@ -45,9 +45,9 @@ const searches: Record<string, Setup & { readonly under: readonly (keyof typeof 
 };
 
 async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
-  const isLocal = "A node's clock is part of the node.";
+  const clockIsLocal = "A node's clock is part of the node.";
   const staysUp = "Gateways don't crash.";
-  const clockLinks = { "*->time": isLocal, "time->*": isLocal };
+  const clockLinks = { "*->time": clockIsLocal, "time->*": clockIsLocal };
 
   const result = await outlast(bank({ story: "race", fast: ["bob"] }), {
     always: safety,
@@ -55,24 +55,24 @@ async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
     exempt: {
       drops: clockLinks,
       duplicates: clockLinks,
-      crashes: { ann: staysUp, bob: staysUp, time: isLocal },
-      pauses: { time: isLocal },
+      crashes: { ann: staysUp, bob: staysUp, time: clockIsLocal },
+      pauses: { time: clockIsLocal },
     },
   });
   expect(result).toHold();
 
   // Above, only a reader waits for a lock. Here a payment does, while the lock's holder is paused.
-  const isCovered = "The first story covers that.";
+  const coveredAbove = "The first story covers that.";
   const rivals = await outlast(bank({ story: "pay-and-check", fast: ["ann"] }), {
     always: safety,
     eventually: [allFinish(stories["pay-and-check"])],
     refusals: ["busy"],
-    exempt: { drops: isCovered, duplicates: clockLinks, crashes: isCovered, pauses: { time: isLocal } },
+    exempt: { drops: coveredAbove, duplicates: clockLinks, crashes: coveredAbove, pauses: { time: clockIsLocal } },
   });
   expect(rivals).toHold();
 }
 
-/** People who each have some jobs. `crash` is the probability for each shard. */
+/** A cluster in which each person runs random payments and audits. `crash` is each shard's crash probability. */
 function createRush(
   rng: Rng,
   { people, jobs }: Omit<Rush, "seed">,
@@ -103,13 +103,12 @@ requirement(
   "every job finishes, and every snapshot is whole and fresh, under random faults",
   { id: "everything", points: 10, concept: "clock skew", mutant: "reuses-a-reading", hint: "timestamps" },
   async (tools) => {
-    const { fuzz } = tools;
     for (const { under, ...setup } of Object.values(searches))
       for (const name of under) await search(tools, setup, safety, budgets[name]);
 
     await checkLongFaults(tools);
     expect(
-      await fuzz({ clusters: 12, latency: logNormal(10, 200), faultsMs: 2_000, healingMs: 200_000, scenarios }),
+      await tools.fuzz({ clusters: 12, latency: logNormal(10, 200), faultsMs: 2_000, healingMs: 200_000, scenarios }),
     ).toHold();
   },
 );

@@ -10,8 +10,8 @@ import { bound } from "./search.ts";
 
 /** What {@link compareCosts} measures for the reference, and for the variant `uncertainty-restarts`. */
 const knownDesigns = [
-  ["commit wait", "21", "0", "yes"],
-  ["uncertainty restarts", "0", "1", "no"],
+  { design: "commit wait", waitedMs: 21, restarts: 0, isConsistent: "yes" },
+  { design: "uncertainty restarts", waitedMs: 0, restarts: 1, isConsistent: "no" },
 ];
 
 /** A goal and not an invariant, because reaching it is no failure. */
@@ -51,9 +51,12 @@ export async function compareCosts(tools: RequirementTools) {
   expect(await tools.simulate(cluster, { ...timing, seeds: 1, faults: calm, audits: false, observe })).toHold();
 
   const isConsistent = await judgeExternalConsistency(tools);
+  const measured = { design: "yours", waitedMs, restarts: reads.size - 1, isConsistent };
   return {
     caption: `What step 4's run costs, and what that buys; see "Wait or restart" in the lesson.`,
     columns: ["design", "waiting (ms)", "restarts", "externally consistent"],
-    rows: [["yours", String(waitedMs), String(reads.size - 1), isConsistent], ...knownDesigns],
+    rows: [measured, ...knownDesigns].map((cost) =>
+      [cost.design, cost.waitedMs, cost.restarts, cost.isConsistent].map(String),
+    ),
   };
 }

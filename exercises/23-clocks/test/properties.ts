@@ -25,14 +25,14 @@ export function sentBy(event: Observed): Numbered<Request> | Now | Waited | unde
 }
 
 /** By id, the payments that a later audit must see: `witness` has finished each one, or has seen it in an audit. */
-type News = Readonly<Record<string, { readonly witness: NodeId; readonly how: "paid" | "seen" }>>;
+type VisiblePayments = Readonly<Record<string, { readonly witness: NodeId; readonly how: "paid" | "seen" }>>;
 
 interface History {
   /** The payments that have begun. */
   readonly payments: Readonly<Record<string, Payment["changes"]>>;
-  readonly news: News;
-  /** For each person whose audit is running, the news when it began. */
-  readonly heard: Readonly<Record<NodeId, News>>;
+  readonly visible: VisiblePayments;
+  /** For each person whose audit is running, the payments that were visible when it began. */
+  readonly mustSee: Readonly<Record<NodeId, VisiblePayments>>;
   readonly torn?: Diagnosis | undefined;
   readonly stale?: Diagnosis | undefined;
 }
@@ -71,7 +71,7 @@ function explainBalance({ payments }: History, shard: NodeId, balance: number): 
   return { shard, balance, included, missing, addsUp: rest === 0 };
 }
 
-function findTear(reader: NodeId, statements: readonly Statement[]): Diagnosis | undefined {
+function findTornSnapshot(reader: NodeId, statements: readonly Statement[]): Diagnosis | undefined {
   const impossible = statements.find(({ addsUp }) => !addsUp);
   if (impossible) {
     const sentence = `${reader} sees ${impossible.balance} on ${impossible.shard}, which no set of payments adds up to`;
@@ -89,8 +89,12 @@ function findTear(reader: NodeId, statements: readonly Statement[]): Diagnosis |
   return undefined;
 }
 
-function findMissedPayment(reader: NodeId, statements: readonly Statement[], heard: News): Diagnosis | undefined {
-  for (const [tx, { witness, how }] of Object.entries(heard)) {
+function findMissedPayment(
+  reader: NodeId,
+  statements: readonly Statement[],
+  mustSee: VisiblePayments,
+): Diagnosis | undefined {
+  for (const [tx, { witness, how }] of Object.entries(mustSee)) {
     const lacking = statements.find(({ addsUp, missing }) => addsUp && missing.includes(tx));
     if (!lacking) continue;
 
@@ -102,31 +106,31 @@ function findMissedPayment(reader: NodeId, statements: readonly Statement[], hea
 }
 
 function judgeAudit(state: History, reader: NodeId, balances: Balances): History {
-  const { [reader]: heardByReader = {}, ...heard } = state.heard;
+  const { [reader]: readerMustSee = {}, ...mustSee } = state.mustSee;
   const statements = Object.entries(balances).map(([shard, balance]) => explainBalance(state, shard, balance));
 
-  const news = { ...state.news };
-  for (const tx of statements.flatMap(({ included }) => included)) news[tx] ??= { witness: reader, how: "seen" };
+  const visible = { ...state.visible };
+  for (const tx of statements.flatMap(({ included }) => included)) visible[tx] ??= { witness: reader, how: "seen" };
 
-  const torn = state.torn ?? findTear(reader, statements);
-  const stale = state.stale ?? findMissedPayment(reader, statements, heardByReader);
-  return { ...state, news, heard, torn, stale };
+  const torn = state.torn ?? findTornSnapshot(reader, statements);
+  const stale = state.stale ?? findMissedPayment(reader, statements, readerMustSee);
+  return { ...state, visible, mustSee, torn, stale };
 }
 
 const history: Monitor<History> = {
   name: "payments and audits",
   watches: ["emit"],
-  initial: () => ({ payments: {}, news: {}, heard: {} }),
+  initial: () => ({ payments: {}, visible: {}, mustSee: {} }),
   observe(state, event) {
-    const { payments, news, heard } = state;
+    const { payments, visible, mustSee } = state;
     const report = reportOf(event);
     switch (report?.type) {
       case "paying":
         return { ...state, payments: { ...payments, [report.tx]: report.changes } };
       case "paid":
-        return { ...state, news: { ...news, [report.tx]: { witness: event.node, how: "paid" } } };
+        return { ...state, visible: { ...visible, [report.tx]: { witness: event.node, how: "paid" } } };
       case "auditing":
-        return { ...state, heard: { ...heard, [event.node]: news } };
+        return { ...state, mustSee: { ...mustSee, [event.node]: visible } };
       case "audited":
         return judgeAudit(state, event.node, report.balances);
       default:

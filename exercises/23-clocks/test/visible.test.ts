@@ -1,4 +1,10 @@
-/** The visible requirements, in the order of the steps. */
+/**
+ * The visible requirements, in the order of the steps.
+ *
+ * `search(tools, setup, invariants, faults)` checks every schedule of a story from `given/stories.ts`, and that all of
+ * its jobs finish. The clocks of the nodes in `fast` are ε ahead, and the others are ε behind. A clock in `setBack` is
+ * ahead only at its first use.
+ */
 
 import { requirement } from "@workbook/grading";
 import { compareCosts } from "./costs.ts";

@@ -20,6 +20,7 @@ requirement(
     await searchEach(tools, { story: "deposit", stops: ["b", "a"] }, [["a duplicate"], ["a restarts"], ["b restarts"]]);
     await searchOnly(tools, { story: "deposit-and-read", stops: ["b", "c"] }, copiesOnlineAgain);
 
+    // Each letter is the shard that the range moves to next.
     await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
 
     // The client works through all moves, and afterwards at the first epoch that has two digits.
@@ -86,35 +87,51 @@ const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
   },
 };
 
-const isProvided = "The client's retries are provided.";
-const isLikeLoss = "It keeps all of its state, so an outage looks like the faults of its links.";
-const isCovered = "The first story covers that.";
+const retriesAreProvided = "The client's retries are provided.";
+const sameAsLinkFaults = "It keeps all of its state, so an outage looks like the faults of its links.";
+const coveredByFirstStory = "The first story covers that.";
 
+/** The stories that run under long faults. `exempt` lists the faults that each one skips, with the reason. */
 const longFaults = {
   "any link or node of a move": {
     setup: { story: "deposit-afterwards" },
     staysDown: ["mover"],
     exempt: {
-      crashes: { ann: "Clients don't crash.", directory: isLikeLoss },
-      pauses: { ann: isProvided, directory: isLikeLoss },
-      drops: { "ann->*": isProvided, "*->ann": isProvided },
+      crashes: { ann: "Clients don't crash.", directory: sameAsLinkFaults },
+      pauses: { ann: retriesAreProvided, directory: sameAsLinkFaults },
+      drops: { "ann->*": retriesAreProvided, "*->ann": retriesAreProvided },
     },
   },
   "a mover that comes back much later": {
     setup: { story: "deposit-afterwards" },
     exempt: {
-      crashes: { ann: "Clients don't crash.", directory: isLikeLoss, a: isCovered, b: isCovered },
-      pauses: isCovered,
-      drops: isCovered,
+      crashes: {
+        ann: "Clients don't crash.",
+        directory: sameAsLinkFaults,
+        a: coveredByFirstStory,
+        b: coveredByFirstStory,
+      },
+      pauses: coveredByFirstStory,
+      drops: coveredByFirstStory,
     },
   },
   "a transfer that stays in doubt": {
     setup: { story: "transfer" },
     refusals: ["busy"],
     exempt: {
-      crashes: isCovered,
-      pauses: { a: isCovered, b: isCovered, mover: isCovered, directory: isLikeLoss },
-      drops: { "mover->*": isCovered, "*->mover": isCovered, "directory->*": isCovered, "*->directory": isCovered },
+      crashes: coveredByFirstStory,
+      pauses: {
+        a: coveredByFirstStory,
+        b: coveredByFirstStory,
+        mover: coveredByFirstStory,
+        directory: sameAsLinkFaults,
+      },
+      drops: {
+        "mover->*": coveredByFirstStory,
+        "*->mover": coveredByFirstStory,
+        "directory->*": coveredByFirstStory,
+        "*->directory": coveredByFirstStory,
+      },
     },
   },
 } as const;
@@ -148,6 +165,7 @@ async function checkInterruptedCopy({ simulate }: RequirementTools): Promise<voi
   expect(await simulate(bank(setup), { ...options, faults, ...listRules(planStory(setup)) })).toHold();
 }
 
+/** Random jobs and moves on three shards. The rules must hold, and ranges that don't move must stay available. */
 function createRush(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
   const { clients = 2, jobs = 5, rows = 2, moves = 2, movers = 1, pauseMs = 100 } = sizes;
 
@@ -204,10 +222,8 @@ requirement(
     for (const { faults, ...setup } of Object.values(searches)) await searchEach(tools, setup, faults);
     await checkLongFaults(tools);
 
-    const { fuzz } = tools;
-    expect(
-      await fuzz({ clusters: 10, latency: logNormal(10, 100), faultsMs: 8_000, healingMs: 200_000, scenarios }),
-    ).toHold();
+    const network = { latency: logNormal(10, 100), faultsMs: 8_000, healingMs: 200_000 };
+    expect(await tools.fuzz({ clusters: 10, ...network, scenarios })).toHold();
 
     // These come last, because their failing runs are the longest.
     await checkLargeRange(tools);

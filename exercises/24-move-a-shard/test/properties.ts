@@ -47,7 +47,7 @@ function listSettledRanges(plan: Plan, world: World): Range[] {
   return Object.keys(world.owners).filter((range) => !moving.includes(range));
 }
 
-/** Finds what one more read of each key would. */
+/** Finds a wrong balance or a leftover lock at the range's owner, as one more read of each key would. */
 function findDamage(world: World, range: Range): Diagnosis | undefined {
   const owner = world.owners[range] ?? "";
   const { rows = [], locks = [] } = world.stores[owner]?.[range] ?? {};
@@ -71,9 +71,8 @@ function findDamage(world: World, range: Range): Diagnosis | undefined {
   }
 
   const [lock] = locks;
-  return (
-    lock && diagnose(lock.key, "stays-locked", `${lock.key} stays locked on ${owner}, although its transfer has ended`)
-  );
+  if (!lock) return undefined;
+  return diagnose(lock.key, "stays-locked", `${lock.key} stays locked on ${owner}, although its transfer has ended`);
 }
 
 function findLeftovers({ stores, owners }: World, range: Range): Diagnosis | undefined {

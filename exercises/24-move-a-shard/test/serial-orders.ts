@@ -9,7 +9,7 @@ import { type Job, listKeys } from "#given/client.ts";
 /** A balance, `null` for a missing row, or the type of any other result. */
 export type Outcome = number | string | null;
 
-/** Where a serial order leads. */
+/** The state that a serial order of jobs leads to. */
 export type Order = {
   readonly balances: Readonly<Record<string, number | null>>;
   /** What the running jobs that it includes have to return. */
@@ -38,7 +38,12 @@ function append({ balances, outcomes }: Order, client: NodeId, { kind, key, amou
 function listConflicts(running: Running, job: Job): [NodeId, Job][] {
   const keys = new Set(listKeys(job));
   const keyLists = Object.values(running).map(listKeys);
-  for (const key of keys) for (const linked of keyLists.filter((list) => list.includes(key)).flat()) keys.add(linked);
+
+  // A set's iterator also visits the keys added along the way, so this computes the transitive closure.
+  for (const key of keys) {
+    const linkedKeys = keyLists.filter((list) => list.includes(key)).flat();
+    for (const linked of linkedKeys) keys.add(linked);
+  }
 
   return Object.entries(running).filter(([, { key, repeats }]) => keys.has(key) && !repeats);
 }

@@ -1,4 +1,10 @@
-/** The visible requirements, in the order of the steps. */
+/**
+ * The visible requirements, in the order of the steps.
+ *
+ * Clients run a story from `given/stories.ts` while the range x moves from shard a to b, or to each of `stops` in turn.
+ * `search(tools, setup, faults)` checks the rules of `properties.ts` in every schedule, and `searchEach` does so once
+ * for each list of faults. `checkArrival` checks that the range reaches its destination if nothing fails.
+ */
 
 import { requirement } from "@workbook/grading";
 import { planStory } from "#given/stories.ts";

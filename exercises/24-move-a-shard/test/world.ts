@@ -17,6 +17,7 @@ export interface World {
   readonly running: Running;
   /** The outcome of each job that has ended. */
   readonly results: Readonly<Record<NodeId, readonly Outcome[]>>;
+  /** The serial orders that explain all results so far. */
   readonly orders: readonly Order[];
   /** The first result that no serial order explains. */
   readonly anomaly?: Diagnosis;
@@ -24,7 +25,9 @@ export interface World {
   readonly stores: Readonly<Record<NodeId, Ranges>>;
   /** For each key, the ids of the requests that got a receipt. They only serve to explain an anomaly. */
   readonly executed: Readonly<Record<string, readonly string[]>>;
+  /** For each mover, whether its last move has returned. */
   readonly isFinished: Readonly<Record<NodeId, boolean>>;
+  /** For each mover, whether it has crashed and not restarted. */
   readonly isDown: Readonly<Record<NodeId, boolean>>;
 }
 
@@ -49,9 +52,11 @@ export function findRepeat({ executed }: World, key: string): string | undefined
 
 /** Lists alternatives, as in "110 or no row". */
 export function describeOutcomes(outcomes: readonly (Outcome | undefined)[]): string {
-  return [
-    ...new Set(outcomes.map((outcome) => (typeof outcome === "string" ? `"${outcome}"` : (outcome ?? "no row")))),
-  ].join(" or ");
+  const descriptions = outcomes.map((outcome) => {
+    if (typeof outcome === "string") return `"${outcome}"`;
+    return outcome ?? "no row";
+  });
+  return [...new Set(descriptions)].join(" or ");
 }
 
 type End = Extract<Report, { type: "ends" }>;
@@ -100,8 +105,10 @@ function observeChange(world: World, shard: NodeId, { receipts, request, ...chan
 function observe(world: World, event: Observed): World {
   const { kind, node } = event;
   if (kind === "emit") return observeReport(world, node, event.observation as Report);
-  if (kind !== "stable")
-    return node in world.isDown ? { ...world, isDown: { ...world.isDown, [node]: kind === "crash" } } : world;
+  if (kind !== "stable") {
+    const isMover = node in world.isDown;
+    return isMover ? { ...world, isDown: { ...world.isDown, [node]: kind === "crash" } } : world;
+  }
 
   const record = recordOf(event);
   switch (record?.type) {
@@ -123,7 +130,7 @@ export function watchWorld(plan: Plan): Monitor<World> {
   const stores = Object.fromEntries(plan.shards.map((shard) => [shard, createOpening(plan, shard)]));
   const rows = Object.values(stores).flatMap((ranges) => Object.values(ranges).flatMap((contents) => contents.rows));
   const orders = [{ balances: Object.fromEntries(rows.map(({ key, balance }) => [key, balance])), outcomes: {} }];
-  const noMover = Object.fromEntries(Object.keys(plan.movers).map((mover) => [mover, false]));
+  const falseForEachMover = Object.fromEntries(Object.keys(plan.movers).map((mover) => [mover, false]));
 
   return {
     name: "jobs, stores and routes",
@@ -135,8 +142,8 @@ export function watchWorld(plan: Plan): Monitor<World> {
       owners: firstOwners,
       stores,
       executed: {},
-      isFinished: noMover,
-      isDown: noMover,
+      isFinished: falseForEachMover,
+      isDown: falseForEachMover,
     }),
     observe,
   };
