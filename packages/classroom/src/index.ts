@@ -67,19 +67,11 @@ export {
 export { type Forgetting, forgetStudent } from "./forget.ts";
 export { ClassToGrade, type Graders, gradeAll, serveQueue } from "./grade/grade-class.ts";
 export * from "./grade/gradebook.ts";
+export { type GraderBundle, graderBundleSchema, lockGrader, requireLockedGrader } from "./grade/grader-lock.ts";
 export { type Difference, differences, withOverride } from "./grade/make-gradebook.ts";
 export { type ChosenLevel, chooseLevel, type Job, type JobOptions } from "./grade/pool.ts";
 export { gradersOn, requireQueue } from "./grade/queue.ts";
-export {
-  type GraderBundle,
-  graderBundleSchema,
-  levelSchema,
-  lockGrader,
-  type Result,
-  Results,
-  requireLockedGrader,
-  resultSchema,
-} from "./grade/results.ts";
+export { levelSchema, type Result, Results, resultSchema } from "./grade/results.ts";
 export { type ClassData, type Gap, readClass } from "./graded-class.ts";
 export { lockClass } from "./lock-class.ts";
 export { type Look, lookAt } from "./needs-attention.ts";

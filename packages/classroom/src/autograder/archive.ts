@@ -17,8 +17,9 @@ import {
   readRoster,
 } from "@workbook/intake";
 import * as z from "zod";
+import { requireLockedGrader } from "../grade/grader-lock.ts";
 import { listDependencyEntries, readLoadedModules } from "../grade/loaded-modules.ts";
-import { requireLockedGrader, sha256 } from "../grade/results.ts";
+import { sha256 } from "../grade/results.ts";
 import { type ClassRules, type Platform, rulesFile } from "./run/platforms.ts";
 
 /** The packages of a lock file, by path. */

@@ -25,10 +25,11 @@ import { type Note, readNotes } from "../notes.ts";
 import { readSubmissions } from "../submission-times.ts";
 import { type Gradebook, gradebookSchema, readOverrides } from "./gradebook.ts";
 import { graderHash } from "./grader-hash.ts";
+import { requireLockedGrader } from "./grader-lock.ts";
 import { createLookup, eligibleAttempts, makeGradebook, scoreResult } from "./make-gradebook.ts";
 import { createResult, type Job, type JobOptions, Pool } from "./pool.ts";
 import { QueueConsumer, QueueProducer, type SentJob } from "./queue.ts";
-import { type Result, Results, requireLockedGrader, resultKey } from "./results.ts";
+import { type Result, Results, resultKey } from "./results.ts";
 import { applyWeights } from "./weights.ts";
 
 /** By the hash of their grader, because parsing the requirements takes a while. */

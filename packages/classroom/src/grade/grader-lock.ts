@@ -1,0 +1,70 @@
+/** The grader lock, `grader.json`: a class that has one is graded by the handout's exact grader, or not at all. */
+import { exerciseIds } from "@workbook/grading";
+import { formatRelease, readRelease } from "@workbook/grading/course";
+import { exerciseOf, readData } from "@workbook/intake/internal";
+import * as z from "zod";
+import { graderHash } from "./grader-hash.ts";
+
+const requirementSchema = z.strictObject({
+  id: z.string().min(1),
+  title: z.string().min(1),
+  points: z.number().nonnegative(),
+  visibility: z.enum(["public", "hidden"]),
+});
+
+/** The schema of `grader.json`. */
+export const graderBundleSchema = z.strictObject({
+  schema: z.literal("workbook.grader/1"),
+  /** The course's version. */
+  version: z.string().min(1),
+  /** The course's commit, where it's known. */
+  commit: z.string().optional(),
+  /** Locked graders by exercise id. */
+  tasks: z.record(z.string(), z.strictObject({ hash: z.string().min(1), requirements: z.array(requirementSchema) })),
+});
+
+/** The locked grader of all tasks. */
+export type GraderBundle = z.infer<typeof graderBundleSchema>;
+
+/** Locks the present grader: every requirement with its points, and the hash of each task's grader. */
+export async function lockGrader(
+  root: string,
+  version: string,
+  ids: readonly string[] = exerciseIds(root),
+): Promise<GraderBundle> {
+  const { runRequirements } = await import("@workbook/grading/run");
+  // No search matches the empty setting, so each requirement reports its metadata without running.
+  const dryRun = { target: { kind: "starter" }, setting: "" } as const;
+  const targets = Object.fromEntries(ids.map((id) => [id, [dryRun]]));
+  const { records, errors } = await runRequirements({ root, version, executor: "in-process", targets });
+  if (errors.length > 0) throw new Error(`the requirements cannot be listed: ${errors[0]}`);
+
+  const tasks = ids.map((id) => {
+    const rows = records.filter(({ exercise }) => exercise === id);
+    const requirements = rows.map(({ id, title, outOf, visibility }) => ({ id, title, points: outOf, visibility }));
+    return [id, { hash: graderHash(root, id), requirements }] as const;
+  });
+
+  return { schema: "workbook.grader/1", version, commit: readRelease(root).commit, tasks: Object.fromEntries(tasks) };
+}
+
+/**
+ * Checks that the code that grades these tasks is still that of the handout.
+ * @throws Error when the code has changed; the message names the tasks
+ */
+export function requireLockedGrader(file: string, root: string, tasks: readonly string[]): void {
+  const { tasks: locks, ...release } = readData(file, graderBundleSchema);
+  const exercises = [...new Set(tasks.map(exerciseOf))];
+  const unlockedTasks = exercises.filter((task) => !(task in locks));
+  if (unlockedTasks.length > 0)
+    throw new Error(
+      `the edition that ${file} locks doesn't have ${unlockedTasks.join(", ")}; add it with npm run handout -- --into EDITION --only ${unlockedTasks.join(",")}, and replace the file with the new EDITION.grader.json`,
+    );
+
+  const changedTasks = exercises.filter((task) => locks[task]?.hash !== graderHash(root, task));
+  if (changedTasks.length === 0) return;
+
+  const checkout = release.commit === undefined ? "" : `, after git checkout ${release.commit}`;
+  const advice = `grade with version ${release.version}, which was handed out${checkout}; or remove the file to grade with ${formatRelease(readRelease(root))}`;
+  throw new Error(`the requirements of ${changedTasks.join(", ")} differ from those locked in ${file}; ${advice}`);
+}
