@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, statSync, utimesSync } from "node:fs";
 import { basename, join } from "node:path";
 import { findRoot } from "@workbook/grading";
-import { plural } from "@workbook/harness/internal";
+import { firstOf, plural } from "@workbook/harness/internal";
 import {
   type ClassFolder,
   expandTaskName,
@@ -70,7 +70,7 @@ export function takeTables(folder: ClassFolder, files: readonly string[], task?:
   const notes = files.filter(isJson).flatMap((file) => importSettings(folder, file));
   const classifiedFiles = explainTables(folder, files.filter((file) => !isJson(file)).map(classifyTable));
   const unused: Unused[] = classifiedFiles.flatMap(({ file, kind, why, code }) => (kind ? [] : { file, why, code }));
-  const tables = classifiedFiles.filter(({ kind }) => kind);
+  const tables = classifiedFiles.filter(isTable);
 
   if (!existsSync(folder.roster)) {
     const first = chooseFirstRoster(tables);
@@ -86,7 +86,7 @@ export function takeTables(folder: ClassFolder, files: readonly string[], task?:
   const storedTables = tables.flatMap(({ kind, file }) => {
     unused.push(...explainCopy(folder, file));
     if (sharesStudents(folder, file))
-      return storeDownload(folder, kind!, file, { task: kind === "list" ? since : undefined });
+      return storeDownload(folder, kind, file, { task: kind === "list" ? since : undefined });
     unused.push({ file, code: "other-class", why: describeOtherClass(folder, file) });
     return [];
   });
@@ -99,6 +99,10 @@ const maxTableBytes = 2 ** 25;
 
 /** An invalid class list has a reason instead of a kind. Unrelated files have neither. */
 type ClassifiedFile = Unused & { readonly kind?: Download["kind"]; readonly header?: readonly string[] };
+
+function isTable(file: ClassifiedFile): file is ClassifiedFile & Pick<Download, "kind"> {
+  return file.kind !== undefined;
+}
 
 function classifyTable(file: string): ClassifiedFile {
   const isSpreadsheet = /\.(xlsx|ods|numbers)$/i.test(file);
@@ -138,8 +142,10 @@ function importSettings(folder: ClassFolder, file: string): string[] {
 function chooseFirstRoster(tables: readonly ClassifiedFile[]): ClassifiedFile | undefined {
   const courseTables = tables.filter(({ header }) => header?.some((cell) => taskWithin(cell)));
   const [newest] = courseTables.sort((a, b) => statSync(b.file).mtimeMs - statSync(a.file).mtimeMs);
-  const lists = tables.filter((one) => one.kind !== "worksheet" && !isGroupList(one));
-  if (newest || lists.length < 2) return newest ?? lists[0] ?? tables.find(({ file }) => namesTask(file)) ?? tables[0];
+  if (newest) return newest;
+
+  const lists = tables.filter((table) => table.kind !== "worksheet" && !isGroupList(table));
+  if (lists.length < 2) return lists[0] ?? tables.find(({ file }) => namesTask(file)) ?? tables[0];
 
   const names = lists.map(({ file }) => file).join(" and ");
   throw new Error(`${names} could each be the class list; run the command with only the right one first`);
@@ -162,7 +168,7 @@ function sharesStudents({ roster }: ClassFolder, file: string): boolean {
 
   // A worksheet without names comes from an anonymous assignment.
   const tableStudents = listedIn(file).length === 0 ? [] : knownStudents(file);
-  const sharedStudents = tableStudents.filter((one) => people.idOf(one) !== undefined);
+  const sharedStudents = tableStudents.filter((student) => people.idOf(student) !== undefined);
   return sharedStudents.length * 2 >= Math.min(students.length, tableStudents.length);
 }
 
@@ -171,16 +177,18 @@ function findNewerList(folder: ClassFolder, tables: readonly Download[]): Downlo
   const roster = classifyTable(folder.roster);
   const hasOwnWorksheet = downloadsOf(folder).some(({ kind, path }) => kind === "worksheet" && namesTask(path));
   // The worksheet of another assignment, and a list of groups, may have only some of the students.
-  const isFull = ({ kind, path }: Download) =>
+  const listsWholeClass = ({ kind, path }: Download) =>
     kind === "worksheet"
       ? namesTask(path) || !hasOwnWorksheet
       : isGroupList(roster) || !isGroupList(classifyTable(path));
-  const lists = tables.filter((one) => ["list", roster.kind].includes(one.kind) && isFull(one));
+  const lists = tables.filter((table) => ["list", roster.kind].includes(table.kind) && listsWholeClass(table));
   const list = lists.sort((a, b) => b.at - a.at)[0];
   if (!list) return undefined;
 
   // The instructor may import an older list after a newer one.
-  const hasNewerList = downloadsOf(folder).some((one) => one.kind === list.kind && one.at > list.at && isFull(one));
+  const hasNewerList = downloadsOf(folder).some(
+    (table) => table.kind === list.kind && table.at > list.at && listsWholeClass(table),
+  );
   return hasNewerList ? undefined : list;
 }
 
@@ -194,12 +202,13 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
   const after = resolveAliases(listedIn(list.path), aliases);
 
   // These ids change between lists: Moodle's numbers, and email local parts that another student now shares.
-  const isDerived = ({ id, email }: Student) => isParticipant(id) || (email && id.startsWith(email.split("@")[0]!));
+  const isDerived = ({ id, email }: Student) =>
+    isParticipant(id) || (email && id.startsWith(firstOf(email.split("@"))));
   const isSame = (a: Student, b: Student) =>
     isSameId(a.id, b.id) || (a.name === b.name && a.email === b.email && isDerived(a) && isDerived(b));
-  const lacks = (students: readonly Student[], student: Student) => !students.some((one) => isSame(one, student));
-  const joiners = after.filter((one) => lacks(before, one));
-  const leavers = before.filter((one) => lacks(after, one));
+  const lacks = (students: readonly Student[], student: Student) => !students.some((listed) => isSame(listed, student));
+  const joiners = after.filter((student) => lacks(before, student));
+  const leavers = before.filter((student) => lacks(after, student));
   const isRenamed = ({ id, name, email }: Student) =>
     aliases.some(({ student }) => student === id) &&
     before.some((old) => old.id === id && (old.name !== name || old.email !== email));
@@ -233,11 +242,12 @@ function updateRoster(folder: ClassFolder, tables: readonly Download[]): string[
 export async function importSubmissions(folder: ClassFolder, files: readonly string[], taskName: string | undefined) {
   const settings = readClassSettings(folder.settings, () => {});
   const tasks = Object.keys(settings.tasks);
-  const task = taskName === undefined ? (tasks.length === 1 ? tasks[0] : undefined) : taskNamed(root, taskName, tasks);
+  const onlyTask = tasks.length === 1 ? tasks[0] : undefined;
+  const task = taskName === undefined ? onlyTask : taskNamed(root, taskName, tasks);
 
   // Students submit the same archive for an exercise and for its tests, so only the instructor knows which deadline
   // applies.
-  const testsTask = tasks.find((one) => !task && isTests(one) && !sharesDeadline(settings, one));
+  const testsTask = tasks.find((id) => !task && isTests(id) && !sharesDeadline(settings, id));
   const ambiguousTask = testsTask && shortNameOf(testsTask);
   const why = `could contain code or tests; add its task, as in --task ${ambiguousTask} or --task ${ambiguousTask}-tests`;
 
@@ -262,7 +272,7 @@ export async function importSubmissions(folder: ClassFolder, files: readonly str
     const known = findArrival(folder, file);
     const isLive = uploads.length === 0 && statSync(file).isDirectory();
     // A download that was passed for a task by mistake can count for another, once that task has been removed.
-    const replacesTask = taskName !== undefined && !tasks.some((one) => taskCalled(known?.task ?? "", [one]) === one);
+    const replacesTask = taskName !== undefined && !tasks.some((id) => taskCalled(known?.task ?? "", [id]) === id);
 
     if (containsCourseRepos(file)) kept.push(...storeDownload(folder, "works", file, { isLive }));
     else if (ambiguousTask && !known) unused.push({ file, code: "code-or-tests", why });

@@ -15,35 +15,35 @@ function numbers(): (limit: number) => number {
 function classOf(students: number): Map<string, number[]> {
   const next = numbers();
   const sets: number[][] = [];
-  for (let place = 0; place < students; place++) {
-    const copied = place % 3 === 0 && place > 0 ? sets[next(place)]! : [];
+  for (let index = 0; index < students; index++) {
+    const copied = index % 3 === 0 && index > 0 ? sets[next(index)]! : [];
     const own = Array.from({ length: next(30) }, () => next(60));
     sets.push([...new Set([...copied.slice(next(4)), ...own.slice(0, copied.length > 0 ? 2 : 30)])]);
   }
-  return new Map(sets.map((set, place) => [`s${place}`, set]));
+  return new Map(sets.map((set, index) => [`s${index}`, set]));
 }
 
-function sharesOf(prints: ReadonlyMap<string, readonly number[]>, least: number): number[] {
+function sharesOf(prints: ReadonlyMap<string, readonly number[]>, minShare: number): number[] {
   const sets = [...prints.values()].filter(({ length }) => length >= 5);
-  const shares = sets.flatMap((one, place) =>
-    sets.slice(place + 1).map((other) => {
-      const [small, large] = one.length <= other.length ? [one, other] : [other, one];
+  const shares = sets.flatMap((left, index) =>
+    sets.slice(index + 1).map((right) => {
+      const [small, large] = left.length <= right.length ? [left, right] : [right, left];
       return small.filter((print) => large.includes(print)).length / small.length;
     }),
   );
-  return shares.filter((share) => share >= least).sort((a, b) => b - a);
+  return shares.filter((share) => share >= minShare).sort((a, b) => b - a);
 }
 
-test.each([0.5, 0.8, 1])("finds all pairs with an overlap of at least %d", (least) => {
+test.each([0.5, 0.8, 1])("finds all pairs with an overlap of at least %d", (minShare) => {
   const prints = classOf(150);
-  const expected = sharesOf(prints, least);
+  const expected = sharesOf(prints, minShare);
   expect(expected.length).toBeGreaterThan(3);
-  expect(findOverlappingPairs(prints, { least, most: 100_000 }).map(({ share }) => share)).toEqual(expected);
+  expect(findOverlappingPairs(prints, { minShare, maxPairs: 100_000 }).map(({ share }) => share)).toEqual(expected);
 });
 
 test("a truncated list keeps the most similar pairs, each in roster order", () => {
   const prints = classOf(150);
-  const pairs = findOverlappingPairs(prints, { least: 0.5, most: 10 });
+  const pairs = findOverlappingPairs(prints, { minShare: 0.5, maxPairs: 10 });
   expect(pairs.map(({ share }) => share)).toEqual(sharesOf(prints, 0.5).slice(0, 10));
-  for (const { one, other } of pairs) expect(Number(one.slice(1))).toBeLessThan(Number(other.slice(1)));
+  for (const { left, right } of pairs) expect(Number(left.slice(1))).toBeLessThan(Number(right.slice(1)));
 });

@@ -167,5 +167,5 @@ test("similarity compares structure, and ignores names and starter code", () => 
     ["cyd", { ...starter, "shop.ts": other }],
     ["dan", starter],
   ]);
-  expect(similarPairs(works, starter)).toEqual([{ one: "ann", other: "bob", share: 1 }]);
+  expect(similarPairs(works, starter)).toEqual([{ left: "ann", right: "bob", share: 1 }]);
 });

@@ -2,6 +2,8 @@
  * A round-tripping CSV editor for tables downloaded from a platform. It finds the platform, each task's column and each
  * student's row, and preserves untouched cells byte for byte.
  */
+
+import { firstOf, itemAt, lastOf, valueAt } from "@workbook/harness/internal";
 import {
   encoded,
   type GradebookForm,
@@ -39,9 +41,9 @@ export function readDownloaded(file: string, tell: Log = () => {}) {
   const text = readText(file, tell).replace(separatorLine, "");
   const [widest] = [",", ";", "\t"].map((separator) => splitRows(text, separator)).sort((a, b) => b.width - a.width);
   // Moodle also offers colons, but assignment names contain them too, so try them last.
-  const { separator, lines, broken } = widest?.width ? widest : splitRows(text, ":");
-  if (broken > 0)
-    throw new Error(`${file} is not a valid table: the quotes in row ${broken} do not match; download it again`);
+  const { separator, lines, brokenRow } = widest?.width ? widest : splitRows(text, ":");
+  if (brokenRow > 0)
+    throw new Error(`${file} is not a valid table: the quotes in row ${brokenRow} do not match; download it again`);
 
   /** The unquoted cells. They aren't trimmed, because the platform compares them with its own values. */
   const rows = lines.map(({ cells }) => cells.map(unquote));
@@ -51,20 +53,21 @@ export function readDownloaded(file: string, tell: Log = () => {}) {
 
   /**
    * Serializes the current `rows`.
-   * @param reads the separators of a platform that accepts only UTF-8, in case a spreadsheet saved the table
+   * @param acceptedSeparators those of a platform that accepts only UTF-8, in case a spreadsheet saved the table
    * differently
    */
-  const bytes = (reads?: readonly string[], isKept = (_column: number) => true): Buffer => {
-    const to = reads && !reads.includes(separator) ? reads[0]! : separator;
+  const bytes = (acceptedSeparators?: readonly string[], isKept = (_column: number) => true): Buffer => {
+    const outputSeparator =
+      acceptedSeparators && !acceptedSeparators.includes(separator) ? firstOf(acceptedSeparators) : separator;
     const outputLines = lines.map(({ cells, end }, line) => {
       // A spreadsheet can leave out the last cells of a row.
-      const outputCells = Array.from(rows[line]!, (content, index) =>
-        formatCell(content ?? "", cells[index] ?? "", to),
+      const outputCells = Array.from(itemAt(rows, line), (content, index) =>
+        formatCell(content ?? "", cells[index] ?? "", outputSeparator),
       );
-      return outputCells.filter((_, index) => isKept(index)).join(to) + end;
+      return outputCells.filter((_, index) => isKept(index)).join(outputSeparator) + end;
     });
 
-    if (reads && encoding !== "utf-8") return Buffer.from(outputLines.join(""));
+    if (acceptedSeparators && encoding !== "utf-8") return Buffer.from(outputLines.join(""));
     return encoded({ encoding, text: (rawText.startsWith("\ufeff") ? "\ufeff" : "") + outputLines.join("") });
   };
 
@@ -86,10 +89,10 @@ export const canvasPersonColumns = [
 
 const foldTitle = (title = "") => title.trim().toLowerCase();
 
-/** Gives a Canvas gradebook its own spelling back. A typed list with "student" and "id" has no assignments. */
+/** Restores Canvas's spelling of its headers. A hand-typed list with "student" and "id" but no assignment is kept. */
 function restoreCanvasHeader(header: string[]): string[] {
   const restored = header.map(
-    (title) => canvasPersonColumns.find((one) => foldTitle(one) === foldTitle(title)) ?? title.trim(),
+    (title) => canvasPersonColumns.find((column) => foldTitle(column) === foldTitle(title)) ?? title.trim(),
   );
   const hasAssignment = restored.some((title) => platforms.canvas.gradebook.assignment.test(title));
   return hasAssignment && isGradebookOf("canvas", restored) ? restored : header;
@@ -99,21 +102,25 @@ function restoreCanvasHeader(header: string[]): string[] {
 function splitRows(text: string, separator: string) {
   const quotedCell = `"[^"]*(?:""[^"]*)*"(?=[${separator}\\r\\n]|$)`;
   const cellAndEnd = new RegExp(`(${quotedCell}|[^${separator}\\r\\n]*)(${separator}|\\r\\n?|\\n|$)`, "gy");
-  const all = [{ cells: [] as string[], end: "" }];
+  const allLines = [{ cells: [] as string[], end: "" }];
   for (const [, cell = "", end = ""] of text.matchAll(cellAndEnd)) {
-    const line = all.at(-1)!;
+    const line = lastOf(allLines);
     line.cells.push(cell);
     if (end === separator) continue;
     line.end = end;
-    all.push({ cells: [], end: "" });
+    allLines.push({ cells: [], end: "" });
   }
 
-  const fillCount = ({ cells }: (typeof all)[0]) => cells.filter((cell) => unquote(cell).trim() !== "").length;
+  const countFilledCells = ({ cells }: (typeof allLines)[0]) =>
+    cells.filter((cell) => unquote(cell).trim() !== "").length;
   // A title, which some spreadsheets write above the table, has only one cell.
-  const header = all.findIndex((line) => fillCount(line) > 1);
-  const lines = all.slice(Math.max(0, header)).filter((line) => fillCount(line) > 0);
-  const broken = all.findIndex(({ cells }) => cells.some((cell) => /^"(?:[^"]|"")*$/.test(cell) && cell !== '""')) + 1;
-  return { separator, lines, width: all[header]?.cells.length ?? 0, broken };
+  const header = allLines.findIndex((line) => countFilledCells(line) > 1);
+  const lines = allLines.slice(Math.max(0, header)).filter((line) => countFilledCells(line) > 0);
+
+  const hasUnclosedQuote = (cell: string) => /^"(?:[^"]|"")*$/.test(cell) && cell !== '""';
+  // Counted from 1, so 0 means that there is none.
+  const brokenRow = allLines.findIndex(({ cells }) => cells.some(hasUnclosedQuote)) + 1;
+  return { separator, lines, width: allLines[header]?.cells.length ?? 0, brokenRow };
 }
 
 function formatCell(content: string, before: string, separator: string): string {
@@ -136,7 +143,8 @@ function detectTableKind([header = [], ...others]: readonly Cells[]): GradebookK
 /** Whether a header is from this platform's gradebook. Canvas doesn't localize its first columns. */
 export function isGradebookOf(kind: GradebookKind, header: Cells): boolean {
   const isCanvas = header.includes("ID") && ["Student", "LastName", "FirstName"].some((own) => header.includes(own));
-  if (isCanvas || kind === "canvas") return isCanvas && kind === "canvas";
+  if (kind === "canvas") return isCanvas;
+  if (isCanvas) return false;
   return header.some((column) => platforms[kind].gradebook.assignment.test(column));
 }
 
@@ -149,7 +157,7 @@ function isName(column = ""): boolean {
   return ["name", "first", "last"].includes(roleOf(column) ?? "");
 }
 
-function isMark(column: string): boolean {
+function isIdentifier(column: string): boolean {
   return column === "Integration ID" || ["id", "number", "login", "email"].includes(roleOf(column) ?? "");
 }
 
@@ -157,7 +165,7 @@ export function parsePerson(row: Cells, header: Cells, { ownNumber }: GradebookF
   const cellsWhere = (matches: (column: string) => boolean) => row.filter((_, index) => matches(header[index] ?? ""));
   return {
     name: cellsWhere(isName).join(" "),
-    marks: cellsWhere((column) => column !== ownNumber && isMark(column)),
+    marks: cellsWhere((column) => column !== ownNumber && isIdentifier(column)),
     numbers: cellsWhere((column) => column === ownNumber),
   };
 }
@@ -174,8 +182,10 @@ export function matchStudents(table: DownloadedTable, students: readonly Student
   });
 
   const matchesByStudent = grouped(matches, ({ student }) => student);
-  const uniqueMatches = matches.filter((one) =>
-    matchesByStudent.get(one.student)!.every((other) => other === one || (other.by === "name" && one.by !== "name")),
+  const uniqueMatches = matches.filter((match) =>
+    valueAt(matchesByStudent, match.student).every(
+      (other) => other === match || (other.by === "name" && match.by !== "name"),
+    ),
   );
   return new Map(uniqueMatches.map(({ row, student }) => [row, student]));
 }
@@ -201,7 +211,7 @@ export interface Column {
 export function findAssignmentColumns(table: DownloadedTable, form: GradebookForm) {
   const { file, header } = table;
   const found = `its columns are ${listColumns(header)}`;
-  if (!header.some((column) => isMark(column) || isName(column)))
+  if (!header.some((column) => isIdentifier(column) || isName(column)))
     throw new Error(
       `${file} has no column for the students' ids, logins, email addresses or names: ${found}; export the gradebook again with one of those`,
     );
@@ -258,7 +268,9 @@ export function chooseColumns<Assignment extends Column & { readonly title: stri
     columns.filter(({ name, title }) => {
       const [, inBrackets, afterPipe] = /(?:\((\d+)\)|\|(\d+))\s*$/.exec(name) ?? [];
       const bareName = name.replace(/\s*\([^()]*\)\s*$/, "");
-      return [name, bareName, title, inBrackets, afterPipe].some((one) => one && foldTitle(one) === foldTitle(choice));
+      return [name, bareName, title, inBrackets, afterPipe].some(
+        (label) => label && foldTitle(label) === foldTitle(choice),
+      );
     });
 
   const usedColumns = [...choices.values()].flatMap(findColumns);
@@ -267,11 +279,11 @@ export function chooseColumns<Assignment extends Column & { readonly title: stri
   for (const task of tasks) {
     const choice = choices.get(task);
     const titleMatches = columns.filter(
-      (one) => !usedColumns.includes(one) && taskWithin(one.title, tasks)?.task === task,
+      (column) => !usedColumns.includes(column) && taskWithin(column.title, tasks)?.task === task,
     );
     const exactMatches = titleMatches.filter(({ title }) => taskWithin(title, tasks)?.isWhole);
-    const [column, other] =
-      choice !== undefined ? findColumns(choice) : exactMatches.length > 0 ? exactMatches : titleMatches;
+    const bestMatches = exactMatches.length > 0 ? exactMatches : titleMatches;
+    const [column, other] = choice === undefined ? bestMatches : findColumns(choice);
 
     if (column && column.name === other?.name)
       throw new Error(`${file} has two columns ${column.name}; rename one of them on the platform, and export again`);

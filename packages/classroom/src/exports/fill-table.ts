@@ -2,6 +2,8 @@
  * Grades written into a copy of a downloaded table: a platform's gradebook, or the grading worksheet of an assignment
  * in Moodle.
  */
+
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import {
   type GradebookForm,
   type Log,
@@ -87,15 +89,7 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
   const { columns = [], tell = logToStderr } = options;
   const { name: platform, gradebook: form }: { name: string; gradebook: GradebookForm } = platforms[kind];
   const table = readDownloaded(file, tell);
-  if (!isGradebookOf(kind, table.header)) {
-    const why =
-      kind === "canvas" ? "its first line does not begin with Student, ID" : "no column is one of its assignments";
-    const otherKind = table.kind === "worksheet" ? undefined : table.kind;
-    const option = otherKind ? `, or, if it is from ${platforms[otherKind].name}, pass it to --${otherKind}` : "";
-    throw new Error(
-      `${file} is not a ${platform} gradebook: ${why}; export it again${option}. Its columns are ${listColumns(table.header)}`,
-    );
-  }
+  requireGradebookOf(kind, table);
 
   const assignments = findAssignmentColumns(table, form);
   rejectDates(table, assignments);
@@ -128,6 +122,18 @@ export function fillGradebook(data: ClassData, kind: GradebookKind, file: string
   return { ...filledTable, bytes: table.bytes(form.reads, isKept), participants: new Map(numbers) };
 }
 
+function requireGradebookOf(kind: GradebookKind, table: DownloadedTable): void {
+  if (isGradebookOf(kind, table.header)) return;
+
+  const why =
+    kind === "canvas" ? "its first line does not begin with Student, ID" : "no column is one of its assignments";
+  const otherKind = table.kind === "worksheet" ? undefined : table.kind;
+  const option = otherKind ? `, or, if it is from ${platforms[otherKind].name}, pass it to --${otherKind}` : "";
+  throw new Error(
+    `${table.file} is not a ${platforms[kind].name} gradebook: ${why}; export it again${option}. Its columns are ${listColumns(table.header)}`,
+  );
+}
+
 /**
  * Parses per-task arguments such as `01=Homework 1 (4711)`.
  *
@@ -141,7 +147,7 @@ export function parseTaskArgs(tasks: readonly string[], texts: readonly string[]
     // The name of a file or a column can contain `=`, too.
     const task = taskCalled(name, tasks);
     if (task !== undefined && tasks.includes(task)) return [task, rest.trim()];
-    if (tasks.length === 1) return [tasks[0]!, text];
+    if (tasks.length === 1) return [firstOf(tasks), text];
     throw new Error(`"${text}" names no task of the class; write ${tasks[0]}=${text}, or another task`);
   });
 }
@@ -165,7 +171,7 @@ export function fillWorksheet(data: ClassData, task: string, file: string, tell:
     );
 
   const participants = new Map(
-    [...students].map(([row, id]) => [id, { number: parseParticipant(row), name: isAnonymous ? "" : row[1]! }]),
+    [...students].map(([row, id]) => [id, { number: parseParticipant(row), name: isAnonymous ? "" : itemAt(row, 1) }]),
   );
 
   const filledTable = fillColumns(data, table, new Map([[task, column]]), students);
@@ -193,9 +199,10 @@ function fillColumn(
   data: ClassData,
   table: DownloadedTable,
   task: string,
-  { index, name, limit = "", decimal, skipsEmpty, skipsExtraCredit }: Column,
+  column: Column,
   students: ReadonlyMap<string[], string>,
 ): FilledColumn {
+  const { index, name, limit = "", skipsExtraCredit } = column;
   if (limit !== "" && parseNumber(limit) === undefined)
     throw new Error(`${table.file}: ${name} is out of "${limit}", which is not a number; export the gradebook again`);
 
@@ -215,12 +222,7 @@ function fillColumn(
       points = outOf;
     }
 
-    // With no points yet, clear a zero, because nothing has been missed. Any other grade may have been entered on the
-    // platform.
-    const fallback = parseNumber(before) === 0 && !skipsEmpty ? "" : before;
-    // Keep the same number in another format, such as `17.00`.
-    const after =
-      points === undefined ? fallback : parseNumber(before) === points ? before : `${points}`.replace(".", decimal);
+    const after = formatGradeCell(before, points, column);
     row[index] = after;
     if (points !== undefined) written++;
 
@@ -231,4 +233,15 @@ function fillColumn(
 
   const scale = outOf === worth ? undefined : { from: worth, to: outOf };
   return { task, column: name, written, scale, replaced, kept, ...(capped.length > 0 && { capped }) };
+}
+
+/** The new text of a grade's cell. */
+function formatGradeCell(before: string, points: number | undefined, { decimal, skipsEmpty }: Column): string {
+  // With no points yet, clear a zero, because nothing has been missed. Any other grade may have been entered on the
+  // platform.
+  if (points === undefined) return parseNumber(before) === 0 && !skipsEmpty ? "" : before;
+
+  // Keep the same number in another format, such as `17.00`.
+  if (parseNumber(before) === points) return before;
+  return `${points}`.replace(".", decimal);
 }

@@ -4,6 +4,7 @@
  */
 
 import { basename } from "node:path";
+import { itemAt } from "@workbook/harness/internal";
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -45,8 +46,8 @@ export function findWorksheetTask({ file, rows }: DownloadedTable, context: Work
 export function findNamedTask(file: string, { tasks }: ClassSettings): string | undefined {
   const name = basename(file).replace(/\.\w+$/, "");
   // Homework 1 is not Homework 10.
-  const isInFileName = (column: string) => name.includes(column) && !/^\d/.test(name.split(column)[1]!);
-  const namedTask = Object.keys(tasks).find((task) => tasks[task]!.column && isInFileName(tasks[task]!.column));
+  const isInFileName = (column: string) => name.includes(column) && !/^\d/.test(itemAt(name.split(column), 1));
+  const [namedTask] = Object.entries(tasks).find(([, { column }]) => column && isInFileName(column)) ?? [];
   return namedTask ?? taskWithin(name, Object.keys(tasks))?.task;
 }
 
@@ -58,13 +59,15 @@ export function matchRows(table: DownloadedTable, task: string, context: Workshe
   const byName = matchStudents(table, context.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, end) }));
 
   const participants = findParticipants(context, task);
-  const ids = new Map(context.students.map(({ id }) => [participants.get(id)?.number, id]));
-  const rows = table.rows.slice(1).filter((row) => ids.has(parseParticipant(row)));
+  const idByNumber = new Map(context.students.map(({ id }) => [participants.get(id)?.number, id]));
   const namedIds = new Set(byName.values());
-  const byNumber = rows
-    .map((row) => [row, ids.get(parseParticipant(row))!] as const)
-    .filter(([row, id]) => !byName.has(row) && !namedIds.has(id));
-  return { students: new Map([...byName, ...byNumber]), isAnonymous: byName.size === 0 };
+
+  const students = new Map(byName);
+  for (const row of table.rows.slice(1)) {
+    const id = idByNumber.get(parseParticipant(row));
+    if (id !== undefined && !byName.has(row) && !namedIds.has(id)) students.set(row, id);
+  }
+  return { students, isAnonymous: byName.size === 0 };
 }
 
 /**
@@ -98,24 +101,29 @@ export function readRecords(table: DownloadedTable, task: string, context: Works
 
 /** Parses the date at the end of a text, if there is one. */
 function parseLastDate(text: string | undefined, settings: ClassSettings): string | undefined {
+  const hasYear = text !== undefined && /\d{4}/.test(text);
+  if (!hasYear) return undefined;
+
   try {
-    return text && /\d{4}/.test(text) ? parseClassTime(text, settings) : undefined;
+    return parseClassTime(text, settings);
   } catch {
-    return parseLastDate(/\s(.+)/.exec(text!)?.[1], settings);
+    // Try again without the first word.
+    return parseLastDate(/\s(.+)/.exec(text)?.[1], settings);
   }
 }
 
 /** The source of the latest attempt that came through a platform, where the feedback goes even for emailed work. */
 export function findPlatformSource({ source, attempts = [] }: CollectedSubmission): string {
-  return [...attempts.map((one) => one.source), source].findLast(findUpload) ?? source;
+  return [...attempts.map((attempt) => attempt.source), source].findLast(findUpload) ?? source;
 }
 
 /** Extracts each student's participant number and name from the paths of Moodle's uploads. */
 export function findParticipants({ collection }: Pick<WorksheetContext, "collection">, task: string) {
   return new Map(
-    collection.submissions.flatMap((one) => {
-      const [, name, number] = /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(findPlatformSource(one)) ?? [];
-      return one.task === task && name && number ? [[one.student, { number, name }] as const] : [];
+    collection.submissions.flatMap((submission) => {
+      const [, name, number] =
+        /(?:^|[/\\])([^/\\]+)_(\d+)_assignsubmission_/.exec(findPlatformSource(submission)) ?? [];
+      return submission.task === task && name && number ? [[submission.student, { number, name }] as const] : [];
     }),
   );
 }
@@ -131,7 +139,7 @@ export function findGradeColumn(table: DownloadedTable): Column {
   const isGrade = (cell = "") => emptyGrade.test(cell) || parseNumber(cell) !== undefined;
 
   const limits = [...first.keys()].filter((index) => {
-    const isLimit = index > 1 && (parseNumber(first[index]!) ?? 0) > 0;
+    const isLimit = index > 1 && (parseNumber(itemAt(first, index)) ?? 0) > 0;
     return isLimit && rows.every((row) => row[index] === first[index] && isGrade(row[index - 1]));
   });
   const limit = limits.find((index) => rows.every((row) => /\p{L}/u.test(row[index + 1] ?? ""))) ?? limits[0];

@@ -2,6 +2,8 @@
  * The page on similar submissions: copies of the public solutions, groups with identical files, and pairs that share
  * most fingerprints.
  */
+
+import { firstOf, itemAt, valueAt } from "@workbook/harness/internal";
 import { classFolder, grouped, starterFolder } from "@workbook/intake";
 import { type ClassData, getStanding } from "../graded-class.ts";
 import { describeOriginal } from "../reasons.ts";
@@ -35,25 +37,28 @@ function renderTask(root: string, data: ClassData, task: string): Html {
   const readSources = (student: string) => readTexts(classFolder(data.dir).submission(student, task));
 
   // Students with the same files are compared once: ten copies would fill the list with their 45 pairs.
-  const taskSubmissions = data.collection.submissions.filter((one) => one.task === task && one.status === "collected");
+  const taskSubmissions = data.collection.submissions.filter(
+    (submission) => submission.task === task && submission.status === "collected",
+  );
   const byHash = grouped(taskSubmissions, ({ hash }) => hash);
   const groups = [...byHash.values()].map((group) => group.map(({ student }) => student));
 
+  const groupByFirstStudent = new Map(groups.map((students) => [firstOf(students), students]));
   const submissions = function* () {
-    for (const [student] of groups) yield [student!, readSources(student!)] as const;
+    for (const student of groupByFirstStudent.keys()) yield [student, readSources(student)] as const;
   };
   const linkTo = (first: string) => {
-    const others = groups.find(([student]) => student === first)!.length - 1;
+    const others = valueAt(groupByFirstStudent, first).length - 1;
     return html`${studentLinks(data, [first])}${others === 0 ? "" : ` and ${others} with the same files`}`;
   };
 
   const pairs = similarPairs(submissions(), starter);
-  const rows = pairs.map(({ one, other, share }) => [linkTo(one), linkTo(other), `${Math.round(share * 100)} %`]);
+  const rows = pairs.map(({ left, right, share }) => [linkTo(left), linkTo(right), `${Math.round(share * 100)} %`]);
 
   // Everyone has the starter, so submitting it unchanged isn't copying.
   const differsFromStarter = (student: string) =>
     Object.entries(readSources(student)).some(([path, text]) => text !== starter[path]);
-  const copies = groups.filter((students) => students.length > 1 && differsFromStarter(students[0]!));
+  const copies = groups.filter((students) => students.length > 1 && differsFromStarter(firstOf(students)));
 
   if (rows.length === 0 && copies.length === 0) return html`<p>No two submissions have much in common.</p>`;
   return html`${copies.map((students) => html`<p>Identical files: ${studentLinks(data, students)}</p>`)}
@@ -61,7 +66,7 @@ ${rows.length > 0 && htmlTable("Pairs, most similar first", ["student", "and", "
 }
 
 /**
- * Finds the pairs that share the most, the most alike first.
+ * Finds the pairs that share the most, the most similar first.
  *
  * @param submissions sources of each submission, by student
  * @param starter sources that all students received; fingerprints from them do not count
@@ -74,33 +79,45 @@ export function similarPairs(submissions: Iterable<readonly [student: string, so
 
 /** Smaller sets overlap by coincidence. */
 const minFingerprints = 5;
+/** Bounds memory, because the number of pairs can be quadratic in the size of the class. */
+const maxBufferedPairs = 100_000;
 
 /**
- * Lists the top pairs whose overlap coefficient is at least `least`. An inverted index of the earlier sets counts each
- * set's common fingerprints in one pass.
+ * Lists the top pairs whose overlap coefficient is at least `minShare`. An inverted index of the earlier sets counts
+ * each set's common fingerprints in one pass.
  */
-export function findOverlappingPairs(prints: ReadonlyMap<string, readonly number[]>, { least = 0.8, most = 200 } = {}) {
-  const sets = [...prints].filter(([, set]) => set.length >= minFingerprints);
+export function findOverlappingPairs(
+  prints: ReadonlyMap<string, readonly number[]>,
+  { minShare = 0.8, maxPairs = 200 } = {},
+) {
+  const sets = Array.from(prints, ([student, set]) => ({ student, set })).filter(
+    ({ set }) => set.length >= minFingerprints,
+  );
   const setsByPrint = new Map<number, number[]>();
-  let pairs: { one: number; other: number; share: number }[] = [];
-  const topPairs = () => pairs.sort((a, b) => b.share - a.share || a.one - b.one || a.other - b.other).slice(0, most);
+  let pairs: { left: number; right: number; share: number }[] = [];
+  const topPairs = () =>
+    pairs.sort((a, b) => b.share - a.share || a.left - b.left || a.right - b.right).slice(0, maxPairs);
 
-  for (const [other, [, set]] of sets.entries()) {
-    const overlaps = new Uint32Array(other);
+  for (const [right, { set }] of sets.entries()) {
+    const overlaps = new Uint32Array(right);
     for (const print of set) {
       const holders = setsByPrint.get(print) ?? [];
-      for (const one of holders) overlaps[one]!++;
-      holders.push(other);
+      for (const left of holders) overlaps[left]!++;
+      holders.push(right);
       setsByPrint.set(print, holders);
     }
 
-    for (const [one, count] of overlaps.entries()) {
-      const share = count / Math.min(set.length, sets[one]![1].length);
-      if (share >= least) pairs.push({ one, other, share });
+    for (const [left, count] of overlaps.entries()) {
+      const share = count / Math.min(set.length, sets[left]!.set.length);
+      if (share >= minShare) pairs.push({ left, right, share });
     }
 
-    if (pairs.length > 100_000) pairs = topPairs();
+    if (pairs.length > maxBufferedPairs) pairs = topPairs();
   }
 
-  return topPairs().map(({ one, other, share }) => ({ one: sets[one]![0], other: sets[other]![0], share }));
+  return topPairs().map(({ left, right, share }) => ({
+    left: itemAt(sets, left).student,
+    right: itemAt(sets, right).student,
+    share,
+  }));
 }

@@ -110,7 +110,7 @@ function renderSideBySide(path: string, work: string | undefined, reference: str
 
   const rows = alignBlocks(work ?? "", reference ?? "").flatMap((block) => {
     const sides = [block.work, block.reference].map((text) => [...(text.match(/[^\n]*\n|[^\n]+/g) ?? [])]);
-    const longerSide = sides.reduce((one, other) => (other.length > one.length ? other : one));
+    const longerSide = sides.reduce((left, right) => (right.length > left.length ? right : left));
     return longerSide.map(
       (_, row) => html`<tr>${sides.map((lines, side) => renderCells(lines[row], side, block.isSame))}</tr>`,
     );

@@ -2,7 +2,7 @@
 import { toHtml, toSvg } from "@workbook/diagram";
 import type { Declared, Hint, RequirementRecord, Variant } from "@workbook/grading";
 import { type HunkLine, listHunks } from "@workbook/grading/line-diff";
-import { describeFaultCount, plural } from "@workbook/harness/internal";
+import { describeFaultCount, itemAt, plural } from "@workbook/harness/internal";
 import { shortNameOf } from "@workbook/intake/internal";
 import type { ExerciseReview, KnownBug, Texts } from "./exercise-review.ts";
 
@@ -41,8 +41,9 @@ function renderRequirement(requirement: RequirementRecord, { bugs, hints, refere
   const studentHint = hints.find(({ name }) => name === hint);
 
   const conditions = [...new Set(scopes?.map(describeScope) ?? searches.map(({ setting }) => setting))];
-  const overflow = conditions.length - maxConditions;
-  const summary = [...conditions.slice(0, maxConditions), ...(overflow > 0 ? [`${overflow} more`] : [])].join("; ");
+  const omittedCount = conditions.length - maxConditions;
+  let summary = conditions.slice(0, maxConditions).join("; ");
+  if (omittedCount > 0) summary += `; ${omittedCount} more`;
 
   return [
     `### ${id}: ${escapeInline(title)} {#${id}}`,
@@ -108,12 +109,12 @@ function renderBug(bug: KnownBug, reference: Texts): string {
 
 function renderRun({ record }: KnownBug): string[] {
   const { picture, page } = listRunFiles(record);
-  const steps = page ? `<a href="${page.path}" target="_blank">Step through this run</a>` : "";
+  const viewerLink = page ? `<a href="${page.path}" target="_blank">Step through this run</a>` : "";
   if (!picture)
-    return record.run ? [`<p>The run has ${record.steps} events, too many for a diagram. ${steps}</p>`] : [];
+    return record.run ? [`<p>The run has ${record.steps} events, too many for a diagram. ${viewerLink}</p>`] : [];
   // Bind the attribute, because Vue would resolve a static `src` as an import.
   const image = `<img :src="'${picture.path}'" alt="${escapeInline(record.message)}" loading="lazy">`;
-  return [`<p class="picture" tabindex="0">${image}</p>\n<p>${steps}</p>`];
+  return [`<p class="picture" tabindex="0">${image}</p>\n<p>${viewerLink}</p>`];
 }
 
 /** A generated file of the review site. */
@@ -195,15 +196,17 @@ function renderDetails(summary: string, ...content: readonly string[]): string {
 type DiffLine = Pick<HunkLine, "sign" | "text">;
 type Hunk = readonly DiffLine[];
 
+const contextLines = 2;
+
 /** Diffs two texts, ignoring trailing comments. */
 function diffLines(before: string, after: string): Hunk[] {
   const oldLines = before.split("\n");
   const newLines = after.split("\n");
-  const hunks = listHunks(oldLines.map(stripComment).join("\n"), newLines.map(stripComment).join("\n"), 2);
+  const hunks = listHunks(oldLines.map(stripComment).join("\n"), newLines.map(stripComment).join("\n"), contextLines);
 
   const restoreComment = ({ sign, oldIndex, newIndex }: HunkLine) => ({
     sign,
-    text: sign === "+" ? newLines[newIndex]! : oldLines[oldIndex]!,
+    text: sign === "+" ? itemAt(newLines, newIndex) : itemAt(oldLines, oldIndex),
   });
   return hunks.map(({ lines }) => trimContext(lines.map(restoreComment)));
 }

@@ -16,7 +16,7 @@ import { adapters, classRulesSchema, type Platform, restrictFolders, rulesFile }
 
 const reserveSeconds = 20;
 /** The wall-clock timeout for one response from the submission. Platforms give a container only half a CPU. */
-const patienceMs = 20_000;
+const responseTimeoutMs = 20_000;
 
 const [platform, ...argv] = process.argv.slice(2);
 const root = findRoot(import.meta.dirname);
@@ -82,7 +82,10 @@ async function collectSubmission(): Promise<CollectedSubmission> {
 /** Gives up before the platform's own timeout, which would show the student a 0. */
 async function gradeBeforeTimeout(job: Job, level: SandboxLevel): Promise<Result> {
   const jobMs = (adapter.seconds - reserveSeconds) * 1000 - performance.now();
-  const pool = new Pool({ root, version: versionOf(root), level, patienceMs, jobMs, skipsPaths: true }, 1);
+  const pool = new Pool(
+    { root, version: versionOf(root), level, patienceMs: responseTimeoutMs, jobMs, skipsPaths: true },
+    1,
+  );
 
   const timer = setTimeout(() => pool.end(), jobMs);
   const result = await pool.grade(job);
