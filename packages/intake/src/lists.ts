@@ -13,6 +13,20 @@ export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) =
   return groups;
 }
 
+/** A lookup that must succeed, as in the harness, which this package doesn't depend on. */
+export function itemAt<Item>(items: readonly Item[], index: number): Item {
+  const item = items[index];
+  if (item === undefined) throw new RangeError(`no item at index ${index} in a list of ${items.length}`);
+  return item;
+}
+
+/** Like {@link itemAt}, for a map. */
+export function valueAt<Key extends string | number, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value {
+  const value = map.get(key);
+  if (value === undefined) throw new RangeError(`no entry with the key ${JSON.stringify(key)}`);
+  return value;
+}
+
 export function unique<Item>(items: readonly Item[]): Item[] {
   return [...new Set(items)];
 }

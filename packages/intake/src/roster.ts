@@ -6,7 +6,7 @@ import * as z from "zod";
 import { classFolder } from "./class-folder.ts";
 import { namesAt } from "./files.ts";
 import { type Alias, readHistory, withAliases } from "./history.ts";
-import { grouped, unique } from "./lists.ts";
+import { grouped, itemAt, unique, valueAt } from "./lists.ts";
 import { createInputError } from "./problems/input-error.ts";
 import { hasNameColumn, isCanvas, type ListedStudent, parseStudents } from "./read/class-list.ts";
 import { tokenize } from "./read/normalize.ts";
@@ -196,10 +196,13 @@ function nameById(student: ListedStudent): NamedStudent {
 /** Keeps the domain in the ids of students whose addresses have the same local part: `lee-example.org`. */
 function disambiguateByDomain(students: readonly ListedStudent[]): ListedStudent[] {
   const byId = grouped(students, ({ id }) => normalizeId(id).toLowerCase());
-  return students.map((one) => {
-    const isShared = byId.get(normalizeId(one.id).toLowerCase())!.some(({ id }) => !isSameId(id, one.id));
-    if (!isShared) return one;
-    return { ...one, id: one.id.replace(/^.+@(.+)$/, (address, domain) => `${normalizeId(address)}-${domain}`) };
+  return students.map((student) => {
+    const isShared = valueAt(byId, normalizeId(student.id).toLowerCase()).some(({ id }) => !isSameId(id, student.id));
+    if (!isShared) return student;
+    return {
+      ...student,
+      id: student.id.replace(/^.+@(.+)$/, (address, domain) => `${normalizeId(address)}-${domain}`),
+    };
   });
 }
 
@@ -220,21 +223,23 @@ export function readIdsInUse(file: string): ReadonlyMap<string, string> {
  */
 function keepExistingIds(students: readonly ListedStudent[], usedIds: ReadonlyMap<string, string>): ListedStudent[] {
   const currentIds = new Set(students.map(({ id }) => normalizeId(id)));
-  return students.map((one) => {
-    if (usedIds.has(normalizeId(one.id))) return one;
+  return students.map((student) => {
+    if (usedIds.has(normalizeId(student.id))) return student;
 
     const fitsName = (id: string, formerName = "") =>
-      isSameName(formerName || one.name, one.name) || formerName === id || (one.name === "" && !isParticipant(id));
+      isSameName(formerName || student.name, student.name) ||
+      formerName === id ||
+      (student.name === "" && !isParticipant(id));
     const isFormerId = (id: string) => usedIds.has(id) && !currentIds.has(id) && fitsName(id, usedIds.get(id));
 
     // Moodle renumbers participants for each assignment, so only the name links them.
-    const participantIds = isParticipant(one.id)
+    const participantIds = isParticipant(student.id)
       ? [...usedIds.keys()].filter((id) => isParticipant(id) && usedIds.get(id))
       : [];
-    const marks = [...one.logins, ...(one.handles ?? []), one.email, ...participantIds];
+    const marks = [...student.logins, ...(student.handles ?? []), student.email, ...participantIds];
 
     const formerIds = unique(marks.map(normalizeId).filter(isFormerId));
-    return formerIds.length === 1 ? { ...one, id: formerIds[0]! } : one;
+    return formerIds.length === 1 ? { ...student, id: itemAt(formerIds, 0) } : student;
   });
 }
 
@@ -331,8 +336,8 @@ function checkLeadingZeros(
 /** Reports one example of each kind of suspicious row. */
 function listRowWarnings(students: readonly ListedStudent[]): string[] {
   const byAddress = grouped(students, ({ email }) => email.toLowerCase());
-  const isShared = (email: string, id: string) =>
-    normalizeId(byAddress.get(email.toLowerCase())![0]!.id) !== normalizeId(id);
+  const firstWithAddress = (email: string) => itemAt(valueAt(byAddress, email.toLowerCase()), 0);
+  const isShared = (email: string, id: string) => normalizeId(firstWithAddress(email).id) !== normalizeId(id);
   const lostLetters = /\ufffd|\p{L}\?+\p{L}|\?\p{Ll}|&#?\w+;|^#\p{Lu}/u;
   const noAddress = /^\p{L}{3,}[^@]*$/u;
 
@@ -376,6 +381,7 @@ function* listColumnWarnings(list: ClassList, students: readonly NamedStudent[])
   else if (nameless[0])
     yield `line ${nameless[0].lines.first}: ${nameless[0].name} has no name. Students without one go by their id (${nameless.length} of ${students.length}).`;
 
-  if (!name && !first !== !last)
+  const hasHalfOfName = Boolean(first) !== Boolean(last);
+  if (!name && hasHalfOfName)
     yield `${line}: only ${first ?? last} has names. If a column has the other half, call it ${first ? "last" : "first"} name.`;
 }

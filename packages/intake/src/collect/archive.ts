@@ -16,6 +16,7 @@ import { normalizeSeparators } from "./file-names.ts";
 type ArchiveFormat = ArchiveInput["format"] | { readonly unreadable: string };
 
 const headerLength = 512;
+const tarMagicOffset = 257;
 
 const magicNumbers: readonly (readonly [start: string, format: ArchiveFormat])[] = [
   ["PK\u0003\u0004", "zip"],
@@ -32,7 +33,7 @@ const magicNumbers: readonly (readonly [start: string, format: ArchiveFormat])[]
 export function detectFormat(archive: ArchiveInput["archive"]): ArchiveFormat | undefined {
   const head = (typeof archive === "string" ? readHeader(archive) : archive).toString("latin1", 0, headerLength);
   const format = magicNumbers.find(([start]) => head.startsWith(start))?.[1];
-  return format ?? (head.startsWith("ustar", 257) ? "tar" : undefined);
+  return format ?? (head.startsWith("ustar", tarMagicOffset) ? "tar" : undefined);
 }
 
 function readHeader(file: string): Buffer {
@@ -123,6 +124,7 @@ async function forEachInTar({ archive, format }: ArchiveInput, visit: EntryVisit
   };
 
   unpacker.on("entry", ({ name, type, size = 0, mtime }, stream, next) => {
+    // The entry's own contents don't count toward the limit.
     headerBytes = -size;
     const other = type === "file" || type === "contiguous-file" ? undefined : linkOrDevice;
     const path = normalizeSeparators(name.replace(/^(\.\/)+/, ""));
@@ -138,14 +140,19 @@ async function forEachInTar({ archive, format }: ArchiveInput, visit: EntryVisit
   else await pipeline(input, limitHeaderSize, unpacker);
 }
 
-async function forEachInZip({ archive, zone }: ArchiveInput, visit: EntryVisitor): Promise<void> {
+function openZip(archive: ArchiveInput["archive"]): Promise<ZipFile> {
   // yauzl rejects entries larger than their declared size. We decode and check the names ourselves.
   const options = { autoClose: false, validateEntrySizes: true, decodeStrings: false };
-  const isLarge = typeof archive === "string" && statSync(diskPath(archive)).size > maxInMemoryBytes;
+  if (typeof archive !== "string") return fromBufferPromise(archive, options);
+
+  const path = diskPath(archive);
+  if (statSync(path).size <= maxInMemoryBytes) return fromBufferPromise(readFileSync(path), options);
   // yauzl accepts a Buffer as a path, although its types don't say so.
-  const zip = isLarge
-    ? await openPromise(diskPath(archive) as string, options)
-    : await fromBufferPromise(typeof archive === "string" ? readFileSync(diskPath(archive)) : archive, options);
+  return openPromise(path as string, options);
+}
+
+async function forEachInZip({ archive, zone }: ArchiveInput, visit: EntryVisitor): Promise<void> {
+  const zip = await openZip(archive);
 
   try {
     for await (const entry of zip.eachEntry()) {
@@ -167,14 +174,15 @@ const utcTimestampFields = [0x5455, 0x000a];
 
 function toArchiveEntry(zip: ZipFile, entry: ZipEntry, zone: string): ArchiveEntry {
   const { externalFileAttributes, generalPurposeBitFlag, extraFields, fileNameRaw, uncompressedSize } = entry;
-  const has = (...ids: number[]) => extraFields.some(({ id }) => ids.includes(id));
+  const hasExtraField = (...ids: number[]) => extraFields.some(({ id }) => ids.includes(id));
 
   // Some macOS tools write UTF-8 without the flag, some Windows tools write `\`, and old tools use the local code page.
   const path =
-    isUtf8(fileNameRaw) || has(unicodePathField)
+    isUtf8(fileNameRaw) || hasExtraField(unicodePathField)
       ? getFileNameLowLevel(generalPurposeBitFlag | utf8NamesFlag, fileNameRaw, extraFields, false)
       : normalizeSeparators(escapeBytes(fileNameRaw));
 
+  // The upper 16 bits hold the Unix file mode.
   const type = (externalFileAttributes >>> 16) & fileTypeMask;
   const isSpecialFile = type !== 0 && type !== regularFileType;
   const encryptionNote = generalPurposeBitFlag & encryptedFlag ? ({ code: "encrypted-file" } as const) : undefined;
@@ -183,7 +191,9 @@ function toArchiveEntry(zip: ZipFile, entry: ZipEntry, zone: string): ArchiveEnt
   return {
     path: path.replace(/^(\.\/)+/, ""),
     // Using the local zone would give the same archive a different time on each machine.
-    changed: has(...utcTimestampFields) ? time : new Date(withOffset(time.toISOString().replace("Z", ""), zone)),
+    changed: hasExtraField(...utcTimestampFields)
+      ? time
+      : new Date(withOffset(time.toISOString().replace("Z", ""), zone)),
     bytes: uncompressedSize,
     other: isSpecialFile ? linkOrDevice : encryptionNote,
     open: () => zip.openReadStreamPromise(entry),

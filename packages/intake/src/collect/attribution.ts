@@ -2,7 +2,7 @@
 
 import { basename, dirname, isAbsolute } from "node:path";
 import { reasonOf } from "../compat/stored-sentences.ts";
-import { grouped, unique } from "../lists.ts";
+import { grouped, itemAt, unique } from "../lists.ts";
 import type { Problem } from "../problems/problem.ts";
 import { withOffset } from "../read/date-time.ts";
 import { decodePath } from "../read/path-encoding.ts";
@@ -118,7 +118,7 @@ export function findOwners(path: string, { people, numbers, known, files }: Matc
   const stem = stripArchiveExtension(who).replace(/\.git$/i, "");
   const titles = [...known, ...files];
 
-  const members = [stem, login ?? ""].flatMap((one) => people.membersOf(one));
+  const members = [stem, login ?? ""].flatMap((group) => people.membersOf(group));
   if (members.length > 0) return { students: members, by: "group" };
   if (login !== undefined) return toOwners(people.identify(stripTitles(extractLogin(stem), titles), "login"));
 
@@ -126,21 +126,25 @@ export function findOwners(path: string, { people, numbers, known, files }: Matc
   const submitters = [...stem.matchAll(/(?:^|; )([^()]+,[^()]*)\(([^()]+)\)/g)];
   if (isDownload && submitters.length > 0) {
     const owners = submitters.map(([, name = "", mark = ""]) => toOwners(people.find({ name, marks: [mark] })));
-    return owners.length === 1 ? owners[0]! : { students: owners.flatMap(({ students }) => students), by: "name" };
+    if (owners.length === 1) return itemAt(owners, 0);
+    return { students: owners.flatMap(({ students }) => students), by: "name" };
   }
 
   const fullName = isDownload ? stem.replace(platformNumbers, "") : stem;
   if (fullName !== stem) {
     const ownNumbers: string[] = stem.replace(fullName, " ").match(/\d+/g) ?? [];
-    const holders = numbers.filter((one) => one.platform === platform && ownNumbers.includes(one.number));
+    const holders = numbers.filter((holder) => holder.platform === platform && ownNumbers.includes(holder.number));
     return chooseNamesake(toOwners(people.find({ name: fullName, numbers: ownNumbers }), "name"), holders);
   }
 
   // GitHub Classroom names repositories `assignment-login`.
   const identify = (text: string) => people.identify(text, text !== stem && /^-\S+$/.test(text) ? "handle" : undefined);
   const match = identify(stripTask(stem, findTaskById(upload, known) ?? findTaskById(name, known)));
-  const retry = "student" in match ? match : identify(stripTitles(stem, titles));
-  return toOwners("student" in retry ? retry : identify(stripTitles(stripAssignmentPrefix(path, stem), titles)));
+  if ("student" in match) return toOwners(match);
+
+  const matchWithoutTitles = identify(stripTitles(stem, titles));
+  if ("student" in matchWithoutTitles) return toOwners(matchWithoutTitles);
+  return toOwners(identify(stripTitles(stripAssignmentPrefix(path, stem), titles)));
 }
 
 /** Of several students with one name, picks the one to whom the platform's table gives the upload's number. */
@@ -200,35 +204,40 @@ export function rejectNameCollisions(items: readonly Attribution[], context: Mat
   const knownNumbers = ({ student, person }: Source) =>
     numbers.get(`${student} ${person?.platform}`)?.map(({ number }) => number) ?? [];
   // The student's own id next to the name wins over any platform number.
-  const hasUnknownNumber = (one: Source) =>
-    !one.person?.isKnown && knownNumbers(one).length > 0 && !knownNumbers(one).includes(one.person?.number ?? "");
+  const hasUnknownNumber = (source: Source) =>
+    !source.person?.isKnown &&
+    knownNumbers(source).length > 0 &&
+    !knownNumbers(source).includes(source.person?.number ?? "");
 
   // Moodle renumbers participants for each assignment, so its table counts only if nearly all numbers agree.
-  const moodleSources = sources.filter((one) => one.person?.platform === "Moodle" && knownNumbers(one).length > 0);
+  const moodleSources = sources.filter(
+    (source) => source.person?.platform === "Moodle" && knownNumbers(source).length > 0,
+  );
   const mismatchCount = moodleSources.filter(hasUnknownNumber).length;
   const isThisAssignment =
     mismatchCount < moodleSources.length && (mismatchCount === 1 || mismatchCount * 5 <= moodleSources.length);
-  const hasOtherNumber = (one: Source) =>
-    hasUnknownNumber(one) && (one.person?.platform !== "Moodle" || isThisAssignment);
+  const hasOtherNumber = (source: Source) =>
+    hasUnknownNumber(source) && (source.person?.platform !== "Moodle" || isThisAssignment);
 
   // In some locales Moodle puts the family name first, but then it does so for nearly everyone.
   const swappedNames = sources.filter(({ person }) => person?.isTurned);
   const isRare = swappedNames.length === 1 || swappedNames.length * 2 <= sources.length;
-  const isTurned = ({ person }: Source) => person?.isTurned === true && (person.platform === "Canvas" || isRare);
+  const hasSwappedName = ({ person }: Source) => person?.isTurned === true && (person.platform === "Canvas" || isRare);
 
   // If one of two people with the same name is unmatched, there's no evidence that the other is the student.
   const unmatchedNames = new Set(unmatched.map(({ path }) => extractPersonName(path)));
   const isAmbiguous = ({ person, path }: Source) =>
     person?.isKnown === false && unmatchedNames.has(extractPersonName(path));
 
-  const isNamesake = (one: Source) => hasOtherNumber(one) || isTurned(one) || isAmbiguous(one);
-  const namesakes = sources.filter(isNamesake).map((one): Unmatched => {
-    const { student, person, path, task } = one;
+  const isNamesake = (source: Source) => hasOtherNumber(source) || hasSwappedName(source) || isAmbiguous(source);
+  const namesakes = sources.filter(isNamesake).map((source): Unmatched => {
+    const { student, person, path, task } = source;
     const { platform = "", number = "" } = person ?? {};
-    const reason: Problem = hasOtherNumber(one)
-      ? { code: "number-differs", id: student, platform, number, known: knownNumbers(one)[0]! }
-      : { code: isTurned(one) ? "name-order" : "shared-name", id: student };
+    const nameProblem = hasSwappedName(source) ? "name-order" : "shared-name";
+    const reason: Problem = hasOtherNumber(source)
+      ? { code: "number-differs", id: student, platform, number, known: itemAt(knownNumbers(source), 0) }
+      : { code: nameProblem, id: student };
     return { source: decodePath(basename(path)), reason, perhaps: [student], path, task };
   });
-  return [...sources.filter((one) => !isNamesake(one)), ...unmatched, ...namesakes];
+  return [...sources.filter((source) => !isNamesake(source)), ...unmatched, ...namesakes];
 }

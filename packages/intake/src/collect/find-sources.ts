@@ -4,7 +4,7 @@
  */
 
 import { basename, join, relative } from "node:path";
-import { unique } from "../lists.ts";
+import { itemAt, unique } from "../lists.ts";
 import { decodePath } from "../read/path-encoding.ts";
 import { findTaskById } from "../read/task-name.ts";
 import { listArchive } from "./archive.ts";
@@ -46,8 +46,8 @@ export async function findSources(top: string, inputPath: string, search: Search
   // The path may itself be one student's resubmission. A bare number doesn't count, because it could be an
   // assignment's.
   const namesStudent = ["name", "whole", "group"].includes(findOwners(inputPath, search).by);
-  const ownSources = namesStudent ? attributeByName(inputPath, [], search).filter((one) => "student" in one) : [];
-  return ownSources.length > 0 ? ownSources.map((one) => ({ ...one, isEmailed: !one.isDownload })) : items;
+  const ownSources = namesStudent ? attributeByName(inputPath, [], search).filter((match) => "student" in match) : [];
+  return ownSources.length > 0 ? ownSources.map((source) => ({ ...source, isEmailed: !source.isDownload })) : items;
 }
 
 /**
@@ -61,11 +61,11 @@ async function scanRecursively(
 ): Promise<Attribution[]> {
   const names = listVisible(top);
   // Many downloads have a single wrapper folder, which instructors don't think of as part of the path.
-  const displayRoot = names.length === 1 ? join(top, names[0]!) : top;
+  const displayRoot = names.length === 1 ? join(top, itemAt(names, 0)) : top;
   const displayPath = (path: string) => decodePath(relative(displayRoot, path) || basename(path));
 
-  const matches = attributeFolder(top, ancestors, search).map((one) =>
-    "reason" in one ? { ...one, source: displayPath(one.path) } : one,
+  const matches = attributeFolder(top, ancestors, search).map((match) =>
+    "reason" in match ? { ...match, source: displayPath(match.path) } : match,
   );
   const items = [...groupIntoAttempts(matches.filter(isSource), search.files), ...matches.filter(isUnmatched)];
   if (ancestors.length > maxDownloadDepth) return items;
@@ -100,8 +100,11 @@ async function scanArchive(
     return undefined;
   }
 
-  const unmatched = [...attributions.filter(isUnmatched), ...download.unread.map((one) => ({ ...one, path: archive }))];
-  return [...sources, ...unmatched.map((one) => ({ ...one, source: `${source}/${one.source}` }))];
+  const unmatched = [
+    ...attributions.filter(isUnmatched),
+    ...download.unread.map((item) => ({ ...item, path: archive })),
+  ];
+  return [...sources, ...unmatched.map((item) => ({ ...item, source: `${source}/${item.source}` }))];
 }
 
 /** Attributes the submissions in a folder and its containers by name. */
@@ -148,8 +151,8 @@ function isContainer(path: string, context: MatchContext, siblings: Siblings, de
   if (isSorted && findNamedStudents(children, context).every(fitsFolder)) return true;
   if (by === "name") return false;
 
-  const submissions = children.filter((one) => statKind(one) !== "file" || isUpload(one));
-  const others = findNamedStudents(submissions, context).filter((one) => by === "group" || !students.includes(one));
+  const submissions = children.filter((child) => statKind(child) !== "file" || isUpload(child));
+  const others = findNamedStudents(submissions, context).filter((id) => by === "group" || !students.includes(id));
   // Among students' folders, one that names a single student may be from an outsider who worked with that student.
   const minOthers = siblings.hasStudents && by === "nobody" ? 2 : minStudents[by];
   if (others.length >= minOthers) return true;
@@ -160,7 +163,7 @@ function isContainer(path: string, context: MatchContext, siblings: Siblings, de
   if (findNamedStudents(children, context).length > maxChanceNames) return true;
 
   const innerSiblings = { isOnly: children.length === 1, hasStudents: false };
-  return depth < maxContainerDepth && children.some((one) => isContainer(one, context, innerSiblings, depth + 1));
+  return depth < maxContainerDepth && children.some((child) => isContainer(child, context, innerSiblings, depth + 1));
 }
 
 /** Whether an archive may hold several students' work, even if a number in its name matches one student. */
@@ -180,7 +183,7 @@ async function mayBeDownload(item: Attribution, context: MatchContext): Promise<
   const paths = await listArchive(item.path);
   const namesAtDepth = (depth: number) => unique(paths.map((path) => path.split("/")[depth] ?? ""));
   const namedStudents = findNamedStudents(namesAtDepth(namesAtDepth(0).length > 1 ? 0 : 1), context);
-  return namedStudents.filter((one) => by === "group" || !students.includes(one)).length >= minStudents[by];
+  return namedStudents.filter((id) => by === "group" || !students.includes(id)).length >= minStudents[by];
 }
 
 /** Whether any name in a download matches a student, a task of the class, or a file that students submit. */
@@ -194,7 +197,7 @@ export async function holdsWork(path: string, context: MatchContext): Promise<bo
   return names.some(isRelevant) || findNamedStudents(names, context).length > 0;
 }
 
-/** Whether a file or folder can be one student's work: it's no download for the class, and names nobody else. */
+/** Whether a file or folder can be one student's work: it isn't a class's download, and it names nobody else. */
 export async function mayBelongTo(student: string, path: string, context: MatchContext): Promise<boolean> {
   const names = statKind(path) === "archive" ? await listArchiveNames(path) : listNestedNames(path);
   if (names.includes(gradescopeMetadataFile) || (await listUploads(path)).length > 0) return false;
@@ -207,10 +210,15 @@ export async function mayBelongTo(student: string, path: string, context: MatchC
 export async function listUploads(path: string): Promise<string[]> {
   const kind = statKind(path);
   const inFolder = (name: string) => [name, ...listNestedNames(join(path, name), 1)].join("/");
-  const paths = kind === "folder" ? listVisible(path).map(inFolder) : kind === "archive" ? await listArchive(path) : [];
+  let entries: string[] = [];
+  if (kind === "folder") entries = listVisible(path).map(inFolder);
+  if (kind === "archive") entries = await listArchive(path);
 
-  const uploads = paths.filter((one) => one.split("/", kind === "folder" ? 1 : 2).some(isUpload) && !isIgnored(one));
-  const isMostlyUploads = uploads.length * 2 > paths.filter((one) => !isIgnored(one)).length;
+  // An archive may wrap the uploads in one more folder.
+  const maxUploadDepth = kind === "folder" ? 1 : 2;
+  const relevantEntries = entries.filter((entry) => !isIgnored(entry));
+  const uploads = relevantEntries.filter((entry) => entry.split("/", maxUploadDepth).some(isUpload));
+  const isMostlyUploads = uploads.length * 2 > relevantEntries.length;
   return isMostlyUploads ? uploads : [];
 }
 

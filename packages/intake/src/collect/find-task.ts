@@ -3,7 +3,7 @@
  * it.
  */
 
-import { grouped, unique } from "../lists.ts";
+import { grouped, itemAt, unique, valueAt } from "../lists.ts";
 import type { Problem } from "../problems/problem.ts";
 import { createTaskFinder, exerciseOf, findTaskById, findTaskByTitle, type TaskFinder } from "../read/task-name.ts";
 import type { Entry } from "./entries.ts";
@@ -48,31 +48,35 @@ export function findTask(location: WorkLocation, task: string, tasks: TaskCatalo
   if (entries.length === 0 || isDeclaredForOther) return undefined;
 
   const taskOf = createTaskFinder(known, ofClass);
-  const findNamed = (one: string) => findByFolderName(entries, one, starterOf(one), taskOf);
+  const findNamed = (id: string) => findByFolderName(entries, id, starterOf(id), taskOf);
   const isForOtherTask = ({ path }: Entry) => (taskOf(path) ?? task) !== task;
   const eligibleEntries = entries.filter((entry) => !isForOtherTask(entry));
-  const findUnnamed = (isExplicit: boolean) => findUnnamedFolder(eligibleEntries, starterOf(task), isExplicit);
+  const findUnnamed = (options: { isDeclared: boolean }) =>
+    findUnnamedFolder(eligibleEntries, starterOf(task), options);
 
   // If no name identifies the task, fall back on the class's only task, or on the file names.
-  const guessFolder = () => (ofClass.length === 1 ? findUnnamed(false) : findByFileNames(eligibleEntries, task, tasks));
-  const folder = findNamed(task) || (isDeclared && findUnnamed(true)) || (declaredId === undefined && guessFolder());
+  const guessFolder = () =>
+    ofClass.length === 1 ? findUnnamed({ isDeclared: false }) : findByFileNames(eligibleEntries, task, tasks);
+  const folder =
+    findNamed(task) || (isDeclared && findUnnamed({ isDeclared })) || (declaredId === undefined && guessFolder());
   if (folder) return folder;
 
   const otherTaskEntry = entries.find((entry) => sourceOrArchive.test(entry.path) && isForOtherTask(entry));
-  const otherTask = otherTaskEntry ? taskOf(otherTaskEntry.path) : isDeclared ? undefined : declaredId;
+  const otherDeclaredId = isDeclared ? undefined : declaredId;
+  const otherTask = otherTaskEntry ? taskOf(otherTaskEntry.path) : otherDeclaredId;
   if (otherTask !== undefined && (isDeclared || !ofClass.includes(otherTask))) return rejectOtherTask(otherTask, task);
-  const holdsOtherClassTask = ofClass.some((one) => findNamed(one) ?? findByFileNames(eligibleEntries, one, tasks));
+  const holdsOtherClassTask = ofClass.some((id) => findNamed(id) ?? findByFileNames(eligibleEntries, id, tasks));
   if (holdsOtherClassTask) return undefined;
 
   const hintedTask = names.map((name) => findTaskByTitle(name, ofClass)).find(Boolean) ?? source.hint;
   if (hintedTask !== undefined && hintedTask !== task) return undefined;
-  return (hintedTask === task && findUnnamed(true)) || rejectNotFound(entries, task, tasks);
+  return (hintedTask === task && findUnnamed({ isDeclared: true })) || rejectNotFound(entries, task, tasks);
 }
 
 function rejectNotFound(entries: readonly Entry[], task: string, { ofClass }: TaskCatalog): Rejection {
   const paths = entries.map(({ path }) => path).sort();
   const first = paths.find((path) => sourceOrArchive.test(path));
-  const example = escapePath(first ?? paths[0]!);
+  const example = escapePath(first ?? itemAt(paths, 0));
   if (!first) return { problem: explainNoSource(example), holds: "no work" };
   return { problem: { code: ofClass.length === 1 ? "no-task-folder" : "unclear-task", example, task }, holds: "work" };
 }
@@ -124,7 +128,7 @@ function findByFileNames(
   { ofClass, starterOf }: TaskCatalog,
 ): TaskFolder | undefined {
   const starter = starterOf(task);
-  const isShared = ofClass.some((one) => one !== task && [...starterOf(one).keys()].some((path) => starter.has(path)));
+  const isShared = ofClass.some((id) => id !== task && [...starterOf(id).keys()].some((path) => starter.has(path)));
   return isShared ? undefined : findBestMatch(entries, starter, starter.size);
 }
 
@@ -140,26 +144,30 @@ function findByFolderName(
   const best = findBestMatch(taskEntries, starter);
   if (best || first === undefined) return best;
 
-  const ends = [...first.matchAll(/\//g)].map(({ index }) => first.slice(0, index + 1));
-  const folder = ends.find((end) => taskOf(end) === task) ?? "";
+  const ancestors = [...first.matchAll(/\//g)].map(({ index }) => first.slice(0, index + 1));
+  const folder = ancestors.find((ancestor) => taskOf(ancestor) === task) ?? "";
   const src = taskEntries.find(({ path }) => /^src\/./i.test(path.slice(folder.length)));
-  return { folder: src ? src.path.slice(0, folder.length + 4) : folder };
+  return { folder: src ? src.path.slice(0, folder.length + "src/".length) : folder };
 }
 
 /**
  * Finds the work when no folder is named after the task but only one task is possible.
- * @param isDeclared whether the instructor or a name specified the task
+ * `isDeclared` is true if the instructor or a name specified the task.
  */
-function findUnnamedFolder(entries: readonly Entry[], starter: Starter, isDeclared: boolean): TaskFolder | undefined {
+function findUnnamedFolder(
+  entries: readonly Entry[],
+  starter: Starter,
+  { isDeclared }: { isDeclared: boolean },
+): TaskFolder | undefined {
   const completeMatch = findBestMatch(entries, starter, starter.size);
   if (completeMatch) return completeMatch;
 
-  const isOnTop = ({ path }: Entry) =>
+  const isTopLevelSource = ({ path }: Entry) =>
     /^[^/]+\.ts(\.txt)?$/i.test(path) || (isRenamedName(path) && matchStarterFile(path, starter));
-  if (entries.some(isOnTop)) return { folder: "" };
+  if (entries.some(isTopLevelSource)) return { folder: "" };
 
   const src = entries.find(({ path }) => /^([^/]+\/)?src\/[^/]+\.ts$/i.test(path));
-  if (src) return { folder: src.path.slice(0, src.path.search(/src\//i) + 4) };
+  if (src) return { folder: src.path.slice(0, src.path.search(/src\//i) + "src/".length) };
   return isDeclared ? findBestMatch(entries, starter) : undefined;
 }
 
@@ -178,7 +186,7 @@ function findBestMatch(entries: readonly Entry[], starter: Starter, minFiles = 1
     if (size >= minFiles) ranks.set(folder, isCompleteSrc ? size + 1 : size);
   }
 
-  return pickFolder([...ranks.keys()], (folder) => ranks.get(folder)!, entries);
+  return pickFolder([...ranks.keys()], (folder) => valueAt(ranks, folder), entries);
 }
 
 const depthOf = (path: string) => path.split("/").length;

@@ -4,7 +4,7 @@
  * conflicting evidence matches nobody. A "mark" is any unique identifier: an id, a login or an email address.
  */
 
-import { grouped, unique } from "../lists.ts";
+import { grouped, itemAt, unique } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { type Problem, storeReason } from "../problems/problem.ts";
 import { normalizeKey, normalizeWords, tokenize } from "../read/normalize.ts";
@@ -38,6 +38,9 @@ export interface Person {
 /** Words that people and platforms put next to a name. */
 const fillerWord =
   /^(\d+|v\d+|hw\d*|homework|assignment|submissions?|submitted|task\d*|exercises|exercise\d*|solutions?|final|week\d*|lab\d*|copy|work|project|late|main|master|abgabe|aufgabe|hausaufgabe|losung|kopie|text|link|html|eml|tsx?|txt|git|zip|rar|7z|tar|t?gz|part|crdownload|download)$/;
+
+/** The most words that a name or a mark can span within a longer text. */
+const maxRunWords = 12;
 
 /** A university login, or a GitHub handle. */
 type LoginKind = "login" | "handle";
@@ -76,15 +79,17 @@ export class People {
 
   constructor(students: readonly KnownStudent[]) {
     const entries = students.map(toIndexEntry);
-    const indexBy = (keysOf: (one: IndexedStudent) => string[]) => {
+    const indexBy = (keysOf: (student: IndexedStudent) => string[]) => {
       const index = new Map<string, IndexedStudent[]>();
-      for (const one of entries)
-        for (const key of unique(keysOf(one))) if (key) index.set(key, [...(index.get(key) ?? []), one]);
+      for (const student of entries)
+        for (const key of unique(keysOf(student))) if (key) index.set(key, [...(index.get(key) ?? []), student]);
       return index;
     };
 
     this.#byId = grouped(entries, ({ id }) => id);
-    this.#byName = indexBy((one) => (isUnnamed(one) ? [...one.names, one.id] : one.names).flatMap(listNameVariants));
+    this.#byName = indexBy((student) =>
+      (isUnnamed(student) ? [...student.names, student.id] : student.names).flatMap(listNameVariants),
+    );
     this.#byMark = indexBy(({ marks }) => marks.map(stripLeadingZeros));
     this.#byMailbox = indexBy(({ hasLogin, handles, email }) =>
       hasLogin || handles ? [] : [normalizeWords(email.replace(/@.*/, ""))],
@@ -100,12 +105,12 @@ export class People {
     const keys = identifiers.flatMap((mark) => [normalizeWords(mark), normalizeWords(normalizeId(mark.trim()))]);
 
     const emailHits = unique(
-      keys.flatMap((key) => (this.#findByMark(key) ?? []).filter((one) => normalizeWords(one.email) === key)),
+      keys.flatMap((key) => (this.#findByMark(key) ?? []).filter((student) => normalizeWords(student.email) === key)),
     );
     const exactHits = unique(keys.flatMap((key) => this.#findByMark(key) ?? this.#byMailbox.get(key) ?? []));
     const numberHits = numbers.flatMap((number) => this.#findByMark(normalizeWords(number)) ?? []);
     const markHits = unique([...exactHits, ...numberHits]);
-    const overlap = markHits.filter((one) => nameHits.includes(one));
+    const overlap = markHits.filter((student) => nameHits.includes(student));
 
     const candidates = [emailHits, overlap, markHits, nameHits].find(({ length }) => length > 0) ?? [];
     const [only, ...others] = candidates;
@@ -139,14 +144,14 @@ export class People {
    */
   identify(text: string, by?: LoginKind): Identified {
     const results = listDecodings(text).map((decoding) => this.#matchText(decoding, by));
-    const matches = results.filter((one) => "student" in one);
-    const first = results[0]!;
+    const matches = results.filter((result) => "student" in result);
+    const first = itemAt(results, 0);
     const isSettled = "student" in first || matches.length === 0 || first.reason?.code !== "no-match";
     if (isSettled) return first;
 
     // Different decodings can match different students.
     const students = unique(matches.map(({ student }) => student));
-    return students.length === 1 ? matches[0]! : rejectAmbiguous(students.map((id) => ({ id })));
+    return students.length === 1 ? itemAt(matches, 0) : rejectAmbiguous(students.map((id) => ({ id })));
   }
 
   /**
@@ -202,7 +207,7 @@ export class People {
     const runs = this.#findRuns(words);
     const nameHits = unique(runs.flatMap((run) => run.named));
     const markHits = unique(runs.flatMap((run) => run.marked));
-    const overlap = nameHits.filter((one) => markHits.includes(one));
+    const overlap = nameHits.filter((student) => markHits.includes(student));
 
     // If both names and marks match, they have to agree.
     const hasBothKinds = nameHits.length > 0 && markHits.length > 0;
@@ -234,14 +239,14 @@ export class People {
   /** Finds the longest runs of words that are a name or a mark. */
   #findRuns(words: readonly string[]) {
     const runs = words.flatMap((_, from) =>
-      words.slice(from, from + 12).flatMap((_, more) => {
-        const runWords = words.slice(from, from + more + 1);
+      words.slice(from, from + maxRunWords).flatMap((_, offset) => {
+        const runWords = words.slice(from, from + offset + 1);
         const named = this.#byName.get(runWords.join("")) ?? [];
         const marked = this.#findByMark(runWords.join(" ")) ?? [];
-        return named.length + marked.length > 0 ? [{ from, to: from + more + 1, named, marked }] : [];
+        return named.length + marked.length > 0 ? [{ from, to: from + offset + 1, named, marked }] : [];
       }),
     );
-    return runs.filter((run) => !runs.some((one) => one !== run && one.from <= run.from && run.to <= one.to));
+    return runs.filter((run) => !runs.some((outer) => outer !== run && outer.from <= run.from && run.to <= outer.to));
   }
 
   /**
@@ -255,7 +260,7 @@ export class People {
 
     // Canvas writes `leeann`.
     const isPart = (word: string) =>
-      words.some((one) => one === word || (word.length > 2 && (one.startsWith(word) || one.endsWith(word))));
+      words.some((token) => token === word || (word.length > 2 && (token.startsWith(word) || token.endsWith(word))));
     const nameHits = [...this.#byWord].flatMap(([word, students]) => (isPart(word) ? students : []));
 
     const candidates = [...nameHits, ...markHits];
@@ -291,13 +296,16 @@ function rejectConflict(name: IndexedStudent, mark: IndexedStudent): Identified 
  * the same domain.
  */
 function hasConflictingId({ marks }: IndexedStudent, others: readonly string[]): boolean {
-  const kindOf = (mark: string) => (/^\d{4,}$/.test(mark) && !/^(19|20)\d\d$/.test(mark) ? mark.length : undefined);
+  const isYear = (mark: string) => /^(19|20)\d\d$/.test(mark);
+  const isStudentNumber = (mark: string) => /^\d{4,}$/.test(mark) && !isYear(mark);
+
   return others.some((other) => {
     const key = normalizeWords(other);
+    if (marks.includes(key)) return false;
+
     const [, domain] = /@(.+)$/.exec(other.trim()) ?? [];
-    if (domain !== undefined)
-      return !marks.includes(key) && marks.some((mark) => mark.endsWith(` ${normalizeWords(domain)}`));
-    return kindOf(key) !== undefined && !marks.includes(key) && marks.some((mark) => kindOf(mark) === kindOf(key));
+    if (domain !== undefined) return marks.some((mark) => mark.endsWith(` ${normalizeWords(domain)}`));
+    return isStudentNumber(key) && marks.some((mark) => isStudentNumber(mark) && mark.length === key.length);
   });
 }
 

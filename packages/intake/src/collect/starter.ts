@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { readSourceBytes } from "@workbook/grading/course";
-import { grouped } from "../lists.ts";
+import { grouped, valueAt } from "../lists.ts";
 import type { Problem } from "../problems/problem.ts";
 import { containsPhrase, normalizeKey, normalizeWords } from "../read/normalize.ts";
 import { exerciseOf, isTests } from "../read/task-name.ts";
@@ -43,7 +43,9 @@ export function guessTask(work: ReadonlyMap<string, Buffer>, { known, starterOf 
 /** Lists the files, and the handlers such as `onVote` in each. */
 function extractFeatures(files: ReadonlyMap<string, Buffer>): Set<string> {
   const handlersIn = (content: Buffer) => content.toString("utf8").match(/\bon[A-Z]\w*/g) ?? [];
-  return new Set([...files].flatMap(([path, content]) => ["", ...handlersIn(content)].map((one) => `${path}:${one}`)));
+  return new Set(
+    [...files].flatMap(([path, content]) => ["", ...handlersIn(content)].map((handler) => `${path}:${handler}`)),
+  );
 }
 
 /** Suffixes that browsers, operating systems and platforms add to a copy's name. */
@@ -101,28 +103,35 @@ export function renameFiles(contents: Map<string, Buffer>, starter: Starter, lef
 
 /** Browsers and platforms number repeated uploads. If every number has a complete set of files, keeps the highest. */
 function keepHighestNumbered(contents: Map<string, Buffer>, starter: Starter): Problem | undefined {
-  const fileOf = (path: string) => matchStarterFile(path, starter)!;
-  const countOf = (path: string) => {
+  const starterFileByPath = new Map<string, string>();
+  for (const path of contents.keys()) {
+    const file = !path.includes("/") && matchStarterFile(path, starter);
+    if (file) starterFileByPath.set(path, file);
+  }
+
+  const fileOf = (path: string) => valueAt(starterFileByPath, path);
+  // The original counts as 0, and a copy without a number as NaN.
+  const copyNumberOf = (path: string) => {
     const [, dashNumber, parenNumber] = /(?:-(\d+)| ?\((\d+)\))\.\w+$/.exec(path) ?? [];
     return starter.has(path) ? 0 : Number(dashNumber ?? parenNumber);
   };
 
-  const matchingPaths = [...contents.keys()].filter((path) => !path.includes("/") && matchStarterFile(path, starter));
-  const sets = grouped(matchingPaths, countOf);
+  const matchingPaths = [...starterFileByPath.keys()];
+  const sets = grouped(matchingPaths, copyNumberOf);
   const isComplete = (paths: string[]) =>
     paths.length === starter.size && new Set(paths.map(fileOf)).size === starter.size;
   const hasOnlyCompleteSets = !sets.has(Number.NaN) && [...sets.values()].every(isComplete);
   if (sets.size < 2 || !hasOnlyCompleteSets) return undefined;
 
-  const newestPaths = sets.get(Math.max(...sets.keys()))!;
-  for (const path of newestPaths) contents.set(fileOf(path), contents.get(path)!);
+  const newestPaths = valueAt(sets, Math.max(...sets.keys()));
+  for (const path of newestPaths) contents.set(fileOf(path), valueAt(contents, path));
   for (const path of matchingPaths) if (!starter.has(path)) contents.delete(path);
   return { code: "took-highest-count", files: newestPaths.map(escapePath) };
 }
 
 /** Renames the candidates to `file`, provided they all have the same contents. */
 function rename(contents: Map<string, Buffer>, file: string, paths: readonly string[]): Problem | undefined {
-  const [content, ...others] = paths.map((path) => contents.get(path)!);
+  const [content, ...others] = paths.map((path) => valueAt(contents, path));
   if (!content) return undefined;
 
   const areIdentical = others.every((other) => other.equals(content));
@@ -135,7 +144,7 @@ function rename(contents: Map<string, Buffer>, file: string, paths: readonly str
 
 /** Removes the copies of a file, and reports those with other contents. */
 function dropCopies(contents: Map<string, Buffer>, file: string, copies: readonly string[]): Problem | undefined {
-  const conflicts = copies.filter((path) => !contents.get(path)?.equals(contents.get(file)!));
+  const conflicts = copies.filter((path) => !contents.get(path)?.equals(valueAt(contents, file)));
   for (const path of copies) contents.delete(path);
   if (conflicts.length === 0) return undefined;
   return { code: "took-original", file, files: conflicts.map(escapePath) };

@@ -6,7 +6,7 @@
  */
 
 import { basename, dirname } from "node:path";
-import { grouped } from "../lists.ts";
+import { grouped, itemAt } from "../lists.ts";
 import { isArchiveName, isWorkName } from "./file-names.ts";
 import { parseUploadName } from "./platforms.ts";
 import type { Source } from "./source.ts";
@@ -23,23 +23,35 @@ const minGapRatio = 4;
 export function groupIntoAttempts(sources: readonly Source[], names: ReadonlySet<string>): Source[] {
   const keyOf = ({ student, person, task, path }: Source, discriminator: unknown) =>
     JSON.stringify([student, person, task, dirname(path), discriminator]);
-  const groups = [...grouped(sources, (one) => keyOf(one, one.number === undefined)).values()];
+  const groups = [...grouped(sources, (source) => keyOf(source, source.number === undefined)).values()];
   const assignedSources = groups.flatMap((group) =>
-    group[0]?.number === undefined ? group.map(assignByTime) : assignByNumber(group, names),
+    group.every(isNumbered) ? assignByNumber(group, names) : group.map(assignByTime),
   );
 
-  const attempts = grouped(assignedSources, (one) => keyOf(one, one.files ? one.attempt : one.path));
-  return [...attempts.values()].map((group) => ({
-    ...group[0]!,
-    files: group[0]!.files && group.flatMap(({ files = [] }) => files),
+  const attempts = grouped(assignedSources, (source) => keyOf(source, source.files ? source.attempt : source.path));
+  return [...attempts.values()].map(mergeAttempt);
+}
+
+function mergeAttempt(sources: readonly Source[]): Source {
+  const first = itemAt(sources, 0);
+  return {
+    ...first,
+    files: first.files && sources.flatMap(({ files = [] }) => files),
     // The files of an attempt come in the order of their numbers.
-    number: group.findLast(({ number }) => number !== undefined)?.number,
-    isLate: group.some(({ isLate }) => isLate),
-  }));
+    number: sources.findLast(({ number }) => number !== undefined)?.number,
+    isLate: sources.some(({ isLate }) => isLate),
+  };
 }
 
 function assignByTime(source: Source): Source {
   return source.at === undefined ? source : { ...source, attempt: Date.parse(source.at) };
+}
+
+/** A source with a Canvas file number. */
+type NumberedSource = Source & { readonly number: number };
+
+function isNumbered(source: Source): source is NumberedSource {
+  return source.number !== undefined;
 }
 
 interface NumberedUpload {
@@ -48,23 +60,23 @@ interface NumberedUpload {
   readonly isLate: boolean;
 }
 
-function assignByNumber(sources: Source[], files: ReadonlySet<string>): Source[] {
+function assignByNumber(sources: NumberedSource[], files: ReadonlySet<string>): Source[] {
   const uploads = sources
-    .sort((a, b) => a.number! - b.number!)
-    .map(({ path, number = 0, isLate = false }) => ({ name: uploadNameOf(path), number, isLate }))
+    .sort((a, b) => a.number - b.number)
+    .map(({ path, number, isLate = false }) => ({ name: uploadNameOf(path), number, isLate }))
     .filter(({ name }) => isWorkName(name) || isArchiveName(name));
 
   const names = uploads.map(({ name }) => name);
   const fileOf = (name: string) => matchStarterFile(name, files) ?? stripCounter(name, names);
-  const starts = findAttemptStarts(uploads.map((one) => ({ ...one, name: fileOf(one.name) })));
+  const starts = findAttemptStarts(uploads.map((upload) => ({ ...upload, name: fileOf(upload.name) })));
 
-  const unclear = { code: "mixed-attempts", files: names, student: sources[0]!.student } as const;
+  const unclear = { code: "mixed-attempts", files: names, student: itemAt(sources, 0).student } as const;
   if (!starts) return sources.map((source) => ({ ...source, unclear }));
 
-  const firstNumbers = starts.map((start) => uploads[start]!.number);
+  const firstNumbers = starts.map((start) => itemAt(uploads, start).number);
   return sources.map((source) => ({
     ...source,
-    attempt: firstNumbers.findLast((one) => one <= source.number!) ?? firstNumbers[0],
+    attempt: firstNumbers.findLast((number) => number <= source.number) ?? firstNumbers[0],
   }));
 }
 
@@ -108,8 +120,9 @@ function splitGreedily(uploads: readonly NumberedUpload[]): number[] {
 
 /** Finds the widest gap between numbers, if it is much wider than all others. */
 function findWidestGap(uploads: readonly NumberedUpload[], from: number, to: number): number | undefined {
-  const gapAt = (position: number) => uploads[position]!.number - (uploads[position - 1]?.number ?? 0);
+  const gapAt = (position: number) => itemAt(uploads, position).number - (uploads[position - 1]?.number ?? 0);
   const positions = Array.from({ length: to - from + 1 }, (_, index) => from + index);
   const [widest, next] = positions.sort((a, b) => gapAt(b) - gapAt(a));
-  return next === undefined || gapAt(widest!) >= minGapRatio * gapAt(next) ? widest : undefined;
+  if (widest === undefined || next === undefined) return widest;
+  return gapAt(widest) >= minGapRatio * gapAt(next) ? widest : undefined;
 }

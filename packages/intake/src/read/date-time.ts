@@ -169,8 +169,35 @@ function parseDate(text: string) {
 }
 
 const languages = [
-  ...["en", "de", "fr", "es", "it", "pt", "nl", "sv", "da", "nb", "fi", "pl", "cs", "sk", "hr", "hu", "ro", "tr"],
-  ...["ru", "uk", "el", "ca", "sl", "bg", "et", "lv", "lt", "is", "id"],
+  "en",
+  "de",
+  "fr",
+  "es",
+  "it",
+  "pt",
+  "nl",
+  "sv",
+  "da",
+  "nb",
+  "fi",
+  "pl",
+  "cs",
+  "sk",
+  "hr",
+  "hu",
+  "ro",
+  "tr",
+  "ru",
+  "uk",
+  "el",
+  "ca",
+  "sl",
+  "bg",
+  "et",
+  "lv",
+  "lt",
+  "is",
+  "id",
 ];
 
 /**

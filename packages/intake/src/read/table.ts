@@ -3,7 +3,7 @@
  */
 
 import { CsvError, parse } from "csv-parse/sync";
-import { grouped } from "../lists.ts";
+import { grouped, itemAt } from "../lists.ts";
 import { createInputError } from "../problems/input-error.ts";
 import { idRoles, isPreferred, isSecondary, nameRoles, type Role, roleOf } from "./column-headers.ts";
 
@@ -32,14 +32,15 @@ export const lineEnd = /\r\n|[\r\n\u2028\u2029]/g;
 /** Parses a text in every dialect. Only the header reveals which one is right. */
 export function parseCandidateTables(text: string): ParsedTable[] {
   const normalizedText = normalizeQuotes(text.replace(/^\ufeff/, "").replace(lineEnd, "\n"));
-  const sepDirective = separatorLine.exec(normalizedText);
+  const declaredSeparator = separatorLine.exec(normalizedText)?.[1];
   const rest = normalizedText.replace(separatorLine, "");
 
   // The `sep=` line may be stale, so try the other separators too.
-  const declaredTables = sepDirective ? [parseTable(rest, sepDirective[1]!)] : [];
-  const candidates = separators.filter((separator, position) => position === 0 || rest.includes(separator));
+  const declaredTables = declaredSeparator ? [parseTable(rest, declaredSeparator)] : [];
+  const candidates = separators.filter((separator) => separator === "," || rest.includes(separator));
   const tables = candidates.map((separator) => parseTable(rest, separator));
-  return [...declaredTables, ...tables, ...parseWrapped(tables[0]!), ...parseAligned(rest), ...parseAddressList(rest)];
+  const commaTable = itemAt(tables, 0);
+  return [...declaredTables, ...tables, ...parseWrapped(commaTable), ...parseAligned(rest), ...parseAddressList(rest)];
 }
 
 /** Unpacks tables that were saved as the only column of another table: each row is one cell in quotes. */
@@ -58,6 +59,7 @@ function parseAligned(text: string): ParsedTable[] {
 }
 
 const nameAndEmail = /^"?([^"<>@]+?)"?\s*<([^<>@\s]+@[^<>@\s]+)>\s*[,;]?$/;
+/** The empty group stands for the name, so that both patterns capture the same two cells. */
 const emailAlone = /^()<?([\p{L}\p{N}._%+'-]+@[\p{L}\p{N}.-]+)>?\s*[,;]?$/u;
 
 /** Parses one `Name <email>` or one address per line, which needs no header. */
@@ -169,7 +171,7 @@ function describeMissingHeader(tables: readonly ParsedTable[]): string {
 
 /** Reads a table as if one of its lines were the header. */
 function tryHeader(table: ParsedTable, line: number) {
-  const header = table.rows[line]!;
+  const header = itemAt(table.rows, line);
   const title = (position = -1) => header.cells[position] ?? "";
   const columns = grouped([...header.cells.keys()], (position) => roleOf(title(position)));
   columns.delete(undefined);
@@ -185,7 +187,9 @@ function tryHeader(table: ParsedTable, line: number) {
 
 function columnKind(column = ""): "id" | "name" | undefined {
   const role = roleOf(column);
-  return role && (idRoles.includes(role) ? "id" : nameRoles.includes(role) ? "name" : undefined);
+  if (role === undefined) return undefined;
+  if (idRoles.includes(role)) return "id";
+  return nameRoles.includes(role) ? "name" : undefined;
 }
 
 /** Whether most cells are known headers, including one for an id and one for a name. */
@@ -226,7 +230,8 @@ function checkColumnCount({ header, rows }: ClassList): string | undefined {
 function checkRowsAbove({ header }: ClassList, above: readonly Row[]): string | undefined {
   const start = above.findIndex(looksLikeHeader);
   const isStudent = (row: Row) => nonEmptyCells(row).length > 1 && !looksLikeHeader(row);
-  return start >= 0 && above.slice(start).some(isStudent) ? describeOrderMismatch(header, above[start]!) : undefined;
+  const hasStudentsAbove = start >= 0 && above.slice(start).some(isStudent);
+  return hasStudentsAbove ? describeOrderMismatch(header, itemAt(above, start)) : undefined;
 }
 
 /** With two tables side by side, only the first would be read. */

@@ -8,9 +8,20 @@ import { findClosest, normalizeKey } from "./normalize.ts";
 
 /** Candidate zones with daylight saving time, for a class that doesn't specify its zone. */
 const dstZones = [
-  ...["Europe/London", "Europe/Berlin", "Europe/Helsinki", "Asia/Jerusalem", "Africa/Cairo"],
-  ...["America/Halifax", "America/New_York", "America/Chicago", "America/Denver", "America/Los_Angeles"],
-  ...["America/Santiago", "Australia/Adelaide", "Australia/Sydney", "Pacific/Auckland"],
+  "Europe/London",
+  "Europe/Berlin",
+  "Europe/Helsinki",
+  "Asia/Jerusalem",
+  "Africa/Cairo",
+  "America/Halifax",
+  "America/New_York",
+  "America/Chicago",
+  "America/Denver",
+  "America/Los_Angeles",
+  "America/Santiago",
+  "Australia/Adelaide",
+  "Australia/Sydney",
+  "Pacific/Auckland",
 ];
 
 /** Cached by `TZ`, because looking up the zone is slow. */
