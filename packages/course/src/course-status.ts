@@ -34,7 +34,7 @@ export interface ExerciseStatus {
   readonly notShown: number;
   /** The step that the learner has reached, in a few words; absent if all visible requirements pass. */
   readonly step?: string | undefined;
-  /** The failure that the grade shows: usually the plainest of the first step that has one. */
+  /** The failure that the grade shows: usually the simplest one in the first step that has one. */
   readonly failure?: { readonly requirement: string; readonly message: string; readonly trace: string } | undefined;
   readonly hints: ExerciseProgress["hints"];
   readonly shown: boolean;
@@ -104,10 +104,14 @@ function computeStatus(root: string, exercise: TimedExercise, progress: Exercise
   const verdicts = listVerdicts(progress);
   // Verdicts on earlier versions still say how far the learner has come, but their points don't count.
   const currentVerdicts = verdicts.filter((verdict) => verdict.version === version);
-  const first = findShownFailure(root, id, progress);
-  const isBegun = verdicts.some(({ status }) => status !== "not-started");
+  const failure = findShownFailure(root, id, progress);
   const notShown = whole ? countHiddenPoints(root, id, verdicts) : 0;
   const isPassed = hasPassed(progress);
+
+  let state: ExerciseStatus["state"] = "untouched";
+  if (isPassed) state = notShown > 0 ? "seen" : "solved";
+  else if (verdicts.some(({ status }) => status !== "not-started")) state = "begun";
+
   return {
     id,
     number: shortName(root, id),
@@ -115,12 +119,12 @@ function computeStatus(root: string, exercise: TimedExercise, progress: Exercise
     subtrack,
     minutes: totalMinutes,
     optional,
-    state: isPassed ? (notShown > 0 ? "seen" : "solved") : isBegun ? "begun" : "untouched",
+    state,
     points: sum(currentVerdicts, "points"),
     outOf: sum(currentVerdicts, "outOf"),
     notShown,
     step: findPosition({ steps }, verdicts, progress.reached)?.step,
-    failure: first && { requirement: first.id, message: first.message, trace: first.trace },
+    failure: failure && { requirement: failure.id, message: failure.message, trace: failure.trace },
     hints,
     shown,
     again: isPassed && progress.again === true,

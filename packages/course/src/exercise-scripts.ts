@@ -2,8 +2,19 @@
 
 /** `test`, `grade` and `typecheck` aren't here, because each exercise has its own. */
 export const sharedCommands: readonly string[] = [
-  ...["start", "hint", "replay", "status", "diff", "reset", "pack"],
-  ...["hunt", "postgres", "cluster", "update", "doctor", "help"],
+  "start",
+  "hint",
+  "replay",
+  "status",
+  "diff",
+  "reset",
+  "pack",
+  "hunt",
+  "postgres",
+  "cluster",
+  "update",
+  "doctor",
+  "help",
 ];
 
 /** @param program how a script starts the `workbook` command */

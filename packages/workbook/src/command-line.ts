@@ -128,11 +128,14 @@ async function prepareFolder(command: string): Promise<void> {
     );
 
   // Updates are rare, and their code takes longer to load than most commands run.
-  if (!isReady(root)) (await import("@workbook/course/internal/ready-course")).readyCourse(root, command === "update");
+  if (isReady(root)) return;
+  const { readyCourse } = await import("@workbook/course/internal/ready-course");
+  readyCourse(root, command === "update");
 }
 
 /** Loads the named command, or all of them for help and for spelling suggestions. */
 function loadCommands([name = ""]: readonly string[]): Promise<Command[]> {
-  const loaders = Object.hasOwn(commands, name) ? [commands[name]!] : Object.values(commands);
+  const namedLoader = Object.hasOwn(commands, name) && commands[name];
+  const loaders = namedLoader ? [namedLoader] : Object.values(commands);
   return Promise.all(loaders.map((load) => load()));
 }

@@ -1,4 +1,4 @@
-/** Formats a grade for the terminal: the plainest counterexample, then the status of each requirement. */
+/** Formats a grade for the terminal: the simplest counterexample, then the status of each requirement. */
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -45,9 +45,9 @@ export function requirementText({ id, title, points, outOf, status, visibility }
 /** Lists the requirements, one line per status. */
 export function listByStatus(records: readonly RequirementRecord[]): string[] {
   return (["passed", "failed", "error", "not-started"] as const)
-    .map((status) => ({ status, own: records.filter((record) => record.status === status) }))
-    .filter(({ own }) => own.length > 0)
-    .map(({ status, own }) => `${statusIcons[status]} ${joinIds(own)}`);
+    .map((status) => ({ status, group: records.filter((record) => record.status === status) }))
+    .filter(({ group }) => group.length > 0)
+    .map(({ status, group }) => `${statusIcons[status]} ${joinIds(group)}`);
 }
 
 /** That list, indented below an exercise's name. */
@@ -80,13 +80,14 @@ function detailLines(record: RequirementRecord, target: Target, previous: Requir
   // The diagram starts with the violation's message, which is usually the failure's message too.
   const isInRun = run?.violation?.sentence === message;
   const explanation = explain(readLesson(root, record.exercise), record);
-  return [
-    ...slipLines(explanation),
-    ...(isInRun ? [] : [bold(message)]),
-    ...(run ? [runText(run, indentation), ""] : [dim(`searched: ${record.coverage}`)]),
-    ...adviceLines(explanation),
-    ...(trace ? [`replay:   ${replayCommand(trace, root, target)}`] : []),
-  ];
+
+  const lines = slipLines(explanation);
+  if (!isInRun) lines.push(bold(message));
+  if (run) lines.push(runText(run, indentation), "");
+  else lines.push(dim(`searched: ${record.coverage}`));
+  lines.push(...adviceLines(explanation));
+  if (trace) lines.push(`replay:   ${replayCommand(trace, root, target)}`);
+  return lines;
 }
 
 function labelled(label: string, text: string): string {
@@ -125,20 +126,21 @@ export function headingText({ heading, record }: Explanation): string {
 export function failureText({ next, failure }: Feedback): string {
   if (!failure) return "";
 
-  const { aside } = failure;
-  const { id, message, run } = failure.record;
-  const briefLines = [aside, dim(`✗ ${id}: ${message}`)];
-  const fullLines = () => [
-    headingText(failure),
-    ...(aside ? [aside] : []),
-    ...slipLines(failure),
-    "",
-    ...(run ? [drawRun(run, 2, maxReportLines), ""] : []),
-    bold(red(`✗ ${message}`)),
-    ...(run ? describeSetup(run).map(({ topic, text }) => labelled(topic, text)) : []),
-    ...adviceLines(failure),
-  ];
-  return `\n${indented((next === "write" ? briefLines : fullLines()).join("\n"), 2)}\n`;
+  const { id, message } = failure.record;
+  const lines = next === "write" ? [failure.aside, dim(`✗ ${id}: ${message}`)] : fullFailureLines(failure);
+  return `\n${indented(lines.join("\n"), 2)}\n`;
+}
+
+function fullFailureLines(failure: ShownFailure): string[] {
+  const { message, run } = failure.record;
+  const lines = [headingText(failure)];
+  if (failure.aside) lines.push(failure.aside);
+  lines.push(...slipLines(failure), "");
+
+  if (run) lines.push(drawRun(run, 2, maxReportLines), "");
+  lines.push(bold(red(`✗ ${message}`)));
+  if (run) lines.push(...describeSetup(run).map(({ topic, text }) => labelled(topic, text)));
+  return [...lines, ...adviceLines(failure)];
 }
 
 /** A whole grade of one exercise. */
@@ -146,7 +148,7 @@ export interface ExerciseGrade {
   readonly records: readonly RequirementRecord[];
   readonly target: Target;
   readonly feedback: Feedback;
-  /** They may be the cause of the failure. */
+  /** Shown with the failure, because they may be its cause. */
   readonly typeErrors: readonly string[];
   readonly score: string;
 }
@@ -177,16 +179,17 @@ function followUpLines(failure: ShownFailure, { records, target, typeErrors }: E
   const failureCount = records.filter(({ status }) => status === "failed" || status === "error").length;
   const page = pathToFileURL(runPagePath(exercise)).href;
   const location = locateVerdict(root, record, target);
-  return [
-    ...(location ? [labelled("file", location)] : []),
-    // A long run has pushed the note off the screen.
-    ...(run && slips[0] ? [`${yellow("slip:")}     ${slips[0]}`] : []),
-    ...typeErrors.map((error) => `${yellow("types:")}    ${error}`),
-    ...(trace ? [labelled("replay", describeReplay(root, record, target))] : []),
-    ...(run ? [labelled("page", page)] : []),
-    ...sameCauseLines(failure),
-    ...(failureCount > 1 && !failedToLoad(record) ? [dim("To see every run, add --all.")] : []),
-  ];
+
+  const lines: string[] = [];
+  if (location) lines.push(labelled("file", location));
+  // Repeat the likely slip, because a long run pushes its first mention off the screen.
+  if (run && slips[0]) lines.push(`${yellow("slip:")}     ${slips[0]}`);
+  for (const error of typeErrors) lines.push(`${yellow("types:")}    ${error}`);
+  if (trace) lines.push(labelled("replay", describeReplay(root, record, target)));
+  if (run) lines.push(labelled("page", page));
+  lines.push(...sameCauseLines(failure));
+  if (failureCount > 1 && !failedToLoad(record)) lines.push(dim("To see every run, add --all."));
+  return lines;
 }
 
 export function sameCauseLines({ sameCause }: ShownFailure): string[] {
@@ -252,7 +255,7 @@ export function runPagePath(exercise: string): string {
   return join(stateFolder(root), `run-${shortName(root, exercise)}.html`);
 }
 
-/** What a watch says about the last failing run, once it has replayed it. */
+/** What watch mode says about the last failing run, once it has replayed it. */
 export const retryTexts = {
   fails: red("The last failing run still fails."),
   passes: `${green("The last failing run passes now.")} That's one schedule, so the checker is trying the others.`,

@@ -7,6 +7,9 @@ import { exerciseIds, matchByName } from "@workbook/grading/course";
 import type { Command, Option } from "commander";
 import { root } from "./installation.ts";
 
+/** npm passes a swallowed option on under its long name. */
+type LongOption = Option & { readonly long: string };
+
 /** Options that really are meant for npm. */
 const npmOptions = ["--yes"];
 
@@ -43,37 +46,42 @@ export function restoreSwallowedOptions(
  */
 function reassemble(
   argv: readonly string[],
-  options: readonly Option[],
+  options: readonly LongOption[],
   environment: Readonly<NodeJS.ProcessEnv>,
 ): string[] | undefined {
   const readValue = (option: Option) => environment[variableOf(option)];
-  const endsWithSubject = argv.length === 0 || subject.test(argv.at(-1)!);
+  const lastArgument = argv.at(-1) ?? "";
+  const endsWithSubject = argv.length === 0 || subject.test(lastArgument);
   // An optional value is a number or a path, and so can't be mistaken for the name of a hint or a requirement.
-  const endsWithOptionalValue = !endsWithSubject && /^\d+$|[./\\]/.test(argv.at(-1)!);
+  const endsWithOptionalValue = !endsWithSubject && /^\d+$|[./\\]/.test(lastArgument);
   const takesArgument = (option: Option) => option.required || (option.optional && endsWithOptionalValue);
 
-  const [separated, ...others] = options.filter((option) => readValue(option) === "true" && takesArgument(option));
+  const [splitOption, ...otherSplitOptions] = options.filter(
+    (option) => readValue(option) === "true" && takesArgument(option),
+  );
   const intactOptions = options
-    .filter((option) => option !== separated)
-    .map((option) => (readValue(option) === "true" ? option.long! : `${option.long}=${readValue(option)}`));
-  if (!separated) return [...argv, ...intactOptions];
+    .filter((option) => option !== splitOption)
+    .map((option) => (readValue(option) === "true" ? option.long : `${option.long}=${readValue(option)}`));
+  if (!splitOption) return [...argv, ...intactOptions];
 
   // A value can look like an exercise's name too, so a name counts only if the last argument isn't one.
   const isName = (text = "") => matchByName(text, exerciseIds(root)).length > 0;
-  const startsWithSubject = subject.test(argv[0] ?? "") || (isName(argv[0]) && !isName(argv.at(-1)));
+  const startsWithSubject = subject.test(argv[0] ?? "") || (isName(argv[0]) && !isName(lastArgument));
   const isValueLast = argv.length === 1 || (startsWithSubject && !endsWithSubject);
-  if (!isValueLast || others.length > 0) return undefined;
-  return [...argv.slice(0, -1), separated.long!, argv.at(-1)!, ...intactOptions];
+  if (!isValueLast || otherSplitOptions.length > 0) return undefined;
+  return [...argv.slice(0, -1), splitOption.long, lastArgument, ...intactOptions];
 }
 
 function findSwallowedOptions(
   { options }: Command,
   argv: readonly string[],
   environment: Readonly<NodeJS.ProcessEnv>,
-): Option[] {
+): LongOption[] {
   if (environment["npm_lifecycle_event"] === undefined) return [];
   const isAccountedFor = ({ long }: Option) => [...argv, ...npmOptions].some((arg) => arg.split("=")[0] === long);
-  return options.filter((option) => environment[variableOf(option)] && !isAccountedFor(option));
+  return options
+    .filter((option): option is LongOption => option.long !== undefined)
+    .filter((option) => environment[variableOf(option)] && !isAccountedFor(option));
 }
 
 function variableOf({ long }: Option): string {

@@ -33,18 +33,19 @@ const startingFiles = new Set<string>();
 
 /** Responds with the banner for what the page has open. A file that has not run yet is started. */
 export async function serveBanner(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const query = new URL(request.url!, "http://localhost").searchParams;
+  const query = new URL(request.url ?? "", "http://localhost").searchParams;
   const fileId = query.get("file");
   const testId = query.get("test");
+
   const modules = vitest.state.getTestModules();
   const listedModule = modules.find(({ id }) => id === fileId);
   const isWaiting = listedModule
     ? listedModule.state() === "skipped" && listedModule.children.size === 0
     : vitest.config.standalone;
   if (fileId && isWaiting) await startFile(vitest, fileId);
+
   const module = isWaiting ? undefined : listedModule;
-  const test = module && [...module.children.allTests()].find(({ id }) => id === testId);
-  const banner = !fileId ? describeCourse(modules) : test ? describeTest(test) : describeFile(module);
+  const banner = fileId ? describeSelection(module, testId) : describeCourse(modules);
   const lines = banner.lines.map((line) => stripVTControlCharacters(line).trim());
   response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" });
   response.end(JSON.stringify({ ...banner, lines }));
@@ -87,12 +88,21 @@ function describeOpenStep(scores: readonly Score[], modules: readonly TestModule
   return [step ? `Next in ${next.id}: ${step}` : `Next: ${next.id}`, ...(todo ? [`To do: ${todo}`] : [])];
 }
 
+/** The banner of the open test, or of its file if no test is open. */
+function describeSelection(module: TestModule | undefined, testId: string | null): Banner {
+  const test = module && [...module.children.allTests()].find(({ id }) => id === testId);
+  return test ? describeTest(test) : describeFile(module);
+}
+
 function describeFile(module: TestModule | undefined): Banner {
   if (!module || !hasEnded(module)) return { tone: "neutral", lines: ["Running…"] };
+
   const states = [...module.children.allTests()].map((test) => test.result().state);
   const passedCount = states.filter((state) => state === "passed").length;
-  const tone =
-    module.state() === "failed" ? "failed" : passedCount > 0 && passedCount === states.length ? "passed" : "neutral";
+  let tone: Banner["tone"] = "neutral";
+  if (module.state() === "failed") tone = "failed";
+  else if (passedCount > 0 && passedCount === states.length) tone = "passed";
+
   const [score] = tallyScores([module]);
   if (!score) return { tone, lines: [`${passedCount} of ${states.length} tests passed`] };
 

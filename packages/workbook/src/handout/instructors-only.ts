@@ -14,10 +14,26 @@ export const instructorsOnly: readonly RegExp[] = [
 
 /** Scripts in the root `package.json`. */
 export const instructorScripts: readonly string[] = [
-  ...["class", "collect", "forget", "grade-class", "grader", "override", "regrade", "class-trial"],
-  ...["autograder", "report", "export", "review"],
+  "class",
+  "collect",
+  "forget",
+  "grade-class",
+  "grader",
+  "override",
+  "regrade",
+  "class-trial",
+  "autograder",
+  "report",
+  "export",
+  "review",
   // These commands need files that learners do not have.
-  ...["bench", "browsers", "changelog", "checkpoints", "coverage", "first-use", "pictures"],
+  "bench",
+  "browsers",
+  "changelog",
+  "checkpoints",
+  "coverage",
+  "first-use",
+  "pictures",
 ];
 
 /** Stubs by path. */

@@ -67,10 +67,11 @@ async function write(dir: string, options: Options): Promise<void> {
 
   const [first, ...more] = files;
   if (first !== undefined) process.stdout.write(`${first}${more.length === 0 ? "" : ` and ${more.length} more`}\n`);
+
   const isExported = ({ task }: { readonly task: string }) => files.length > 0 || filledTables.tasks.includes(task);
-  process.stdout.write(
-    `${filledTables.text}${emptyText(empty.filter(isExported), studentText)}${outdatedText(outdated.filter(isExported), studentText)}`,
-  );
+  const emptyWarnings = emptyText(empty.filter(isExported), studentText);
+  const outdatedWarning = outdatedText(outdated.filter(isExported), studentText);
+  process.stdout.write(filledTables.text + emptyWarnings + outdatedWarning);
 }
 
 /** Fills in the tables that were downloaded from platforms. Returns the message, and the exercises that it covers. */
@@ -88,11 +89,9 @@ async function fillPlatformTables(
     throw new Error("--column needs --canvas FILE, or another table with the column");
 
   const canvasTable = canvas === undefined ? undefined : returnToCanvas(dir, canvas, { columns });
-  const gradebooks = [
-    ...(canvasTable === undefined ? [] : [canvasTable]),
-    ...(blackboard === undefined ? [] : [returnToGradebook(dir, "blackboard", blackboard, { columns })]),
-    ...(brightspace === undefined ? [] : [returnToGradebook(dir, "brightspace", brightspace, { columns })]),
-  ];
+  const gradebooks = canvasTable ? [canvasTable] : [];
+  if (blackboard !== undefined) gradebooks.push(returnToGradebook(dir, "blackboard", blackboard, { columns }));
+  if (brightspace !== undefined) gradebooks.push(returnToGradebook(dir, "brightspace", brightspace, { columns }));
   const worksheets = moodle.length === 0 ? [] : returnToMoodle(dir, moodle, { columns });
   const archives = feedback ? await returnFeedback(dir, worksheets) : [];
 
@@ -106,7 +105,8 @@ async function fillPlatformTables(
 }
 
 export function toCsvForm(excel: Options["excel"]): CsvForm {
-  return excel === undefined ? {} : { marked: true, separator: excel === "semicolon" ? ";" : "," };
+  if (excel === undefined) return {};
+  return { marked: true, separator: excel === "semicolon" ? ";" : "," };
 }
 
 /** @throws Error for an unknown format */
@@ -139,14 +139,14 @@ function emptyText(empty: readonly EmptyGrade[], studentText: StudentFormatter):
     return remedy === undefined ? [] : [`${why}, left empty: ${studentText(student)}, ${task}; ${remedy}`];
   });
 
-  const tasks = [...new Set(empty.map(({ task }) => task))].flatMap((task) =>
+  const taskLines = [...new Set(empty.map(({ task }) => task))].flatMap((task) =>
     (Object.keys(pendingReasons) as Gap[]).flatMap((why) => {
-      const count = empty.filter((one) => one.task === task && one.why === why).length;
+      const count = empty.filter((grade) => grade.task === task && grade.why === why).length;
       return count === 0 ? [] : [`${task}, ${plural(count, "student")}: ${pendingReasons[why]}`];
     }),
   );
 
-  return [...studentLines, ...tasks].map((line) => yellow(`  ${line}\n`)).join("");
+  return [...studentLines, ...taskLines].map((line) => yellow(`  ${line}\n`)).join("");
 }
 
 /** Names students whose newer work has no grade yet. */
@@ -159,12 +159,12 @@ function outdatedText(outdated: Exported["outdated"], studentText: StudentFormat
 /** Says what was written into a platform's table, column by column. */
 function filledTableText(table: ReturnedTable, studentText: StudentFormatter): string {
   const { file, columns, withoutColumn, absent } = table;
-  const notes = [
-    ...(withoutColumn.length === 0 ? [] : [`no column for ${formatList(withoutColumn)}; name one with --column`]),
-    ...(absent.length === 0 ? [] : [`not in the table: ${formatList(absent.map(studentText))}`]),
-  ];
+  const notes: string[] = [];
+  if (withoutColumn.length > 0) notes.push(`no column for ${formatList(withoutColumn)}; name one with --column`);
+  if (absent.length > 0) notes.push(`not in the table: ${formatList(absent.map(studentText))}`);
 
-  return `${file}\n${columns.map((column) => columnText(column, studentText)).join("")}${notes.map((note) => yellow(`  ${note}\n`)).join("")}`;
+  const columnTexts = columns.map((column) => columnText(column, studentText));
+  return [`${file}\n`, ...columnTexts, ...notes.map((note) => yellow(`  ${note}\n`))].join("");
 }
 
 function feedbackText({ file, task, students }: Feedback): string {
@@ -181,14 +181,16 @@ function columnText(filledColumn: FilledColumn, studentText: StudentFormatter): 
   const unchangedGrades = kept.map(({ student, before }) => `${studentText(student)} ${before}`);
   const cappedGrades = capped.map(({ student, points, max }) => `${studentText(student)} ${points} → ${max}`);
 
-  const notes = [
-    ...(cappedGrades.length === 0 ? [] : [`lowered to the platform's maximum: ${formatList(cappedGrades)}`]),
-    ...(changes.length === 0 ? [] : [`replaced: ${formatList(changes)}`]),
-    ...(unchangedGrades.length === 0 ? [] : [`left as it was: ${formatList(unchangedGrades)}`]),
-  ];
-  return `  ${task} → ${printable(column)}: ${plural(written, "student")}${scaleNote}\n${notes.map((note) => yellow(`    ${note}\n`)).join("")}`;
+  const notes: string[] = [];
+  if (cappedGrades.length > 0) notes.push(`lowered to the platform's maximum: ${formatList(cappedGrades)}`);
+  if (changes.length > 0) notes.push(`replaced: ${formatList(changes)}`);
+  if (unchangedGrades.length > 0) notes.push(`left as it was: ${formatList(unchangedGrades)}`);
+
+  const heading = `  ${task} → ${printable(column)}: ${plural(written, "student")}${scaleNote}\n`;
+  return heading + notes.map((note) => yellow(`    ${note}\n`)).join("");
 }
 
 function formatList(items: readonly string[]): string {
-  return `${items.slice(0, maxListed).map(printable).join(", ")}${items.length > maxListed ? `, and ${items.length - maxListed} more` : ""}`;
+  const list = items.slice(0, maxListed).map(printable).join(", ");
+  return items.length > maxListed ? `${list}, and ${items.length - maxListed} more` : list;
 }
