@@ -80,10 +80,15 @@ async function runInitdb(options: ServerOptions, password: string, signal: Abort
   writeFileSync(passwordFile, password, { mode: 0o600 });
   if (account) for (const path of [folder, passwordFile]) chownSync(path, account.uid, account.gid);
   const args = [
-    ...["--pgdata", join(folder, "data"), "--username", user, "--auth", "scram-sha-256", "--pwfile", passwordFile],
+    ["--pgdata", join(folder, "data")],
+    ["--username", user],
+    ["--auth", "scram-sha-256"],
+    ["--pwfile", passwordFile],
+    ["--encoding", "UTF8"],
+    "--no-locale",
     // The empty cluster needs no fsync. Only the prepared transactions of later runs must be durable.
-    ...["--encoding", "UTF8", "--no-locale", "--no-sync"],
-  ];
+    "--no-sync",
+  ].flat();
   const spawnOptions = { cwd: folder, env: cleanEnvironment(), ...account, timeout: initTimeoutMs, signal };
   await promisify(execFile)(join(programs, "initdb"), args, spawnOptions).catch(
     (error: Error & { stderr?: string }) => {

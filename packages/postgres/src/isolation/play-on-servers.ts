@@ -16,6 +16,7 @@ import {
   type Step,
 } from "@workbook/16-isolation-levels/given/schedule.ts";
 import { firstRows, type Rows } from "@workbook/16-isolation-levels/given/store.ts";
+import { firstOf, itemAt, valueAt } from "@workbook/harness/internal";
 import type { Client } from "pg";
 import { type Address, openSession } from "../postgres-database.ts";
 
@@ -44,7 +45,7 @@ export function runOnServer(address: Address, schedule: Schedule): Promise<Sched
       const { rows } = await client.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
       // PostgreSQL takes the snapshot at the first statement after BEGIN, as the model does at the first operation.
       await begin(client, schedule.level);
-      sessions.set(tx, { client, pid: rows[0]!.pid });
+      sessions.set(tx, { client, pid: firstOf(rows).pid });
     }
     return new ScheduleRunner(watcher, sessions, schedule).run();
   });
@@ -90,7 +91,7 @@ class ScheduleRunner {
     this.unsentSteps = this.unsentSteps.filter((other) => other !== step);
     this.pendingSteps.add(step);
     try {
-      const answer = await executeOrAbort(this.sessions.get(step.tx)!.client, step.operation);
+      const answer = await executeOrAbort(valueAt(this.sessions, step.tx).client, step.operation);
       this.history = recorded(this.history, step.tx, step.operation, answer);
       if (answer.type !== "refused") return;
       this.aborts.push(step);
@@ -106,7 +107,7 @@ class ScheduleRunner {
   private async isQuiescent(): Promise<boolean> {
     const steps = [...this.pendingSteps];
     if (steps.length === 0) return true;
-    const pids = steps.map(({ tx }) => this.sessions.get(tx)!.pid);
+    const pids = steps.map(({ tx }) => valueAt(this.sessions, tx).pid);
     const unblockedQuery = "SELECT FROM unnest($1::int[]) pid WHERE pg_blocking_pids(pid) = '{}'";
     const unblockedSessions = await this.watcher.query(unblockedQuery, [pids]);
     if (unblockedSessions.rowCount !== 0) return false;
@@ -125,26 +126,34 @@ export function auditOnServers(
     const openSite = async (address: Address, key: string) => {
       const transfer = await open(address);
       const auditor = await open(address);
-      await resetTable(transfer, { [key]: firstRows[key]! });
+      await resetTable(transfer, { [key]: balanceOf(firstRows, key) });
       for (const client of [transfer, auditor]) await begin(client, level);
       return { key, transfer, auditor };
     };
-    const sites = { A: await openSite(addresses[0]!, "ann"), B: await openSite(addresses[1]!, "bob") };
+    const sites = { A: await openSite(itemAt(addresses, 0), "ann"), B: await openSite(itemAt(addresses, 1), "bob") };
+
     let total = 0;
     for (const step of steps) {
       const [verb, site] = step.split(" ") as [string, Site];
       const { key, transfer, auditor } = sites[site];
-      if (verb === "read") total += (await select(auditor, "key = $1", key))[key]!;
+      if (verb === "read") total += balanceOf(await select(auditor, "key = $1", key), key);
       else if (verb === "commit") await transfer.query("COMMIT PREPARED 'transfer'");
       else {
         await transfer.query("UPDATE kv SET value = value + $1 WHERE key = $2", [changes[site], key]);
         await transfer.query("PREPARE TRANSACTION 'transfer'");
       }
     }
+
     // The sum counts only if the servers accept the auditor's transactions.
     for (const { auditor } of Object.values(sites)) await auditor.query("COMMIT");
     return total;
   });
+}
+
+function balanceOf(rows: Rows, key: string): number {
+  const balance = rows[key];
+  if (balance === undefined) throw new RangeError(`no row with the key ${key}`);
+  return balance;
 }
 
 /** Closes all sessions that `use` opened once it has finished. */
@@ -152,8 +161,9 @@ async function withSessions<T>(use: (open: (address: Address) => Promise<Client>
   const clients: Client[] = [];
   try {
     return await use(async (address) => {
-      clients.push(await openSession(address));
-      return clients.at(-1)!;
+      const client = await openSession(address);
+      clients.push(client);
+      return client;
     });
   } finally {
     await Promise.allSettled(clients.map((client) => client.end()));
