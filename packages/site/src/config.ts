@@ -65,7 +65,12 @@ export default defineConfig({
   // The project root, so that each lesson has a single source, beside its exercise.
   srcDir: "..",
   srcExclude: [
-    ...["*.md", "packages/**", "solutions/**", "exercises/*/*/**", "docs/DEPENDENCIES.md", "**/*.mine*.md"],
+    "*.md",
+    "packages/**",
+    "solutions/**",
+    "exercises/*/*/**",
+    "docs/DEPENDENCIES.md",
+    "**/*.mine*.md",
     // The course page has the same map.
     "exercises/README.md",
     // Solutions and hidden requirements, which no learner may see.

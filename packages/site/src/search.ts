@@ -1,7 +1,7 @@
 /**
  * The site's search: VitePress's full-text search, plus exact keywords. Full text alone ranks a glossary entry or a
- * passing mention above the lesson on a topic, so a section can also be filed under a whole query, such as "2PC" or
- * "ctx.send".
+ * passing mention above the lesson on a topic, so a section can also be indexed under a whole query, such as "2PC"
+ * or "ctx.send".
  *
  * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that
  * come next. The beginning of an API name has its marker twice, as in `==settim`, and ranks below every whole keyword.
@@ -25,14 +25,16 @@ export const searchOptions = {
   prefix: (term: string) => !/^[=~]/.test(term),
   // Among short words and acronyms, one letter's difference is another word.
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
+  // The boosts are orders of magnitude apart, so that a keyword's marker outweighs the full-text score.
   boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[term.replace(/[^=~].*/s, "")] ?? 1,
   boostDocument(url: string, term: string): number {
     // Someone who searches from the API reference is looking for its entries.
     const isInReference = globalThis.location?.pathname.includes("/api/");
     const apiBoost = isInReference ? 20 : 0.01;
     // The checker's `explore` and `simulate` come before their namesakes in the engines.
-    if (url.includes("/api/")) return /\/api\/(explorer|simulator)/.test(url) ? apiBoost / 10 : apiBoost;
-    // There, only the best lesson on a topic comes before them.
+    if (/\/api\/(explorer|simulator)/.test(url)) return apiBoost / 10;
+    if (url.includes("/api/")) return apiBoost;
+    // In a search from the API reference, only the best lesson on a topic outranks the API's entries.
     if (isInReference && term.startsWith("~")) return 0;
     if (url.includes("/exercises/")) return 4;
     const isForMaintainers = /\/(mutants|architecture|engine|hacking)/.test(url);
@@ -82,22 +84,24 @@ function addKeywords(html: string, page: string, lessonsByTopic: Topics, terms: 
   if (id !== undefined) {
     const topics = [...lessonsByTopic].filter(([, ids]) => ids.includes(id));
     const keywords = topics.map(([topic, [main]]) => `${main === id ? "=" : "~"}${topic}`);
-    return fileHeadings(html, "h1", (title) => [bestFor(title), ...keywords]);
+    return addHeadingKeywords(html, "h1", (title) => [primaryKeyword(title), ...keywords]);
   }
 
   const name = page.replace(/^docs\/|(\/index)?\.md$/g, "");
   if (name.startsWith("api/")) return addApiKeywords(html, terms);
 
-  const filed = name === "COMMANDS" ? addCommandKeywords(html) : html;
-  const titled = fileHeadings(filed, "h1", (title) => [bestFor(title), bestFor(name)]);
+  const withCommands = name === "COMMANDS" ? addCommandKeywords(html) : html;
+  const titled = addHeadingKeywords(withCommands, "h1", (title) => [primaryKeyword(title), primaryKeyword(name)]);
   // "Install" means the course's own "Install and start".
-  if (name === "COURSE") return fileHeadings(titled, "h2", (title) => title.split(" and ").map(bestFor));
-  if (name !== "GLOSSARY") return fileHeadings(titled, "h2", (title) => [nextFor(title)]);
+  if (name === "COURSE") return addHeadingKeywords(titled, "h2", (title) => title.split(" and ").map(primaryKeyword));
+  if (name !== "GLOSSARY") return addHeadingKeywords(titled, "h2", (title) => [secondaryKeyword(title)]);
   // A term's definition follows its lesson.
-  return fileHeadings(titled, "h3", (term) => (lessonsByTopic.has(toKeyword(term)) ? [nextFor(term)] : []));
+  return addHeadingKeywords(titled, "h3", (term) =>
+    lessonsByTopic.has(toKeyword(term)) ? [secondaryKeyword(term)] : [],
+  );
 }
 
-/** What a learner types who doesn't know the command, by the code on the page of commands that answers it. */
+/** Likely queries from a learner who doesn't know a command, keyed by the code in COMMANDS.md that answers them. */
 const queriesByCode: Readonly<Record<string, readonly string[]>> = {
   "npm run reset": ["start over", "start again", "restore starter", "undo my changes", "backup"],
   "npm run pack": ["hand in", "submit", "zip"],
@@ -110,31 +114,31 @@ const queriesByCode: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Files the first mention of each command under its name. Full text alone buries it, because the commands share one
+ * Indexes the first mention of each command under its name. Full text alone buries it, because the commands share one
  * long table, and every lesson mentions some.
  */
 function addCommandKeywords(html: string): string {
-  const filedQueries = new Set<string>();
+  const indexedQueries = new Set<string>();
 
   return html.replace(/<code>([^<]+)<\/code>/g, (markup, code: string) => {
     const names = /^npm (?:run )?([a-z-]+)/.exec(code) ?? [];
     const purposes = Object.entries(queriesByCode).flatMap(([text, queries]) => (code.includes(text) ? queries : []));
-    const queries = [...names, ...purposes].filter((query) => !filedQueries.has(query));
+    const queries = [...names, ...purposes].filter((query) => !indexedQueries.has(query));
 
-    for (const query of queries) filedQueries.add(query);
-    return `${markup} ${queries.map(nextFor).join(" ")} `;
+    for (const query of queries) indexedQueries.add(query);
+    return `${markup} ${queries.map(secondaryKeyword).join(" ")} `;
   });
 }
 
-const bestFor = (query: string) => `=${toKeyword(query)}`;
-const nextFor = (query: string) => `~${toKeyword(query)}`;
+const primaryKeyword = (query: string) => `=${toKeyword(query)}`;
+const secondaryKeyword = (query: string) => `~${toKeyword(query)}`;
 
 function toKeyword(query: string): string {
   return searchOptions.tokenize(query).at(-1)?.slice(1) ?? "";
 }
 
 /** Adds keywords below each heading of a level. */
-function fileHeadings(html: string, tag: string, listKeywords: (title: string) => readonly string[]): string {
+function addHeadingKeywords(html: string, tag: string, listKeywords: (title: string) => readonly string[]): string {
   const headings = new RegExp(`<${tag}[^>]*>([^<]*).*?</${tag}>`, "g");
   return html.replace(headings, (markup, title) => `${markup} ${listKeywords(title).join(" ")} `);
 }
@@ -172,10 +176,10 @@ function findTermLessons(root: string, exercises: readonly Exercise[], terms: re
 
   return terms.map(toKeyword).flatMap((keyword): Topic[] => {
     const counts = lessons.map(({ words }) => words.split(`+${keyword}`).length - 1);
-    const most = Math.max(...counts);
+    const maxCount = Math.max(...counts);
     const total = counts.reduce((sum, count) => sum + count, 0);
-    const mainLesson = lessons[counts.indexOf(most)];
-    const hasMainLesson = mainLesson && most > 0 && 3 * most >= total;
+    const mainLesson = lessons[counts.indexOf(maxCount)];
+    const hasMainLesson = mainLesson && maxCount > 0 && 3 * maxCount >= total;
     return hasMainLesson ? [[keyword, [mainLesson.id]]] : [];
   });
 }
@@ -188,7 +192,7 @@ function selectPublicText(source: string): string {
   return /^search: false$/m.test(source) ? "" : source.replace(/^## Engine internals$.*|^```.*?^```$/gms, "");
 }
 
-/** What a learner types who wants a node to do something, but doesn't know the method. These find it from any page. */
+/** Likely queries from a learner who doesn't know a method's name. These find it from any page. */
 const queriesByMember: Readonly<Record<string, readonly string[]>> = {
   "Context.send": ["send", "send message", "send a message"],
   "Context.call": ["call", "RPC"],
@@ -200,7 +204,7 @@ const queriesByMember: Readonly<Record<string, readonly string[]>> = {
   "Context.emit": ["emit"],
 };
 
-/** Files the sections of an API page under the names that they document. */
+/** Indexes the sections of an API page under the names that they document. */
 function addApiKeywords(html: string, terms: readonly string[]): string {
   /** What lessons write before the members of these interfaces. */
   const prefixes: Readonly<Record<string, string>> = { Context: "ctx.", Log: "ctx.log." };
@@ -214,22 +218,25 @@ function addApiKeywords(html: string, terms: readonly string[]): string {
       owner = name;
       // A search for "decision" means neither the type `Decision` nor the function `decisions`.
       const resemblesTerm = terms.some((term) => term !== name && toKeyword(term) === toKeyword(name));
-      return resemblesTerm ? markup : `${markup} ${listNameKeywords(name, call ? bestFor : nextFor).join(" ")} `;
+      if (resemblesTerm) return markup;
+      return `${markup} ${listNameKeywords(name, call ? primaryKeyword : secondaryKeyword).join(" ")} `;
     }
 
     const prefix = prefixes[owner];
-    const keywords = [bestFor(`${owner}.${name}`)];
-    if (prefix) keywords.push(...listNameKeywords(prefix + name, bestFor));
+    const keywords = [primaryKeyword(`${owner}.${name}`)];
+    if (prefix) keywords.push(...listNameKeywords(prefix + name, primaryKeyword));
     // A member such as `timeout` is an ordinary word, and `setTimer` isn't.
-    if (/[A-Z]/.test(name)) keywords.push(...listNameKeywords(name, prefix ? bestFor : nextFor));
-    const purposes = (queriesByMember[`${owner}.${name}`] ?? []).map(nextFor);
+    if (/[A-Z]/.test(name)) keywords.push(...listNameKeywords(name, prefix ? primaryKeyword : secondaryKeyword));
+    const purposes = (queriesByMember[`${owner}.${name}`] ?? []).map(secondaryKeyword);
     return `${markup} ${[...keywords, ...purposes].join(" ")} `;
   });
 }
 
 /** The keywords for an API name, whole and half typed. */
 function listNameKeywords(name: string, keywordFor: (query: string) => string): string[] {
-  const beginnings = Array.from(name, (_, length) => name.slice(0, length)).filter((text) => isTelling(text, name));
+  const beginnings = Array.from(name, (_, length) => name.slice(0, length)).filter((text) =>
+    isDistinctivePrefix(text, name),
+  );
   return [keywordFor(name), ...beginnings.map(keywordFor).map((keyword) => keyword[0] + keyword)];
 }
 
@@ -237,7 +244,7 @@ function listNameKeywords(name: string, keywordFor: (query: string) => string): 
  * True if the beginning of a name is unlikely to be that of an ordinary word. It must reach into the name's second
  * word, as `commitP` does, or be most of a function's only word, as `simul` is.
  */
-function isTelling(beginning: string, name: string): boolean {
+function isDistinctivePrefix(beginning: string, name: string): boolean {
   if (/^[a-z]+$/.test(name)) return beginning.length >= 5 && 2 * beginning.length > name.length;
   // A keyword has no plural, so `commitS` would stand for "commit".
   return /.[A-Z]|\.\w/.test(beginning.replace(/s$/i, ""));

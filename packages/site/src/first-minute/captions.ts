@@ -1,6 +1,6 @@
 /** The captions of the home page's demo, and what its code panel highlights in a run. */
 import type { Trace } from "@workbook/harness";
-import { parseState, readPrimitive } from "@workbook/harness/internal";
+import { itemAt, parseState, readPrimitive } from "@workbook/harness/internal";
 import { buggyLine, editableLine, type Vote } from "./handler.ts";
 import type { FirstMinute } from "./state.ts";
 import type { CheckedSchedule } from "./worker.ts";
@@ -16,7 +16,8 @@ export interface Caption {
 }
 
 export function chooseCaption(minute: FirstMinute): Caption {
-  return [watchCaption, breakCaption, fixCaption, searchCaption][minute.step.value]!(minute);
+  const createCaption = itemAt([watchCaption, breakCaption, fixCaption, searchCaption], minute.step.value);
+  return createCaption(minute);
 }
 
 function watchCaption(): Caption {
@@ -73,15 +74,16 @@ function fixCaption({ isBroken, isPlaying, line, look, selectedSchedule }: First
   const outcome = findOutcome(look.value?.view.trace);
   return {
     title: outcome ? "The guarantee holds." : "Now it waits.",
-    text:
-      outcome === "abort"
-        ? "One participant voted No, so the coordinator aborted."
-        : outcome
-          ? "Everyone voted Yes, so the coordinator committed."
-          : "The coordinator doesn't have a Yes from everyone, so it doesn't commit.",
+    text: describeOutcome(outcome),
     tip: "But that's only one schedule, one of many orders in which the messages can arrive.",
     nextLabel: "Try every schedule",
   };
+}
+
+function describeOutcome(outcome: string | undefined): string {
+  if (!outcome) return "The coordinator doesn't have a Yes from everyone, so it doesn't commit.";
+  if (outcome === "abort") return "One participant voted No, so the coordinator aborted.";
+  return "Everyone voted Yes, so the coordinator committed.";
 }
 
 function searchCaption({ progress }: FirstMinute): Caption {
@@ -118,7 +120,7 @@ function formatVotes({ votes }: CheckedSchedule): string {
   return votes.map((vote, index) => `p${index + 1} votes ${formatVote(vote)}`).join(", ");
 }
 
-/** A vote as prose writes it. */
+/** Capitalizes a vote for use in a sentence. */
 export function formatVote(vote: Vote): string {
   return vote === "yes" ? "Yes" : "No";
 }
@@ -130,15 +132,18 @@ function findOutcome(trace: Trace | undefined): string | undefined {
   return typeof outcome === "string" ? outcome : undefined;
 }
 
+const abortLine = editableLine - 1;
+const commitLine = editableLine + 1;
+
 /** The lines of the handler that ran in the last step. */
 export function linesThatRan(trace: Trace | undefined): number[] {
   const step = trace?.steps.at(-1);
   if (step?.node !== "coordinator" || step.choice.kind !== "deliver") return [];
 
   const { message } = step.choice;
-  const vote = trace!.messages.find(({ number }) => number === message)?.body;
-  if ((vote as { vote?: Vote }).vote === "no") return [1];
-  return step.effects.length > 0 ? [editableLine, editableLine + 1] : [editableLine];
+  const vote = trace?.messages.find(({ number }) => number === message)?.body;
+  if ((vote as { vote?: Vote }).vote === "no") return [abortLine];
+  return step.effects.length > 0 ? [editableLine, commitLine] : [editableLine];
 }
 
 /** The coordinator's count, and the senders of the votes that made it. */
@@ -150,7 +155,7 @@ export function traceCount(trace: Trace | undefined): { readonly value: number; 
     if (node !== "coordinator") continue;
     const count = Number(readPrimitive(parseState(fields ?? ""), "count") ?? 0);
     const message =
-      choice.kind === "deliver" ? trace!.messages.find(({ number }) => number === choice.message) : undefined;
+      choice.kind === "deliver" ? trace?.messages.find(({ number }) => number === choice.message) : undefined;
     if (count > value && message) voters.push(message.from);
     value = count;
   }

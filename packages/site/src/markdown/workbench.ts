@@ -35,7 +35,8 @@ export function insertWorkbenches(md: MarkdownRenderer, root: string, exercises:
       if (heading === "Break it on purpose") return appendWorkbench("copy", "copy");
 
       const protocol = token.content.includes("<!-- /counterexample -->") ? buggyProtocols.get(mutant) : undefined;
-      return protocol ? appendWorkbench(protocol.spoils ? "spoiler" : "broken", mutant) : [token];
+      if (!protocol) return [token];
+      return appendWorkbench(protocol.spoils ? "spoiler" : "broken", mutant);
     });
 
     if (!hasTask) throw new Error(`the lesson of ${id} needs a "Your task" heading, which is where its workbench goes`);

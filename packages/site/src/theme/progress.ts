@@ -94,10 +94,12 @@ function markSidebar(exercises: readonly ExerciseLink[]): void {
     const progress = progressById.value.get(id);
     for (const entry of document.querySelectorAll(`.VPSidebar a[href="${withBase(link)}"]`)) {
       if (!progress) entry.removeAttribute("data-progress");
-      else entry.setAttribute("data-progress", formatProgress(progress, true));
+      else entry.setAttribute("data-progress", formatBriefProgress(progress));
     }
   }
 }
+
+const throttleMs = 250;
 
 /** Every keystroke in the editor is stored, and parsing all grades each time would slow typing down. */
 function throttle(act: () => void): () => void {
@@ -108,7 +110,7 @@ function throttle(act: () => void): () => void {
     setTimeout(() => {
       isPending = false;
       act();
-    }, 250);
+    }, throttleMs);
   };
 }
 
@@ -123,10 +125,15 @@ function rankOf({ passed, points }: Progress): number {
   return passed ? Number.POSITIVE_INFINITY : points;
 }
 
-/** @param isBrief true for the sidebar */
-export function formatProgress({ points, outOf, passed, changed }: Progress, isBrief = false): string {
-  if (isBrief) return changed ? "changed since" : passed ? "solved" : `${points}/${outOf}`;
-  return `${passed ? "solved" : `${points} of ${outOf} points`}${changed ? ", changed since" : ""}`;
+export function formatProgress({ points, outOf, passed, changed }: Progress): string {
+  const score = passed ? "solved" : `${points} of ${outOf} points`;
+  return changed ? `${score}, changed since` : score;
+}
+
+/** The short form, for the sidebar and a lesson's header. */
+export function formatBriefProgress({ points, outOf, passed, changed }: Progress): string {
+  if (changed) return "changed since";
+  return passed ? "solved" : `${points}/${outOf}`;
 }
 
 /** The last grade from the exercise's workbench. */

@@ -54,8 +54,8 @@ const stepRequirements = computed(() => {
 const { ways } = useWaysOn(bench.exercise);
 const action = computed(() => {
   const { text, brief = text, href } = ways.value[0]!;
-  const wayOn: Action = { kind: "go", label: brief, run: () => location.assign(href) };
-  return findNextAction(bench, { panes, atTests: atTests.value, wayOn });
+  const whenSolved: Action = { kind: "go", label: brief, run: () => location.assign(href) };
+  return findNextAction(bench, { panes, atTests: atTests.value, whenSolved });
 });
 
 for (const css of [runStyle, style]) addStyle(css);

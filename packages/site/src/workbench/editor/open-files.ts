@@ -51,8 +51,10 @@ export class OpenFiles {
   async showTests(): Promise<void> {
     const { tests, problem } = this.bench;
     try {
-      if (tests!.files.isStarter.value) await tests!.begin();
-      this.goTo({ path: `${testFolder}${[...tests!.files.texts.value.keys()][0]}`, line: 1 });
+      if (!tests) throw new Error("this workbench has no tests");
+      if (tests.files.isStarter.value) await tests.begin();
+      const [firstPath] = tests.files.texts.value.keys();
+      this.goTo({ path: `${testFolder}${firstPath}`, line: 1 });
     } catch (error) {
       problem.value = (error as Error).message;
     }
@@ -62,8 +64,8 @@ export class OpenFiles {
   private showChange(before: Files, after: Files): void {
     const changedPaths = [...after.keys()].filter((path) => after.get(path) !== before.get(path));
     const [first] = changedPaths;
-    const staysPut = this.editor?.hasFocus || changedPaths.includes(this.path.value);
-    if (first !== undefined && !staysPut) this.path.value = first;
+    const keepsCurrentFile = this.editor?.hasFocus || changedPaths.includes(this.path.value);
+    if (first !== undefined && !keepsCurrentFile) this.path.value = first;
   }
 
   /** Jumps to a location, if it is in one of the files. */
@@ -107,12 +109,12 @@ export class OpenFiles {
   /** The number of the step that the reader has open; 0 in an experiment. */
   private readonly stepNumber = computed(() => {
     const { steps, viewedStep } = this.bench.results;
-    return steps.value.indexOf(viewedStep.value!) + 1;
+    return viewedStep.value ? steps.value.indexOf(viewedStep.value) + 1 : 0;
   });
 
   /** Shows a step's first `todo`, if it still has one. The focus stays with the lesson. */
   private showTodo(step: number): void {
-    const todo = listTodos(this.bench.files.texts.value).find((each) => each.step === step);
+    const todo = listTodos(this.bench.files.texts.value).find((candidate) => candidate.step === step);
     if (!todo || this.atTests.value) return;
 
     this.path.value = todo.path;
@@ -155,16 +157,19 @@ function pickInitialFile(files: readonly EditorFile[], { experiment, files: { st
 
 /** The learner's files and tests, followed by the course's read-only ones. */
 function listFiles({ files, tests, exercise }: Workbench): readonly EditorFile[] {
-  const toEditorFiles = (folder: string, texts: Iterable<readonly [string, string]>, readOnly: boolean) =>
-    [...texts].map(([path, text]) => ({ path: folder + path, text, readOnly }));
+  const toEditorFiles = (
+    folder: string,
+    texts: Iterable<readonly [string, string]>,
+    { readOnly }: { readOnly: boolean },
+  ) => [...texts].map(([path, text]) => ({ path: folder + path, text, readOnly }));
 
   const courseFiles = tests?.courseFiles.value ?? {};
   const ownTests = [...(tests?.files.texts.value ?? [])].filter(([path]) => !(path in courseFiles));
 
   return [
-    ...toEditorFiles("", files.texts.value, false),
-    ...toEditorFiles(testFolder, ownTests, false),
-    ...toEditorFiles("given/", Object.entries(withoutLabels(exercise.given)), true),
-    ...toEditorFiles(testFolder, ownTests.length === 0 ? [] : Object.entries(courseFiles), true),
+    ...toEditorFiles("", files.texts.value, { readOnly: false }),
+    ...toEditorFiles(testFolder, ownTests, { readOnly: false }),
+    ...toEditorFiles("given/", Object.entries(withoutLabels(exercise.given)), { readOnly: true }),
+    ...toEditorFiles(testFolder, ownTests.length === 0 ? [] : Object.entries(courseFiles), { readOnly: true }),
   ];
 }

@@ -1,4 +1,4 @@
-/** Decides what the marigold button does: it is always the next thing to do. */
+/** Decides what the workbench's primary button does: it is always the next thing to do. */
 import type { LessonPanes } from "../lesson/lesson-panes.ts";
 import type { Workbench } from "../workbench.ts";
 
@@ -14,38 +14,38 @@ export interface Situation {
   readonly panes: LessonPanes | undefined;
   readonly atTests: boolean;
   /** Where to go once the exercise is solved. */
-  readonly wayOn: Action;
+  readonly whenSolved: Action;
 }
 
 const wait: Action = { kind: "wait", label: "Grading…", run: () => {} };
 
-export function findNextAction(bench: Workbench, { panes, atTests, wayOn }: Situation): Action {
+export function findNextAction(bench: Workbench, { panes, atTests, whenSolved }: Situation): Action {
   const { tests, isGrading, isOutdated, results } = bench;
   if (atTests && tests)
     return tests.isGrading.value ? wait : { kind: "grade", label: "Grade tests", run: () => void tests.grade() };
 
   const grade: Action = { kind: "grade", label: "Grade", run: () => void bench.grade() };
-  const otherwise = isGrading.value && !isOutdated.value ? wait : grade;
-  if (!panes) return otherwise;
+  const defaultAction = isGrading.value && !isOutdated.value ? wait : grade;
+  if (!panes) return defaultAction;
   if (results.isSolved.value && !isOutdated.value) {
     const experiment = panes.nextExperiment.value;
-    return experiment
-      ? { kind: "go", label: experiment.title.split(":")[0]!, run: () => panes.open(experiment) }
-      : wayOn;
+    if (!experiment) return whenSolved;
+    const [label = ""] = experiment.title.split(":");
+    return { kind: "go", label, run: () => panes.open(experiment) };
   }
 
   const index = findStepToOpen(bench, panes);
   const step = panes.position.steps.value[index];
-  return step ? { kind: "go", label: `Go to step ${index + 1}`, run: () => panes.open(step) } : otherwise;
+  return step ? { kind: "go", label: `Go to step ${index + 1}`, run: () => panes.open(step) } : defaultAction;
 }
 
-/** The index of the step to go on with; -1 if the learner is at it, or has code to grade first. */
+/** The index of the step to open next; -1 if the learner is already there, or has code to grade first. */
 function findStepToOpen({ results, files, isOutdated, isGrading }: Workbench, panes: LessonPanes): number {
   const { stage, viewedStep, failure, openIndex, steps } = results;
   const hasNewCode = stage.value === "none" ? !files.isStarter.value : isOutdated.value;
   if (hasNewCode) return -1;
 
-  const viewedIndex = steps.value.indexOf(viewedStep.value!);
+  const viewedIndex = viewedStep.value ? steps.value.indexOf(viewedStep.value) : -1;
   const isPassed = viewedStep.value?.isPassed && !failure.value;
   if (isPassed) {
     // Until a grade has ended, the later steps are unknown.

@@ -5,7 +5,7 @@
  */
 import { type DefaultTheme, useData, withBase } from "vitepress";
 import { computed } from "vue";
-import { formatProgress, listExercises, progressById } from "../../theme/progress.ts";
+import { formatBriefProgress, listExercises, progressById } from "../../theme/progress.ts";
 import DropDown from "../widgets/drop-down.vue";
 import type { LessonPanes } from "./lesson-panes.ts";
 import type { LessonPart } from "./lesson-parts.ts";
@@ -36,7 +36,7 @@ function isPassed(step: LessonPart): boolean {
 
 function describeProgress(id: string): string {
   const progress = progressById.value.get(id);
-  return progress ? formatProgress(progress, true) : "";
+  return progress ? formatBriefProgress(progress) : "";
 }
 
 /** The site's search belongs to its own bar, which is hidden here. */

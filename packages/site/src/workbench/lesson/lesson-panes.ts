@@ -56,7 +56,7 @@ export class LessonPanes {
     this.tab.value = tab;
   }
 
-  /** Moves on to the learner's step when the grade ends, as a watch does. They may not be at the page to click. */
+  /** Moves on to the learner's step when the grade ends, like watch mode, since they may be in another window. */
   followGrade(): void {
     this.stepAtSave = this.step.value;
   }
@@ -93,12 +93,12 @@ export class LessonPanes {
     this.showTab("result");
   }
 
-  /** A grade belongs to a step, so it returns there. The Result tab opens as soon as the grade has something to say. */
+  /** Returns to the current step when a grade starts, and opens the Result tab as soon as there is a result. */
   private watchGrades(): void {
     const isGrading = computed(() => Boolean(this.bench.value?.isGrading.value));
     const isGradingTests = computed(() => Boolean(this.bench.value?.tests?.isGrading.value));
-    let awaitsNews = false;
-    const hasNews = () => {
+    let awaitsResult = false;
+    const hasResult = () => {
       const { stage, failure, viewedStep, wasCancelled } = this.bench.value?.results ?? {};
       const hasEnded = stage?.value === "ended" && !wasCancelled?.value;
       return hasEnded || (isGrading.value && Boolean(failure?.value || viewedStep?.value?.isPassed));
@@ -109,15 +109,15 @@ export class LessonPanes {
     });
     watch(isGrading, (hasBegun) => {
       if (!hasBegun) return this.catchUp();
-      awaitsNews = true;
+      awaitsResult = true;
       if (this.position.part.value?.kind === "step") return;
       const tab = this.tab.value === "rules" ? "lesson" : this.tab.value;
       this.open(this.step.value!);
       this.tab.value = tab;
     });
-    watch(hasNews, (isKnown) => {
-      if (!isKnown || !awaitsNews) return;
-      awaitsNews = false;
+    watch(hasResult, (isKnown) => {
+      if (!isKnown || !awaitsResult) return;
+      awaitsResult = false;
       this.showTab("result");
     });
   }
