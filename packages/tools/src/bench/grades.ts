@@ -1,12 +1,14 @@
 /** `npm run bench -- --grades` and `--saves`: how long a learner waits for a grade. */
 
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Readable } from "node:stream";
 import { listNames } from "@workbook/compiler/internal/file-names";
 import { findExercises, readVariants, reportSchema } from "@workbook/grading";
 import { shortName } from "@workbook/grading/course";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { copyRecursive } from "@workbook/launcher/internal/files";
 import { root } from "@workbook/workbook";
 import { isInterrupted, trackChild } from "../cli/interrupt.ts";
@@ -49,15 +51,17 @@ async function measureGrade(folder: string, id: string, target: readonly string[
   const memory = join(folder, "memory");
   const exitHook = `import{appendFileSync}from"node:fs";process.on("exit",()=>appendFileSync(${JSON.stringify(memory)},process.resourceUsage().maxRSS+"\\n"))`;
   const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(exitHook)}`;
+
   const args = [...gradeCommand, shortName(root, id), ...target, "--strict", "--json", report];
   const options = { cwd: root, env: { ...process.env, NODE_OPTIONS } };
   const { exit, output, elapsedMs, processorSeconds } = await timeCommand(args, options);
   if (exit !== 0) throw new Error(`${id} ${target.join(" ")} didn't get full points:\n${output}`);
-  const [exercise] = reportSchema.parse(JSON.parse(readFileSync(report, "utf8"))).exercises;
+
+  const { exercises } = reportSchema.parse(JSON.parse(readFileSync(report, "utf8")));
   const peakKb = Math.max(...readFileSync(memory, "utf8").trim().split("\n").map(Number));
   rmSync(memory);
   return {
-    states: exercise!.states,
+    states: firstOf(exercises).states,
     seconds: elapsedMs / 1_000,
     cpuSeconds: processorSeconds,
     peakMb: Math.round(peakKb / 1024),
@@ -80,19 +84,19 @@ export async function timeSaves(numbers: readonly string[]): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), "workbook-saves-"));
     copyRecursive(join(root, "solutions", id, "src"), folder);
     const args = [...gradeCommand.slice(1), shortName(root, id), "--submission", folder, "--watch"];
-    const child = spawn(gradeCommand[0]!, args, { cwd: root, stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(firstOf(gradeCommand), args, { cwd: root, stdio: ["ignore", "pipe", "inherit"] });
     trackChild(child);
     try {
       await waitForVerdicts(child);
-      const times: { first: number; last: number }[] = [];
+      const times: VerdictTimes[] = [];
       for (let round = 1; round <= rounds; round++) {
         showProgress(`${id}, save ${round} of ${rounds}`);
-        const file = listNames(folder).find((name) => name.endsWith(".ts"))!;
+        const file = firstOf(listNames(folder).filter((name) => name.endsWith(".ts")));
         // Top-level code affects all requirements, so no cached record applies.
         appendFileSync(join(folder, file), `Object.freeze([${round}]);\n`);
         times.push(await waitForVerdicts(child));
       }
-      print(formatRow(id, median(times.map(({ first }) => first)), median(times.map(({ last }) => last))));
+      print(formatRow(id, formatMedian(times.map(({ first }) => first)), formatMedian(times.map(({ last }) => last))));
     } finally {
       child.kill();
       rmSync(folder, { recursive: true, force: true });
@@ -100,8 +104,14 @@ export async function timeSaves(numbers: readonly string[]): Promise<void> {
   }
 }
 
-/** Waits for a whole grade. Returns the seconds to its first verdict and to its last. */
-function waitForVerdicts(child: ChildProcess): Promise<{ first: number; last: number }> {
+/** The seconds to a grade's first verdict and to its last. */
+interface VerdictTimes {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Waits for a whole grade. */
+function waitForVerdicts(child: ChildProcessByStdio<null, Readable, null>): Promise<VerdictTimes> {
   const startMs = performance.now();
   const elapsedSeconds = () => (performance.now() - startMs) / 1_000;
   let first: number | undefined;
@@ -111,14 +121,19 @@ function waitForVerdicts(child: ChildProcess): Promise<{ first: number; last: nu
       first ??= elapsedSeconds();
       output += chunk.toString();
       if (!output.includes(endOfGrade)) return;
-      child.off("close", fail).stdout!.off("data", onData);
+      child.off("close", fail);
+      child.stdout.off("data", onData);
       resolve({ first, last: elapsedSeconds() });
     };
-    const fail = () => isInterrupted() || reject(new Error(`watch mode exited:\n${output}`));
-    child.once("close", fail).stdout!.on("data", onData);
+    const fail = () => {
+      if (!isInterrupted()) reject(new Error(`watch mode exited:\n${output}`));
+    };
+    child.once("close", fail);
+    child.stdout.on("data", onData);
   });
 }
 
-function median(seconds: readonly number[]): string {
-  return seconds.toSorted((left, right) => left - right)[seconds.length >> 1]!.toFixed(2);
+function formatMedian(seconds: readonly number[]): string {
+  const sorted = seconds.toSorted((left, right) => left - right);
+  return itemAt(sorted, Math.floor(sorted.length / 2)).toFixed(2);
 }

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { firstOf } from "@workbook/harness/internal";
 import { inWords, isFit } from "@workbook/launcher";
 import { buildSync } from "esbuild";
 import { readWorkspaces, type Workspace } from "../tasks/workspaces.ts";
@@ -20,12 +21,13 @@ export const dependencies: Rule = {
         .filter(([name]) => !name.startsWith("@workbook/"))
         .flatMap(([name, version]): Finding[] => {
           const line = project.lineAt(path, project.text(path).indexOf(`"${name}"`));
-          const notPinned = `"${name}" is not pinned: use an exact version instead of "${version}"`;
-          const notListed = `"${name}" isn't listed in ${page}: add a line that says what it's for`;
-          return [
-            ...(/^(npm:.+@)?\d/.test(version) ? [] : [notPinned]),
-            ...(documentedNames.includes(name) ? [] : [notListed]),
-          ].map((message) => ({ path, line, message }));
+          const isPinned = /^(npm:.+@)?\d/.test(version);
+
+          const messages: string[] = [];
+          if (!isPinned) messages.push(`"${name}" is not pinned: use an exact version instead of "${version}"`);
+          if (!documentedNames.includes(name))
+            messages.push(`"${name}" isn't listed in ${page}: add a line that says what it's for`);
+          return messages.map((message) => ({ path, line, message }));
         });
     });
   },
@@ -43,7 +45,7 @@ function readManifest(project: Project, path: string): Manifest {
 
 /** The names in the first column of the page's tables; a row may name several. */
 function parseFirstColumn(text: string): string[] {
-  return [...text.matchAll(/^\|([^|]+)\|/gm)].flatMap(([, cell]) => cell!.split(",").map((name) => name.trim()));
+  return [...text.matchAll(/^\|([^|]+)\|/gm)].flatMap(([, cell = ""]) => cell.split(",").map((name) => name.trim()));
 }
 
 /**
@@ -85,7 +87,9 @@ export const lockFile: Rule = {
     ),
 };
 
-const [manifest, lock, readme] = ["package.json", "package-lock.json", "README.md"] as const;
+const manifest = "package.json";
+const lock = "package-lock.json";
+const readme = "README.md";
 
 export const nodeVersions: Rule = {
   title: `each package in ${lock} supports every Node version that ${manifest} accepts, and ${readme} lists those versions`,
@@ -94,24 +98,24 @@ export const nodeVersions: Rule = {
     const { engines } = readManifest(project, manifest);
     const range = engines?.node;
     if (range === undefined) return [{ path: manifest, message: "list the supported Node versions in engines.node" }];
+
+    const findings = findIncompatiblePackages(project, range);
     const phrase = `Node.js ${inWords(range)}`;
-    return [
-      ...findIncompatiblePackages(project, range),
-      ...(project.text(readme).includes(phrase) ? [] : [{ path: readme, message: `write "${phrase}" there` }]),
-    ];
+    if (!project.text(readme).includes(phrase)) findings.push({ path: readme, message: `write "${phrase}" there` });
+    return findings;
   },
 };
 
 function findIncompatiblePackages(project: Project, range: string): Finding[] {
   const { packages } = JSON.parse(project.text(lock)) as { readonly packages: Record<string, Manifest> };
   const packageRanges = Object.entries(packages).flatMap(([path, { engines }]) =>
-    engines?.node ? [[path, engines.node]] : [],
+    engines?.node ? [{ path, packageRange: engines.node }] : [],
   );
-  const versions = boundaryVersions([range, ...packageRanges.map(([, packageRange]) => packageRange!)]).filter(
-    (version) => isFit(range, version),
-  );
-  return packageRanges.flatMap(([path, packageRange]) => {
-    const unsupportedVersion = versions.find((version) => !isFit(packageRange!, version));
+  const allRanges = [range, ...packageRanges.map(({ packageRange }) => packageRange)];
+  const versions = boundaryVersions(allRanges).filter((version) => isFit(range, version));
+
+  return packageRanges.flatMap(({ path, packageRange }) => {
+    const unsupportedVersion = versions.find((version) => !isFit(packageRange, version));
     const message = `${manifest} accepts Node ${unsupportedVersion}, but ${path || lock} requires ${packageRange}; correct engines.node`;
     return unsupportedVersion === undefined ? [] : [{ path: manifest, message }];
   });
@@ -142,12 +146,12 @@ export const workspaceTasks: Rule = {
 
 function requiredScripts(root: string, { folder }: Workspace): string[] {
   const [kind] = folder.split("/");
-  return [
-    ...(existsSync(join(root, folder, "tsconfig.json")) ? ["check"] : []),
-    ...(hasUnitTests(root, folder) ? ["test"] : []),
-    ...(kind === "exercises" ? ["grade", "test"] : []),
-    ...(kind === "solutions" ? ["prove", "prove-rest", "prove-variants"] : []),
-  ];
+  const scripts: string[] = [];
+  if (existsSync(join(root, folder, "tsconfig.json"))) scripts.push("check");
+  if (hasUnitTests(root, folder)) scripts.push("test");
+  if (kind === "exercises") scripts.push("grade", "test");
+  if (kind === "solutions") scripts.push("prove", "prove-rest", "prove-variants");
+  return scripts;
 }
 
 /** The script of a run's page as a string, because both Node.js and browsers generate such pages. */
@@ -156,7 +160,8 @@ export const pageScript = "packages/diagram/src/page-script.ts";
 export function buildPageScript(root: string): string {
   const source = join(root, "packages/diagram/src/board/page.ts");
   const options = { bundle: true, minify: true, write: false, format: "esm", target: "es2022" } as const;
-  const script = buildSync({ ...options, entryPoints: [source] }).outputFiles[0]!.text.trimEnd();
+  const { outputFiles } = buildSync({ ...options, entryPoints: [source] });
+  const script = firstOf(outputFiles).text.trimEnd();
   const hash = createHash("sha256").update(script).digest("base64");
   return `/** The script of a run's page, built from board/page.ts: \`npm run check -- --write\` writes this file. */
 export const script: string = ${JSON.stringify(script)};

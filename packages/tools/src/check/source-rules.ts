@@ -60,8 +60,15 @@ export const typeOnlyImports: Rule = {
 
 /** The packages with a public API. Internal ones have a single audience. */
 const libraries = [
-  ...["harness", "explorer", "simulator", "properties", "grading"],
-  ...["adversary", "protocols", "postgres", "intake"],
+  "harness",
+  "explorer",
+  "simulator",
+  "properties",
+  "grading",
+  "adversary",
+  "protocols",
+  "postgres",
+  "intake",
 ];
 
 /** The API reference takes the audience of each export from these comments. */

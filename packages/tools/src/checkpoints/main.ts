@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { isFolder } from "@workbook/compiler/target";
 import { countCheckpoints, readCheckpoints, readFiles, saveCheckpoint } from "@workbook/grading/checkpoints";
 import { findExercises, readExercise, workFolder } from "@workbook/grading/course";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { root } from "@workbook/workbook";
 import { parseStep } from "@workbook/workbook/internal/checkpoints/access";
 import { Command } from "commander";
@@ -35,11 +36,13 @@ async function checkpoints(names: string[], { save, from, grade }: Options): Pro
   if (from !== undefined && save === undefined) throw new Error("--from needs --save, with the number of the step");
   if (save !== undefined) {
     if (names.length !== 1) throw new Error(`name one exercise, as in: npm run checkpoints -- 01 --save ${save}`);
-    saveStep(selectedIds[0]!, save, from);
+    saveStep(firstOf(selectedIds), save, from);
   }
+
   const ids = selectedIds.filter((id) => names.length > 0 || countCheckpoints(root, id) > 0);
   for (const id of ids) printSizes(id);
   if (grade === undefined) return;
+
   const step = grade === true ? undefined : grade;
   const tally = new Tally();
   for (const id of ids) {
@@ -63,8 +66,9 @@ function printSizes(id: string): void {
   print(id);
   for (const [index, { title }] of (readExercise(root, id).steps ?? []).entries()) {
     const after = files[index + 1];
-    const size = after && measureStep(files[index]!, after);
-    const text = size ? `${describeSize(size)}${isSmallStep(size) ? "" : ", which is too large"}` : "no checkpoint";
-    print(`  ${index + 1}. ${title}: ${text}`);
+    const size = after && measureStep(itemAt(files, index), after);
+    const text = size ? describeSize(size) : "no checkpoint";
+    const warning = size && !isSmallStep(size) ? ", which is too large" : "";
+    print(`  ${index + 1}. ${title}: ${text}${warning}`);
   }
 }

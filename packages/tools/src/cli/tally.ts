@@ -31,8 +31,14 @@ export class Tally {
   /** Prints a line for each result, and the reason below a failure. */
   add(...results: readonly CheckResult[]): void {
     for (const { name, ok, detail } of results) {
-      this[ok ? "passed" : "failed"]++;
-      print(`${ok ? "✓" : "✗"} ${name}${ok || !detail ? "" : `\n${detail}`.replaceAll("\n", "\n    ")}`);
+      if (ok) {
+        this.passed++;
+        print(`✓ ${name}`);
+      } else {
+        this.failed++;
+        const reason = detail ? `\n${detail}`.replaceAll("\n", "\n    ") : "";
+        print(`✗ ${name}${reason}`);
+      }
     }
   }
 
@@ -48,7 +54,11 @@ export class Tally {
 
     const seconds = timings.reduce((sum, timing) => sum + timing.seconds, 0);
     const time = seconds >= 1 ? ` (${Math.round(seconds)} s)` : "";
-    print(`${failures.length > 0 ? "✗" : passed > 0 ? "✓" : "↓"} ${name}: ${counts.join(", ")}${time}`);
+    let icon = "↓";
+    if (failures.length > 0) icon = "✗";
+    else if (passed > 0) icon = "✓";
+
+    print(`${icon} ${name}: ${counts.join(", ")}${time}`);
     for (const title of new Set(skipped)) print(`  ↓ skipped: ${title}`);
     this.add(...failures);
     this.passed += passed;

@@ -43,10 +43,12 @@ export async function writeLessons(root: string, options: LessonOptions = {}): P
   const outputs = pages.flatMap(({ path, text, files }) => [[path, text] as const, ...files]);
   const staleOutputs = outputs.filter(([path, content]) => readIfExists(root, path) !== content);
   for (const [path, content] of staleOutputs) writeAtomic(join(root, path), content);
+
   const failedPages = pages.filter(({ problems }) => problems.length > 0);
   // A marker that failed may still need its picture.
   const unusedPictures = failedPages.length > 0 ? [] : findUnusedPictures(root, pages, options.exercises);
   for (const path of unusedPictures) rmSync(join(root, path));
+
   return [
     ...staleOutputs.map(([path]) => ({ name: `${path} written`, ok: true })),
     ...unusedPictures.map((path) => ({ name: `${path} removed`, ok: true })),
@@ -65,12 +67,13 @@ function keepIfEdited(root: string, page: GeneratedPage): GeneratedPage {
 async function generate(root: string, { exercises, grade, onProgress }: LessonOptions): Promise<GeneratedPage[]> {
   const isHandout = !existsSync(join(root, "solutions"));
   const read = (path: string) => new Page(root, path, isHandout);
-  const topPages = ["", "exercises"].flatMap((folder) => findMarkdownFiles(root, folder, false));
-  const coursePages = [...topPages, ...findMarkdownFiles(root, "docs", true)].map(read);
+  const topPages = ["", "exercises"].flatMap((folder) => findMarkdownFiles(root, folder));
+  const coursePages = [...topPages, ...findMarkdownFiles(root, "docs", { isRecursive: true })].map(read);
   const folders = (exercises ?? exerciseIds(root)).flatMap((id) => [`exercises/${id}`, `solutions/${id}`]);
-  const exercisePages = folders.flatMap((folder) => findMarkdownFiles(root, folder, false)).map(read);
+  const exercisePages = folders.flatMap((folder) => findMarkdownFiles(root, folder)).map(read);
   // An instructor's exercise can't change a measurement.
   if (exercises?.every((id) => !isStrict(root, id))) for (const page of coursePages) page.skipMeasurements();
+
   const grades = new Grades(root);
   for (const page of coursePages) page.request(grades, exercises);
   for (const page of exercisePages) page.request(grades);
@@ -110,8 +113,10 @@ function describeDrift({ marker, expectedText }: Drift): string {
   const prefix = `line ${marker.line}, ${marker.name}:`;
   if (!expectedText.includes("\n") && !marker.body.includes("\n"))
     return `${prefix} "${marker.body}" should be "${expectedText}"`;
-  const diff = diffLines(marker.body, expectedText).flatMap(({ value, added, removed }) =>
-    added || removed ? nonBlankLines(value).map((line) => `${added ? "+" : "-"} ${line}`.slice(0, maxDiffColumns)) : [],
+
+  const changes = diffLines(marker.body, expectedText).filter(({ added, removed }) => added || removed);
+  const diff = changes.flatMap(({ value, added }) =>
+    nonBlankLines(value).map((line) => `${added ? "+" : "-"} ${line}`.slice(0, maxDiffColumns)),
   );
   const rest = diff.length > maxDiffLines ? [`… ${diff.length - maxDiffLines} more lines`] : [];
   return [prefix, ...diff.slice(0, maxDiffLines), ...rest].join("\n  ");
@@ -132,12 +137,12 @@ function listPictures(root: string): string[] {
   });
 }
 
-function findMarkdownFiles(root: string, folder: string, isRecursive: boolean): string[] {
+function findMarkdownFiles(root: string, folder: string, { isRecursive = false } = {}): string[] {
   return listEntries(join(root, folder)).flatMap((entry) => {
     const path = folder === "" ? entry.name : `${folder}/${entry.name}`;
     if (entry.isFile()) return entry.name.endsWith(".md") ? [path] : [];
     const shouldDescend = isRecursive && !entry.name.startsWith(".") && !ignoredFolders.includes(entry.name);
-    return shouldDescend ? findMarkdownFiles(root, path, isRecursive) : [];
+    return shouldDescend ? findMarkdownFiles(root, path, { isRecursive }) : [];
   });
 }
 

@@ -59,16 +59,16 @@ async function isWon(code: PlayedCode, hunt: KeptHunt, choices: Choices): Promis
   return false;
 }
 
-/** Plays games of one hunt, and remembers the most choices that it has met. */
+/** Plays games of one hunt, and remembers the largest number of choices at any move. */
 class Games {
   maxChoices = 0;
   private readonly board;
-  private readonly par;
+  private readonly shortestRun;
 
   constructor(code: PlayedCode, hunt: KeptHunt) {
     const board = boardWith(code, decodeToken(hunt.run), faultsOf(hunt));
     this.board = { ...board, executor: memoize(board.executor) };
-    this.par = parOf(hunt);
+    this.shortestRun = parOf(hunt);
   }
 
   /**
@@ -87,7 +87,7 @@ class Games {
 
   /** Returns the runs that follow the shortest one for a while, and then make any one move. */
   async followShortestRun(): Promise<Choices[]> {
-    const { choices, starts } = this.par;
+    const { choices, starts } = this.shortestRun;
     const branches: Choices[] = [];
     for (let count = starts; count < choices.length; count++) {
       const run = choices.slice(0, count);
@@ -98,7 +98,7 @@ class Games {
 
   /** Plays one game with a strategy, and returns its run. */
   async play(choose: (choices: Choices) => Choice): Promise<Choices> {
-    const run = this.par.choices.slice(0, this.par.starts);
+    const run = this.shortestRun.choices.slice(0, this.shortestRun.starts);
     for (let move = 0; move < movesPerGame; move++) {
       const choices = await this.visit([...run]);
       if (choices.length === 0) break;

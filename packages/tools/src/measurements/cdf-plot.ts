@@ -2,6 +2,7 @@
  * Plots empirical cumulative distribution functions (CDFs) of durations as SVG, on a log scale, for light and dark
  * themes.
  */
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 
 export interface CdfPlot {
   /** The text alternative. */
@@ -22,6 +23,7 @@ export interface CdfLine {
 }
 
 const size = { width: 760, height: 400, left: 64, right: 176, top: 44, bottom: 56 };
+const yTicks = [0, 0.25, 0.5, 0.75, 1];
 
 const light =
   "--ground:#ffffff;--ink:#1f2328;--muted:#57606a;--grid:#d8dee4;--a:#116329;--b:#a34700;--c:#0b57a4;--d:#5e3a9e";
@@ -63,10 +65,10 @@ export function renderCdfPlot({ title, heading, axis, decades, lines }: CdfPlot)
 type Scale = (ms: number) => number;
 
 function logScale(decades: readonly number[]): Scale {
-  const first = Math.log10(decades[0]!);
-  const last = Math.log10(decades.at(-1)!);
+  const first = Math.log10(firstOf(decades));
+  const last = Math.log10(lastOf(decades));
   return (ms) => {
-    const share = (Math.log10(Math.max(ms, decades[0]!)) - first) / (last - first);
+    const share = (Math.log10(Math.max(ms, firstOf(decades))) - first) / (last - first);
     return round(size.left + Math.min(share, 1) * (size.width - size.left - size.right));
   };
 }
@@ -81,15 +83,13 @@ function round(value: number): number {
 
 function drawGrid(decades: readonly number[], x: Scale): string {
   const columns = decades.map((ms) => `M${x(ms)} ${y(0)}V${y(1)}`);
-  const rows = [0, 0.25, 0.5, 0.75, 1].map((fraction) => `M${x(decades[0]!)} ${y(fraction)}H${x(decades.at(-1)!)}`);
+  const rows = yTicks.map((fraction) => `M${x(firstOf(decades))} ${y(fraction)}H${x(lastOf(decades))}`);
   return `<path class="grid" d="${[...columns, ...rows].join("")}"/>`;
 }
 
 function drawAxes(decades: readonly number[], x: Scale, heading: string, axis: string): string {
   const columns = decades.map((ms) => drawText(x(ms), y(0) + 18, "muted middle", formatDuration(ms).replace(".0", "")));
-  const rows = [0, 0.25, 0.5, 0.75, 1].map((fraction) =>
-    drawText(size.left - 8, y(fraction) + 4, "muted end", `${fraction * 100}%`),
-  );
+  const rows = yTicks.map((fraction) => drawText(size.left - 8, y(fraction) + 4, "muted end", `${fraction * 100}%`));
   const axisLabel = drawText(size.left, y(0) + 40, "muted", axis);
   return [drawText(size.left, 22, "title", heading), ...columns, ...rows, axisLabel].join("\n");
 }
@@ -113,15 +113,15 @@ function drawLegend(lines: readonly CdfLine[]): string[] {
 }
 
 function strokeOf(index: number): string {
-  const { colour, dashes } = strokes[index % strokes.length]!;
+  const { colour, dashes } = itemAt(strokes, index % strokes.length);
   return `stroke="${colour}"${dashes && ` stroke-dasharray="${dashes}"`}`;
 }
 
-function drawText(left: number, top: number, name: string, content: string): string {
-  return `<text x="${left}" y="${top}"${name && ` class="${name}"`}>${content}</text>`;
+function drawText(left: number, top: number, className: string, content: string): string {
+  return `<text x="${left}" y="${top}"${className && ` class="${className}"`}>${content}</text>`;
 }
 
-/** The nearest-rank percentile; `part` is between 0 and 1. */
+/** The nearest-rank percentile; `fraction` is between 0 and 1. */
 export function percentile(sorted: readonly number[], fraction: number): number {
   return sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)] ?? 0;
 }

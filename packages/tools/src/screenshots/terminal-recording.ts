@@ -1,7 +1,8 @@
 /** Runs a program in a headless terminal, and captures the screen whenever its output pauses. */
 
-import { execFileSync, spawn } from "node:child_process";
+import { type ChildProcessByStdio, execFileSync, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
+import type { Readable, Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Terminal } from "@xterm/headless";
 import headless from "@xterm/headless";
@@ -33,7 +34,7 @@ const pollMs = 25;
 export class TerminalRecording {
   readonly screens: Screen[] = [];
   private readonly terminal: Terminal;
-  private readonly child: ReturnType<typeof spawn>;
+  private readonly child: ChildProcessByStdio<Writable, Readable, null>;
   private readonly ended: Promise<void>;
   private size: Size;
   private hasEnded = false;
@@ -44,12 +45,17 @@ export class TerminalRecording {
     this.size = size;
     // In a headless terminal, reading the buffer is a proposed API.
     this.terminal = new headless.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true });
+
+    // script(1) gives the command a pseudo-terminal.
     const args = ["-qefc", `stty cols ${size.columns} rows ${size.rows}; ${command}`, "/dev/null"];
     const env = { ...process.env, TERM: "xterm-256color", FORCE_COLOR: "1", NO_COLOR: undefined };
     this.child = spawn("script", args, { cwd, env, stdio: ["pipe", "pipe", "ignore"] });
     this.ended = new Promise((resolve) => this.child.once("close", () => resolve()));
-    void this.ended.then(() => (this.hasEnded = true));
-    this.child.stdout!.on("data", (data: Buffer) => {
+    void this.ended.then(() => {
+      this.hasEnded = true;
+    });
+
+    this.child.stdout.on("data", (data: Buffer) => {
       clearTimeout(this.idleTimer);
       this.terminal.write(data, () => {
         this.idleTimer = setTimeout(() => this.capture(), idleMs);
@@ -59,18 +65,12 @@ export class TerminalRecording {
 
   /** The rows that are on the screen now. */
   get rows(): string[] {
-    const { active } = this.terminal.buffer;
-    return Array.from({ length: this.size.rows }, (_, row) =>
-      active
-        .getLine(active.viewportY + row)!
-        .translateToString(true, 0, this.size.columns)
-        .trimEnd(),
-    );
+    return this.readVisibleLines().map((line) => line.translateToString(true, 0, this.size.columns).trimEnd());
   }
 
   /**
    * Waits until the screen shows this text, and returns its rows.
-   * @throws Error if the program ends before
+   * @throws Error if the program ends first
    */
   async waitForText(text: string | RegExp): Promise<string> {
     for (;;) {
@@ -106,7 +106,7 @@ export class TerminalRecording {
   }
 
   press(keys: string): void {
-    this.child.stdin!.write(keys);
+    this.child.stdin.write(keys);
   }
 
   /** Waits until the program has ended, and captures its last screen. */
@@ -125,10 +125,16 @@ export class TerminalRecording {
   }
 
   private readScreen(): Screen {
+    return this.readVisibleLines().map((line) => splitByStyle(line, this.size.columns));
+  }
+
+  private readVisibleLines(): Line[] {
     const { active } = this.terminal.buffer;
-    return Array.from({ length: this.size.rows }, (_, row) =>
-      splitByStyle(active.getLine(active.viewportY + row)!, this.size.columns),
-    );
+    return Array.from({ length: this.size.rows }, (_, row) => {
+      const line = active.getLine(active.viewportY + row);
+      if (!line) throw new RangeError(`the terminal has no row ${row}`);
+      return line;
+    });
   }
 }
 

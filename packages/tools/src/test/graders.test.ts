@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { exerciseIds, findRoot, type RequirementRecord, readExercise } from "@workbook/grading";
 import { countCheckpoints } from "@workbook/grading/checkpoints";
+import { itemAt } from "@workbook/harness/internal";
 import { describe, expect, inject, it, type TestContext } from "vitest";
 import { checkCheckpoints } from "../checkpoints/check.ts";
 import { checkTables } from "../lessons/adversary-tables.ts";
@@ -69,14 +70,16 @@ if (hasSolutions && !exercises)
     });
 
     it("in a watch of 100×35 have every marked event on screen for at least 95% of the mutants, and fit at 80×24 too", async (test) => {
-      const [large, small] = surveyScreens(root, records, [
+      const surveys = surveyScreens(root, records, [
         { columns: 100, rows: 35 },
         { columns: 80, rows: 24 },
       ]);
-      await test.annotate(`marked events on screen: ${large!.summary}; ${small!.summary}`);
+      const large = itemAt(surveys, 0);
+      const small = itemAt(surveys, 1);
+      await test.annotate(`marked events on screen: ${large.summary}; ${small.summary}`);
 
-      expect(large!.share, `the exceptions: ${large!.exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.95);
-      expect([...large!.defects, ...small!.defects]).toEqual([]);
+      expect(large.share, `the exceptions: ${large.exceptions.join(", ")}`).toBeGreaterThanOrEqual(0.95);
+      expect([...large.defects, ...small.defects]).toEqual([]);
     });
 
     it("show the decisive step for at least 97% of the mutants, and blame another node for at most 1%", async () => {
