@@ -19,17 +19,23 @@ export interface NotedLine {
 
 /** A loop may have hundreds of effects, and the event's own text lists them. */
 const maxEffectsInNote = 3;
+/** Nodes that start together may each do something different on the same line. */
+const maxNotesPerLine = 3;
 
 /** The lines of a row's steps, by function. Nodes of one class start on the same lines, which appear once. */
 export function describePath(trace: Trace, steps: readonly number[]): NotedLine[] {
   const lines = new Map<string, NotedLine>();
+  const notesByLocation = new Map<string, Set<string>>();
+
   for (const step of steps) {
     for (const pathLine of trace.steps[step]?.path ?? []) {
       const { file, line, text, effects, startsFunction = false, isCut = false } = pathLine;
       const location = `${file}:${line}`;
-      const notes = new Set([...(lines.get(location)?.note.split(" / ") ?? []), describeLine(trace, step, pathLine)]);
+      const notes = notesByLocation.get(location) ?? new Set<string>();
+      notes.add(describeLine(trace, step, pathLine));
+      notesByLocation.set(location, notes);
 
-      const note = [...notes].filter(Boolean).slice(0, maxEffectsInNote).join(" / ");
+      const note = [...notes].filter(Boolean).slice(0, maxNotesPerLine).join(" / ");
       const ran = pathLine.ran && (!isCut || effects !== undefined);
       lines.set(location, { file, line, text, ran, startsFunction, note, isCut });
     }
