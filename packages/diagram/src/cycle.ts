@@ -25,8 +25,9 @@ export interface CycleSvgOptions {
   readonly theme?: Theme;
 }
 
-/** The size of a name's box, and how far an arrow curves outwards. */
+/** The size of a name's box. */
 const box = { height: 30, padding: 14 };
+/** How far an arrow curves outwards. */
 const arcBulge = 34;
 
 /** Draws a cycle as a self-contained SVG, with its transactions around a circle. `<title>` holds the text version. */
@@ -39,11 +40,9 @@ export function cycleToSvg(cycle: readonly CycleArc[], { theme = "auto" }: Cycle
   const height = 2 * (radius + arcBulge) + (cycle.length === 2 ? -radius : sizes.margin);
   const centre = { x: width / 2, y: height / 2 };
 
-  const centres = cycle.map((_, index) => onCircle(centre, radius, index / cycle.length));
-  const arcs = cycle.map(({ label }, index) =>
-    arcMarkup(label, centres[index]!, centres[(index + 1) % centres.length]!, centre),
-  );
-  const names = cycle.map(({ from }, index) => nameMarkup(from, centres[index]!));
+  const positionOf = (index: number) => onCircle(centre, radius, (index % cycle.length) / cycle.length);
+  const arcs = cycle.map(({ label }, index) => arcMarkup(label, positionOf(index), positionOf(index + 1), centre));
+  const names = cycle.map(({ from }, index) => nameMarkup(from, positionOf(index)));
 
   const title = element("title", {}, escaped(cycleToText(cycle)));
   const style = element("style", {}, styleSheet(theme));
@@ -70,18 +69,23 @@ function arcMarkup(label: string, from: Point, to: Point, centre: Point): string
 
   const begin = findBoxEdge(from, controlPoint);
   const end = findBoxEdge(to, controlPoint);
-  const top = { x: (begin.x + 2 * controlPoint.x + end.x) / 4, y: (begin.y + 2 * controlPoint.y + end.y) / 4 };
+  const apex = { x: (begin.x + 2 * controlPoint.x + end.x) / 4, y: (begin.y + 2 * controlPoint.y + end.y) / 4 };
 
-  const anchor = Math.abs(top.x - centre.x) < 1 ? "middle" : top.x < centre.x ? "end" : "start";
   const d = `M${formatPoint(begin)}Q${formatPoint(controlPoint)} ${formatPoint(end)}`;
   const labelAttributes = {
     class: "label halo",
-    x: top.x + 8 * outwardNormal.x,
-    y: top.y + 12 * outwardNormal.y + 4,
-    "text-anchor": anchor,
+    x: apex.x + 8 * outwardNormal.x,
+    y: apex.y + 12 * outwardNormal.y + 4,
+    "text-anchor": chooseTextAnchor(apex, centre),
   };
   const arrow = element("path", { class: "line", d }) + arrowHead(end, controlPoint);
   return arrow + element("text", labelAttributes, escaped(label));
+}
+
+/** A label extends away from the circle. */
+function chooseTextAnchor(label: Point, centre: Point): "start" | "middle" | "end" {
+  if (Math.abs(label.x - centre.x) < 1) return "middle";
+  return label.x < centre.x ? "end" : "start";
 }
 
 /** The point where a line from outside meets a name's box. */

@@ -1,6 +1,6 @@
 /** Fills in one table from one state of a node. Rows have keys, by which they are compared from step to step. */
 import type { Plain, TraceStep } from "@workbook/harness";
-import type { TableDeclaration } from "@workbook/harness/internal";
+import { itemAt, type TableDeclaration } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
 import { isObject } from "../words/labels.ts";
 import { fillTemplate, lookUp, matchConditions, type Scope, type Style } from "../words/templates.ts";
@@ -40,36 +40,39 @@ const unforcedNote = " (not forced)";
 const maxListItems = 3;
 
 const cellStyle: Style = {
-  join: (items) =>
-    (items.length > maxListItems
-      ? [`+${items.length - maxListItems} more`, ...items.slice(-maxListItems)]
-      : items
-    ).join(", "),
+  join(items) {
+    if (items.length <= maxListItems) return items.join(", ");
+    return [`+${items.length - maxListItems} more`, ...items.slice(-maxListItems)].join(", ");
+  },
   isInformative: (_, value) => value !== null,
 };
 
 /** Returns no table if the node lacks the field that has the rows. An item whose first cell is empty gets no row. */
 export function fillDeclaredTable(state: NodeState, declaration: TableDeclaration): KeyedTable | undefined {
-  const { title, rows: path, merge, sum, readBy, columns } = declaration;
+  const { title, rows: path, merge, readBy, columns } = declaration;
   const items = listItems(state, path);
   if (!items) return undefined;
 
-  const rows = (merge === undefined ? items : mergeItems(items, merge)).flatMap((item) => {
+  const mergedItems = merge === undefined ? items : mergeItems(items, merge);
+  const rows = mergedItems.flatMap((item) => {
     const cells = Object.values(columns).map((rules) => fillCell(rules, item));
     if (cells[0] === "") return [];
     return [item.isUnforced ? cells.with(-1, (cells.at(-1) + unforcedNote).trimStart()) : cells];
   });
 
-  const headings = Object.keys(columns).map(printable);
-  const keyedRows =
-    path === undefined ? rows.map((cells) => ({ key: "", cells })) : keyByFirstCell(sum ? sumRows(rows) : rows);
   return {
     title: printable(title),
-    columns: headings,
-    rows: keyedRows,
+    columns: Object.keys(columns).map(printable),
+    rows: toKeyedRows(rows, declaration),
     source: path === "$log" ? "log" : "fields",
     readBy,
   };
+}
+
+function toKeyedRows(rows: readonly string[][], { rows: path, sum }: TableDeclaration): KeyedRow[] {
+  // A table of the node itself has a single row, which needs no key.
+  if (path === undefined) return rows.map((cells) => ({ key: "", cells }));
+  return keyByFirstCell(sum ? sumRows(rows) : rows);
 }
 
 function listItems({ fields, log }: NodeState, path: string | undefined): Item[] | undefined {
@@ -77,6 +80,7 @@ function listItems({ fields, log }: NodeState, path: string | undefined): Item[]
     return log.records.map((value, index) => ({ value, names: {}, isUnforced: index >= log.forced }));
   if (fields === undefined) return undefined;
   if (path === undefined) return [{ value: fields, names: {} }];
+
   const source = lookUp(path, { value: fields, names: {} });
   if (source === null || typeof source !== "object") return undefined;
   return Object.entries(source).map(([$key, value]) => ({ value, names: { $key } }));
@@ -105,19 +109,20 @@ function fillCell(rules: TableDeclaration["columns"][string], item: Scope): stri
   return "";
 }
 
-/** A row with a cell that isn't a number stays as it is. */
+/** Adds up the rows that have the same first cell. A row with another cell that isn't a number stays as it is. */
 function sumRows(rows: readonly string[][]): string[][] {
   const isNumeric = (cells: readonly string[]) => cells.slice(1).every((cell) => Number.isFinite(Number(cell)));
   const sums: string[][] = [];
   for (const cells of rows) {
-    const index = isNumeric(cells) ? sums.findIndex((sum) => sum[0] === cells[0] && isNumeric(sum)) : -1;
-    if (index < 0) sums.push(cells);
-    else
-      sums[index] = sums[index]!.map((sum, column) =>
-        column === 0 ? sum : String(Number(sum) + Number(cells[column])),
-      );
+    const index = sums.findIndex((sum) => sum[0] === cells[0] && isNumeric(sum));
+    if (index >= 0 && isNumeric(cells)) sums[index] = addRows(itemAt(sums, index), cells);
+    else sums.push(cells);
   }
   return sums;
+}
+
+function addRows(left: readonly string[], right: readonly string[]): string[] {
+  return left.map((cell, column) => (column === 0 ? cell : String(Number(cell) + Number(right[column]))));
 }
 
 /** Rows with the same first cell are told apart by their order. */
@@ -176,10 +181,12 @@ export function fillFieldsTable({ fields }: NodeState, paths: readonly Path[]): 
   return rows.length === 0 ? undefined : { title: "fields", columns: ["", ""], rows, source: "changes" };
 }
 
-/** Of a list of objects that doesn't fit, the last one says more than the outlines of all. */
+/** If a list of objects doesn't fit, this shows its last item, which says more than an outline of every item. */
 function describeField(value: Plain): string {
-  const last = Array.isArray(value) && value.length > 1 ? value.at(-1) : undefined;
+  if (!Array.isArray(value) || value.length < 2) return describeValue(value, maxCellWidth);
+
+  const last = value.at(-1);
   const fits = describeValue(value, Number.POSITIVE_INFINITY).length <= maxCellWidth;
   if (fits || !isObject(last)) return describeValue(value, maxCellWidth);
-  return `[${(value as readonly Plain[]).length - 1} more, ${describeValue(last as Plain, maxCellWidth)}]`;
+  return `[${value.length - 1} more, ${describeValue(last as Plain, maxCellWidth)}]`;
 }

@@ -2,8 +2,8 @@
  * A node's state after a step, as small tables: those that the label table declares for its class, or else its changing
  * fields and its log.
  */
-import type { NodeId, Plain, Trace, TraceStep } from "@workbook/harness";
-import { readTablesSection, type TablesByClass } from "@workbook/harness/internal";
+import type { NodeId, Plain, Trace } from "@workbook/harness";
+import { readTablesSection, type TablesByClass, valueAt } from "@workbook/harness/internal";
 import { clip } from "../printable.ts";
 import { labelRun } from "../words/run-labels.ts";
 import { parseFields } from "./fields.ts";
@@ -52,10 +52,12 @@ const lostMemory: KeyedTable = {
 export function tablesAfter(trace: Trace, node: NodeId, stepIndex: number, cellWidth = maxCellWidth): StateTable[] {
   const versions = listTableVersions(trace, node).filter(({ step }) => step <= stepIndex);
   const current = versions.at(-1);
-  return (current?.tables ?? []).map((table) => {
+  if (!current) return [];
+
+  const marksChanges = current.step === stepIndex && versions.length > 1;
+  return current.tables.map((table) => {
     const history = versions.map(({ tables }) => tables.find(({ title }) => title === table.title));
-    const isFresh = current?.step === stepIndex && versions.length > 1;
-    const before = isFresh ? history.at(-2) : table;
+    const before = marksChanges ? history.at(-2) : table;
 
     const shown = selectRows(table.rows, history);
     const rows = shown.map(({ key, cells }) => {
@@ -67,11 +69,11 @@ export function tablesAfter(trace: Trace, node: NodeId, stepIndex: number, cellW
     });
 
     const omitted = table.rows.length - shown.length;
-    const count = table.columns.map((_, column) => ({
+    const omissionRow = table.columns.map((_, column) => ({
       text: column === 0 ? `+${omitted} more` : "",
       isChanged: false,
     }));
-    return { title: table.title, columns: [...table.columns], rows: omitted > 0 ? [...rows, count] : rows };
+    return { title: table.title, columns: [...table.columns], rows: omitted > 0 ? [...rows, omissionRow] : rows };
   });
 }
 
@@ -114,21 +116,24 @@ export function listTableVersions(trace: Trace, node: NodeId): readonly TableVer
     cached = { stepCount: steps.length, labels, declared: readTablesSection(labels?.tables), versions: new Map() };
     cache.set(steps, cached);
   }
-  if (!cached.versions.has(node)) cached.versions.set(node, buildVersions(trace, node, cached.declared));
-  return cached.versions.get(node)!;
+
+  const versions = cached.versions.get(node) ?? buildVersions(trace, node, cached.declared);
+  cached.versions.set(node, versions);
+  return versions;
 }
 
 function buildVersions(trace: Trace, node: NodeId, declared: TablesByClass): TableVersion[] {
   const { className, states } = readStates(trace, node);
-  const fallback = isProvided(trace, node) ? [] : defaultTables;
-  const declarations = Object.hasOwn(declared, className) ? declared[className]! : fallback;
+  const declarations = findDeclarations(declared, className) ?? (isProvided(trace, node) ? [] : defaultTables);
   const paths = declarations.includes("changes") ? findChangingPaths(states.flatMap(({ fields }) => fields ?? [])) : [];
   const labelRecord = createRecordLabeller(trace, node);
 
   const fill = (declaration: (typeof declarations)[number], state: NodeState) => {
     if (declaration === "log") return fillLogTable(state, (record) => labelRecord(record, state.step));
     if (declaration === "changes") return fillFieldsTable(state, paths);
-    return (declaration.node ?? node) === node ? fillDeclaredTable(state, declaration) : undefined;
+
+    const appliesToNode = (declaration.node ?? node) === node;
+    return appliesToNode ? fillDeclaredTable(state, declaration) : undefined;
   };
 
   let showsFields = false;
@@ -139,9 +144,14 @@ function buildVersions(trace: Trace, node: NodeId, declared: TablesByClass): Tab
     if (!isDown || !showsFields) return { step: state.step, isDown, tables };
 
     // What the lost tables held may survive in the log.
-    const durable = tables.length > 0 ? tables : [fill("log", state) ?? []].flat();
-    return { step: state.step, isDown, tables: [lostMemory, ...durable] };
+    const log = tables.length === 0 && fill("log", state);
+    if (log) tables.push(log);
+    return { step: state.step, isDown, tables: [lostMemory, ...tables] };
   });
+}
+
+function findDeclarations(declared: TablesByClass, className: string): TablesByClass[string] | undefined {
+  return Object.hasOwn(declared, className) ? declared[className] : undefined;
 }
 
 /** A record keeps the label that it got in the step that logged it. */
@@ -150,19 +160,20 @@ function createRecordLabeller(trace: Trace, node: NodeId): (record: Plain, step:
   return (record, step) => {
     const key = JSON.stringify(record);
     if (!labels.has(key)) labels.set(key, labelRun(trace).record(record, node, step).label);
-    return labels.get(key)!;
+    return valueAt(labels, key);
   };
 }
 
 /** A step has a log if it ran the node's code or crashed the node, and fields if the node is still up. */
 function readStates({ steps }: Trace, node: NodeId): { className: string; states: NodeState[] } {
   let className = "";
-  const toState = ({ fields, log }: TraceStep, step: number): NodeState[] => {
-    if (!log) return [];
+  const states: NodeState[] = [];
+  for (const [step, { node: actor, fields, log }] of steps.entries()) {
+    if (actor !== node || !log) continue;
+
     const parsed = fields === undefined ? undefined : parseFields(fields);
     className ||= parsed?.className ?? "";
-    return [{ step, fields: parsed?.value, log }];
-  };
-  const states = steps.flatMap((step, index) => (step.node === node ? toState(step, index) : []));
+    states.push({ step, fields: parsed?.value, log });
+  }
   return { className, states };
 }

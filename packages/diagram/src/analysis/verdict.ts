@@ -4,7 +4,7 @@
  * acts on what others have told it. Where the run doesn't tell, no node is marked.
  */
 import type { NodeId, Trace, TracedMessage, TraceStep, TraceViolation } from "@workbook/harness";
-import { classifyMiss, givesTurn } from "@workbook/harness/internal";
+import { classifyMiss, firstOf, givesTurn, itemAt, lastOf } from "@workbook/harness/internal";
 import { findNodesInMessage } from "./compat-nodes.ts";
 import { isProvided } from "./roles.ts";
 
@@ -37,7 +37,9 @@ function findSuspects(trace: Trace): NodeId[] {
 
   const { node, failure } = steps[violation.step] ?? {};
   if (node !== undefined && failure !== undefined) return [node];
-  if (violation.waits?.length) return nodes.filter((id) => violation.waits!.some((wait) => wait.node === id));
+
+  const { waits } = violation;
+  if (waits?.length) return nodes.filter((id) => waits.some((wait) => wait.node === id));
 
   const suspects = isStuck(violation)
     ? listNodes(trace, violation).subjects.filter((id) => !isNeverAsked(trace, id))
@@ -46,7 +48,8 @@ function findSuspects(trace: Trace): NodeId[] {
 }
 
 /**
- * The nodes that a violation is about. Only the message of one that lists none can name more nodes than its subjects.
+ * The nodes that a violation names, and those that it's about. The two differ only if the violation lists no nodes, so
+ * that they have to be read from its message.
  */
 function listNodes(trace: Trace, violation: TraceViolation): Record<"named" | "subjects", readonly NodeId[]> {
   const listed = violation.nodes ?? violation.subjects;
@@ -75,7 +78,8 @@ export function findStepsAtFault(trace: Trace): number[] {
  */
 function looksComplete({ choice, effects, log }: TraceStep): boolean {
   if (choice.kind === "restart") return !log?.records.length;
-  return choice.kind === "deliver" && effects.length === 2 && effects[0]!.kind === "force" && "to" in effects[1]!;
+  if (choice.kind !== "deliver" || effects.length !== 2) return false;
+  return firstOf(effects).kind === "force" && "to" in lastOf(effects);
 }
 
 /**
@@ -88,7 +92,8 @@ function isNeverAsked(trace: Trace, node: NodeId): boolean {
   if (isCommitProtocol) return false;
 
   const handler = steps[findLastHandler(trace, node)];
-  if (handler?.choice.kind !== "start") return handler !== undefined && looksComplete(handler);
+  if (!handler) return false;
+  if (handler.choice.kind !== "start") return looksComplete(handler);
   return handler.effects.length === 0 && steps.some((step) => step.node !== node && step.sent.length > 0);
 }
 
@@ -98,12 +103,17 @@ function isNeverAsked(trace: Trace, node: NodeId): boolean {
  */
 export function findHandlersAtFault(trace: Trace): number[] {
   const { steps, messages, violation } = trace;
+  if (!violation) return [];
+
   return findSuspects(trace).flatMap((node) => {
     const handler = findLastHandler(trace, node);
     if (handler < 0) return [];
+    if (!isStuck(violation)) return [handler];
+
     const lost = new Set(steps.slice(handler + 1).flatMap((step) => step.lost));
     const isStarved = messages.some(({ number, to }) => to === node && lost.has(number));
-    return isStuck(violation!) && (isStarved || looksComplete(steps[handler]!)) ? [] : [handler];
+    const mayBeWaiting = isStarved || looksComplete(itemAt(steps, handler));
+    return mayBeWaiting ? [] : [handler];
   });
 }
 
@@ -132,12 +142,12 @@ function findOffenders(trace: Trace, violation: TraceViolation): NodeId[] {
 
   const actor = trace.steps[step]?.node;
   if (actor !== undefined && named.includes(actor)) return [actor];
-  const ownSubjects = subjects.filter((node) => !isProvided(trace, node));
-  if (violation.nodes) return ownSubjects;
+  const learnersSubjects = subjects.filter((node) => !isProvided(trace, node));
+  if (violation.nodes) return learnersSubjects;
 
   // A message may begin with the victim of another node's step: "w2 gets a stale token".
-  const isOwnStep = actor !== undefined && !isProvided(trace, actor);
-  if (ownSubjects.length > 0) return isOwnStep ? [] : ownSubjects;
+  const isLearnersStep = actor !== undefined && !isProvided(trace, actor);
+  if (learnersSubjects.length > 0) return isLearnersStep ? [] : learnersSubjects;
   return actor === undefined || servesLearnersRequest(trace, step) ? [] : [actor];
 }
 
@@ -147,7 +157,7 @@ function servesLearnersRequest(trace: Trace, step: number): boolean {
   const isLearnersRequest =
     input && input.kind !== "reply" && input.from !== input.to && !isProvided(trace, input.from);
   if (!isLearnersRequest) return false;
-  return trace.steps[step]!.effects.some((effect) => "to" in effect && effect.to === input.from);
+  return itemAt(trace.steps, step).effects.some((effect) => "to" in effect && effect.to === input.from);
 }
 
 /** The message that a step delivers. */

@@ -1,6 +1,6 @@
 /**
- * Lays out a compact board across: the events' numbers, bare lanes under their names, the event, and what the node
- * does.
+ * The horizontal layout of a compact board. From left to right, it has the events' numbers, the lanes below their
+ * names, the event, and notes on what the node does.
  */
 import type { Measure } from "./measure.ts";
 import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
@@ -40,6 +40,12 @@ const phoneWidth = 480;
 const minTextWidth = 170;
 const columnGap = 12;
 const codeCharacterWidth = 7.3;
+const eventFontSize = 13;
+
+const phoneSpacing = { firstLaneX: 44, minGap: 22, textMargin: 16 };
+const desktopSpacing = { firstLaneX: 58, minGap: 28, textMargin: 26 };
+/** The lanes of a large cluster may be closer together, on any screen. */
+const largeCluster = { minLanes: 9, minGap: 16 };
 
 export function layOutColumns(
   run: RunOnBoard,
@@ -49,23 +55,30 @@ export function layOutColumns(
 ): Columns {
   const isPhone = available < phoneWidth;
   const gaps = Math.max(1, run.lanes.length - 1);
-  const minGap = gaps > 7 ? 16 : isPhone ? 22 : 28;
+  const spacing = isPhone ? phoneSpacing : desktopSpacing;
+  const { minGap } = run.lanes.length >= largeCluster.minLanes ? largeCluster : spacing;
   const maxGap = isPhone ? 28 : available / 9;
   const gap = Math.round(Math.max(minGap, Math.min(maxGap, (available * 0.31) / gaps)));
-  const laneX = (lane: number) => (isPhone ? 44 : 58) + lane * gap;
+  const laneX = (lane: number) => spacing.firstLaneX + lane * gap;
 
-  const textLeft = laneX(run.lanes.length - 1) + (isPhone ? 16 : 26);
+  const textLeft = laneX(run.lanes.length - 1) + spacing.textMargin;
   const width = Math.max(available, textLeft + minTextWidth);
-  const textWidth = width - textLeft;
-  // A few long events reach into the notes' column, so that they don't narrow it for all.
-  const eventWidths = texts.map(({ event }) => measure(event, 13) + columnGap).sort((left, right) => left - right);
-  const longCount = Math.floor(eventWidths.length * 0.1);
-  const usualWidth =
-    eventWidths.findLast((needed, index) => needed <= textWidth * 0.35 || index < texts.length - longCount) ?? 0;
-  const eventWidth = isPhone ? 0 : Math.round(Math.min(textWidth * 0.45, Math.max(64, usualWidth)));
+  const eventWidth = isPhone ? 0 : fitEventColumn(texts, width - textLeft, measure);
 
   const nameWidths = run.lanes.map(({ title, fault }) => measure(fault ? `${title} ✗` : title, 12));
   return { width, gap, laneX, textLeft, eventWidth, ...stackNames(nameWidths, laneX) };
+}
+
+/** The longest tenth of the events may reach into the notes' column, so that they don't narrow it for every row. */
+function fitEventColumn(texts: readonly RowText[], textWidth: number, measure: Measure): number {
+  const widths = texts
+    .map(({ event }) => measure(event, eventFontSize) + columnGap)
+    .sort((left, right) => left - right);
+  const longCount = Math.floor(widths.length * 0.1);
+  const isUsual = (width: number, index: number) => width <= textWidth * 0.35 || index < widths.length - longCount;
+
+  const usualWidth = widths.findLast(isUsual) ?? 0;
+  return Math.round(Math.min(textWidth * 0.45, Math.max(64, usualWidth)));
 }
 
 /** Puts each name on the highest line that has room for it. */
@@ -85,14 +98,16 @@ function stackNames(widths: readonly number[], laneX: Columns["laneX"]): Pick<Co
 export function describeRow(row: RowOnBoard, sent: readonly ArrowOnBoard[]): RowText {
   const { summary = { event: row.caption }, change, storesNothing, marks } = row;
   const { event, sender, actions = [], records = [] } = summary;
-  const unnamed = new Set(sent.filter(({ end }) => end.kind !== "delivered").map(({ label }) => `sends ${label}`));
+  const undelivered = sent.filter(({ end }) => end.kind !== "delivered");
+  const sends = new Set(undelivered.map(({ label }) => `sends ${label}`));
+  const storage = storesNothing ? [...records, "stores nothing"] : records;
   // A third line only counts the others.
   const changes = change?.split("\n").slice(0, 2) ?? [];
 
   const notes = [
     ...actions.map((text) => ({ text })),
     ...changes.map((text) => ({ text, isCode: true })),
-    ...[...records, ...(storesNothing ? ["stores nothing"] : []), ...unnamed].map((text) => ({ text })),
+    ...[...storage, ...sends].map((text) => ({ text })),
   ];
   const ownLane = row.number === undefined ? undefined : marks[0]?.lane;
   return { event, lane: sender ?? ownLane, isMessage: sender !== undefined, notes };
@@ -101,10 +116,12 @@ export function describeRow(row: RowOnBoard, sent: readonly ArrowOnBoard[]): Row
 /** The number of a row's notes that fit whole. The first is shown in any case. */
 export function countFittingNotes({ event, notes }: RowText, columns: Columns, measure: Measure): number {
   const { width, textLeft, eventWidth } = columns;
-  let room = width - textLeft - Math.max(eventWidth, measure(event, 13) + columnGap) - 16;
-  const fitting = notes.filter(({ text, isCode }) => {
-    room -= (isCode ? text.length * codeCharacterWidth : measure(text, 12, 400)) + 8;
-    return room >= 0;
-  });
-  return Math.min(notes.length, Math.max(1, fitting.length));
+  let room = width - textLeft - Math.max(eventWidth, measure(event, eventFontSize) + columnGap) - 16;
+
+  for (const [index, { text, isCode }] of notes.entries()) {
+    const noteWidth = isCode ? text.length * codeCharacterWidth : measure(text, 12, 400);
+    room -= noteWidth + 8;
+    if (room < 0) return Math.max(1, index);
+  }
+  return notes.length;
 }

@@ -2,6 +2,7 @@
  * Spreads the board's lanes so that every heading fits. If even two lines of small type aren't enough, the board
  * scrolls sideways.
  */
+import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { Snapshot } from "../analysis/snapshots.ts";
 import type { Measure } from "./measure.ts";
 
@@ -29,6 +30,20 @@ export interface Heading {
   readonly states: readonly string[];
 }
 
+/** The font sizes of a heading's two lines, and the wording of its status. */
+interface HeadingStyle {
+  readonly titleSize: number;
+  readonly stateSize: number;
+  formatState(state: string): string;
+}
+
+const largeType: HeadingStyle = { titleSize: 15, stateSize: 13, formatState: (state) => state };
+const smallType: HeadingStyle = { titleSize: 12, stateSize: 11, formatState: shortenState };
+
+const minHeadingWidth = 30;
+const headingPadding = 4;
+const minFirstLaneX = 46;
+
 /** @param minWidth the width from which the rows have captions */
 export function spreadLanes(
   headings: readonly Heading[],
@@ -36,53 +51,63 @@ export function spreadLanes(
   measure: Measure,
   minWidth: number,
 ): Lanes {
-  const halves = (nameSize: number, stateSize: number, shorten = (state: string) => state) =>
-    headings.map(({ title, states }) => {
-      const widths = [...new Set(states)].map((state) => measure(shorten(state), stateSize));
-      return Math.max(30, measure(title, nameSize), ...widths) / 2 + 4;
-    });
-
-  const large = halves(15, 13);
-  const small = halves(12, 11, shortenState);
+  const largeHalves = headings.map((heading) => measureHalfWidth(heading, largeType, measure));
+  const smallHalves = headings.map((heading) => measureHalfWidth(heading, smallType, measure));
   const captionWidth = Math.min(300, Math.max(220, available * 0.27));
-  const captions = available >= minWidth && captionWidth + 2 * sum(small) <= available;
-  const first = captions ? captionWidth : Math.max(46, available * 0.13);
-  const last = available - (captions ? 92 : 44);
+  const captions = available >= minWidth && captionWidth + 2 * sum(smallHalves) <= available;
+  const firstX = captions ? captionWidth : Math.max(minFirstLaneX, available * 0.13);
+  const lastX = available - (captions ? 92 : 44);
 
   // The gaps grow slightly from lane to lane. Otherwise the arrows of a broadcast would often lie on top of each other.
   const share = (lane: number) => (lane / Math.max(1, headings.length - 1)) ** 1.2;
-  let xs = headings.map((_, lane) => first + share(lane) * (last - first));
-  const fits = (needs: readonly number[]) => {
+  const preferredXs = headings.map((_, lane) => firstX + share(lane) * (lastX - firstX));
+  const isCrowded = !headingsFit(preferredXs, largeHalves, available);
+
+  const minX = captions ? firstX : minFirstLaneX;
+  const { xs, width, isStaggered } = headingsFit(preferredXs, smallHalves, available)
+    ? { xs: preferredXs, width: available, isStaggered: false }
+    : packLanes(smallHalves, minX, available);
+
+  const laneX = (lane: number) => Math.round(xs[lane] ?? lastX);
+  const left = captions ? laneX(0) - 20 : 0;
+  return { width, captions, isCrowded, isStaggered, left, gap: laneX(1) - laneX(0), laneX };
+}
+
+/** The room that a heading needs on each side of its lane. */
+function measureHalfWidth({ title, states }: Heading, style: HeadingStyle, measure: Measure): number {
+  const stateWidths = [...new Set(states)].map((state) => measure(style.formatState(state), style.stateSize));
+  return Math.max(minHeadingWidth, measure(title, style.titleSize), ...stateWidths) / 2 + headingPadding;
+}
+
+function headingsFit(xs: readonly number[], halfWidths: readonly number[], available: number): boolean {
+  const headings = halfWidths.map((half, lane) => {
     // A heading at the edge moves inward.
-    const centers = xs.map((x, lane) => Math.max(needs[lane]!, Math.min(x, available - needs[lane]!)));
-    return centers.slice(1).every((x, before) => x - centers[before]! >= needs[before]! + needs[before + 1]!);
-  };
+    const center = Math.max(half, Math.min(itemAt(xs, lane), available - half));
+    return { center, half };
+  });
 
-  const isCrowded = !fits(large);
-  const start = Math.max(0, (captions ? first : 46) - small[0]!);
-  const slack = available - start - 2 * sum(small);
-  const isStaggered = slack < 0 && !fits(small);
+  return headings.every(({ center, half }, lane) => {
+    const previous = headings[lane - 1];
+    return !previous || center - previous.center >= previous.half + half;
+  });
+}
 
-  let width = available;
-  if (isStaggered) {
-    const left = start + small[0]!;
-    const right = small.at(-1)!;
-    const gap = Math.max(...small, (available - left - right) / Math.max(1, xs.length - 1));
-    xs = xs.map((_, lane) => left + lane * gap);
-    width = Math.max(available, Math.round(xs.at(-1)! + right));
-  } else if (!fits(small))
-    xs = small.map((half, lane) => start + 2 * sum(small.slice(0, lane)) + half + (lane * slack) / (xs.length - 0.5));
+/** Spaces the lanes by the widths of their headings. If those need two lines, it spaces them evenly instead. */
+function packLanes(halfWidths: readonly number[], minX: number, available: number) {
+  const count = halfWidths.length;
+  const start = Math.max(0, minX - firstOf(halfWidths));
+  const slack = available - start - 2 * sum(halfWidths);
+  if (slack >= 0) {
+    const widthBefore = (lane: number) => 2 * sum(halfWidths.slice(0, lane));
+    const xs = halfWidths.map((half, lane) => start + widthBefore(lane) + half + (lane * slack) / (count - 0.5));
+    return { xs, width: available, isStaggered: false };
+  }
 
-  const laneX = (lane: number) => Math.round(xs[lane] ?? last);
-  return {
-    width,
-    captions,
-    isCrowded,
-    isStaggered,
-    left: captions ? laneX(0) - 20 : 0,
-    gap: laneX(1) - laneX(0),
-    laneX,
-  };
+  const leftMargin = start + firstOf(halfWidths);
+  const rightMargin = lastOf(halfWidths);
+  const gap = Math.max(...halfWidths, (available - leftMargin - rightMargin) / Math.max(1, count - 1));
+  const xs = halfWidths.map((_, lane) => leftMargin + lane * gap);
+  return { xs, width: Math.max(available, Math.round(lastOf(xs) + rightMargin)), isStaggered: true };
 }
 
 export function sum(values: readonly number[]): number {
@@ -90,9 +115,12 @@ export function sum(values: readonly number[]): number {
 }
 
 export function describeState({ status, memory: { decision, forgotten } }: Pick<Snapshot, "status" | "memory">) {
-  if (status !== "up") return status === "down" ? "has crashed" : status;
+  if (status === "down") return "has crashed";
+  if (status !== "up") return status;
+
   if (decision === undefined) return "";
-  return forgotten ? `forgot ${decision}` : decision === "commit" ? "has committed" : "has aborted";
+  if (forgotten) return `forgot ${decision}`;
+  return decision === "commit" ? "has committed" : "has aborted";
 }
 
 export function shortenState(state: string): string {

@@ -12,10 +12,17 @@ export interface Drawing<Name extends string = string> {
 
 interface Sprite {
   readonly drawing: Drawing;
-  readonly values: Record<string, number>;
+  readonly values: Record<string, number> & { o: number };
   to: Values;
   isInScene: boolean;
 }
+
+/** The assumed duration of an animation's first frame, and the most that a late frame counts for. */
+const frameMs = { first: 16, max: 50 };
+/** A value snaps to its target once it's this close. */
+const snapDistance = { opacity: 0.01, other: 0.2 };
+/** A sprite that has left the scene is removed once it has faded to this opacity. */
+const invisibleOpacity = 0.02;
 
 /** Animates all sprites of a board. */
 export class Motion {
@@ -66,25 +73,29 @@ export class Motion {
   }
 
   private onFrame(now: number): void {
-    const isAnimating = this.step(Math.min(50, this.lastFrameTime ? now - this.lastFrameTime : 16));
+    const elapsedMs = this.lastFrameTime ? now - this.lastFrameTime : frameMs.first;
+    const isAnimating = this.step(Math.min(frameMs.max, elapsedMs));
     this.lastFrameTime = isAnimating ? now : 0;
     this.frame = isAnimating ? requestAnimationFrame((later) => this.onFrame(later)) : 0;
   }
 
+  /** Advances every sprite, and returns whether any is still moving. */
   private step(ms: number): boolean {
     const fraction = 1 - Math.exp(-ms / this.pace);
     let isAnimating = false;
 
     for (const [key, { drawing, values, to, isInScene }] of this.sprites) {
       for (const [name, target] of Object.entries(to)) {
-        const distance = target - values[name]!;
-        const hasArrived = Math.abs(distance) < (name === "o" ? 0.01 : 0.2) || fraction === 1;
-        values[name] = hasArrived ? target : values[name]! + distance * fraction;
+        const value = values[name]!;
+        const distance = target - value;
+        const tolerance = name === "o" ? snapDistance.opacity : snapDistance.other;
+        const hasArrived = Math.abs(distance) < tolerance || fraction === 1;
+        values[name] = hasArrived ? target : value + distance * fraction;
         isAnimating ||= !hasArrived;
       }
 
       drawing.draw(values);
-      if (isInScene || values["o"]! > 0.02) continue;
+      if (isInScene || values.o > invisibleOpacity) continue;
       drawing.element?.remove();
       this.sprites.delete(key);
     }

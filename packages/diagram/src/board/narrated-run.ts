@@ -4,7 +4,7 @@
  */
 
 import type { Trace, TraceStep } from "@workbook/harness";
-import { type FunctionCall, findFailedCall, formatDuration } from "@workbook/harness/internal";
+import { type FunctionCall, findFailedCall, firstOf, formatDuration, itemAt } from "@workbook/harness/internal";
 import { describeChange } from "../analysis/changes.ts";
 import { findOpeningRow } from "../analysis/opening-row.ts";
 import { layOut } from "../layout/layout.ts";
@@ -63,20 +63,22 @@ export function narrateRun(trace: Trace): NarratedRun {
   const { rows, violation } = layout;
   const texts = narrate(trace);
   const changes = listOwnChanges(trace);
-  const count = rows.at(-1)?.number ?? 0;
+  const eventCount = rows.at(-1)?.number ?? 0;
 
   const told = rows.map((row, index): RowDetails => {
-    const steps = row.steps.map((step) => trace.steps[step]!);
-    const name = row.number === undefined ? "Start" : `Event ${row.number} of ${count}`;
-    const changeLines = row.number === undefined ? [] : changes[row.steps[0]!]!.changes.map(describeChange);
+    const steps = row.steps.map((step) => itemAt(trace.steps, step));
+    const isStart = row.number === undefined;
+    const name = isStart ? "Start" : `Event ${row.number} of ${eventCount}`;
+    const changeLines = isStart ? [] : itemAt(changes, firstOf(row.steps)).changes.map(describeChange);
     const path = describePath(trace, row.steps);
+
     const details = {
       name: row.time === undefined ? name : `${name}, ${row.time}`,
-      text: texts[index]!.text,
+      text: itemAt(texts, index).text,
       lanes: activeLanes(row, trace),
       code: steps.flatMap(({ code }) => code ?? []),
       ...(path.length > 0 && { path }),
-      ...(changeLines.length === 0 ? {} : { changes: changeLines }),
+      ...(changeLines.length > 0 && { changes: changeLines }),
       effects: listEffects(steps),
       printed: steps.flatMap(({ printed }) => printed ?? []),
     };
@@ -102,7 +104,7 @@ function listEffects(steps: readonly TraceStep[]): string[] {
 }
 
 function activeLanes({ steps }: Row, { steps: traceSteps, nodes }: Trace): number[] {
-  const lanes = steps.map((step) => nodes.indexOf(traceSteps[step]!.node ?? ""));
+  const lanes = steps.map((step) => nodes.indexOf(itemAt(traceSteps, step).node ?? ""));
   return [...new Set(lanes)].filter((lane) => lane >= 0);
 }
 
@@ -124,8 +126,9 @@ function describeEffect(effect: TraceStep["effects"][number]): string {
       return `calls ${effect.to}: ${labelOf(effect.message)}; waits ${limit}${retryNote}`;
     }
     case "send":
+      return `sends ${labelOf(effect.message)} to ${effect.to}`;
     case "reply":
-      return `${effect.kind === "send" ? "sends" : "replies"} ${labelOf(effect.message)} to ${effect.to}`;
+      return `replies ${labelOf(effect.message)} to ${effect.to}`;
     case "write":
       return `writes ${labelOf(effect.record)} to its log`;
     case "force":

@@ -3,6 +3,7 @@
  * nodes' states.
  */
 
+import { itemAt } from "@workbook/harness/internal";
 import type { Snapshot } from "../analysis/snapshots.ts";
 import { printable } from "../printable.ts";
 import { labelOf } from "../words/labels.ts";
@@ -24,18 +25,18 @@ export class RowPanel {
     this.isBrief = isBrief;
   }
 
-  /** Shows the last of a run's first `rows` rows. */
-  show(run: NarratedRun, rows: number): void {
+  /** Shows the last of a run's first `rowCount` rows. */
+  show(run: NarratedRun, rowCount: number): void {
     const { details } = this;
-    const row = run.told[rows - 1]!;
+    const row = itemAt(run.told, rowCount - 1);
     const { text, broken, effects, printed, lanes } = row;
 
     details.replaceChildren();
     for (const message of broken) html("p", { class: "broken" }, details, `✗ ${printable(message)}`);
     html("p", { class: "sentence" }, details, printable(text));
-    renderChanges(run, rows - 1, details);
+    renderChanges(run, rowCount - 1, details);
     renderCode(row, details);
-    renderList("ul", "Printed", printed, details);
+    renderList("printed", printed, details);
 
     const onToggle = (isOpen: boolean) => {
       this.showsMore = isOpen;
@@ -43,13 +44,13 @@ export class RowPanel {
     const container = this.isBrief
       ? renderCollapsible("Effects and nodes", details, this.showsMore, onToggle)
       : details;
-    renderList("ol", "Effects, in order", effects, container);
-    this.renderNodes(run, rows, lanes, container);
+    renderList("effects", effects, container);
+    this.renderNodes(run, rowCount, lanes, container);
   }
 
-  /** The nodes' states at the line. */
-  private renderNodes(run: NarratedRun, rows: number, activeLanes: readonly number[], into: HTMLElement): void {
-    for (const lane of activeLanes) renderNode(run, rows, lane, into);
+  /** The nodes' states after the current row. Those of the nodes that took no step are in a collapsible section. */
+  private renderNodes(run: NarratedRun, rowCount: number, activeLanes: readonly number[], into: HTMLElement): void {
+    for (const lane of activeLanes) renderNode(run, rowCount, lane, into);
     const others = [...run.lanes.keys()].filter((lane) => !activeLanes.includes(lane));
     if (others.length === 0) return;
 
@@ -57,12 +58,12 @@ export class RowPanel {
     const rest = renderCollapsible(title, into, this.showsAll, (isOpen) => {
       this.showsAll = isOpen;
     });
-    for (const lane of others) renderNode(run, rows, lane, rest);
+    for (const lane of others) renderNode(run, rowCount, lane, rest);
   }
 }
 
 function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLElement): void {
-  const lines = rows[row]!.storesNothing ? ["stores nothing"] : (told[row]!.changes ?? []);
+  const lines = itemAt(rows, row).storesNothing ? ["stores nothing"] : (itemAt(told, row).changes ?? []);
   if (lines.length === 0) return;
   const list = html("ul", { class: "changes", "aria-label": "What changed" }, into);
   for (const line of lines) html("li", {}, list, printable(line));
@@ -95,19 +96,27 @@ function renderPathLine({ file, line, text, ran, startsFunction, note, isCut }: 
   if (startsFunction) html("small", {}, row, printable(`${file}:${line}`));
 }
 
-function renderList(kind: "ol" | "ul", title: string, items: readonly string[], into: HTMLElement): void {
+/** The panel's lists, by their CSS class. */
+const lists = {
+  printed: { tag: "ul", title: "Printed" },
+  effects: { tag: "ol", title: "Effects, in order" },
+} as const;
+
+function renderList(className: keyof typeof lists, items: readonly string[], into: HTMLElement): void {
   if (items.length === 0) return;
+
+  const { tag, title } = lists[className];
   html("p", { class: "title" }, into, title);
-  const list = html(kind, { class: title.split(",")[0]!.toLowerCase() }, into);
+  const list = html(tag, { class: className }, into);
   for (const item of items) html("li", {}, list, printable(item));
 }
 
-function renderNode(run: NarratedRun, rows: number, lane: number, into: HTMLElement): void {
-  const { title, states } = run.lanes[lane]!;
-  const state = states.findLast(({ fromRow }) => fromRow < rows);
+function renderNode(run: NarratedRun, rowCount: number, lane: number, into: HTMLElement): void {
+  const { title, states } = itemAt(run.lanes, lane);
+  const state = states.findLast(({ fromRow }) => fromRow < rowCount);
   if (!state) return;
 
-  const isNew = state.fromRow === rows - 1;
+  const isNew = state.fromRow === rowCount - 1;
   const attributes = { class: "node", role: "group", "aria-label": title, style: `--own:${colourOf(lane)}` };
   const node = html("div", attributes, into);
   const head = html("p", { class: "name" }, node, title);

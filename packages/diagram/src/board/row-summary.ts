@@ -1,4 +1,5 @@
-/** Sums up a row for the board's compact form, in phrases that are short enough to stand whole in a column. */
+/** Sums up a row for the board's compact form, in phrases that are short enough to fit a column uncut. */
+import { itemAt } from "@workbook/harness/internal";
 import type { Arrow, Layout } from "../layout/layout.ts";
 import type { MarkKind, PlacedMark } from "../layout/rows.ts";
 import { shortenNames } from "../printable.ts";
@@ -7,11 +8,15 @@ import type { RowSummary } from "./run.ts";
 /** What a node can be seen to do, the most significant first. */
 const actionKinds: readonly MarkKind[] = ["failure", "crash", "commit", "abort", "emit"];
 const recordKinds: readonly MarkKind[] = ["force", "write"];
+/** What can cause a step. The cause is the step's first mark. */
 const triggerKinds: readonly MarkKind[] = ["arrival", "timer", "start", "restart", "pause", "resume", "crash"];
 
 export function summarizeRow(layout: Layout, row: number): RowSummary {
-  const { marks, number } = layout.rows[row]!;
-  const trigger = number === undefined ? undefined : marks.slice(0, 1).find(({ kind }) => triggerKinds.includes(kind));
+  const { marks, number } = itemAt(layout.rows, row);
+  const [firstMark] = marks;
+  const hasTrigger = number !== undefined && firstMark && triggerKinds.includes(firstMark.kind);
+  const trigger = hasTrigger ? firstMark : undefined;
+
   const effects = marks.filter((mark) => mark !== trigger);
   const listTexts = (kinds: readonly MarkKind[]) => {
     const ranked = kinds.flatMap((kind) => effects.filter((mark) => mark.kind === kind));
@@ -28,7 +33,7 @@ export function summarizeRow(layout: Layout, row: number): RowSummary {
 }
 
 function describeEvent({ rows, arrows }: Layout, row: number, trigger: PlacedMark | undefined): RowSummary {
-  const { number, banner, marks } = rows[row]!;
+  const { number, banner, marks } = itemAt(rows, row);
   if (number === undefined) return { event: "start" };
   if (banner !== undefined) return { event: banner };
   if (trigger && trigger.kind !== "arrival") return { event: shortenNames(trigger.text) };

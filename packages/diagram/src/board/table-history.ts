@@ -2,7 +2,8 @@
  * The tables of each node throughout a run, as plain data. A lesson's picture embeds it, so a table is stored only when
  * it changes.
  */
-import type { NodeId, Trace } from "@workbook/harness";
+import type { NodeId, Trace, TraceStep } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import { type StateTable, tablesAfter } from "../analysis/tables.ts";
 import type { Row } from "../layout/rows.ts";
 import { crashesIn } from "../layout/run-index.ts";
@@ -32,27 +33,31 @@ export function recordTables(trace: Trace, rows: readonly Row[]): TableHistory[]
 
 function recordVersions(trace: Trace, rows: readonly Row[], node: NodeId): Map<string, TableVersion[]> {
   const histories = new Map<string, TableVersion[]>();
-  const filled = new Set<string>();
+  const titlesWithRows = new Set<string>();
+  const recordsState = (step: TraceStep) => step.node === node && step.log !== undefined;
 
   for (const [fromRow, { steps }] of rows.entries()) {
-    const step = steps.findLast((index) => trace.steps[index]!.node === node && trace.steps[index]!.log);
+    const step = steps.findLast((index) => recordsState(itemAt(trace.steps, index)));
     if (step === undefined) continue;
     const tables = new Map(tablesAfter(trace, node, step).map((table) => [table.title, table]));
 
     // A crash doesn't add tables, which would take up room for the whole run.
-    const isDown = crashesIn(trace.steps[step]!);
-    for (const title of new Set([...histories.keys(), ...(isDown ? [] : tables.keys())])) {
+    const isDown = crashesIn(itemAt(trace.steps, step));
+    const addedTitles = isDown ? [] : tables.keys();
+    const absent: TableVersion = { fromRow, cells: isDown ? downCells : [], changed: [] };
+
+    for (const title of new Set([...histories.keys(), ...addedTitles])) {
       const versions = histories.get(title) ?? [];
       const table = tables.get(title);
-      const version = table ? toVersion(table, fromRow) : { fromRow, cells: isDown ? downCells : [], changed: [] };
+      const version = table ? toVersion(table, fromRow) : absent;
       const hasChanged = JSON.stringify(version.cells) !== JSON.stringify(versions.at(-1)?.cells);
       if (hasChanged) versions.push(version);
-      if (table?.rows.length) filled.add(title);
+      if (table?.rows.length) titlesWithRows.add(title);
       histories.set(title, versions);
     }
   }
 
-  return new Map([...histories].filter(([title]) => filled.has(title)));
+  return new Map([...histories].filter(([title]) => titlesWithRows.has(title)));
 }
 
 /** What a table of a node's fields says while the node is down. */

@@ -12,6 +12,7 @@ import {
   type TracedMessage,
   type TraceViolation,
 } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import { findKeyRows } from "../analysis/slice.ts";
 import { printable } from "../printable.ts";
 import { labelRun } from "../words/run-labels.ts";
@@ -75,7 +76,8 @@ export function describeContext({ heading, violation, rows, keyRows }: Layout): 
   if (!violation) return heading;
   const number = rows[violation.row]?.number;
   const when = number === undefined ? "at the start" : `at event ${number}`;
-  return `${violation.property}, violated ${when} · ${heading}${keyRows?.size ? `; ${markLegend}` : ""}`;
+  const legend = keyRows?.size ? `; ${markLegend}` : "";
+  return `${violation.property}, violated ${when} · ${heading}${legend}`;
 }
 
 /** Lays out a trace for display, with its marks. */
@@ -121,7 +123,7 @@ function buildLane(trace: Trace, rows: readonly Row[], node: NodeId, lane: numbe
       if (status === undefined) continue;
       const last = idle.at(-1);
       if (last && last.untilRow === undefined) last.untilRow = row;
-      if (status !== "up") idle.push({ status, from: { lane, row, slot: rows[row]!.marks.length - 1 } });
+      if (status !== "up") idle.push({ status, from: { lane, row, slot: itemAt(rows, row).marks.length - 1 } });
     }
   }
 
@@ -142,14 +144,20 @@ function describeFinalState(
     trace.steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"));
   const outcomes: string[] = decisions.map((decision) => (decision === "commit" ? "committed" : "aborted"));
   if (outcomes.length > 0 && forgotten) outcomes.push("forgot it");
-  const decisionText =
-    outcomes.length > 0 ? [outcomes.join(", then ")] : expectsDecisions && !trace.omittedEvents ? ["undecided"] : [];
-  return [...decisionText, ...(idle && idle.untilRow === undefined ? [idle.status] : [])].join(", ");
+
+  const parts: string[] = [];
+  if (outcomes.length > 0) parts.push(outcomes.join(", then "));
+  else if (expectsDecisions && !trace.omittedEvents) parts.push("undecided");
+
+  const isStillIdle = idle !== undefined && idle.untilRow === undefined;
+  if (isStillIdle) parts.push(idle.status);
+  return parts.join(", ");
 }
 
 /** The nodes that are up at the end of a run and have not decided, although another node has. */
 export function undecidedIn(trace: Trace): string[] {
-  return layOut(trace).lanes.flatMap(({ title, ending }) => (ending === "undecided" ? [title] : []));
+  const { lanes } = layOut(trace);
+  return lanes.filter(({ ending }) => ending === "undecided").map(({ title }) => title);
 }
 
 function findPartitions(trace: Trace, rows: readonly Row[]): Partition[] {
@@ -209,26 +217,30 @@ export function isStub({ from, end, copiedInRow }: Arrow): boolean {
 
 /** The suffix of a label that marks a duplicate. */
 export function duplicateNote({ copiedInRow, again, isOvertaken }: Arrow): string {
-  return copiedInRow !== undefined ? " (duplicate)" : again || isOvertaken ? " (again)" : "";
+  if (copiedInRow !== undefined) return " (duplicate)";
+  return again || isOvertaken ? " (again)" : "";
 }
 
 /** An arrow's full label: the message, a note if it is a duplicate, and why it didn't arrive. */
 export function fullArrowLabel(arrow: Arrow): string {
   const { label, end } = arrow;
-  const status = end.kind === "lost" ? `, ${end.reason}` : end.kind === "in flight" ? ", in flight" : "";
-  return label + duplicateNote(arrow) + status;
+  const text = label + duplicateNote(arrow);
+  if (end.kind === "lost") return `${text}, ${end.reason}`;
+  if (end.kind === "in flight") return `${text}, in flight`;
+  return text;
 }
 
 /** All arrows of a trace, in the order of sending. */
 function buildArrows(trace: Trace, rows: readonly Row[]): Arrow[] {
   const { messages, deliveries } = indexRun(trace);
   const departures = findSendMarks(rows);
+
   const firstArrival = (number: number) => deliveries.get(number)?.arrivals[0];
-  const overtaken = new Set(
-    trace.messages.flatMap(({ number, copyOf }) =>
-      copyOf !== undefined && (firstArrival(number) ?? Infinity) < (firstArrival(copyOf) ?? -1) ? [copyOf] : [],
-    ),
-  );
+  const arrivesBefore = (left: number, right: number) => (firstArrival(left) ?? Infinity) < (firstArrival(right) ?? -1);
+  const overtaken = new Set<number>();
+  for (const { number, copyOf } of trace.messages) {
+    if (copyOf !== undefined && arrivesBefore(number, copyOf)) overtaken.add(copyOf);
+  }
 
   return trace.messages.flatMap((message) => {
     const original = findOriginal(message, messages);

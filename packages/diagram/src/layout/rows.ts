@@ -8,7 +8,7 @@ import {
   type Trace,
   type TracedMessage,
 } from "@workbook/harness";
-import { formatDuration, isNodeEvent, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
+import { formatDuration, isNodeEvent, itemAt, type NodeEventName, nodeEvents } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
 import { labelRun, type TracedEffect } from "../words/run-labels.ts";
 import { crashesIn, firesEarly, indexMessages } from "./run-index.ts";
@@ -62,6 +62,7 @@ export function buildRows(trace: Trace): Row[] {
     return buildMarks(trace, step, messages).map((mark, slot) => ({ ...mark, lane, row, slot, step }));
   };
 
+  // The initial starts share a row, which leaves out their start marks.
   const steps = Array.from({ length: starts }, (_, index) => index);
   const marks = steps
     .flatMap((step) => placedMarks(step, 0).filter(({ kind }) => kind !== "start"))
@@ -76,8 +77,8 @@ export function buildRows(trace: Trace): Row[] {
       steps: [step],
       number: index + 1 + (trace.omittedEvents ?? 0),
       marks: placedMarks(step, startRows.length + index),
-      ...(time === undefined ? {} : { time }),
-      ...(banner === undefined ? {} : { banner }),
+      ...(time !== undefined && { time }),
+      ...(banner !== undefined && { banner }),
     };
   });
   return [...startRows, ...stepRows];
@@ -89,7 +90,7 @@ function formatTime(trace: Trace, index: number): string | undefined {
 }
 
 function describeNetworkEvent(trace: Trace, index: number): string | undefined {
-  const step = trace.steps[index]!;
+  const step = itemAt(trace.steps, index);
   const { choice } = step;
   if (choice.kind === "heal") return "the partition heals";
   if (choice.kind === "partition") {
@@ -142,19 +143,19 @@ export function buildMarks(trace: Trace, index: number, messages: Messages): rea
   const step = trace.steps[index];
   if (!step || step.node === undefined) return [];
 
-  const printed = step.printed.map((line) => ({ kind: "printed", text: `prints “${printable(line)}”` }) as const);
-  const failure =
-    step.failure === undefined ? [] : [{ kind: "failure", text: `fails: ${printable(step.failure)}` } as const];
-  const crash = crashesIn(step) ? [crashMark(trace, index)] : [];
-  const finding = labelRun(trace).violation(index);
-  const findings = finding ? [{ kind: "emit", text: finding.label } as const] : [];
+  const actions = step.printed.map((line): Mark => ({ kind: "printed", text: `prints “${printable(line)}”` }));
+  actions.push(...effectMarks(trace, index, messages));
 
-  const actions = [...printed, ...effectMarks(trace, index, messages), ...findings, ...failure, ...crash];
+  const finding = labelRun(trace).violation(index);
+  if (finding) actions.push({ kind: "emit", text: finding.label });
+  if (step.failure !== undefined) actions.push({ kind: "failure", text: `fails: ${printable(step.failure)}` });
+  if (crashesIn(step)) actions.push(crashMark(trace, index));
+
   return [...triggerMarks(trace, index, messages, actions.length > 0), ...actions];
 }
 
 function triggerMarks(trace: Trace, index: number, messages: Messages, hasActions: boolean): Mark[] {
-  const { choice, sent } = trace.steps[index]!;
+  const { choice, sent } = itemAt(trace.steps, index);
   const labels = labelRun(trace);
 
   switch (choice.kind) {
@@ -177,9 +178,8 @@ function triggerMarks(trace: Trace, index: number, messages: Messages, hasAction
       ];
     default:
       // A crash is the last mark of its step.
-      return isNodeEvent(choice) && choice.kind !== "crash"
-        ? [{ kind: choice.kind, text: nodeEvents[choice.kind].verb }]
-        : [];
+      if (!isNodeEvent(choice) || choice.kind === "crash") return [];
+      return [{ kind: choice.kind, text: nodeEvents[choice.kind].verb }];
   }
 }
 
@@ -195,10 +195,10 @@ function timerMark(text: string, early: boolean): Mark {
 }
 
 function effectMarks(trace: Trace, index: number, messages: Messages): Mark[] {
-  const { choice, sent, effects, node = "" } = trace.steps[index]!;
+  const { choice, sent, effects, node = "" } = itemAt(trace.steps, index);
   if (choice.kind === "retransmit") return [];
 
-  const unmatchedMessages = [...sent];
+  const unmatchedMessages = sent.map((number) => messages.get(number));
   return effects.flatMap((effect): Mark[] => {
     if (!("to" in effect)) {
       const kind = pickMarkKind(effect);
@@ -207,7 +207,7 @@ function effectMarks(trace: Trace, index: number, messages: Messages): Mark[] {
     }
 
     // A reply to a call that has ended is never sent: there is an effect, but no message.
-    const next = unmatchedMessages[0] === undefined ? undefined : messages.get(unmatchedMessages[0]);
+    const [next] = unmatchedMessages;
     const isSent = next && next.to === effect.to && (next.kind === "reply") === (effect.kind === "reply");
     if (!isSent) return [];
     unmatchedMessages.shift();
@@ -217,13 +217,22 @@ function effectMarks(trace: Trace, index: number, messages: Messages): Mark[] {
 
 /** Setting a timer or sleeping leaves no mark. */
 function pickMarkKind(effect: TracedEffect): MarkKind | undefined {
-  if (effect.kind === "decide") return effect.decision;
-  if (effect.kind === "compact") return "force";
-  return effect.kind === "force" || effect.kind === "write" || effect.kind === "emit" ? effect.kind : undefined;
+  switch (effect.kind) {
+    case "decide":
+      return effect.decision;
+    case "compact":
+      return "force";
+    case "force":
+    case "write":
+    case "emit":
+      return effect.kind;
+    default:
+      return undefined;
+  }
 }
 
 function crashMark(trace: Trace, index: number): Mark {
-  const { choice, effects, node = "" } = trace.steps[index]!;
+  const { choice, effects, node = "" } = itemAt(trace.steps, index);
   const labels = labelRun(trace);
   const lost = lostRecords(trace, index).map((record) => labels.record(record, node, index).label);
   const lossNote = lost.length === 0 ? "" : `, loses ${lost.join(", ")}`;

@@ -2,7 +2,8 @@
  * Short notes on the steps of a static picture, which stand in for the board's live tables: what a step changed, found,
  * or didn't store.
  */
-import type { NodeId, Trace, TracedMessage, TraceStep } from "@workbook/harness";
+import type { Trace, TracedMessage, TraceStep } from "@workbook/harness";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { listChanges } from "../analysis/changes.ts";
 import { isProvided } from "../analysis/roles.ts";
 import type { KeyedRow, KeyedTable } from "../analysis/table-rows.ts";
@@ -18,25 +19,28 @@ const maxChangeLength = 60;
 export function noteSteps(trace: Trace): Map<number, string> {
   const messages = indexMessages(trace);
   const stepChanges = listChanges(trace);
+  const notes = new Map<number, string>();
 
-  const noteNode = (node: NodeId) => {
+  for (const node of trace.nodes) {
     // A restart is compared with the last state before the crash, which shows what the node has forgotten.
     const versions = listTableVersions(trace, node).filter(({ isDown }) => !isDown);
-    if (versions.every(({ tables }) => tables.length === 0)) return [];
-    const isOwn = !isProvided(trace, node);
+    if (versions.every(({ tables }) => tables.length === 0)) continue;
+    const isLearners = !isProvided(trace, node);
 
-    return versions.slice(1).map((version, index) => {
-      const step = trace.steps[version.step]!;
+    for (const [index, version] of versions.entries()) {
+      const previous = versions[index - 1];
+      if (!previous) continue;
+
+      const step = itemAt(trace.steps, version.step);
       const request = step.choice.kind === "deliver" ? messages.get(step.choice.message) : undefined;
-      const isOmission = isOwn && stepChanges[version.step]!.storesNothing && onlyAnswers(step, request);
-      const parts =
-        describeRead(request, version, versions) ??
-        (isOmission ? ["stores nothing"] : describeChanges(step, versions[index]!, version));
-      return [version.step, summarize(parts)] as const;
-    });
-  };
+      const isOmission = isLearners && itemAt(stepChanges, version.step).storesNothing && onlyAnswers(step, request);
+      const changes = isOmission ? ["stores nothing"] : describeChanges(step, previous, version);
 
-  return new Map(trace.nodes.flatMap(noteNode).filter(([, note]) => note !== ""));
+      const note = summarize(describeRead(request, version, versions) ?? changes);
+      if (note !== "") notes.set(version.step, note);
+    }
+  }
+  return notes;
 }
 
 function summarize(parts: readonly string[]): string {
@@ -81,10 +85,18 @@ function describeChanges({ effects }: TraceStep, before: TableVersion, after: Ta
   const hasRecordMark = effects.some(({ kind }) => kind === "force" || kind === "write");
   return after.tables.flatMap((table, index) => {
     const old = before.tables.find(({ title }) => title === table.title);
-    if (table.source === "changes")
-      return table.rows.flatMap(({ key, cells }) => describeCell(cells[0]!, findRow(old, key)?.cells[1], cells[1]!));
+    if (table.source === "changes") return describeFieldChanges(old, table);
+
     const isShown = old && index === 0 && table.source === "fields" && !hasRecordMark;
     return isShown ? describeTableChanges(old, table) : [];
+  });
+}
+
+/** In a table of changing fields, each row has a field's name and its value. */
+function describeFieldChanges(before: KeyedTable | undefined, after: KeyedTable): string[] {
+  return after.rows.flatMap(({ key, cells }) => {
+    const oldValue = findRow(before, key)?.cells[1];
+    return describeCell(firstOf(cells), oldValue, itemAt(cells, 1));
   });
 }
 
@@ -97,7 +109,7 @@ function describeTableChanges(before: KeyedTable, after: KeyedTable): string[] {
     const oldCells = findRow(before, key)?.cells ?? cells;
     // A table of the node itself has a single row, without a key.
     const nameCell = (heading: string) => (key === "" ? heading || title : `${cells[0]} ${heading}`);
-    return cells.flatMap((text, column) => describeCell(nameCell(columns[column]!), oldCells[column], text));
+    return cells.flatMap((text, column) => describeCell(nameCell(itemAt(columns, column)), oldCells[column], text));
   });
 
   const added = after.rows.filter(({ key }) => !findRow(before, key));
@@ -107,6 +119,9 @@ function describeTableChanges(before: KeyedTable, after: KeyedTable): string[] {
 
 function describeCell(name: string, before: string | undefined, after: string): string[] {
   if (before === after || (before === undefined && after === "none")) return [];
-  if (after.startsWith(`${before}, `)) return [`${name}: +${after.slice(`${before}, `.length)}`];
+
+  // Of a list that has grown, only the new items are shown.
+  const oldItems = `${before}, `;
+  if (after.startsWith(oldItems)) return [`${name}: +${after.slice(oldItems.length)}`];
   return [`${name}: ${before || "none"} → ${after || "none"}`];
 }

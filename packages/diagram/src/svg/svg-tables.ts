@@ -3,6 +3,7 @@
  * words.
  */
 import type { NodeId, Trace } from "@workbook/harness";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { type StateTable, tablesAfter } from "../analysis/tables.ts";
 import { clip, displayWidth, element, escaped, printable, wrap } from "../printable.ts";
 import { type Point, sizes } from "./sizes.ts";
@@ -83,16 +84,16 @@ function layOutTable(table: StateTable, caption: string, isAtFault: boolean, max
   const rows = listCells(table);
   const columns = fitColumns(rows, maxWidth);
   const widths = columns.map((count) => count * sizes.character + 2 * cellPadding);
-  const heights = rows.map(
-    (cells) =>
-      Math.max(...cells.map(({ text }, column) => wrap(text, columns[column]!).length)) * sizes.line + rowPadding,
-  );
+  const wrapCell = (text: string, column: number) => wrap(text, itemAt(columns, column));
+  const lineCounts = rows.map((cells) => Math.max(...cells.map(({ text }, column) => wrapCell(text, column).length)));
+  const heights = lineCounts.map((count) => count * sizes.line + rowPadding);
   const title = clip(caption, Math.floor(maxWidth / sizes.character));
 
   const drawCell = ({ text, className }: Cell, row: number, column: number, at: Point) => {
     const x = at.x + sum(widths.slice(0, column));
     const y = at.y + captionHeight + sum(heights.slice(0, row));
-    const lines = (text === "" ? [] : wrap(text, columns[column]!)).map((line, index) =>
+    const texts = text === "" ? [] : wrapCell(text, column);
+    const lines = texts.map((line, index) =>
       element("text", { x: x + cellPadding, y: y + 14 + index * sizes.line }, escaped(line)),
     );
     const box = element("rect", { x, y, width: widths[column], height: heights[row] });
@@ -110,18 +111,23 @@ function layOutTable(table: StateTable, caption: string, isAtFault: boolean, max
 
 /** The headings if there are any, and then the rows. */
 function listCells({ columns, rows }: StateTable): Cell[][] {
-  const headings = columns.some(Boolean) ? [columns.map((text) => ({ text, className: "cell top" }))] : [];
+  if (rows.length === 0) return [[{ text: "empty", className: "cell top" }]];
+
+  const headings = columns.map((text) => ({ text, className: "cell top" }));
   const body = rows.map((cells) => cells.map(({ text }) => ({ text, className: "cell" })));
-  return body.length === 0 ? [[{ text: "empty", className: "cell top" }]] : [...headings, ...body];
+  return columns.some(Boolean) ? [headings, ...body] : body;
 }
 
-/** The columns' widths in characters. The widest ones give way until the table fits. */
+/** The columns' widths in characters. The widest ones shrink until the table fits. */
 function fitColumns(rows: readonly Cell[][], maxWidth: number): number[] {
-  const columns = rows[0]!.map((_, column) => Math.max(1, ...rows.map((cells) => displayWidth(cells[column]!.text))));
+  const measureColumn = (column: number) =>
+    Math.max(1, ...rows.map((cells) => displayWidth(itemAt(cells, column).text)));
+  const columns = firstOf(rows).map((_, column) => measureColumn(column));
+
   const room = Math.max(columns.length, (maxWidth - columns.length * 2 * cellPadding) / sizes.character);
   while (sum(columns) > room) {
-    const widest = columns.indexOf(Math.max(...columns));
-    columns[widest]!--;
+    const widest = Math.max(...columns);
+    columns[columns.indexOf(widest)] = widest - 1;
   }
   return columns;
 }

@@ -12,6 +12,8 @@ const minCodeColumns = 8;
 const maxRowsPerLine = 3;
 /** The notes begin at this share of the width, if the code and the note allow. */
 const marginShare = 0.6;
+/** The fewest columns between the code and its note. */
+const marginGap = 2;
 
 export class CodeFrames {
   /** Each row's number in the diagram. The start is 0. */
@@ -52,29 +54,28 @@ export class CodeFrames {
     if (!first) return "none of your code ran.";
 
     const subject = others.length > 0 ? "the nodes" : printable(first.node ?? "");
-    return `${subject} ran the lines with ▌.${this.trace.violation ? " The bug may be elsewhere." : ""}`;
+    const caveat = this.trace.violation ? " The bug may be elsewhere." : "";
+    return `${subject} ran the lines with ▌.${caveat}`;
   }
 }
 
 /** A note that doesn't fit beside its code goes below it. */
-function drawLine({ file, line, text, ran, startsFunction, note, isCut }: NotedLine, width: number): TextLine[] {
+function drawLine(line: NotedLine, width: number): TextLine[] {
+  const { file, text, startsFunction, note, isCut } = line;
   const location = startsFunction ? file : "";
   const margin = printable([note && `← ${note}`, location].filter(Boolean).join("  "));
-  const isOnlyHeader = !ran && !isCut;
-  const room = Math.max(minCodeColumns, width - gutter - (isOnlyHeader ? displayWidth(margin) + 2 : 0));
-  const pieces = isOnlyHeader ? [clip(text, room)] : wrapCode(text, room);
 
-  const lines = pieces.map((piece, index) =>
-    new TextLine(width)
-      .write(0, index === 0 ? String(line).padStart(gutter - 3) : "", "muted")
-      .write(gutter - 2, ran ? "▌" : " ", "timer")
-      .write(gutter, piece, isOnlyHeader ? "muted" : undefined),
-  );
+  // A header is clipped to leave room for its margin, while other code is wrapped.
+  const roomBeside = (reserved: number) => Math.max(minCodeColumns, width - gutter - reserved);
+  const pieces = isOnlyHeader(line)
+    ? [clip(text, roomBeside(displayWidth(margin) + marginGap))]
+    : wrapCode(text, roomBeside(0));
+  const lines = drawCode(line, pieces, width);
   if (margin === "") return lines;
 
   const noteStyle = note === "" ? "muted" : "send";
   const style = isCut ? "name" : noteStyle;
-  const codeEnd = gutter + displayWidth(pieces.at(-1) ?? "") + 2;
+  const codeEnd = gutter + displayWidth(pieces.at(-1) ?? "") + marginGap;
   const lastColumn = width - displayWidth(margin);
   const column = Math.min(Math.floor(width * marginShare), lastColumn);
   if (codeEnd <= lastColumn) {
@@ -85,6 +86,24 @@ function drawLine({ file, line, text, ran, startsFunction, note, isCut }: NotedL
   const start = Math.max(gutter + 4, column);
   const below = wrap(margin.replace("←", "↑"), Math.max(1, width - start));
   return [...lines, ...below.map((part) => new TextLine(width).write(start, part, style))];
+}
+
+function isOnlyHeader({ ran, isCut }: NotedLine): boolean {
+  return !ran && !isCut;
+}
+
+/** Draws the pieces of a wrapped line. Only the first has the line's number. */
+function drawCode(line: NotedLine, pieces: readonly string[], width: number): TextLine[] {
+  const number = String(line.line).padStart(gutter - 3);
+  const bar = line.ran ? "▌" : " ";
+  const style = isOnlyHeader(line) ? "muted" : undefined;
+
+  return pieces.map((piece, index) =>
+    new TextLine(width)
+      .write(0, index === 0 ? number : "", "muted")
+      .write(gutter - 2, bar, "timer")
+      .write(gutter, piece, style),
+  );
 }
 
 /** The end of a long line may be what is wrong, so it goes on the next row. */

@@ -13,13 +13,19 @@ export function labelOf(body: Plain | undefined): string {
 function formatObject(body: PlainObject, format: (value: Plain) => string): string {
   const { type, ...fields } = body;
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined) as [string, Plain][];
-  const isBare = (key: string) => typeof type === "string" && (key === type || entries.length === 1);
+  const mayOmitName = (key: string) => typeof type === "string" && (key === type || entries.length === 1);
+
   const words = entries.map(([key, value]) => {
-    if (isBare(key) && isMessage(value)) return formatObject(value, formatNested);
-    return isBare(key) && typeof value === "string" ? format(value) : formatField(key, value, format);
+    if (mayOmitName(key) && isMessage(value)) return formatObject(value, formatNested);
+    if (mayOmitName(key) && typeof value === "string") return format(value);
+    return formatField(key, value, format);
   });
-  const head = type === undefined ? [] : [typeof type === "string" ? printable(type) : `type=${formatValue(type)}`];
-  return [...head, ...words].join(" ") || "{}";
+  if (type !== undefined) words.unshift(formatType(type));
+  return words.join(" ") || "{}";
+}
+
+function formatType(type: Plain): string {
+  return typeof type === "string" ? printable(type) : `type=${formatValue(type)}`;
 }
 
 /** A short label for a message, with a prefix for requests and replies. */
@@ -35,12 +41,14 @@ function formatField(key: string, value: Plain, format: (value: Plain) => string
 
 function formatValue(value: Plain | undefined): string {
   if (value === undefined) return "";
-  if (typeof value === "string") return value === "" ? '""' : printable(value);
+  if (value === "") return '""';
+  if (typeof value === "string") return printable(value);
   if (Array.isArray(value)) return `[${value.map(formatValue).join(", ")}]`;
   if (!isObject(value)) return String(value);
-  return Object.keys(value).length === 0
-    ? "{}"
-    : `{${formatObject(value, isMessage(value) ? formatNested : formatValue)}}`;
+  if (Object.keys(value).length === 0) return "{}";
+
+  const format = isMessage(value) ? formatNested : formatValue;
+  return `{${formatObject(value, format)}}`;
 }
 
 /** Formats a value in a nested message, eliding objects. */

@@ -1,6 +1,6 @@
 /** Narrates a trace in short English sentences, for pages and screen readers. */
 import { rules, type Trace, type TraceStep, type TraceViolation } from "@workbook/harness";
-import { classifyMiss } from "@workbook/harness/internal";
+import { classifyMiss, firstOf } from "@workbook/harness/internal";
 import { buildRows, type Row } from "../layout/rows.ts";
 import { type IndexedRun, indexRun } from "../layout/run-index.ts";
 import { printable } from "../printable.ts";
@@ -31,8 +31,8 @@ export function describe(step: TraceStep, trace: Trace): string {
 export function narrate(trace: Trace): NarratedRow[] {
   const run = indexRun(trace);
   return buildRows(trace).map(({ number, time, steps }) => ({
-    ...(number === undefined ? {} : { number }),
-    ...(time === undefined ? {} : { time }),
+    ...(number !== undefined && { number }),
+    ...(time !== undefined && { time }),
     text: `${narrateRow(steps, run).join(". ")}.`,
   }));
 }
@@ -41,7 +41,8 @@ export function narrate(trace: Trace): NarratedRow[] {
 export function story(trace: Trace): string[] {
   const rows = narrate(trace).map(({ number, time, text }) => {
     const name = number === undefined ? "Start" : `Event ${number}`;
-    return `${name}${time === undefined ? "" : `, at ${time}`}: ${text}`;
+    const heading = time === undefined ? name : `${name}, at ${time}`;
+    return `${heading}: ${text}`;
   });
   return [...rows, ...conclusion(trace)];
 }
@@ -53,14 +54,14 @@ export function conclusion(trace: Trace): string[] {
   const waits = (violation.waits ?? []).map((wait) =>
     capitalizeSubject(`${labelRun(trace).node(wait.node)} waits for ${printable(wait.for)}.`, trace),
   );
-  return [`${capitalize(printable(violationMessage(violation)))}.`, ...waits];
+  return [`${capitalizeMessage(printable(violationMessage(violation)))}.`, ...waits];
 }
 
 /** The sentences of a row. Nodes that start together and do nothing else share one sentence. */
 function narrateRow(steps: Row["steps"], run: IndexedRun): string[] {
   const clauseLists = steps.map((step) => listClauses(step, run));
   const isIdle = (clauses: Clause[]) => steps.length > 1 && clauses.every(({ topic }) => topic === "start");
-  const idleNodes = clauseLists.filter(isIdle).map(([start]) => start!.subject);
+  const idleNodes = clauseLists.filter(isIdle).map((clauses) => firstOf(clauses).subject);
 
   const activeSentences = clauseLists
     .filter((clauses) => !isIdle(clauses))
@@ -100,14 +101,17 @@ function toSentences(clauses: readonly Clause[], trace: Trace): string[] {
 /** Capitalizes a sentence, unless it begins with a node's own name. */
 function capitalizeSubject(sentence: string, { nodes }: Trace): string {
   const isName = (name: string) => sentence.startsWith(name) && /^[ ,']/.test(sentence.slice(name.length));
-  return nodes.map(printable).some(isName) ? sentence : sentence.charAt(0).toUpperCase() + sentence.slice(1);
+  return nodes.map(printable).some(isName) ? sentence : capitalize(sentence);
 }
 
 /** Capitalizes a property's message if it begins with a word that can't be a name. */
-function capitalize(sentence: string): string {
-  return /^(the|an|each|every|everybody|nobody) /.test(sentence)
-    ? sentence[0]!.toUpperCase() + sentence.slice(1)
-    : sentence;
+function capitalizeMessage(sentence: string): string {
+  const startsWithCommonWord = /^(the|an|each|every|everybody|nobody) /.test(sentence);
+  return startsWithCommonWord ? capitalize(sentence) : sentence;
+}
+
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 // Captions: the gist of a row, for the narrow column beside a board.
@@ -139,9 +143,10 @@ export function captionRow({ steps }: Row, run: IndexedRun): string {
 
   const decides = clauses.some(({ topic }) => topic === "decision");
   // The arrows already show what arrives, and a decision outweighs what follows from it.
-  const topics = decides ? significance.slice(0, 2) : significance;
+  const topics = decides ? significance.slice(0, significance.indexOf("decision") + 1) : significance;
   const ranked = topics.flatMap((topic) => clauses.filter((clause) => clause.topic === topic)).slice(0, 2 * maxVerbs);
   if (ranked.length === 0) return steps.length > 1 ? "All nodes start." : join(clauses);
+
   while (ranked.length > 1 && join(ranked).length > maxCaptionLength) ranked.pop();
   return join(ranked);
 }
@@ -157,11 +162,14 @@ const withId = /^(?<id>\p{Lu}+\d+\w*) (?<name>.+)$/u;
 export function violationMessage(violation: Violation): string {
   const { property, sentence } = violation;
   if (classifyMiss(violation)) return sentence;
+
   const { id, name } = withId.exec(property)?.groups ?? {};
-  return `${id === undefined ? describeProperty(property) : `${id} (${name})`} is violated: ${sentence}`;
+  const subject = id === undefined ? describeProperty(property) : `${id} (${name})`;
+  return `${subject} is violated: ${sentence}`;
 }
 
 /** Distinguishes a protocol's property from one of the harness's rules for node code. */
 function describeProperty(property: string): string {
-  return `the ${(rules as readonly string[]).includes(property) ? "rule" : "property"} "${property}"`;
+  const isRule = rules.some((rule) => rule === property);
+  return `the ${isRule ? "rule" : "property"} "${property}"`;
 }

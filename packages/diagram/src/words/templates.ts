@@ -3,6 +3,7 @@
  * code, so a template whose fields are missing yields nothing instead of throwing, and every value is made printable.
  */
 import type { Plain } from "@workbook/harness";
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { printable } from "../printable.ts";
 import { isObject, labelOf } from "./labels.ts";
 
@@ -23,16 +24,22 @@ export interface Style {
   isInformative(path: string, value: Plain): boolean;
 }
 
-/** An optional part, or a field with an optional template for its items. */
+/** Matches `[an optional part]`, `{path}`, or `{path: a template for each item}`. */
 const placeholder = /\[([^[\]]*)\]|\{([^{}:]+)(?:: ((?:[^{}]|\{[^{}]*\})*))?\}/g;
 
 /**
  * Fills in a template. Returns `undefined` if a field outside its optional parts is missing or is an empty collection.
  */
-export function fillTemplate(template: string, scope: Scope, style: Style, isOptional = false): string | undefined {
+export function fillTemplate(
+  template: string,
+  scope: Scope,
+  style: Style,
+  { isOptional = false } = {},
+): string | undefined {
   let isComplete = true;
   const text = template.replace(placeholder, (_, optionalPart?: string, path = "", itemTemplate?: string) => {
-    if (optionalPart !== undefined) return fillTemplate(optionalPart, scope, style, true) ?? "";
+    if (optionalPart !== undefined) return fillTemplate(optionalPart, scope, style, { isOptional: true }) ?? "";
+
     const value = lookUp(path, scope);
     const isShown = value !== undefined && (!isOptional || style.isInformative(path, value));
     const field = isShown ? formatField(value, itemTemplate, style) : undefined;
@@ -44,6 +51,7 @@ export function fillTemplate(template: string, scope: Scope, style: Style, isOpt
 
 function formatField(value: Plain, itemTemplate: string | undefined, style: Style): string | undefined {
   if (value === null || typeof value !== "object") return itemTemplate === undefined ? labelOf(value) : undefined;
+
   const items = Object.entries(value).map(([key, item]) => {
     if (itemTemplate !== undefined) return fillTemplate(itemTemplate, { value: item, names: { $key: key } }, style);
     return Array.isArray(value) ? labelOf(item) : `${printable(key)}=${labelOf(item)}`;
@@ -55,11 +63,14 @@ function formatField(value: Plain, itemTemplate: string | undefined, style: Styl
 export function lookUp(path: string, { value, names }: Scope): Plain | undefined {
   if (path === ".") return value;
   const keys = path.split(".");
-  return keys.reduce(readField, Object.hasOwn(names, keys[0]!) ? names : value);
+  const root = Object.hasOwn(names, firstOf(keys)) ? names : value;
+  return keys.reduce(readField, root);
 }
 
 function readField(value: Plain | undefined, key: string): Plain | undefined {
-  if (!Array.isArray(value)) return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+  if (isObject(value) && Object.hasOwn(value, key)) return value[key];
+  if (!Array.isArray(value)) return undefined;
+
   const items = value.map((item) => readField(item, key));
   return items.includes(undefined) ? undefined : (items.flat() as Plain);
 }
@@ -76,19 +87,30 @@ export function matchConditions(conditions: Readonly<Record<string, Plain>>, sco
     const actual = lookUp(path, scope);
     if (JSON.stringify(actual) === JSON.stringify(expected)) continue;
     if (typeof expected !== "string" || typeof actual !== "string") return undefined;
-    const parts = actual.length <= maxMatchedLength ? matchPattern(expected, actual) : undefined;
+
+    const parts = matchPattern(expected, actual);
     if (!parts) return undefined;
     names = { ...names, ...parts };
   }
   return { ...scope, names };
 }
 
+/** Matching `charge(7)` against `{activity}({input})` gives `{ activity: "charge", input: "7" }`. */
 function matchPattern(pattern: string, text: string): Record<string, string> | undefined {
+  if (text.length > maxMatchedLength) return undefined;
+
   // Literal text and names alternate.
   const pieces = pattern.split(/\{(\w+)\}/);
-  const source = pieces.map((piece, index) => (index % 2 ? "(.+?)" : piece.replace(/\W/g, "\\$&"))).join("");
+  const isName = (index: number) => index % 2 === 1;
+  const names = pieces.filter((_, index) => isName(index));
+  const source = pieces.map((piece, index) => (isName(index) ? "(.+?)" : escapeRegExp(piece))).join("");
+
   const captures = new RegExp(`^${source}$`, "s").exec(text)?.slice(1);
-  return captures && Object.fromEntries(captures.map((capture, index) => [pieces[2 * index + 1]!, capture]));
+  return captures && Object.fromEntries(captures.map((capture, index) => [itemAt(names, index), capture]));
+}
+
+function escapeRegExp(text: string): string {
+  return text.replace(/\W/g, "\\$&");
 }
 
 /** Joins a list as a sentence does: `p1, p2 and p3`. */
