@@ -1,11 +1,14 @@
 /**
- * Completes a history's `versions`. The isolation checker takes a key's list for its whole order, so where a list
+ * Completes a history's `versions`. The isolation checker treats a key's list as its whole order, so where a list
  * leaves values out, this enumerates the orders that they may have had.
  */
+
+import { valueAt } from "@workbook/harness/internal";
 import type { History, Transaction } from "@workbook/properties";
 
 type Versions = NonNullable<History["versions"]>;
 type Order = Versions[string];
+type Value = Order[number];
 
 /** The maximum number of operations to check, summed over all orders. */
 const maxWork = 2_000_000;
@@ -18,18 +21,21 @@ export interface Gap {
 
 export function findGaps({ transactions, versions = {} }: History): Gap[] {
   const operations = transactions.flatMap(({ outcome, operations }) => (outcome === "aborted" ? [] : operations));
-  const read = new Set(operations.flatMap((use) => (use.kind === "read" ? JSON.stringify([use.key, use.value]) : [])));
+  const identify = (key: string, value: Value | null) => JSON.stringify([key, value]);
+  const reads = operations.filter((operation) => operation.kind === "read");
+  const readVersions = new Set(reads.map(({ key, value }) => identify(key, value)));
   const listed = new Map(Object.entries(versions).map(([key, order]) => [key, new Set(order)]));
 
-  const missing = new Map<string, Order[number][]>();
+  const missing = new Map<string, Value[]>();
   for (const { outcome, operations } of transactions) {
-    const lastWrites = new Map(operations.flatMap((use) => (isWrite(use) ? [[use.key, use.value]] : [])));
+    const lastWrites = new Map(operations.filter(isWrite).map(({ key, value }) => [key, value]));
     for (const [key, value] of lastWrites) {
-      const tookEffect = outcome === "committed" || (outcome === "unknown" && read.has(JSON.stringify([key, value])));
-      if (!tookEffect || listed.get(key)?.has(value) !== false) continue;
+      const tookEffect = outcome === "committed" || (outcome === "unknown" && readVersions.has(identify(key, value)));
+      const isLeftOut = listed.get(key)?.has(value) === false;
+      if (!tookEffect || !isLeftOut) continue;
 
       if (!missing.has(key)) missing.set(key, []);
-      missing.get(key)!.push(value);
+      valueAt(missing, key).push(value);
     }
   }
   return [...missing].map(([key, values]) => ({ key, missing: values }));
@@ -47,19 +53,25 @@ function isWrite(operation: Operation): operation is Extract<Operation, { kind: 
  */
 export function listCompletions({ transactions, versions = {} }: History, gaps: readonly Gap[]): Versions[] {
   const operations = transactions.flatMap((transaction) => transaction.operations);
-  const choices = gaps.flatMap(({ key, missing }) => missing.map((_, index) => versions[key]!.length + index + 1));
-  const work = choices.reduce((product, count) => product * count, operations.length);
+  const listedOrder = (key: string) => versions[key] ?? [];
+
+  // Each missing value has one more position to go to than the one before it.
+  const positionCounts = gaps.flatMap(({ key, missing }) =>
+    missing.map((_, index) => listedOrder(key).length + index + 1),
+  );
+  const work = positionCounts.reduce((product, count) => product * count, operations.length);
   const hasList = gaps.some((gap) => operations.some(({ kind, key }) => kind === "append" && key === gap.key));
   if (work > maxWork || hasList) return [];
 
   let completions = [versions];
   for (const { key, missing } of gaps) {
-    const pairs = transactions.flatMap((transaction) => listOverwrites(transaction, key));
-    const known = pairs.filter((pair) => pair.some((value) => missing.includes(value)));
+    const overwrites = transactions
+      .flatMap((transaction) => listOverwrites(transaction, key))
+      .filter(({ before, after }) => missing.includes(before) || missing.includes(after));
     const isPossible = (order: Order) =>
-      known.every(([before, after]) => !order.includes(after) || order.indexOf(before) < order.indexOf(after));
+      overwrites.every(({ before, after }) => !order.includes(after) || order.indexOf(before) < order.indexOf(after));
 
-    const orders = missing.reduce(insertEverywhere, [versions[key]!]);
+    const orders = missing.reduce(insertEverywhere, [listedOrder(key)]);
     // If no order fits the reads, then each of them shows an anomaly.
     const possible = orders.some(isPossible) ? orders.filter(isPossible) : orders;
     completions = completions.flatMap((others) => possible.map((order) => ({ ...others, [key]: order })));
@@ -67,18 +79,28 @@ export function listCompletions({ transactions, versions = {} }: History, gaps: 
   return completions;
 }
 
-function insertEverywhere(orders: readonly Order[], value: Order[number]): Order[] {
+function insertEverywhere(orders: readonly Order[], value: Value): Order[] {
   return orders.flatMap((order) => Array.from({ length: order.length + 1 }, (_, at) => order.toSpliced(at, 0, value)));
 }
 
-/** Each value that a transaction has read or written, with each that it wrote to the same key afterwards. */
-function listOverwrites({ outcome, operations }: Transaction, key: string): [Order[number], Order[number]][] {
-  const uses = operations.flatMap((use) =>
-    use.key === key && use.kind !== "list" && outcome !== "aborted" ? use : [],
-  );
-  return uses.flatMap((write, index) =>
-    write.kind === "write"
-      ? uses.slice(0, index).flatMap(({ value }) => (value === null ? [] : [[value, write.value]]))
-      : [],
-  ) as [Order[number], Order[number]][];
+/** A value that a transaction has read or written, and one that it wrote to the same key afterwards. */
+interface Overwrite {
+  readonly before: Value;
+  readonly after: Value;
+}
+
+function listOverwrites({ outcome, operations }: Transaction, key: string): Overwrite[] {
+  if (outcome === "aborted") return [];
+
+  const overwrites: Overwrite[] = [];
+  const earlierValues: Value[] = [];
+  for (const operation of operations) {
+    if (operation.key !== key || operation.kind === "list") continue;
+
+    if (operation.kind === "write") {
+      for (const before of earlierValues) overwrites.push({ before, after: operation.value });
+    }
+    if (operation.value !== null) earlierValues.push(operation.value);
+  }
+  return overwrites;
 }

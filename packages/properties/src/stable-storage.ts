@@ -32,10 +32,12 @@ export function commitPoint(coordinator: NodeId, participants: readonly NodeId[]
         return state.yes.includes(event.from) ? state : { ...state, yes: withMember(state.yes, event.from) };
       if (leavesStableRecord(event))
         return state.yes.length < participants.length ? state : { ...state, isForced: true };
+
       const sendsCommit = event.kind === "send" && is(event.message, { type: "decision", decision: "commit" });
       return sendsCommit && !state.isForced ? { ...state, told: event.to } : state;
     },
   };
+
   return always("commit point", monitor, ({ told }) => {
     if (told === undefined) return undefined;
 
@@ -47,13 +49,13 @@ export function commitPoint(coordinator: NodeId, participants: readonly NodeId[]
   });
 }
 
-interface Promises {
+interface StableVotes {
   /** Nodes that have a record on stable storage. */
   readonly kept: readonly NodeId[];
   readonly unforcedVoter?: NodeId;
 }
 
-const promises: Monitor<Promises> = {
+const stableVotes: Monitor<StableVotes> = {
   name: "promises",
   watches: ["stable", "compact", "send"],
   initial: () => ({ kept: [] }),
@@ -61,13 +63,14 @@ const promises: Monitor<Promises> = {
     const hasStableRecord = state.kept.includes(event.node);
     if (leavesStableRecord(event))
       return hasStableRecord ? state : { ...state, kept: withMember(state.kept, event.node) };
+
     if (event.kind !== "send" || !is(event.message, { type: "vote", vote: "yes" })) return state;
     return hasStableRecord ? state : { ...state, unforcedVoter: event.node };
   },
 };
 
 /** No participant votes Yes before it has a record on stable storage: a crash would make it forget its promise. */
-export const promisesAreStable: Always = always("stable promise", promises, ({ unforcedVoter }) => {
+export const promisesAreStable: Always = always("stable promise", stableVotes, ({ unforcedVoter }) => {
   if (unforcedVoter === undefined) return undefined;
 
   return {
@@ -113,18 +116,21 @@ export function forcedWritesAtMost(
     observe: (state, event) => {
       const { acknowledged, counts, voted } = state;
       if (event.kind === "deliver") return voted || event.node !== coordinator ? state : { ...state, voted: true };
-      if (event.kind === "send")
-        return is(event.message, { type: "ack" }) && !acknowledged.includes(event.node)
-          ? { ...state, acknowledged: withMember(acknowledged, event.node) }
-          : state;
+      if (event.kind === "send") {
+        const isFirstAck = is(event.message, { type: "ack" }) && !acknowledged.includes(event.node);
+        return isFirstAck ? { ...state, acknowledged: withMember(acknowledged, event.node) } : state;
+      }
+
       const { node } = event;
       const haveAllAcknowledged = acknowledged.length === Object.keys(counts).length - 1;
       const isOffCommitPath = node === coordinator ? haveAllAcknowledged || !voted : acknowledged.includes(node);
       if (isOffCommitPath) return state;
+
       // The count saturates just above the limit, which keeps the state space finite.
       return { ...state, counts: { ...counts, [node]: Math.min(counts[node]! + 1, limitOf(node) + 1) } };
     },
   };
+
   return always("forced writes", monitor, ({ counts }) => {
     const id = Object.keys(counts).find((node) => counts[node]! > limitOf(node));
     if (!id) return undefined;
@@ -154,13 +160,14 @@ export function logHoldsAtMost(node: NodeId, max: number): Always {
       return event.kind === "stable" ? records + 1 : records;
     },
   };
+
   return always("log size", size, (records) => {
-    return (
-      records > max && {
-        code: "log-too-long",
-        sentence: `the log of ${node} has ${records} records, but the limit is ${max}: compact it`,
-        subjects: [node],
-      }
-    );
+    if (records <= max) return false;
+
+    return {
+      code: "log-too-long",
+      sentence: `the log of ${node} has ${records} records, but the limit is ${max}: compact it`,
+      subjects: [node],
+    };
   });
 }

@@ -12,13 +12,14 @@ type MeasureOptions = { start?: Moment; end?: Moment; duration?: number; detail?
 /** A test may replace these with fakes later. */
 const { now: realNow, measure: realMeasure, clearMeasures } = realPerformance;
 
+// The real `performance` knows neither the checker's unknown values nor the node's marks, so it gets 0 for both.
 const hideUnknown = (time: unknown) => (factsOf(time) ? 0 : time);
 const hideMoment = (moment: unknown) => (typeof moment === "string" ? 0 : hideUnknown(moment));
 
 export function createPerformance(time: TimeSource, sandbox: Sandbox): object {
   const { uptime, subtract = (later, earlier) => later - earlier } = time;
   const marks = new Map<string, number>();
-  const find = (moment: Moment) => {
+  const resolveTime = (moment: Moment) => {
     const found = typeof moment === "string" ? marks.get(moment) : moment;
     if (found === undefined) throw new DOMException(`The "${moment}" performance mark has not been set`, "SyntaxError");
     return found;
@@ -26,17 +27,18 @@ export function createPerformance(time: TimeSource, sandbox: Sandbox): object {
 
   const performance = {
     timeOrigin: time.now(),
-    nodeTiming: createStandIn("performance.nodeTiming", realPerformance.nodeTiming, {}, sandbox, false),
+    nodeTiming: createStandIn("performance.nodeTiming", realPerformance.nodeTiming, {}, sandbox, {
+      hasConstants: false,
+    }),
     now(this: unknown) {
       if (this !== performance) realNow.call(this); // Node.js rejects a method that was taken off its object.
       return uptime();
     },
     mark(...args: [name?: string, options?: { startTime?: number; detail?: unknown }]) {
       const { startTime = uptime(), detail = null } = args[1] ?? {};
-      const real = Reflect.construct(
-        PerformanceMark,
-        args.length === 0 ? [] : [args[0], { startTime: hideUnknown(startTime) }],
-      );
+      // Node.js tells a missing name from one that is `undefined`.
+      const realArgs = args.length === 0 ? [] : [args[0], { startTime: hideUnknown(startTime) }];
+      const real = Reflect.construct(PerformanceMark, realArgs);
 
       marks.set(real.name, startTime);
       return createEntry(real, { startTime, duration: 0, detail }, sandbox);
@@ -46,9 +48,9 @@ export function createPerformance(time: TimeSource, sandbox: Sandbox): object {
 
       const options: MeasureOptions = typeof from === "string" ? { start: from } : { ...from };
       const { start, end = endMark, duration, detail = null } = options;
-      const endTime = end === undefined ? uptime() : find(end);
+      const endTime = end === undefined ? uptime() : resolveTime(end);
       const startWithoutMark = duration === undefined ? 0 : subtract(endTime, duration);
-      const startTime = start === undefined ? startWithoutMark : find(start);
+      const startTime = start === undefined ? startWithoutMark : resolveTime(start);
       return createEntry(real, { startTime, duration: duration ?? subtract(endTime, startTime), detail }, sandbox);
     },
   };
@@ -67,5 +69,5 @@ function validateMeasure(name: string, from: unknown, endMark: unknown): Perform
 function createEntry(real: PerformanceEntry, times: object, sandbox: Sandbox): object {
   const fields = { name: real.name, entryType: real.entryType, ...times };
   const entry = Object.defineProperty({ ...fields }, "toJSON", { value: () => ({ ...fields }) });
-  return createStandIn("performance.entry", real, entry, sandbox, false);
+  return createStandIn("performance.entry", real, entry, sandbox, { hasConstants: false });
 }

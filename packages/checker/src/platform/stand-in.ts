@@ -21,14 +21,14 @@ export function isStandIn(value: unknown): boolean {
 /**
  * Adds the unlisted members of the real object to the listed ones, and returns those.
  *
- * @param hasConstants true if the real object's plain data is the same for every node, as that of a module is
+ * `hasConstants` says that the real object's plain data is the same for every node, as a module's is.
  */
 export function createStandIn<T extends object>(
   path: string,
   real: object,
   listed: T,
   sandbox: Sandbox,
-  hasConstants = true,
+  { hasConstants = true } = {},
 ): T {
   const replace = (key: Key) => {
     const name = `${path}.${String(key)}`;

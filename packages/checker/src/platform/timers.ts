@@ -225,7 +225,7 @@ export class Timers {
             },
           };
     this.closers[type].set(handle, close);
-    return createStandIn(type, samples[type], handle, this.sandbox, false);
+    return createStandIn(type, samples[type], handle, this.sandbox, { hasConstants: false });
   }
 
   private revealId(id: number, close: () => void): number {

@@ -7,6 +7,7 @@
  * missed. For registers, the order is known only as far as the store or the clients reveal it. Without anomalies, the
  * time is roughly linear in the history.
  */
+import { itemAt, valueAt } from "@workbook/harness/internal";
 import { type Anomaly, type DirectName, type Edge, type IsolationLevel, levels, permits } from "./anomaly.ts";
 import { buildDependencyGraph, type Cycle, dependencyOf, findCycles } from "./cycles.ts";
 import type { History, Operation, Transaction, Value } from "./history.ts";
@@ -33,6 +34,7 @@ export function checkIsolation(history: History): IsolationVerdict {
   const reads = findReadAnomalies(history.transactions, keys);
   const orders = orderVersions(history, keys);
   const cycles = findCycles(buildDependencyGraph(history, keys)).map((cycle) => toAnomaly(history, cycle));
+
   const anomalies = [...reads, ...orders, ...cycles];
   return { anomalies, keeps: levels.filter((level) => anomalies.every(({ name }) => permits(level, name))) };
 }
@@ -41,8 +43,9 @@ function toAnomaly({ transactions }: History, { name, steps }: Cycle): Anomaly {
   const cycle = steps.map(({ from, arc }): Edge => {
     const dependency = dependencyOf(arc);
     const key = arc.key === undefined ? {} : { key: arc.key };
-    return { from: transactions[from]!.id, to: transactions[arc.to]!.id, dependency, ...key };
+    return { from: itemAt(transactions, from).id, to: itemAt(transactions, arc.to).id, dependency, ...key };
   });
+
   const dependencies = cycle.map(explainEdge).join("; ");
   const sentence = `${dependencies}. No serial order satisfies all of these`;
   return { name, sentence, transactions: cycle.map(({ from }) => from), cycle, dependencies };
@@ -70,13 +73,16 @@ function findReadAnomalies(transactions: readonly Transaction[], keys: ReadonlyM
   const anomalies: Anomaly[] = [];
   for (const reader of transactions) {
     if (reader.outcome === "aborted") continue;
+
     const knowledgeByKey = new Map<string, KeyKnowledge>();
     for (const operation of reader.operations) {
-      const versions = keys.get(operation.key)!;
+      const versions = valueAt(keys, operation.key);
       const before = knowledgeByKey.get(operation.key);
-      knowledgeByKey.set(operation.key, applyOperation(before, operation));
+      const after = applyOperation(before, operation);
+      knowledgeByKey.set(operation.key, after);
       if (isWrite(operation)) continue;
-      const orderAnomaly = checkReadOrder(reader, operation, versions, knowledgeByKey.get(operation.key)!.writes);
+
+      const orderAnomaly = checkReadOrder(reader, operation, versions, after.writes);
       const anomaly =
         checkInternalConsistency(reader, operation, before) ??
         orderAnomaly ??
@@ -91,6 +97,7 @@ type Read = Parameters<typeof valuesRead>[0];
 
 /** A transaction's knowledge of a key: its last read, and its writes since then. */
 interface KeyKnowledge {
+  /** What the key held when the transaction last read or overwrote it. */
   readonly read?: readonly Value[] | Value | null;
   readonly written: readonly Value[];
   /** The number of versions that the transaction has written. */
@@ -101,7 +108,7 @@ function applyOperation(knowledge: KeyKnowledge | undefined, operation: Operatio
   const writes = (knowledge?.writes ?? 0) + (isWrite(operation) ? 1 : 0);
   if (operation.kind === "list") return { read: operation.values, written: [], writes };
   if (operation.kind !== "append") return { read: operation.value, written: [], writes };
-  return { ...(knowledge ?? {}), written: [...(knowledge?.written ?? []), operation.value], writes };
+  return { ...knowledge, written: [...(knowledge?.written ?? []), operation.value], writes };
 }
 
 /**
@@ -109,11 +116,16 @@ function applyOperation(knowledge: KeyKnowledge | undefined, operation: Operatio
  * wrote them.
  */
 function checkReadOrder(reader: Transaction, operation: Read, versions: Versions, writes: number): Anomaly | undefined {
+  if (operation.kind !== "list") return undefined;
+
   const ranks = new Map<Transaction, number>();
-  for (const value of operation.kind === "list" ? operation.values : []) {
+  for (const value of operation.values) {
     const { writer, rank = 0 } = versions.of(value) ?? {};
     if (!writer) continue;
-    if (rank < (ranks.get(writer) ?? 0) || (writer === reader && rank >= writes)) {
+
+    const isOutOfOrder = rank < (ranks.get(writer) ?? 0);
+    const isOwnLaterWrite = writer === reader && rank >= writes;
+    if (isOutOfOrder || isOwnLaterWrite) {
       const sentence = `${reader.id} read ${value} from ${versions.key}, but not in the order in which ${writer.id} wrote`;
       return { name: "internal", sentence, transactions: [...new Set([reader.id, writer.id])] };
     }
@@ -129,17 +141,18 @@ function checkInternalConsistency(
   knowledge: KeyKnowledge | undefined,
 ): Anomaly | undefined {
   if (!knowledge) return undefined;
+
+  const { read, written } = knowledge;
   const actualValues = valuesRead(operation);
-  const lastRead =
-    knowledge.read === undefined ? undefined : Array.isArray(knowledge.read) ? knowledge.read : [knowledge.read];
-  const expected = lastRead && [...lastRead, ...knowledge.written];
-  const isConsistent = expected
-    ? expected.length === actualValues.length && expected.every((value, at) => value === actualValues[at])
-    : knowledge.written.every(
-        (value, at) => value === actualValues[actualValues.length - knowledge.written.length + at],
-      );
-  if (isConsistent) return undefined;
-  const expectedValues = expected ?? knowledge.written;
+  const hasOnlyAppended = read === undefined;
+  const knownValues = Array.isArray(read) ? read : [read];
+  const expectedValues = hasOnlyAppended ? written : [...knownValues, ...written];
+
+  // A transaction that has only appended to a list knows how the list ends, but not how it begins.
+  const offset = actualValues.length - expectedValues.length;
+  const endsAsExpected = expectedValues.every((value, at) => value === actualValues[offset + at]);
+  if (endsAsExpected && (hasOnlyAppended || offset === 0)) return undefined;
+
   const sentence = `${reader.id} read ${formatValues(actualValues)} from ${operation.key}, but by its own earlier reads and writes it should have read ${formatValues(expectedValues)}`;
   return { name: "internal", sentence, transactions: [reader.id] };
 }
@@ -154,20 +167,25 @@ function checkVisibility(reader: Transaction, operation: Read, versions: Version
   const { key } = versions;
   if (new Set(values).size < values.length)
     return createAnomaly("duplicate", `${id} found a duplicate value in ${key}: ${formatValues(values)}`, reader);
+
   for (const [at, value] of values.entries()) {
     const version = versions.of(value);
     const read = () => `${id} read ${value} from ${key}`;
     if (!version) return createAnomaly("garbage-read", `${read()}, but no transaction wrote this value`, reader);
+
     const { writer } = version;
     if (writer?.outcome === "aborted")
       return createAnomaly("G1a", `${read()}, but ${writer.id}, which wrote it, aborted`, reader, writer);
+
+    // The last value identifies the version that was read.
     if (at < values.length - 1) continue;
     version.readers.push(reader);
-    if (version.intermediate && writer !== reader) {
-      const sentence = `${read()}, an intermediate value that ${writer!.id} itself overwrote`;
-      return createAnomaly("G1b", sentence, reader, writer!);
+    if (version.intermediate && writer && writer !== reader) {
+      const sentence = `${read()}, an intermediate value that ${writer.id} itself overwrote`;
+      return createAnomaly("G1b", sentence, reader, writer);
     }
   }
+
   if (values.length === 0) versions.first.readers.push(reader);
   return undefined;
 }

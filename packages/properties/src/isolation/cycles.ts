@@ -3,6 +3,7 @@
  * which is an anomaly. Tarjan's algorithm finds the strongly connected components, and breadth-first search a short
  * cycle in each. [Adya99, Elle20]
  */
+import { itemAt } from "@workbook/harness/internal";
 import type { CycleName, Dependency, TimedCycleName } from "./anomaly.ts";
 import type { History, Transaction } from "./history.ts";
 import type { Versions } from "./versions.ts";
@@ -25,11 +26,13 @@ export function buildDependencyGraph(history: History, keys: ReadonlyMap<string,
   const { transactions } = history;
   const numbers = new Map(transactions.map((transaction, number) => [transaction, number]));
   const arcs: OutEdge[][] = transactions.map(() => []);
+
   const add = (from: Transaction | undefined, to: Transaction | undefined, dependency: Dependency, key?: string) => {
     if (!from || !to || from === to || from.outcome === "aborted" || to.outcome === "aborted") return;
     const arc = { to: numbers.get(to)!, bit: bits[dependency] };
     arcs[numbers.get(from)!]!.push(key === undefined ? arc : { ...arc, key });
   };
+
   for (const { key, first, written } of keys.values()) {
     for (const version of [first, ...written.values()]) {
       for (const reader of version.readers) add(version.writer, reader, "wr", key);
@@ -39,6 +42,7 @@ export function buildDependencyGraph(history: History, keys: ReadonlyMap<string,
       }
     }
   }
+
   addSessionEdges(transactions, add);
   addRealTimeEdges(transactions, add);
   return arcs;
@@ -56,28 +60,41 @@ function addSessionEdges(transactions: readonly Transaction[], add: AddEdge): vo
   }
 }
 
+type Begun = Transaction & { readonly beganAt: number };
+type Ended = Begun & { readonly endedAt: number };
+
+function isInRealTimeOrder(transaction: Transaction): transaction is Begun {
+  return transaction.beganAt !== undefined && transaction.outcome !== "aborted";
+}
+
+/** A transaction with an unknown outcome may take effect at any later time, so it never ends. */
+function hasEnded(transaction: Begun): transaction is Ended {
+  return transaction.outcome === "committed" && transaction.endedAt !== undefined;
+}
+
 /**
  * Adds the transitive reduction of the real-time order, so that a transaction has only as many edges as there are
  * concurrent transactions.
  */
 function addRealTimeEdges(transactions: readonly Transaction[], add: AddEdge): void {
-  const timedTransactions = transactions.filter(
-    ({ beganAt, outcome }) => beganAt !== undefined && outcome !== "aborted",
-  );
-  // A transaction with an unknown outcome may take effect at any later time, so it never ends.
-  const byEndTime = timedTransactions.filter(
-    ({ outcome, endedAt }) => outcome === "committed" && endedAt !== undefined,
-  );
-  byEndTime.sort((a, b) => a.endedAt! - b.endedAt!);
-  const byStartTime = [...timedTransactions].sort((a, b) => a.beganAt! - b.beganAt!);
+  const timedTransactions = transactions.filter(isInRealTimeOrder);
+  const byEndTime = timedTransactions.filter(hasEnded).sort((left, right) => left.endedAt - right.endedAt);
+  const byStartTime = timedTransactions.toSorted((left, right) => left.beganAt - right.beganAt);
+
   const predecessors = new Map<Transaction, readonly Transaction[]>();
+  // The transactions that have ended, except for those that precede another one that has.
   let frontier: readonly Transaction[] = [];
   let next = 0;
   for (const transaction of byStartTime) {
-    for (; next < byEndTime.length && byEndTime[next]!.endedAt! < transaction.beganAt!; next++) {
-      const superseded = new Set(predecessors.get(byEndTime[next]!));
-      frontier = [...frontier.filter((other) => !superseded.has(other)), byEndTime[next]!];
+    for (; next < byEndTime.length; next++) {
+      const ended = itemAt(byEndTime, next);
+      const precedes = ended.endedAt < transaction.beganAt;
+      if (!precedes) break;
+
+      const superseded = new Set(predecessors.get(ended));
+      frontier = [...frontier.filter((member) => !superseded.has(member)), ended];
     }
+
     for (const before of frontier) add(before, transaction, "real-time");
     predecessors.set(transaction, frontier);
   }
@@ -99,12 +116,15 @@ interface Pattern {
 const { ww, wr, rw, session } = bits;
 const realTime = bits["real-time"];
 
-/** Most severe first. The first pattern that matches a component names its anomaly. */
+/**
+ * Most severe first: cycles of data dependencies alone (`time` is 0), then those that need a session edge, then those
+ * that need a real-time edge. The first pattern that matches a component names its anomaly.
+ */
 const patterns: readonly Pattern[] = [0, session, realTime].flatMap((time) => [
-  { through: time || ww, rest: ww | time },
-  { through: time || wr, rest: ww | wr | time },
-  { through: rw, rest: ww | wr | time },
-  { through: time || rw, rest: ww | wr | rw | time },
+  { through: time || ww, rest: ww | time }, // G0
+  { through: time || wr, rest: ww | wr | time }, // G1c
+  { through: rw, rest: ww | wr | time }, // G-single
+  { through: time || rw, rest: ww | wr | rw | time }, // G2 or G-nonadjacent
 ]);
 
 /** Finds the most severe cycle of each component, and at most one of each kind. */
@@ -116,6 +136,7 @@ export function findCycles(graph: DependencyGraph): Cycle[] {
       if (component.some((member) => reportedNodes.has(member))) continue;
       const cycle = findCycle(graph, component, through, rest);
       if (!cycle) continue;
+
       for (const member of component) reportedNodes.add(member);
       if (!cycleByName.has(cycle.name)) cycleByName.set(cycle.name, cycle);
     }
@@ -131,10 +152,11 @@ function findCycle(
 ): Cycle | undefined {
   const members = new Set(component);
   for (const from of component) {
-    for (const arc of graph[from]!) {
+    for (const arc of itemAt(graph, from)) {
       if ((arc.bit & through) === 0 || !members.has(arc.to)) continue;
       const returnPath = findShortestPath(graph, arc.to, from, rest, members);
       if (!returnPath) continue;
+
       const steps = [{ from, arc }, ...returnPath];
       return { name: classifyCycle(steps.map((step) => step.arc)), steps };
     }
@@ -153,11 +175,12 @@ function findShortestPath(
   const parentEdges = new Map<number, Step | undefined>([[from, undefined]]);
   const queue = [from];
   for (const node of queue) {
-    for (const arc of graph[node]!) {
+    for (const arc of itemAt(graph, node)) {
       if ((arc.bit & mask) === 0 || !members.has(arc.to) || parentEdges.has(arc.to)) continue;
       parentEdges.set(arc.to, { from: node, arc });
       queue.push(arc.to);
       if (arc.to !== to) continue;
+
       const path: Step[] = [];
       for (let step = parentEdges.get(to); step; step = parentEdges.get(step.from)) path.unshift(step);
       return path;
@@ -177,7 +200,8 @@ function classifyByData(arcs: readonly OutEdge[]): CycleName {
   const antiDependencies = arcs.filter(({ bit }) => bit === rw).length;
   if (antiDependencies === 0) return arcs.some(({ bit }) => bit === wr) ? "G1c" : "G0";
   if (antiDependencies === 1) return "G-single";
-  const hasAdjacentPair = arcs.some(({ bit }, at) => bit === rw && arcs[(at + 1) % arcs.length]!.bit === rw);
+
+  const hasAdjacentPair = arcs.some(({ bit }, at) => bit === rw && itemAt(arcs, (at + 1) % arcs.length).bit === rw);
   return hasAdjacentPair ? "G2" : "G-nonadjacent";
 }
 
@@ -195,29 +219,42 @@ function findStrongComponents(graph: DependencyGraph, mask: number): number[][] 
   const nextArc = new Int32Array(graph.length);
   const onStack = new Uint8Array(graph.length);
   const stack: number[] = [];
+  // Takes the place of the recursive algorithm's call stack.
+  const path: number[] = [];
   const components: number[][] = [];
   let nextIndex = 0;
+
   const visit = (node: number) => {
     index[node] = lowLink[node] = nextIndex++;
     onStack[node] = 1;
     stack.push(node);
-    return node;
+    path.push(node);
   };
+
   for (let root = 0; root < graph.length; root++) {
     if (index[root]! >= 0) continue;
-    for (const path = [visit(root)]; path.length > 0; ) {
+
+    visit(root);
+    while (path.length > 0) {
       const node = path.at(-1)!;
-      if (nextArc[node]! < graph[node]!.length) {
-        const { to, bit } = graph[node]![nextArc[node]!++]!;
+      const arcs = graph[node]!;
+      const arcIndex = nextArc[node]!;
+      if (arcIndex < arcs.length) {
+        const { to, bit } = arcs[arcIndex]!;
+        nextArc[node] = arcIndex + 1;
         if ((bit & mask) === 0) continue;
-        if (index[to]! < 0) path.push(visit(to));
+        if (index[to]! < 0) visit(to);
         else if (onStack[to]) lowLink[node] = Math.min(lowLink[node]!, index[to]!);
         continue;
       }
+
+      // All of the node's edges are explored, so the search backtracks.
       path.pop();
       const parent = path.at(-1);
       if (parent !== undefined) lowLink[parent] = Math.min(lowLink[parent]!, lowLink[node]!);
       if (lowLink[node] !== index[node]) continue;
+
+      // The node is the root of a component, which also contains everything above it on the stack.
       const members = stack.splice(stack.lastIndexOf(node)).reverse();
       for (const member of members) onStack[member] = 0;
       if (members.length > 1) components.push(members);

@@ -9,6 +9,7 @@
  * With little concurrency, the time is linear in the history. In general the problem is NP-complete, so a budget bounds
  * the search.
  */
+import { itemAt } from "@workbook/harness/internal";
 import {
   describeOperation,
   formatValue,
@@ -65,23 +66,27 @@ export function checkLinearizability(
   if (!Number.isInteger(budget) || budget < 1 || budget > maxSteps)
     throw new RangeError(`the budget is ${budget}, but it must be an integer from 1 to ${maxSteps}`);
   validate(history);
+
   let steps = 0;
   const orders = new Map<string, readonly RegisterOperation[]>();
   const undecided: string[] = [];
   for (const [key, operations] of groupByKey(history)) {
-    const keyHistory = prepareKey(key, operations, Object.hasOwn(initial, key) ? initial[key]! : null);
+    const initialValue = Object.hasOwn(initial, key) ? initial[key]! : null;
+    const keyHistory = prepareKey(key, operations, initialValue);
     const result = new LinearizationSearch(keyHistory).run(budget);
     steps += result.steps;
+
     if (result.found === "none") {
       const violation = explainViolation(keyHistory, operations, result.longest, result.blocked);
       return { steps, verdict: "not linearizable", violation };
     }
     if (result.found === "undecided") undecided.push(key);
     else {
-      const order = result.order.map((number) => keyHistory.operations[number]!.operation);
+      const order = result.order.map((number) => itemAt(keyHistory.operations, number).operation);
       orders.set(key, order);
     }
   }
+
   if (undecided.length > 0) return { steps, verdict: "undecided", keys: undecided };
   return { steps, verdict: "linearizable", orders };
 }
@@ -107,6 +112,9 @@ export interface LinearizabilityViolation {
   readonly sentence: string;
 }
 
+/** The search numbers a register's values, starting with the initial one. */
+const initialState = 0;
+
 function explainViolation(
   history: KeyHistory,
   allOperations: RegisterHistory,
@@ -114,11 +122,17 @@ function explainViolation(
   blockedNumber: number,
 ): LinearizabilityViolation {
   const { key, operations, values } = history;
-  const state = longest.reduce((before, number) => stateAfter(operations[number]!, before), 0);
-  const prefix = longest.map((number) => operations[number]!.operation);
-  const { operation: blocked, needs } = operations[blockedNumber]!;
-  const origin = needs === none ? "" : explainMissingValue(values[needs]!, values[0]!, allOperations);
-  const sentence = `No sequential order explains the operations on ${key}. ${describePrefix(key, prefix, formatValue(values[state]!))} ${describeOperation(blocked)} cannot take effect before it returns${origin}.`;
+  const state = longest.reduce((before, number) => stateAfter(itemAt(operations, number), before), initialState);
+  const prefix = longest.map((number) => itemAt(operations, number).operation);
+  const { operation: blocked, needs } = itemAt(operations, blockedNumber);
+
+  const toValue = (number: number) => values[number]!;
+  const origin = needs === none ? "" : explainMissingValue(toValue(needs), toValue(initialState), allOperations);
+  const sentence = [
+    `No sequential order explains the operations on ${key}.`,
+    describePrefix(key, prefix, formatValue(toValue(state))),
+    `${describeOperation(blocked)} cannot take effect before it returns${origin}.`,
+  ].join(" ");
   return { key, prefix, blocked, sentence };
 }
 
@@ -133,9 +147,8 @@ function describePrefix(key: string, prefix: readonly RegisterOperation[], value
 function explainMissingValue(value: RegisterValue, initial: RegisterValue, allOperations: RegisterHistory): string {
   const writers = allOperations.filter((operation) => operation.kind !== "read" && operation.value === value);
   if (value === initial || writers.some(mayHaveWritten)) return "";
-  return writers.length === 0
-    ? `: no operation wrote ${formatValue(value)}`
-    : `: every write of ${formatValue(value)} failed`;
+  if (writers.length === 0) return `: no operation wrote ${formatValue(value)}`;
+  return `: every write of ${formatValue(value)} failed`;
 }
 
 function mayHaveWritten(operation: RegisterOperation): boolean {

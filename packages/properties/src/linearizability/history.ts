@@ -80,7 +80,8 @@ function describeRequest(operation: RegisterOperation): string {
 }
 
 export function formatValue(value: RegisterValue): string {
-  return value === null ? "nothing" : typeof value === "string" ? JSON.stringify(value) : String(value);
+  if (value === null) return "nothing";
+  return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
 /**
@@ -92,6 +93,7 @@ export function validate(history: RegisterHistory): void {
   for (const [at, operation] of history.entries()) {
     const defect = findDefect(operation);
     if (defect === undefined) continue;
+
     // `describeOperation` needs fields that a malformed operation may lack.
     const { session, kind, key } = operation;
     throw new Error(`operation ${at} of the history, ${session}'s ${kind} of ${key}, ${defect}`);
@@ -103,8 +105,10 @@ export function validate(history: RegisterHistory): void {
  * Orders a session's operations by invocation, and then by return. One that never returned counts as ending
  * immediately.
  */
-export function sessionOrder(a: RegisterOperation, b: RegisterOperation): number {
-  return a.invokedAt - b.invokedAt || (a.returnedAt ?? a.invokedAt) - (b.returnedAt ?? b.invokedAt);
+export function sessionOrder(left: RegisterOperation, right: RegisterOperation): number {
+  return (
+    left.invokedAt - right.invokedAt || (left.returnedAt ?? left.invokedAt) - (right.returnedAt ?? right.invokedAt)
+  );
 }
 
 function findDefect(operation: RegisterOperation): string | undefined {
@@ -112,12 +116,15 @@ function findDefect(operation: RegisterOperation): string | undefined {
   if (!["read", "write", "cas"].includes(kind)) return `has the kind "${kind}", but it must be read, write or cas`;
   if (!["ok", "failed", "unknown"].includes(outcome))
     return `has the outcome "${outcome}", but it must be ok, failed or unknown`;
+
   if (!Number.isFinite(invokedAt)) return "has no invocation time";
   if (returnedAt !== undefined && !Number.isFinite(returnedAt)) return "has a return time that isn't a number";
   if (returnedAt !== undefined && returnedAt < invokedAt) return "returned before it was invoked";
+
   if (kind === "write" && operation.value === undefined) return "has no value to write";
   if (kind === "cas" && (operation.expected === undefined || operation.value === undefined))
     return "needs both an expected value and a new value";
+
   if (outcome !== "ok") return undefined;
   if (returnedAt === undefined) return "is ok, but has no return time";
   if (kind === "read" && operation.result === undefined) return "is ok, but has no result";
@@ -127,14 +134,15 @@ function findDefect(operation: RegisterOperation): string | undefined {
 }
 
 function validateSessions(history: RegisterHistory): void {
-  const sessions = new Map<string, RegisterOperation>();
+  const lastBySession = new Map<string, RegisterOperation>();
   for (const operation of [...history].sort(sessionOrder)) {
-    const before = sessions.get(operation.session);
-    if (before && before.returnedAt! > operation.invokedAt)
+    const before = lastBySession.get(operation.session);
+    if (before?.returnedAt !== undefined && before.returnedAt > operation.invokedAt)
       throw new Error(
         `${describeOperation(operation)} begins before ${describeOperation(before)} of the same session has ended`,
       );
+
     // Without a return time, we don't know when the client gave up.
-    if (operation.returnedAt !== undefined) sessions.set(operation.session, operation);
+    if (operation.returnedAt !== undefined) lastBySession.set(operation.session, operation);
   }
 }
