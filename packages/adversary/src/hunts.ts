@@ -68,9 +68,11 @@ export function helpOn({ promise, faults }: Par): readonly string[] {
  * Turns a bug's description into a sentence. The description is either a whole clause or the continuation of "This
  * protocol".
  */
-export function describeBug(mistake: string): string {
-  const isFullClause = /^(an?|the|no) /.test(mistake);
-  return isFullClause ? `${mistake[0]!.toUpperCase()}${mistake.slice(1)}.` : `This protocol ${mistake}.`;
+export function describeBug(description: string): string {
+  const isFullClause = /^(an?|the|no) /.test(description);
+  return isFullClause
+    ? `${description.charAt(0).toUpperCase()}${description.slice(1)}.`
+    : `This protocol ${description}.`;
 }
 
 /** Formats a number of moves. */
@@ -78,14 +80,22 @@ export function movesOf(count: number): string {
   return count === 1 ? "one move" : `${count} moves`;
 }
 
+/** How the search for the faulty line went, by the number of wrong guesses. */
+const guessOutcomes = ["line found on the first try", "line found on the second try", "line not found"];
+
 /** Summarizes a result in one line, without spoiling the solution. */
 export function resultOf(name: string, { moves, misses, helps }: EndedHunt, par: Par): string {
-  if (moves === undefined)
-    return `Hunt ${name}: line ${["found on the first try", "found on the second try", "not found"][misses!]}`;
-  const lines = [", line found on the first try", ", line found on the second try", ", line not found"];
-  const line = misses === undefined ? "" : lines[misses];
-  const hintNote = helps === 0 ? "" : `, with ${helps === 1 ? "one hint" : `${helps} hints`}`;
-  return `Hunt ${name}: broken in ${movesOf(moves)} (${par.moves} needed)${line}${hintNote}`;
+  const wasPlayed = moves !== undefined;
+  const parts = [
+    wasPlayed && `broken in ${movesOf(moves)} (${par.moves} needed)`,
+    misses !== undefined && guessOutcomes[misses],
+    wasPlayed && helps > 0 && `with ${formatHintCount(helps)}`,
+  ];
+  return `Hunt ${name}: ${parts.filter(Boolean).join(", ")}`;
+}
+
+function formatHintCount(count: number): string {
+  return count === 1 ? "one hint" : `${count} hints`;
 }
 
 /** A message may begin with the line that failed, which a hint mustn't give away. */
@@ -129,14 +139,17 @@ export function conditionsOf(hunt: KeptHunt, others: readonly string[]): readonl
   const faults = Object.entries(faultsOf(hunt)).flatMap(([name, budget]) =>
     describeBudget(name as keyof Faults, budget),
   );
-  const allowedFaults = [...(network === "forgetless" ? ["lost, duplicated or delayed messages"] : []), ...faults];
-  const names = others.length < 2 ? others.join() : `${others.slice(0, -1).join(", ")} or ${others.at(-1)}`;
-  return [
-    ...(others.length === 0 ? [] : [`The bug isn't in ${names}, which the exercise provides.`]),
-    allowedFaults.length === 0
-      ? "There are no faults here. You only choose the order."
-      : `Allowed faults: ${allowedFaults.join(", ")}.`,
-  ];
+  if (network === "forgetless") faults.unshift("lost, duplicated or delayed messages");
+
+  const sentences: string[] = [];
+  if (others.length > 0) sentences.push(`The bug isn't in ${joinWithOr(others)}, which the exercise provides.`);
+  if (faults.length > 0) sentences.push(`Allowed faults: ${faults.join(", ")}.`);
+  else sentences.push("There are no faults here. You only choose the order.");
+  return sentences;
+}
+
+function joinWithOr(names: readonly string[]): string {
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
 }
 
 function describeBudget(name: keyof Faults, budget: Budget): string[] {
@@ -154,8 +167,11 @@ function describeBudget(name: keyof Faults, budget: Budget): string[] {
 export function easiestFirst<H extends KeptHunt>(hunts: readonly H[]): H[] {
   const huntsWithPar = hunts.map((hunt) => ({ hunt, ...parOf(hunt) }));
   const difficulty = ({ moves, faults }: Par) => moves + faults.length;
-  return huntsWithPar.sort((a, b) => difficulty(a) - difficulty(b) || a.moves - b.moves).map(({ hunt }) => hunt);
+  huntsWithPar.sort((left, right) => difficulty(left) - difficulty(right) || left.moves - right.moves);
+  return huntsWithPar.map(({ hunt }) => hunt);
 }
+
+const msPerDay = 86_400_000;
 
 /**
  * The index of a day's hunt. It is the same for everyone with the same version of the course.
@@ -165,5 +181,5 @@ export function easiestFirst<H extends KeptHunt>(hunts: readonly H[]): H[] {
  */
 export function indexOfTheDay(day: string, hunts: number): number {
   // Multiplying by a large prime scatters consecutive days.
-  return (Math.floor(Date.parse(day) / 86_400_000) * 7_368_787) % hunts;
+  return (Math.floor(Date.parse(day) / msPerDay) * 7_368_787) % hunts;
 }

@@ -25,7 +25,9 @@ export type Difficulty = "easy" | "medium" | "hard";
 /** Rates a hunt by the measure that also orders the hunts: its moves plus the kinds of faults that it needs. */
 export function rateDifficulty({ moves, faults }: Pick<Par, "moves" | "faults">): Difficulty {
   const score = moves + faults.length;
-  return score <= 5 ? "easy" : score <= 8 ? "medium" : "hard";
+  if (score <= 5) return "easy";
+  if (score <= 8) return "medium";
+  return "hard";
 }
 
 /** A hunt's place in the course. */
@@ -41,18 +43,21 @@ export interface HuntId {
  * @param exercises the course's exercises; if another one has the same number, the name has the whole id
  */
 export function formatHuntName({ exercise, number }: HuntId, exercises: readonly string[] = []): string {
-  const prefix = exercise.slice(0, 3);
+  const prefix = exercise.slice(0, "01-".length);
   const isShared = exercises.some((other) => other !== exercise && other.startsWith(prefix));
   return isShared ? `${exercise}-${number}` : `${prefix}${number}`;
 }
 
 /** The hunt for the reader's local date, whatever the order of the offered hunts; `undefined` if there are none. */
 export function pickHuntOfTheDay<H extends HuntId>(offered: readonly H[], now = new Date()): H | undefined {
-  const sorted = offered.toSorted((a, b) => a.exercise.localeCompare(b.exercise, "en") || a.number - b.number);
+  const sorted = offered.toSorted(
+    (left, right) => left.exercise.localeCompare(right.exercise, "en") || left.number - right.number,
+  );
   return sorted[indexOfTheDay(formatDay(now), sorted.length)];
 }
 
 /** A local date in the form 2027-03-01. */
 export function formatDay(date: Date): string {
+  // The Swedish locale writes dates as ISO 8601 does.
   return date.toLocaleDateString("sv");
 }

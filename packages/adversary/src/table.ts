@@ -15,6 +15,7 @@ import {
   type StepRequest,
   type StepResult,
 } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 
 /** A node's reaction to one input, and the number of its next state. */
 export interface Arc {
@@ -62,7 +63,7 @@ export function recording(executor: Executor): RecordingExecutor {
     async execute(requests) {
       const results = await executor.execute(requests);
       for (const [index, request] of requests.entries()) {
-        if (!request.fresh) steps.push({ request, result: results[index]! });
+        if (!request.fresh) steps.push({ request, result: itemAt(results, index) });
       }
       return results;
     },
@@ -95,20 +96,24 @@ class NodeWriter {
   add({ history, input }: StepRequest, result: StepResult): void {
     const before = this.stateByPath.get(pathKey(history));
     if (history.length > 0 && !before) throw new Error(`${this.node}: a step was asked for before what leads to it`);
+
     const path = pathKey([...history, input]);
     const { local } = outcomeOf(this.node, before?.local ?? new LocalState(0, []), input, result.effects);
     const { effects, unchanged, failure } = result;
     const identity = result.mergeable ? `${result.fields} ${local.identity(result.readsClock)}` : path;
     const to = this.internState(identity, result);
     this.stateByPath.set(path, { local, state: to });
-    const arcs = before ? this.table.states[before.state]!.on : this.table.starts;
-    arcs[inputKey(input)] = { effects, to, unchanged, ...(failure ? { failure } : {}) };
+
+    const arcs = before ? itemAt(this.table.states, before.state).on : this.table.starts;
+    arcs[inputKey(input)] = { effects, to, unchanged, ...(failure && { failure }) };
   }
 
   private internState(identity: string, { fields, mergeable, suspended }: StepResult): number {
     const existingNumber = this.stateNumbers.get(identity);
     if (existingNumber !== undefined) return existingNumber;
-    const number = this.table.states.push({ fields, mergeable, suspended, on: {} }) - 1;
+
+    const number = this.table.states.length;
+    this.table.states.push({ fields, mergeable, suspended, on: {} });
     this.stateNumbers.set(identity, number);
     return number;
   }
@@ -126,15 +131,27 @@ export function tableExecutor(table: TransitionTable): Executor {
 function lookUpStep(table: TransitionTable, { node, history, input }: StepRequest): StepResult {
   const nodeTable = table[node];
   if (!nodeTable) throw new Error(`the table has no node ${node}`);
-  let state: TableState | undefined;
-  let arc: Arc | undefined;
-  for (const event of [...history, input]) {
-    arc = (state?.on ?? nodeTable.starts)[inputKey(event)];
+
+  const follow = (arcs: TableState["on"], event: Input): Arc => {
+    const arc = arcs[inputKey(event)];
     if (!arc) throw new Error(`the table does not say what ${node} does on ${inputKey(event)}`);
-    state = nodeTable.states[arc.to];
-  }
-  const { effects, unchanged, failure } = arc!;
-  const { fields, mergeable, suspended } = state!;
-  const rest = { readsClock: false, draws: 0, printed: [], ...(failure ? { failure } : {}) };
-  return { effects, fields, mergeable, unchanged, suspended, ...rest };
+    return arc;
+  };
+
+  let arcs = nodeTable.starts;
+  for (const event of history) arcs = itemAt(nodeTable.states, follow(arcs, event).to).on;
+
+  const { effects, to, unchanged, failure } = follow(arcs, input);
+  const { fields, mergeable, suspended } = itemAt(nodeTable.states, to);
+  return {
+    effects,
+    fields,
+    mergeable,
+    unchanged,
+    suspended,
+    readsClock: false,
+    draws: 0,
+    printed: [],
+    ...(failure && { failure }),
+  };
 }

@@ -2,6 +2,7 @@
 import { type RunOnBoard, runOnBoard, type Theme, toSvg } from "@workbook/diagram";
 import { labelRun } from "@workbook/diagram/internal";
 import type { Choice, NodeId, Trace, TraceViolation } from "@workbook/harness";
+import { itemAt } from "@workbook/harness/internal";
 import { encodeToken, type Token } from "@workbook/token";
 import { hashOfSteps } from "@workbook/token/internal";
 import type { GameTable } from "./games.ts";
@@ -64,6 +65,7 @@ export async function inspectRun(
   const choices = requestedChoices.length > 0 ? requestedChoices : starts;
   const view = await describePosition(await Position.after(board, choices.slice(0, above)), code);
   if (choices.length <= above) return { choices, view, whole: runOnBoard(view.trace) };
+
   const finalPosition = await Position.after(board, choices);
   return { choices, view, whole: runOnBoard(finalPosition.run.trace(findEarliest(finalPosition.violations()))) };
 }
@@ -80,6 +82,7 @@ async function describePosition(position: Position, code: PlayedCode): Promise<V
   const blockedNodes = aim.kind === "block" ? await waitingForEver(position) : [];
   const violations = position.violations();
   const won = aim.kind === "block" ? blockedNodes.length > 0 : violations.has(aim.property);
+
   const violation = findEarliest(violations) ?? blockingViolation(position, blockedNodes);
   const trace = position.run.trace(violation);
   return {
@@ -113,8 +116,9 @@ function listLights(position: Position, blockedNodes: readonly NodeId[]): Light[
   const violations = position.violations();
   const { always, aim } = position.board.game;
   const names = always.map(({ name }) => name);
-  const others = [...violations.keys()].filter((name) => !names.includes(name));
-  const lights = [...names, ...others].map((name) => createLight(name, violations.get(name)?.sentence));
+  const unlistedNames = [...violations.keys()].filter((name) => !names.includes(name));
+
+  const lights = [...names, ...unlistedNames].map((name) => createLight(name, violations.get(name)?.sentence));
   return aim.kind === "block" ? [...lights, createLight(nonBlockingProperty, describeBlocked(blockedNodes))] : lights;
 }
 
@@ -149,7 +153,7 @@ function toToken({ board: { game }, choices, run }: Position, code: PlayedCode, 
     network: "multiset",
     crashCuts: "effects",
     choices: [...choices],
-    ...(violation ? { violation } : {}),
+    ...(violation && { violation }),
   };
 }
 
@@ -158,9 +162,10 @@ function toToken({ board: { game }, choices, run }: Position, code: PlayedCode, 
 /** The label of a choice: `deliver vote yes, p1 → coordinator`. */
 export function labelOfChoice(choice: Choice, { run }: Position): string {
   const describeMessage = (number: number) => {
-    const message = run.flight.messages[number]!;
+    const message = itemAt(run.flight.messages, number);
     return `${labelRun(run.trace()).message(message).label}, ${message.from} → ${message.to}`;
   };
+
   switch (choice.kind) {
     case "deliver":
       return `deliver ${describeMessage(choice.message)}`;
@@ -177,13 +182,11 @@ export function labelOfChoice(choice: Choice, { run }: Position): string {
     case "retransmit":
       return `${choice.node} retries its call${earlySuffix(choice)}`;
     case "crash":
-      return choice.survivors === 0
-        ? `crash ${choice.node}`
-        : `crash ${choice.node}, ${choice.survivors} unforced records survive`;
+      if (choice.survivors === 0) return `crash ${choice.node}`;
+      return `crash ${choice.node}, ${choice.survivors} unforced records survive`;
     case "restart":
-      return choice.late
-        ? `restart ${choice.node}, with ${choice.late.map(describeMessage).join(" and ")} still in flight`
-        : `restart ${choice.node}`;
+      if (!choice.late) return `restart ${choice.node}`;
+      return `restart ${choice.node}, with ${choice.late.map(describeMessage).join(" and ")} still in flight`;
     case "partition":
       return `cut off ${choice.side.join(", ")}`;
     case "heal":
@@ -196,8 +199,15 @@ export function labelOfChoice(choice: Choice, { run }: Position): string {
 /** The label of a crash inside a step: `crash right after it sends vote yes to coordinator`. */
 function labelOfCut({ after, choice }: Cut, { run }: Position): string {
   if (!after) return "crash before it does anything";
-  const node = "node" in choice ? choice.node : "message" in choice ? run.flight.find(choice.message).to : "";
+
+  const node = findActor(choice, run);
   return `crash right after it ${labelRun(run.trace()).describeCrashPoint(after, node, run.steps.length)}`;
+}
+
+/** The node that takes a choice's step, or "" for a choice that concerns the whole network. */
+function findActor(choice: Choice, run: Position["run"]): NodeId {
+  if ("node" in choice) return choice.node;
+  return "message" in choice ? run.flight.find(choice.message).to : "";
 }
 
 function earlySuffix({ early }: { readonly early: boolean }): string {
