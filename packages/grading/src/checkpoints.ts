@@ -34,8 +34,8 @@ export function readCheckpoints(root: string, id: string, lastStep: number = cou
 }
 
 /**
- * Stores a step's checkpoint. The later steps' patches stay as they are if they still apply, and otherwise their code
- * does.
+ * Stores a step's checkpoint. A later step keeps its patch if that still applies. Otherwise it keeps its code, and gets
+ * a new patch.
  */
 export function saveCheckpoint(root: string, id: string, step: number, files: Files): void {
   const count = countCheckpoints(root, id);
@@ -80,9 +80,13 @@ function applyStep(root: string, id: string, step: number, before: Files): Files
   const file = patchFile(root, id, step);
   const after = { ...before };
 
-  // The parser returns one patch without a name for an empty text.
-  for (const patch of parsePatch(readSource(file)).filter(({ newFileName }) => newFileName)) {
-    const path = (patch.newFileName === noFile ? patch.oldFileName : patch.newFileName)!;
+  for (const patch of parsePatch(readSource(file))) {
+    const { oldFileName = noFile, newFileName } = patch;
+    // The parser returns one patch without a name for an empty text.
+    if (!newFileName) continue;
+
+    const isDeleted = newFileName === noFile;
+    const path = isDeleted ? oldFileName : newFileName;
     const text = applyPatch(before[path] ?? "", patch);
     if (text === false) {
       const base = step === 1 ? "the starter" : `checkpoint ${step - 1}`;
@@ -91,7 +95,7 @@ function applyStep(root: string, id: string, step: number, before: Files): Files
       );
     }
 
-    if (patch.newFileName === noFile) delete after[path];
+    if (isDeleted) delete after[path];
     else after[path] = text;
   }
 

@@ -3,7 +3,7 @@
  * fails.
  */
 import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
-import { formatDuration } from "@workbook/harness/internal";
+import { firstOf, formatDuration } from "@workbook/harness/internal";
 import type { SimulateOptions, Simulation } from "@workbook/simulator";
 import { type LongFault, type Outlasted, type OutlastSpec, outlast, outlastConfig } from "@workbook/simulator/internal";
 import { formatCount } from "../numbers.ts";
@@ -54,7 +54,7 @@ export async function outlastTarget(
     showProgress(`${formatCount(runs)} runs with long faults, ${formatCount(events)} events`);
   const controls = { shrinks: shrinksFailures(testCase), onProgress, pause: platform().turn, signal };
 
-  const search = async ([executor]: readonly TargetExecutor[]): Promise<Simulation> => {
+  const search = async (executors: readonly TargetExecutor[]): Promise<Simulation> => {
     const counts = await listRetryCounts(testCase);
     const { durations: durationsMs = [] } = await platform().load(testCase);
     // Other code may make a request wait instead, and then there's no refusal to check.
@@ -62,7 +62,8 @@ export async function outlastTarget(
     const limits = { counts, durationsMs, refusals: options.refusals ?? [], expectsRefusals };
     const spec = { description, ...readExemptions(options), ...limits, faults: faultsByDepth[depth] };
 
-    const { failure, ...result } = await outlast(cluster, { ...simulation, ...controls, executor: executor! }, spec);
+    const executor = firstOf(executors);
+    const { failure, ...result } = await outlast(cluster, { ...simulation, ...controls, executor }, spec);
     return { ...result, setting, notes: failure ? explainFailure(failure) : [] };
   };
 
@@ -82,15 +83,15 @@ function readExemptions({ exempt = {} }: OutlastOptions): Pick<OutlastSpec, "all
   return { allows, mayDuplicate: ({ from, to }) => !isExempt(exempt.duplicates, [from, to]) };
 }
 
-/** @param place a node, or the two ends of a link */
-function isExempt(exemption: Exemption | undefined, place: readonly NodeId[]): boolean {
+/** @param location a node, or the two ends of a link */
+function isExempt(exemption: Exemption | undefined, location: readonly NodeId[]): boolean {
   if (typeof exemption === "string") return true;
   const matches = (pattern: string) =>
-    pattern.split("->").every((name, index) => name === "*" || name === place[index]);
+    pattern.split("->").every((name, index) => name === "*" || name === location[index]);
   return Object.keys(exemption ?? {}).some(matches);
 }
 
-const placesOfFaults = { drops: "link", bursts: "link", duplicates: "link", crashes: "node", pauses: "node" } as const;
+const faultScopes = { drops: "link", bursts: "link", duplicates: "link", crashes: "node", pauses: "node" } as const;
 
 /** Grading doesn't check types, and a misspelled exemption would fail correct code. */
 function validate(cluster: Cluster, { eventually = [], exempt = {}, staysDown = [] }: OutlastOptions): void {
@@ -98,26 +99,32 @@ function validate(cluster: Cluster, { eventually = [], exempt = {}, staysDown = 
     throw new Error("outlast() needs an eventually goal, or it couldn't tell that a node has given up");
 
   const nodes = Object.keys(cluster.nodes);
-  const requireNode = (name: string) => {
-    if (!nodes.includes(name)) throw new Error(`this cluster has no node "${name}"; it has ${nodes.join(", ")}`);
-  };
-  for (const name of staysDown) requireNode(name);
+  for (const name of staysDown) requireNode(name, nodes);
+  for (const [fault, exemption] of Object.entries(exempt)) validateExemption(fault, exemption, nodes);
+}
 
-  for (const [fault, exemption] of Object.entries(exempt)) {
-    const place = placesOfFaults[fault as keyof typeof placesOfFaults];
-    if (!place) throw new Error(`exempt has no fault "${fault}"; available: ${Object.keys(placesOfFaults).join(", ")}`);
+function validateExemption(fault: string, exemption: unknown, nodes: readonly NodeId[]): void {
+  const scope = faultScopes[fault as keyof typeof faultScopes];
+  if (!scope) throw new Error(`exempt has no fault "${fault}"; available: ${Object.keys(faultScopes).join(", ")}`);
 
-    const example = place === "link" ? `${nodes[0]}->*` : nodes[0];
-    const advice = `write a reason, as in ${fault}: "…", or one for each ${place}, as in ${fault}: { "${example}": "…" }`;
-    const isTable = typeof exemption === "object" && exemption !== null;
-    const reasons = isTable ? Object.values(exemption) : [exemption];
-    const patterns = isTable ? Object.keys(exemption).map((pattern) => pattern.split("->")) : [];
+  const isTable = typeof exemption === "object" && exemption !== null;
+  const reasons = isTable ? Object.values(exemption) : [exemption];
+  const patterns = isTable ? Object.keys(exemption).map((pattern) => pattern.split("->")) : [];
+  const example = scope === "link" ? [nodes[0], "*"] : [nodes[0]];
 
-    const hasReasons = reasons.every((reason) => typeof reason === "string" && reason.trim() !== "");
-    const namesPlaces = patterns.every((names) => names.length === (place === "link" ? 2 : 1));
-    if (!hasReasons || !namesPlaces) throw new Error(`exempt.${fault} isn't valid; ${advice}`);
-    for (const name of patterns.flat()) if (name !== "*") requireNode(name);
+  const hasReasons = reasons.every((reason) => typeof reason === "string" && reason.trim() !== "");
+  const patternsFitScope = patterns.every((names) => names.length === example.length);
+  if (!hasReasons || !patternsFitScope) {
+    const table = `{ "${example.join("->")}": "…" }`;
+    const advice = `write a reason, as in ${fault}: "…", or one for each ${scope}, as in ${fault}: ${table}`;
+    throw new Error(`exempt.${fault} isn't valid; ${advice}`);
   }
+
+  for (const name of patterns.flat()) if (name !== "*") requireNode(name, nodes);
+}
+
+function requireNode(name: string, nodes: readonly NodeId[]): void {
+  if (!nodes.includes(name)) throw new Error(`this cluster has no node "${name}"; it has ${nodes.join(", ")}`);
 }
 
 /** A diagram doesn't show how much time passes, or that the fault would have gone on for as long as it took. */
@@ -129,12 +136,14 @@ function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullabl
   if (fault.kind === "scatter")
     return [`this run loses ${lost} from ${fault.from} to ${fault.to}, but never two of a kind in a row`];
 
-  const duration = formatDuration(Math.round(faultMs));
-  const event =
-    "node" in fault
-      ? `${fault.node} is ${fault.kind === "crash" ? "down" : "paused"} for ${duration}`
-      : `nothing gets from ${fault.from} to ${fault.to} for ${duration}`;
-  const arrival = oldMessages === 1 ? "an old message arrives" : "old messages arrive";
+  const events = [`${describeOutage(fault)} for ${formatDuration(Math.round(faultMs))}`];
+  if (oldMessages > 0) events.push(oldMessages === 1 ? "an old message arrives" : "old messages arrive");
+
   const suspect = isSlow ? "a deadline, or for something that expires" : "a limit on retries, or for a timeout";
-  return [`in this run, ${event}${oldMessages > 0 ? `, and then ${arrival}` : ""}: look for ${suspect}`];
+  return [`in this run, ${events.join(", and then ")}: look for ${suspect}`];
+}
+
+function describeOutage(fault: LongFault): string {
+  if ("node" in fault) return `${fault.node} is ${fault.kind === "crash" ? "down" : "paused"}`;
+  return `nothing gets from ${fault.from} to ${fault.to}`;
 }

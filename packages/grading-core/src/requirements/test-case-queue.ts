@@ -1,6 +1,7 @@
 /**
  * A work queue that distributes a grade's test cases among workers. The records don't depend on the number of workers.
  */
+import { firstOf, itemAt } from "@workbook/harness/internal";
 import { sum } from "../numbers.ts";
 
 /** A Node.js process or a web worker that runs one test case at a time. */
@@ -71,16 +72,16 @@ export class TestCaseQueue<Result> {
     this.names = names;
     this.order = [...indexes.filter(isUrgent), ...indexes.filter((index) => !isUrgent(index))];
 
-    const cachedResults = this.order.map((index) => [index, recall?.(index, names[index]!)] as const);
-    this.pendingIndexes = cachedResults.flatMap(([index, result]) => (result === undefined ? [index] : []));
+    const cachedResults = this.order.map((index) => ({ index, result: recall?.(index, itemAt(names, index)) }));
+    this.pendingIndexes = cachedResults.filter(({ result }) => result === undefined).map(({ index }) => index);
     // Two infinite ranks are equal, but their difference is NaN.
     this.pendingIndexes.sort((left, right) => this.rankOf(left) - this.rankOf(right) || 0);
 
-    for (const [index, result] of cachedResults) if (result !== undefined) onResult(result, index);
+    for (const { index, result } of cachedResults) if (result !== undefined) onResult(result, index);
   }
 
   private isUrgent(index: number): boolean {
-    return this.options.urgent?.has(this.names[index]!) ?? false;
+    return this.options.urgent?.has(itemAt(this.names, index)) ?? false;
   }
 
   private rankOf(index: number): number {
@@ -88,8 +89,8 @@ export class TestCaseQueue<Result> {
   }
 
   private take(order: PickOrder): number {
-    const timeOf = (index: number) => this.options.times.get(this.names[index]!) ?? 0;
-    const first = this.pendingIndexes[0]!;
+    const timeOf = (index: number) => this.options.times.get(itemAt(this.names, index)) ?? 0;
+    const first = firstOf(this.pendingIndexes);
     const longest = this.pendingIndexes.reduce((best, index) => (timeOf(index) > timeOf(best) ? index : best));
 
     // The longest can wait if it still fits into a worker's share of the remaining work.

@@ -4,6 +4,7 @@
  */
 import type { Exploration } from "@workbook/explorer";
 import { type Cluster, describeCluster, type Executor, type Plain } from "@workbook/harness";
+import { firstOf } from "@workbook/harness/internal";
 import { checkCalls } from "../calls/check-calls.ts";
 import { Examinee } from "../calls/examinee.ts";
 import type { AnyFunctionTest, FunctionTest } from "../calls/function-test.ts";
@@ -29,8 +30,8 @@ export function examineTarget(
   const conditions = { network: "multiset" } as const;
   const scope = { kind: "example", description: options.about } as const;
 
-  const search = async ([executor]: readonly Executor[]) =>
-    runExamination(cluster, executor!, setting, options as Test);
+  const search = async (executors: readonly Executor[]) =>
+    runExamination(cluster, firstOf(executors), setting, options as Test);
   // The counterexample is a single call, or a run of one of the course's own clusters.
   const brokenIn = ({ violation }: Exploration) =>
     violation && { ...cluster, name: violation.trace.cluster.name, params: violation.trace.cluster.params as Plain };
@@ -48,10 +49,12 @@ async function runExamination(cluster: Cluster, executor: Executor, setting: str
   const todos = violation ? [] : [...new Set(calls.flatMap(({ result }) => result.todo ?? []))];
   const outcome = violation ? "violated" : "exhausted";
 
-  const oracleSummary = trustedSearches.states === 0 ? "" : `, judged by ${formatCount(trustedSearches.states)} states`;
-  const summary = `${test.about}; ${questions.length} ${questions.length === 1 ? "question" : "questions"}${oracleSummary}`;
   const executions = questions.length;
   const { states, transitions } = trustedSearches;
+  const questionCount = executions === 1 ? "1 question" : `${executions} questions`;
+  const oracleSummary = states === 0 ? "" : `, judged by ${formatCount(states)} states`;
+  const summary = `${test.about}; ${questionCount}${oracleSummary}`;
+
   const coverage = { states, transitions, executions, audits: executions, reductions: [], summary };
-  return { outcome, setting, ...(violation ? { violation } : {}), unreached: [], todos, notes: [], coverage };
+  return { outcome, setting, ...(violation && { violation }), unreached: [], todos, notes: [], coverage };
 }

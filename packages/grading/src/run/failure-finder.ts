@@ -1,5 +1,6 @@
 /** Finds the failure to show while a grade is still running, and orders the requirements so that it's known early. */
 import type { RequirementRecord } from "@workbook/grading-core";
+import { itemAt, valueAt } from "@workbook/harness/internal";
 import { readLesson } from "../exercise.ts";
 import { diagnose, type Lesson } from "../feedback.ts";
 import { findFailureToShow, findStage } from "../plainest.ts";
@@ -26,14 +27,14 @@ export class FailureFinder {
   }
 
   /**
-   * A requirement's rank in the queue: by exercise, and then by step. Only the end of the grade waits for the last
-   * hidden ones.
+   * A requirement's rank in the queue: by exercise, and then by step. The last exercise's hidden requirements can
+   * wait, because nothing but the end of the grade depends on them.
    */
   rank(index: number): number {
-    const requirement = this.requirements[index]!;
+    const requirement = itemAt(this.requirements, index);
     const position = [...this.lessons.keys()].indexOf(requirement.exercise);
     if (requirement.visibility === "hidden" && position === this.lessons.size - 1) return Infinity;
-    return position * stagesPerExercise + findStage(this.lessons.get(requirement.exercise)!.steps, requirement);
+    return position * stagesPerExercise + findStage(valueAt(this.lessons, requirement.exercise).steps, requirement);
   }
 
   receive(index: number, record: RequirementRecord | undefined): void {
@@ -42,10 +43,10 @@ export class FailureFinder {
 
   /** Announces the failure to show in this requirement's exercise, if it's known and hasn't been announced. */
   announce(index: number): void {
-    const { exercise } = this.requirements[index]!;
+    const { exercise } = itemAt(this.requirements, index);
     if (this.announcedExercises.has(exercise)) return;
 
-    const lesson = this.lessons.get(exercise)!;
+    const lesson = valueAt(this.lessons, exercise);
     const standings = this.requirements.flatMap((requirement, position) => {
       const record = this.ended.get(position);
       const isLost = this.ended.has(position) && !record;

@@ -10,7 +10,7 @@ import {
   type RequirementRecord,
   TestCaseQueue,
 } from "@workbook/grading-core";
-import type { RunVerdict } from "@workbook/harness/internal";
+import { firstOf, itemAt, type RunVerdict } from "@workbook/harness/internal";
 import { writeAtomic } from "@workbook/launcher";
 import { type BuiltTest, buildTests } from "./builds.ts";
 import { FailureFinder } from "./failure-finder.ts";
@@ -36,7 +36,7 @@ export interface Listener {
   /** With this, the requirements run in the order of the lesson's steps. */
   readonly onFailure?: OnFailure | undefined;
   readonly preview?: Preview | undefined;
-  /** Hears why a grade is slow as soon as a worker knows, once per exercise and target. */
+  /** Receives the cause of a slow grade as soon as a worker finds it, once per exercise and target. */
   readonly onSlow?: ((slowness: Slowness) => void) | undefined;
 }
 
@@ -70,7 +70,7 @@ export async function gradeInProcesses(
     errors: [],
     loadErrors: [],
     pendingRetry: listener.preview,
-    onSlow: passFirstOfEachTarget(listener),
+    onSlow: reportOncePerTarget(listener),
   };
 
   const { records, cachedIds } = await runQueue(grade, workerCount, listener);
@@ -82,7 +82,7 @@ export async function gradeInProcesses(
   return { records: inReportOrder(records), errors, remembered: cachedIds };
 }
 
-function passFirstOfEachTarget({ onSlow }: Listener): Listener["onSlow"] {
+function reportOncePerTarget({ onSlow }: Listener): Listener["onSlow"] {
   const reported = new Set<string>();
   return (slowness) => {
     const key = `${slowness.exercise} ${slowness.target}`;
@@ -154,14 +154,17 @@ function createQueue(
   const { root } = grade.settings;
   let reportedCount = 0;
   let finder: FailureFinder | undefined;
+  // The queue calls back only after a worker has loaded the requirements.
+  const requirements = () => grade.requirements ?? [];
   const openFinder = () => {
-    if (onFailure) finder ??= new FailureFinder(root, grade.requirements!, onFailure);
+    if (onFailure) finder ??= new FailureFinder(root, requirements(), onFailure);
     return finder;
   };
 
   const firstIds = preview?.requirements ?? [];
   const rank = (index: number) => {
-    const position = firstIds.indexOf(grade.requirements![index]!.id);
+    const position = firstIds.indexOf(itemAt(requirements(), index).id);
+    // The previewed requirements get negative ranks, so they run first.
     return position >= 0 ? position - firstIds.length : openFinder()!.rank(index);
   };
 
@@ -229,10 +232,10 @@ export class RestartingWorker implements GradingWorker<Result> {
     try {
       if (!this.child) await this.load();
       await this.retryLastFailure();
-      const result = await this.child!.judge(index);
+      const result = await this.requireChild().judge(index);
 
       // After the signal, the record may come from searches that were cut short.
-      if (!signal.aborted) cache?.store(index, this.names[index]!, result);
+      if (!signal.aborted) cache?.store(index, itemAt(this.names, index), result);
       return result.record;
     } catch (error) {
       if (!(error instanceof WorkerExitedError)) throw error;
@@ -244,13 +247,18 @@ export class RestartingWorker implements GradingWorker<Result> {
     }
   }
 
+  private requireChild(): WorkerProcess {
+    if (!this.child) throw new Error("the worker has no process; call load() first");
+    return this.child;
+  }
+
   private async retryLastFailure(): Promise<void> {
     const { pendingRetry, settings, signal } = this.grade;
     this.grade.pendingRetry = undefined;
     // A replay runs the code in the worker's own process.
     if (!pendingRetry?.lastFailure?.trace || settings.executor !== "in-process") return;
 
-    const retry = await this.child!.retry(pendingRetry.lastFailure);
+    const retry = await this.requireChild().retry(pendingRetry.lastFailure);
     if (retry && !signal.aborted) pendingRetry.onRetry(retry);
   }
 
@@ -314,7 +322,7 @@ export async function openRunJudge(
 /** A single requirement of a single target needs only one worker. */
 function countWorkers({ targets, processes = 1 }: GradeSettings): number {
   const gradedTargets = Object.values(targets).flat();
-  const isSingleTestCase = gradedTargets.length === 1 && gradedTargets[0]!.requirement !== undefined;
+  const isSingleTestCase = gradedTargets.length === 1 && firstOf(gradedTargets).requirement !== undefined;
   return isSingleTestCase ? 1 : processes;
 }
 

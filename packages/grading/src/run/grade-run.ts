@@ -6,6 +6,7 @@ import {
   type RequirementResult,
   sum,
 } from "@workbook/grading-core";
+import { firstOf } from "@workbook/harness/internal";
 import type { Retry } from "./retry-failure.ts";
 
 /** Receives the record of each requirement as it ends. */
@@ -14,7 +15,7 @@ export type OnRecord = (record: RequirementRecord) => void;
 /**
  * Receives the one failure of an exercise that a report shows, as soon as it's known, with the exercise's records so
  * far. That's after the records of earlier exercises, and before the last of its own. If it cites no rule, the report
- * may yet prefer a later step's that does.
+ * may yet prefer a later step's failure that does.
  */
 export type OnFailure = (failure: RequirementRecord, records: readonly RequirementRecord[]) => void;
 
@@ -41,7 +42,7 @@ export interface Preview {
 /** The result of a grade. */
 export interface GradeRun {
   readonly records: readonly RequirementRecord[];
-  /** Errors outside any requirement, one line each. That of a test file starts with the file's path. */
+  /** Errors outside any requirement, one line each. An error in a test file starts with the file's path. */
   readonly errors: readonly string[];
   /** The results of the plain Vitest tests that a learner has written. They are worth no points. */
   readonly ownTests?: readonly { readonly name: string; readonly failure?: string | undefined }[] | undefined;
@@ -61,7 +62,8 @@ export function inReportOrder(records: readonly RequirementRecord[]): Requiremen
 
 /** Compares by code unit, so that the order doesn't depend on the locale. */
 export function compare(left: string, right: string): number {
-  return left < right ? -1 : left > right ? 1 : 0;
+  if (left < right) return -1;
+  return left > right ? 1 : 0;
 }
 
 /** The report of a run. */
@@ -75,9 +77,10 @@ export function reportOf({ records }: GradeRun): Report {
 }
 
 function summarizeExercise(records: readonly RequirementRecord[]): ExerciseResult {
+  const { exercise, target } = firstOf(records);
   return {
-    id: records[0]!.exercise,
-    target: records[0]!.target,
+    id: exercise,
+    target,
     points: sum(records, ({ points }) => points),
     outOf: sum(records, ({ outOf }) => outOf),
     states: sum(records, ({ states }) => states),
