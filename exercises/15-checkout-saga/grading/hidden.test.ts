@@ -84,7 +84,7 @@ requirement(
 );
 
 requirement(
-  "500 orders on a busy day all finish, each all or nothing, despite crashes and lost messages",
+  "hundreds of orders on a busy day all finish, each all or nothing, despite crashes and lost messages",
   { id: "busy-day", points: 15, concept: "real-world saga", mutant: "counts-in-memory", hint: "who-counts" },
   async (tools) => {
     const { fuzz, simulate } = tools;

@@ -3,7 +3,7 @@
  * in Moodle.
  */
 
-import { firstOf, itemAt } from "@workbook/harness/internal";
+import { firstOf } from "@workbook/harness/internal";
 import {
   type GradebookForm,
   type Log,
@@ -171,7 +171,7 @@ export function fillWorksheet(data: ClassData, task: string, file: string, tell:
     );
 
   const participants = new Map(
-    [...students].map(([row, id]) => [id, { number: parseParticipant(row), name: isAnonymous ? "" : itemAt(row, 1) }]),
+    [...students].map(([row, id]) => [id, { number: parseParticipant(row), name: isAnonymous ? "" : (row[1] ?? "") }]),
   );
 
   const filledTable = fillColumns(data, table, new Map([[task, column]]), students);

@@ -31,7 +31,7 @@ if (token) void liveRun.show(token, failure?.run);
   </div>
   <RunView v-if="playedRun" :shown="{ run: playedRun.run }">
     <p>The checker already has a run that your code gets wrong.</p>
-    <template #verdict><p class="verdict">{{ failure!.record.message }}</p></template>
+    <template #verdict><p class="verdict">{{ failure?.record.message }}</p></template>
   </RunView>
   <StepRun v-else-if="!token && part.picture" :part="part" :share="1" />
 </template>
