@@ -15,7 +15,10 @@ const shipped = { node: "shop", field: "shipped" };
 const received = { node: "customer", field: "received" };
 const receipts = { node: "shop", request: "order", answer: "receipt", key: "id" };
 
-/** A search with these faults that checks a customer with this number of orders. */
+/**
+ * The options for `explore`: the network, these faults, and the rules for a customer that places this many orders.
+ * `always` must hold in every state, `sometimes` must be reached in at least one run, and `eventually` in every run.
+ */
 export function rules(orders: number, faults: Faults) {
   const ids = Array.from({ length: orders }, (_, index) => index + 1);
   return {

@@ -1,4 +1,9 @@
-/** The scenarios that fuzzing tries. */
+/**
+ * The fuzzing scenarios: random runs with more participants than an exhaustive search can handle.
+ *
+ * `drawVoters(rng, max, large, noes)` generates the participants: up to `max` in most clusters, and `large` in a few.
+ * `noes` says how many of them vote No, and is random if it's left out.
+ */
 import { drawVoters, nobodyAborts, type Voters } from "@workbook/properties";
 import { calm, type Rng, uniform } from "@workbook/simulator";
 import { twoPhaseCommit } from "#given/cluster.ts";
@@ -7,15 +12,18 @@ import { everyRule, hasEveryAck } from "../test/properties.ts";
 /** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
-/** Every fault of this exercise. */
+/** The highest probability of each fault. Each run uses a random fraction of it. */
 export const unreliable = { ...calm, drop: 0.3, duplicate: 0.3, partition: 0.01, slow: 0.3 };
 
-/** Many participants commit only if messages are faster than any timer. */
+/** Messages are faster than any timer. Otherwise one of the many votes would be late, and every run would abort. */
 const fast = uniform(0, 0.01);
 
 const faultless = { latency: fast, faults: { ...calm, sleepMs: 0 } };
 
-/** A cluster that must satisfy every property on an unreliable network. */
+/**
+ * A cluster that must satisfy every property on an unreliable network. `stubborn` replaces the learner's participants
+ * with provided ones, which keep retransmitting a Yes, and stay silent instead of voting No.
+ */
 function setUp({ votes, names }: Voters, { stubborn = false } = {}) {
   const { always, eventually } = everyRule(votes, names);
   // Correct code may answer every duplicate, so frequent duplicates would multiply from one participant to the next.
@@ -38,7 +46,8 @@ export const scenarios = {
   "one participant is cut off": (rng: Rng) => {
     const voters = drawVoters(rng, 12, large);
     const run = setUp(voters);
-    // Each run uses a random fraction of a probability, so 100 loses every message in almost every run.
+    // A run multiplies this "probability" by a random fraction. With 100, the result is almost always above 1, so the
+    // link loses every message.
     const drop = { [`${rng.oneOf(voters.names)}->coordinator`]: 100 };
     return { ...run, latency: fast, faults: { ...run.faults, partition: 0, drop } };
   },

@@ -18,7 +18,7 @@ import { keepsItsPromise } from "./kept-promise.ts";
 
 const names = (votes: readonly Vote["vote"][]) => votes.map((_, index) => `p${index + 1}`);
 
-/** The acks for which the coordinator waits. */
+/** Tells `fallsSilent` that the coordinator may keep sending until these participants have acknowledged. */
 export const acks = (votes: readonly Vote["vote"][]) => ({ teller: "coordinator", by: names(votes) });
 
 /**
@@ -64,8 +64,8 @@ export const hasEveryAck: Goal = eventually(
 );
 
 /**
- * The same properties, plus liveness: every node decides, every decision is acknowledged, and then no more messages are
- * sent.
+ * The invariants of `commitProperties`, plus liveness: every node decides, every decision is acknowledged, and then no
+ * more messages are sent.
  */
 export function everyRule(votes: readonly Vote["vote"][], participants = names(votes)) {
   const silence = [silentOnceAcknowledged("coordinator"), fallsSilent({ ...acks(votes), by: participants })];

@@ -1,4 +1,14 @@
-/** The requirements that you can read, in the order of the steps. The hidden ones ask for the same with more faults. */
+/**
+ * The visible requirements, in the order of the lesson's steps. The hidden ones add more faults.
+ *
+ * `twoPhaseCommit({ votes })` runs your coordinator with one of your participants per vote. `allYes(3)` is three Yes
+ * votes, and `assignmentsUpTo(3)` is every combination of votes for one to three participants.
+ *
+ * `explore` checks every schedule within a fault budget, which says how many faults of each kind one run may have.
+ * `timeouts` counts early timeouts: timers that fire while a message is still in flight. A "multiset" network delivers
+ * each message once, in any order. `always` must hold in every state, `sometimes` must be reached in at least one run,
+ * and `eventually` in every run.
+ */
 import { requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
@@ -114,6 +124,8 @@ requirement(
       expect(result).toHold();
     }
 
+    // p1 is a provided participant that votes Yes before it's asked, and again afterwards. Its two votes must not make
+    // up for the vote of your p2.
     for (const vote of ["yes", "no"] as const) {
       for (const faults of [none, ...withALoss]) {
         const result = await explore(eagerParticipant({ vote }), {
@@ -136,6 +148,7 @@ requirement(
         network: "multiset",
         faults: { ...none, drops: 1 },
         ...commitProperties(votes),
+        // From every state, the coordinator must still be able to reach a decision.
         nonBlocking: "all",
         deciders: ["coordinator"],
       });
@@ -182,7 +195,8 @@ requirement(
       const fickle = await explore(fickleParticipant({}), {
         network: "multiset",
         faults,
-        // p1 breaks its promise on purpose, and decides nothing.
+        // p1 is a provided participant that votes Yes and then No, and never decides. Your coordinator may go either
+        // way, but it must send everyone the same decision, and must not commit if the No arrives first.
         always: [
           agreement,
           finality,
@@ -200,7 +214,8 @@ requirement(
         const twoFaced = await explore(twoFacedCoordinator({ vote }), {
           network: "multiset",
           faults,
-          // Only the coordinator is wrong: a participant that voted No itself knows that no node may commit.
+          // The provided coordinator sends both commit and abort. Your participant must keep its first decision, and if
+          // it voted No, it must not commit even when it's told to.
           always: [finality, keepsItsPromise, ...(vote === "no" ? [nobodyCommits] : [])],
           sometimes: [somebody(sometimes, "abort"), ...(vote === "yes" ? [somebody(sometimes, "commit")] : [])],
           eventually: [everyDecisionAcknowledged("coordinator")],

@@ -1,4 +1,9 @@
-/** The scenarios that fuzzing tests. */
+/**
+ * The fuzzing scenarios: random runs with more participants than an exhaustive search can handle.
+ *
+ * `drawVoters(rng, 12, 18)` generates up to 12 participants in most clusters, and 18 in a few large ones. With `"none"`
+ * as its last argument, none of them votes No.
+ */
 import { drawVoters, type Voters } from "@workbook/properties";
 import type { Rng } from "@workbook/simulator";
 import { coordinatorRecovery } from "#given/cluster.ts";
@@ -14,6 +19,7 @@ export const scenarios = {
   "rare crashes and losses, with any votes": (rng: Rng) => withRareFaults(drawVoters(rng, 12, 18)),
 };
 
+/** A cluster and its properties. `failures` doesn't inject faults: it only selects the properties that can hold. */
 function transaction(voters: Voters, failures: Parameters<typeof everyRule>[1]) {
   return { cluster: coordinatorRecovery(voters), ...everyRule(voters, failures) };
 }
@@ -22,7 +28,10 @@ function withRareFaults(voters: Voters) {
   return { ...transaction(voters, "repaired"), ...rareFaults(voters.votes.length) };
 }
 
-/** @param risks the crash probabilities from which each participant gets one */
+/**
+ * Nodes crash and never restart. Each participant's crash probability is picked at random from `risks`, so with
+ * `[0, 0, 0, 0.2]` about a quarter of them can crash.
+ */
 function withLastingCrashes(rng: Rng, risks: readonly number[]) {
   const voters = drawVoters(rng, 12, 18);
   const crash = Object.fromEntries(voters.names.map((id) => [id, rng.oneOf(risks)]));

@@ -1,4 +1,7 @@
-/** The coordinator writes `end` after every commit, and not before the last ack. It gets the acks it needs. */
+/**
+ * Properties of the `end` record, with which the coordinator forgets a transaction: it writes one after every commit,
+ * it doesn't write it before the last ack, and the participants send the acks that it waits for.
+ */
 import {
   type Always,
   always,
@@ -84,7 +87,9 @@ interface Acks {
   readonly stage: "idle" | "committed" | "aborted" | "aborted, and a timer fires";
   /** The participants that have received a decision from the coordinator, and sent no ack since. */
   readonly silent: readonly NodeId[];
-  /** Those of them to which it has retransmitted an abort. */
+  /**
+   * The `silent` participants to which the coordinator has retransmitted an abort, which shows that it wants an ack.
+   */
   readonly reminded: readonly NodeId[];
 }
 
@@ -134,8 +139,9 @@ function diagnoseMissingAck({ stage, silent, reminded }: Acks): Diagnosis | unde
 }
 
 /**
- * A participant acknowledges every decision whose ack the coordinator waits for: a commit until `end`, and an abort
- * that it retransmits. So the outcome that a coordinator presumes needs no ack. [MLO86]
+ * A participant must send an ack whenever the coordinator is waiting for one. We take the coordinator to be waiting if
+ * it has committed and not yet written `end`, or if it retransmits an abort. So presumed abort passes without acks for
+ * an abort, and presumed commit without acks for a commit. [MLO86]
  */
 export const awaitedAcksAreSent: Goal = eventually(
   "an ack of every decision",

@@ -1,4 +1,4 @@
-/** Losses and outages that outlast every limit in your code. */
+/** Catches a node that gives up: losses and outages last longer than any retry count or timeout in your code. */
 import type { RequirementTools } from "@workbook/grading";
 import { allYes } from "@workbook/properties";
 import { expect } from "vitest";
@@ -11,7 +11,8 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   const cluster = coordinatorRecovery({ votes });
   expect(await outlast(cluster, everyRule(voters, "repaired"))).toHold();
 
-  // Without the coordinator, only its own inquiries can tell a participant the decision.
+  // Now a crashed coordinator stays down, so a participant can only learn the decision by asking its peer. `exempt`
+  // names the faults to skip, each with the reason.
   const exempt = { crashes: { p1: "Checked above.", p2: "Checked above." }, pauses: "Checked above." };
   expect(await outlast(cluster, { ...everyRule(voters, "lasting"), staysDown: ["coordinator"], exempt })).toHold();
 }

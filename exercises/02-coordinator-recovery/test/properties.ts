@@ -72,22 +72,22 @@ export function everyRule({ votes, names: participants }: Voters, failures: "non
   return { always, eventually: [...termination, awaitedAcksAreSent, everyInquiryAnswered] };
 }
 
-/** Every mixture of votes for one or two participants; their names make no difference. */
+/** The lists of votes for one and for two participants. No-Yes is left out, because it mirrors Yes-No. */
 export const oneOrTwo = [...mixtures(1), ...mixtures(2)];
 
 export const names = (votes: readonly YesOrNo[]) => votes.map((_, index) => `p${index + 1}`);
 
-/** The acks for which the coordinator waits. */
+/** Tells `fallsSilent` that the coordinator may keep sending until these participants have acknowledged. */
 export const acks = (votes: readonly YesOrNo[]) => ({ teller: "coordinator", by: names(votes) });
 
-/** Any node crashes once. */
+/** One crash of any node, and its restart. */
 export const crash = { ...none, crashes: 1, restarts: 1 };
 
 export const twoCrashes = { ...none, crashes: 2, restarts: 2 };
 
 const coordinatorAndP2 = { coordinator: 1, p2: 1 };
 
-/** p2 asks early, and may hear the decision from p1. Then the coordinator forgets, and p2 crashes. */
+/** p2 may time out early, and so hear the decision from p1. The coordinator and p2 may each crash and restart once. */
 export const toldByAPeer = { ...none, crashes: coordinatorAndP2, restarts: coordinatorAndP2, timeouts: { p2: 1 } };
 
 /** An ack can be lost after the restart too, so every incarnation of the coordinator has to retransmit the commit. */
@@ -116,8 +116,8 @@ export function rareFaults(participants: number) {
 }
 
 /**
- * In a simulation, nodes crash with these probabilities, and never restart. The others may then ask forever, so the run
- * ends soon.
+ * In a simulation, nodes crash with these probabilities, and never restart. The survivors may then keep asking forever,
+ * so we cut the run short.
  */
 export function goneForGood(crash: Readonly<Record<string, number>>) {
   return { faults: { ...calm, crash, outage: constant(Infinity) }, faultsMs: 500, healingMs: 10_000 };

@@ -1,6 +1,17 @@
-/** The requirements that you can read. The hidden ones add more faults, and ask for more. */
+/**
+ * The visible requirements. The hidden ones add more faults and more properties.
+ *
+ * `coordinatorRecovery({ votes })` runs your coordinator with one of your participants per vote. `assignmentsUpTo(n)`
+ * is every combination of votes for 1 to n participants. `mixtures(n)` has just one list of n votes for each number of
+ * No votes, and `oneOrTwo` is those lists for one and two participants.
+ *
+ * `explore` checks every schedule within a fault budget, which says how many faults of each kind one run may have.
+ * `timeouts` counts early timeouts: timers that fire while a message is still in flight. A "multiset" network delivers
+ * each message once, in any order, and a "forgetless" one can deliver any message that was ever sent, any number of
+ * times or never.
+ */
 
-import { requirement } from "@workbook/grading";
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
   agreement,
@@ -206,6 +217,69 @@ requirement(
   },
 );
 
+/** After a commit, the coordinator writes an `end` record (`endsItsDuty`), and from then on only answers inquiries. */
+async function checkEndRecord({ explore }: RequirementTools): Promise<void> {
+  const searches = [
+    ...oneOrTwo.flatMap((votes) => [crash, crashAndLoss].map((faults) => ({ votes, faults }))),
+    // An inquiry can arrive after the coordinator has forgotten the transaction. The reply is then the presumed
+    // outcome, which may differ from the real decision.
+    ...mixtures(1).map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } })),
+    { votes: allYes(1), faults: anyLosses },
+  ];
+  for (const { votes, faults } of searches) {
+    const { always, sometimes: outcomes } = commitProperties(votes);
+    const result = await explore(coordinatorRecovery({ votes }), {
+      network: "multiset",
+      faults,
+      always: [...always, staysForgotten("coordinator"), fallsSilent(acks(votes))],
+      sometimes: [...outcomes, ...(votes.includes("no") ? [] : [endsItsDuty(sometimes, "coordinator")])],
+      eventually: [awaitedAcksAreSent, endOfEveryCommit],
+    });
+    expect(result).toHold();
+  }
+}
+
+/** Duplicate votes and acks that arrive after the `end` record must not reopen the transaction. */
+async function checkDuplicatesAfterEnd({ explore }: RequirementTools): Promise<void> {
+  for (const votes of oneOrTwo) {
+    const { always, sometimes: outcomes } = commitProperties(votes);
+    const result = await explore(coordinatorRecovery({ votes }), {
+      network: "forgetless",
+      faults: crash,
+      always: [...always, staysForgotten("coordinator")],
+      sometimes: outcomes,
+    });
+    expect(result).toHold();
+  }
+}
+
+/** A provided participant asks for the decision after it has acknowledged it. Your coordinator must still reply. */
+async function checkLateInquiry({ explore }: RequirementTools): Promise<void> {
+  for (const faults of [restarting, { ...restarting, drops: 1, duplicates: 1 }]) {
+    const late = await explore(lateInquiry({}), {
+      network: "multiset",
+      faults,
+      always: [finality, staysForgotten("coordinator")],
+      sometimes: [endsItsDuty(sometimes, "coordinator")],
+      eventually: [
+        effect(
+          eventually,
+          "an answer to a late inquiry",
+          "p1",
+          "answered",
+          "p1 never gets an answer to its late inquiry",
+        ),
+      ],
+    });
+    expect(late).toHold();
+  }
+}
+
+/** A provided coordinator commits, forgets, and then sends a presumed abort. Your participant must stay committed. */
+async function checkLateAnswer({ explore }: RequirementTools): Promise<void> {
+  expect(await explore(lateAnswer({}), { network: "multiset", faults: none, always: [finality] })).toHold();
+}
+
 requirement(
   "the coordinator forgets only after the last ack, and still answers inquiries",
   {
@@ -215,59 +289,11 @@ requirement(
     mutant: "forgets-before-every-ack",
     hint: "the-end",
   },
-  async ({ explore }) => {
-    const searches = [
-      ...oneOrTwo.flatMap((votes) => [crash, crashAndLoss].map((faults) => ({ votes, faults }))),
-      // An inquiry can be in flight while the coordinator forgets: the answer may differ from the decision.
-      ...mixtures(1).map((votes) => ({ votes, faults: { ...crash, timeouts: 1 } })),
-      { votes: allYes(1), faults: anyLosses },
-    ];
-    for (const { votes, faults } of searches) {
-      const { always, sometimes: outcomes } = commitProperties(votes);
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "multiset",
-        faults,
-        always: [...always, staysForgotten("coordinator"), fallsSilent(acks(votes))],
-        sometimes: [...outcomes, ...(votes.includes("no") ? [] : [endsItsDuty(sometimes, "coordinator")])],
-        eventually: [awaitedAcksAreSent, endOfEveryCommit],
-      });
-      expect(result).toHold();
-    }
-
-    // Old votes and acks can arrive after the end.
-    for (const votes of oneOrTwo) {
-      const { always, sometimes: outcomes } = commitProperties(votes);
-      const result = await explore(coordinatorRecovery({ votes }), {
-        network: "forgetless",
-        faults: crash,
-        always: [...always, staysForgotten("coordinator")],
-        sometimes: outcomes,
-      });
-      expect(result).toHold();
-    }
-
-    // A participant asks for the decision after it has acknowledged it.
-    for (const faults of [restarting, { ...restarting, drops: 1, duplicates: 1 }]) {
-      const late = await explore(lateInquiry({}), {
-        network: "multiset",
-        faults,
-        always: [finality, staysForgotten("coordinator")],
-        sometimes: [endsItsDuty(sometimes, "coordinator")],
-        eventually: [
-          effect(
-            eventually,
-            "an answer to a late inquiry",
-            "p1",
-            "answered",
-            "p1 never gets an answer to its late inquiry",
-          ),
-        ],
-      });
-      expect(late).toHold();
-    }
-
-    // A participant keeps its decision if a different one arrives.
-    expect(await explore(lateAnswer({}), { network: "multiset", faults: none, always: [finality] })).toHold();
+  async (tools) => {
+    await checkEndRecord(tools);
+    await checkDuplicatesAfterEnd(tools);
+    await checkLateInquiry(tools);
+    await checkLateAnswer(tools);
   },
 );
 

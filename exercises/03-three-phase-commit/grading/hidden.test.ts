@@ -1,4 +1,11 @@
-/** Any nodes crash and stay down. All decisions must agree, and every node that is still up must decide. */
+/**
+ * Three-phase commit between the learner's coordinator and the learner's participants, one for each entry of `votes`.
+ * Nodes crash and stay down, and nothing else fails. The system is `synchronous`: a node crashes only between handlers,
+ * and a timer fires only when no message is in flight, so silence always means a crash.
+ *
+ * `explore` checks every schedule, and `fuzz` samples runs of larger clusters. Both check `outcomes`: all nodes decide
+ * the same way, no decision changes, and nobody commits if a vote is No.
+ */
 
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
@@ -10,9 +17,12 @@ import { outcomes, synchronous } from "../test/properties.ts";
 import { toldByTheCoordinator } from "../test/told-by-the-coordinator.ts";
 import { crashStop, scenarios } from "./scenarios.ts";
 
-/** Every node may crash, including the coordinator. With four participants, only one node may. */
+/**
+ * Adds the crash budget: up to three participants may all crash, and the coordinator too. With four, only one node may.
+ */
 const withCrashes = (votes: YesOrNo[]) => ({ votes, crashes: votes.length < 4 ? votes.length + 1 : 1 });
 
+// Catches a wrong decision on a timeout, such as a participant that commits before it has received the pre-commit.
 requirement(
   "no two nodes decide differently, no matter which nodes crash",
   {
@@ -23,19 +33,23 @@ requirement(
     hint: "what-silence-means",
   },
   async ({ explore, fuzz }) => {
-    // Every order of the votes, because a coordinator may treat its first participant differently from the rest.
+    // Up to three participants get every combination of votes, because a coordinator may treat its first participant
+    // differently from the rest. Four get one combination for each number of No votes (`mixtures`).
     for (const { votes, crashes } of [...assignmentsUpTo(3), ...mixtures(4)].map(withCrashes)) {
       const options = { ...synchronous, faults: { ...none, crashes }, ...outcomes(votes) };
       expect(await explore(threePhaseCommit({ votes }), options)).toHold();
     }
 
-    // Messages are faster than any timer.
+    // The same synchronous system in a simulation: messages are faster than any timer, and no crash interrupts a
+    // handler.
     const network = { latency: uniform(0, 0.01), crashCuts: "handlers" } as const;
     const result = await fuzz({ clusters: 60, ...network, faults: crashStop, scenarios });
     expect(result).toHold();
   },
 );
 
+// Catches a node that waits without a timer, such as a participant that sets none until it's asked for its vote. A
+// coordinator that stays up must also send its decision, and a node that has decided must stop sending.
 requirement(
   "every running node decides, no matter which nodes are down",
   {
@@ -53,6 +67,7 @@ requirement(
         faults: { ...none, crashes },
         always: [...always, fallsSilent()],
         sometimes: reachable,
+        // From every state, each node that is up must still be able to reach a decision.
         nonBlocking: "all",
         eventually: [everybodyUpDecides(eventually), toldByTheCoordinator],
       });

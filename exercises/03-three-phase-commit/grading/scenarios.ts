@@ -1,4 +1,10 @@
-/** The scenarios that fuzzing tries. */
+/**
+ * The fuzzing scenarios: random runs with more participants than an exhaustive search can handle.
+ *
+ * `drawVoters(rng, 16, large, noes)` generates up to 16 participants in most clusters, and `large` in a few. `noes`
+ * says how many of them vote No, and is random if it's left out. `crash` is the highest probability of a crash per
+ * step.
+ */
 import { eventually } from "@workbook/harness";
 import {
   commitNeedsEveryYes,

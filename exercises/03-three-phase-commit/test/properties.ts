@@ -14,7 +14,8 @@ import {
 } from "@workbook/properties";
 
 /**
- * The assumptions of this exercise: a transition is atomic, with all messages that it sends, and silence means a crash.
+ * The assumptions of this exercise: no crash interrupts a handler, so a broadcast goes out completely or not at all.
+ * The searches allow no losses or early timeouts either, so a node that stays silent must have crashed.
  */
 export const synchronous = { network: "multiset", crashCuts: "handlers" } as const;
 

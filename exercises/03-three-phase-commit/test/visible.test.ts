@@ -1,4 +1,10 @@
-/** The requirements that you can read. The hidden ones crash more nodes, in larger clusters. */
+/**
+ * The visible requirements. The hidden ones crash more nodes, in larger clusters.
+ *
+ * `threePhaseCommit({ votes })` runs your coordinator with one of your participants per vote, and `explore` checks
+ * every schedule. The "multiset" network delivers each message once, in any order. The only faults are crashes, which
+ * happen between handlers (`crashCuts`), and a crashed node stays down.
+ */
 
 import { requirement } from "@workbook/grading";
 import { type ClusterView, clusterMonitor, eventually, none, sometimes } from "@workbook/harness";
@@ -138,6 +144,7 @@ requirement(
         faults: { ...none, crashes: votes.length + 1 },
         always: [...always, preCommitSettles],
         sometimes: reachable,
+        // As long as the coordinator is up, it must be able to reach a decision.
         nonBlocking: "all",
         deciders: ["coordinator"],
       });
@@ -146,6 +153,8 @@ requirement(
   },
 );
 
+// The concurrency set of a node's state holds the states that other nodes can be in at the same time. To compute it,
+// `survey` collects the states of all fault-free runs, for every combination of votes.
 requirement(
   "no local state has both a commit and an abort in its concurrency set",
   {

@@ -33,7 +33,7 @@ const reasons = [
   "sold out, ".repeat(120),
 ];
 
-/** An error whose name, fields and inner errors all invite special treatment. */
+/** An error whose name, fields and inner errors tempt a saga to treat it specially. Only its message should be used. */
 class BookingError extends AggregateError {
   override readonly name = "AbortError";
   readonly code = "E_BOOKING";

@@ -7,7 +7,7 @@ import type { Attempt, Step } from "./saga.ts";
 
 /** How a step reports failure (`says`, `throws…`), or which unusual result it has (`returns…`, see `resultOf`). */
 export type Manner =
-  /** The step returns a value, even if it fails. */
+  /** The step reports a failure by returning `{ ok: false, reason }`. */
   | "says"
   /** The step throws an Error if it fails, after it has asked the service. */
   | "throws"

@@ -14,12 +14,12 @@ export const scenarios = {
   "any step of a long trip fails": (rng: Rng) => trip(rng, longTrip(rng), "any"),
 };
 
-/** Many steps, whose compensations fail up to three times each. */
+/** Up to 12 steps, or 24 in a large cluster. Returns how often each step's compensation fails: 0 to 3 times. */
 function longTrip(rng: Rng): number[] {
   return rng.list(rng.size(12, 24), () => rng.below(4));
 }
 
-/** Three steps, whose compensations fail up to dozens of times each. */
+/** Three steps. Returns how often each step's compensation fails: up to 12 times, or 34 in a large cluster. */
 function stubbornTrip(rng: Rng): number[] {
   return rng.list(3, () => rng.size(12, 34));
 }

@@ -15,12 +15,12 @@ export interface TripProperties {
 }
 
 /**
- * Twenty times the states of the reference's largest search. Timers that nothing awaits any more multiply them, so a
- * search would take hours.
+ * A search stops at twenty times the states that the reference solution needs. Code that leaves unused timers running
+ * has far more states, and without this bound its search would take hours.
  */
 export const bound = { states: 10_000 };
 
-/** Checks the given properties for each pattern. It also checks that the end of the pattern can be reached at all. */
+/** Checks the properties in every schedule of each pattern, and that some run ends the way that the pattern demands. */
 export async function checkTrips(
   { explore }: RequirementTools,
   patterns: readonly Pattern[],
@@ -59,8 +59,8 @@ export function statusProperties(pattern: Pattern): TripProperties {
 }
 
 /**
- * The first compensation fails this often, and the next one never. Any retry limit is a bug, even if the saga then goes
- * on to the next one.
+ * The car is full. Canceling the hotel then fails this many times, and canceling the flight succeeds right away. Any
+ * retry limit is a bug, even if the saga skips the hotel and goes on to cancel the flight.
  */
 export const stubborn = (times: number) => ({ ...failsAt(3, 3), stumbles: [0, times] });
 

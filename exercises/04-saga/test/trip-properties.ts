@@ -50,7 +50,9 @@ function findClaimedStatus(event: Observed): SagaClaim | undefined {
   return state && { saga: "trip", status: state["status"] as SagaStatus };
 }
 
-/** The saga guarantee for a trip. */
+/**
+ * The saga guarantee for a trip (all steps succeed, or those that did are compensated in reverse), and related checks.
+ */
 export function guaranteeOf(pattern: Pattern) {
   const steps = pattern.services.map((service) => ({
     action: `booking the ${service}`,
@@ -67,10 +69,13 @@ export function guaranteeOf(pattern: Pattern) {
   };
   return {
     guarantee: sagaGuarantee(sagas),
+    /** In every run, the saga ends up completed or fully compensated. */
     ends: sagasEnd(eventually, sagas, steps),
-    /** The only end that this pattern of failures allows. */
+    /** Some run ends as the pattern demands: completed if no service is full, and compensated otherwise. */
     end: endOf(pattern.services.indexOf(pattern.full)),
+    /** The saga reports "completed" or "compensated" only when that's true, and never takes it back. */
     truthful: truthfulEnd(claims),
+    /** The saga books only while its status is "running", and cancels only while it's "compensating". */
     announced: announcedEffects(claims),
   };
 }

@@ -1,4 +1,17 @@
-/** The visible requirements. With the manner `says`, a step returns its failure instead of throwing it. */
+/**
+ * The visible requirements. A provided travel agency books a trip with your `runSaga`: each step books one service, and
+ * its compensation cancels the booking. No node crashes and no message is lost.
+ *
+ * A "pattern" says what goes wrong on a trip:
+ * - `smooth(3)`: three steps, which all succeed. With `flights`, their names are numbers.
+ * - `failsAt(2, 3)`: the second of three steps fails, because its service is `full`.
+ * - `stubborn(9)`: the last of three steps fails, and then the first compensation fails nine times.
+ * - `patternsUpTo(3)`: every pattern of up to three steps, in which each compensation fails up to twice.
+ *
+ * A "manner" says how a step reports back. With "says", it returns its failure instead of throwing it;
+ * `given/travel-agency.ts` has the others. `checkTrips` checks every schedule of each pattern, and `goesBack` is the
+ * saga guarantee: either all steps succeed, or those that did are compensated in reverse order.
+ */
 import { requirement } from "@workbook/grading";
 import { none, sometimes } from "@workbook/harness";
 import { effect } from "@workbook/properties";
@@ -64,7 +77,8 @@ requirement(
   "a failed compensation is retried until it succeeds, before the next one starts",
   { id: "retries", points: 20, concept: "message retries", mutant: "gives-up", hint: "no-way-out" },
   async (tools) => {
-    // This comes first, because a time limit in the code would keep the searches from finishing.
+    // Replies that take years catch a saga that gives up after a time limit. We check that first, because the
+    // exhaustive searches below wouldn't finish on such code.
     await checkSlowReplies(tools, failsAt(2, 2), goesBack);
     await checkTrips(tools, [...patternsUpTo(5), stubborn(9)], "says", goesBack);
     await checkEndlessFailures(tools);

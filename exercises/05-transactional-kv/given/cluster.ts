@@ -31,7 +31,10 @@ export const store = defineCluster("store", (workload: SmallStore, name) => ({
   inFlightCap: 24,
 }));
 
-/** The same store on a network that can redeliver any message that was ever sent. */
+/**
+ * The same nodes, for searches on a "forgetless" network. That network keeps every message so that it can deliver it
+ * again, so the cluster has to allow more messages in flight.
+ */
 export const storeWithOldCopies = defineCluster("store-with-old-copies", (workload: SmallStore, name) => ({
   nodes: nodesOf(workload, name),
   inFlightCap: 100,
@@ -41,15 +44,16 @@ function nodesOf({ transactions, last }: SmallStore, name: Naming): Record<NodeI
   const plans = plansOf(transactions);
   const names = plans.map((_, index) => name("T", index + 1));
 
-  const lastName = last === undefined ? "" : name("T", names.length + 1);
-  const tells = last === undefined ? {} : { tells: lastName };
+  const lastClientId = last === undefined ? "" : name("T", names.length + 1);
+  // Each client tells the last client when it has finished, so that the last one knows when to begin.
+  const tells = last === undefined ? {} : { tells: lastClientId };
   const clients = plans.map((plan, index) => {
     return [names[index]!, client({ attempts: 1, plans: [plan], ...tells })] as const;
   });
 
   return {
     ...Object.fromEntries(clients),
-    ...(last === undefined ? {} : { [lastName]: lastClient(last, names) }),
+    ...(last === undefined ? {} : { [lastClientId]: lastClient(last, names) }),
     ...createServers(twoShards),
   };
 }
@@ -92,7 +96,10 @@ export const busyStore = defineCluster(
   },
 );
 
-/** The size of a busy store. */
+/**
+ * The size and workload of a busy store. Every client runs `each` transactions, a long transaction uses `long` keys,
+ * and writes pick from `values`. {@link Load} has the details.
+ */
 type BusyStore = Pick<Load, "each" | "long" | "overwrites" | "readsOnly" | "values"> & {
   readonly clients: number;
   /** Whether clients, shards and keys have confusable names. */

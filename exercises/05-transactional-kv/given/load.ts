@@ -15,8 +15,8 @@ export interface Load {
    */
   readonly overwrites?: boolean;
   /**
-   * About half of the transactions have this many keys, and use them repeatedly. The others have up to three. All ask
-   * to commit.
+   * The number of keys in a long transaction. If it's set, about half of the transactions are long and use their keys
+   * repeatedly, the others have up to three keys, and none asks to abort.
    */
   readonly long?: number;
   /** True if no transaction writes. */

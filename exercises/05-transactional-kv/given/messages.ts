@@ -41,8 +41,8 @@ export interface Done {
   /** The value that a read found. */
   readonly value?: Value;
   /**
-   * A number that the shard chooses, and gets back in `prepare`. A client that gets two different tickets from one
-   * shard aborts.
+   * A number that the shard chooses, and gets back in `prepare`, so it can tell whether it has restarted since the
+   * operation. A client that gets two different tickets from one shard aborts.
    */
   readonly ticket: number;
 }

@@ -1,7 +1,13 @@
 /**
- * Further anomalies, lost messages, and a busy store. In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|`
- * separates concurrent transactions. Shard A holds x and z, and shard B holds y. The transactions in `last` run after
- * all others have ended. Every search checks that the history is strictly serializable, and that every client finishes.
+ * Provided clients run transactions against the learner's transaction manager (`manager`) and shards. Shard A holds the
+ * keys x and z, and shard B holds y. In a workload, `r x` reads x, `w x 1` writes 1 to it, and `|` separates the
+ * concurrent clients T1, T2, … A transaction asks to commit unless it ends in `abort`. Those in `last` run after all
+ * others have ended.
+ *
+ * `serializable` explores every schedule of a workload with up to the given number of faults, and checks that the
+ * history is strictly serializable and that every client finishes. `checkUnderEach` does that for each fault budget in
+ * a list. A crashed node can restart. G1a, G1b and G1c are Adya's names for three kinds of dirty read: all three
+ * requirements catch a shard that returns uncommitted data.
  */
 
 import { requirement } from "@workbook/grading";
@@ -11,10 +17,10 @@ import { learnsTheDecision } from "../test/decisions.ts";
 import * as store from "../test/faults.ts";
 import { checkLongFaults } from "../test/outlast.ts";
 import {
+  onOneShard as anyCrashOrTwoOfA,
   checkUnderEach,
   crashes,
   crashOfEach,
-  onOneShard,
   type StoreSearch,
   serializable,
 } from "../test/serializable.ts";
@@ -37,23 +43,25 @@ const interruptedCommits: Record<string, StoreSearch> = {
 requirement(
   "no aborted read (G1a): a committed transaction never read a value written by an aborted one",
   { id: "G1a", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  (tools) => checkUnderEach(tools, "w x 1, abort | r x", onOneShard),
+  (tools) => checkUnderEach(tools, "w x 1, abort | r x", anyCrashOrTwoOfA),
 );
 
 requirement(
   "no intermediate read (G1b): a transaction never reads a value that its writer overwrites before the commit",
   { id: "G1b", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  (tools) => checkUnderEach(tools, "w x 1, w x 2 | r x", onOneShard),
+  (tools) => checkUnderEach(tools, "w x 1, w x 2 | r x", anyCrashOrTwoOfA),
 );
 
 requirement(
   "no circular information flow (G1c): two transactions never both read what the other one wrote",
   { id: "G1c", points: 5, concept: "dirty read", mutant: "reads-uncommitted-data", hint: "where-writes-wait" },
-  // "G2" has the other half of the crashes. The two workloads are symmetric, except for the ages: only the older
-  // transaction waits, and it waits on B.
+  // One search per node that may crash. Crashes of B and T2 are left to the visible requirement "G2", whose workload
+  // also has two transactions that cross on x and y. The two halves mirror each other, except that only the older
+  // transaction, T1, waits for a lock, and it waits on B.
   (tools) => checkUnderEach(tools, "w x 1, r y | w y 2, r x", crashOfEach("A", "T1", "manager")),
 );
 
+// Catches a node that doesn't retransmit, such as a manager that never asks again for a lost vote.
 requirement(
   "every client finishes, even if messages are lost and nodes crash",
   { id: "ends", points: 5, concept: "failure recovery", mutant: "asks-for-votes-once", hint: "asking-again" },
@@ -63,8 +71,10 @@ requirement(
 );
 
 /**
- * The order matters: the first six also run with extreme faults, and the second to the ninth are scaled up past a limit
- * in the code.
+ * The fuzzing scenarios, which `test/faults.ts` describes. Their order matters, because the fuzzer takes them in turn.
+ * After the 22 regular clusters (two per scenario), it reruns the first six with extreme faults, such as crash loops.
+ * If the learner's code has a constant that could be a limit, as in `slice(-500)`, it also reruns the second to the
+ * ninth with workloads that are scaled up to exceed it.
  */
 const scenarios = {
   "a busy store with every kind of fault": (rng: Rng) => store.anyStore(rng, false),
@@ -90,12 +100,15 @@ requirement(
     hint: "what-has-ended",
   },
   async (tools) => {
-    // Faults last only seconds in a simulation, so it takes a search to outlast every limit on retries.
+    // The first two checks catch a node that gives up retrying, which fuzzing would miss because its faults last only
+    // seconds. Here, any number of the manager's messages to A are lost, and A must still learn the decision.
     const faults = { drops: { "manager->A": Infinity } };
     await serializable(tools, { transactions: transfer, faults, goals: [learnsTheDecision("A")] });
 
+    // Losses and outages last longer than any retry count or timeout in the learner's code.
     await checkLongFaults(tools);
 
+    // A late duplicate of a read takes a lock for a transaction that has ended. The shard must release it on its own.
     const { cluster, ...conditions } = store.orphanedLocks();
     expect(await tools.simulate(cluster, conditions)).toHold();
 

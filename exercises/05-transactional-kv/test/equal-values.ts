@@ -22,7 +22,10 @@ function replay({ operations }: Transaction, before: Data): Data | undefined {
   return data;
 }
 
-/** A transaction whose outcome is still unknown may be left out. */
+/**
+ * Whether the `pending` transactions can run one at a time from `data`, in an order that respects real time, and read
+ * what they really read. A transaction whose outcome is still unknown may be left out.
+ */
 function hasSerialOrder(pending: readonly Transaction[], data: Data): boolean {
   if (pending.every(({ outcome }) => outcome !== "committed")) return true;
 
@@ -42,7 +45,7 @@ const serialOrder = always("strict serializability", seen, (state) => {
   return { code: "no-serial-order", sentence, subjects: [] };
 });
 
-/** Reads that only take time. */
+/** Delays a transaction by padding it with reads of y, which nobody writes. */
 const wait = (reads: number) => "r y, ".repeat(reads);
 
 const workloads = [

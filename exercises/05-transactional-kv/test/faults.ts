@@ -1,6 +1,12 @@
 /**
  * Fuzzing scenarios: busy stores of several kinds, each with its fault profile. In a `busyStore`, every client runs
- * `each` transactions, and a long one uses `long` keys. `readsAtMs` adds a last client, which reads every key.
+ * `each` transactions, and a long one uses `long` keys. `readsAtMs` adds a last client, which reads every key at that
+ * time. `allAreOver(eventually, n)` requires n clients to finish, counting that last one.
+ *
+ * Faults happen during the first `faultsMs`, and the store then has `healingMs` to finish. Each run uses a random
+ * fraction of each fault's probability, so a "probability" of 100 means almost always. `rng.size(max, large)` is a size
+ * up to `max`, or `large` in a large cluster. To exceed a constant in your code, the fuzzer may raise `large` to
+ * `rng.stressSize`, which is otherwise 0; `Math.min` caps that.
  */
 import { eventually, lookalike } from "@workbook/harness";
 import { calm, constant, exponential, logNormal, type Rng, type SimulationConfig, uniform } from "@workbook/simulator";
@@ -109,6 +115,7 @@ export const writer = (rng: Rng) => loneClient(rng, false);
  * and a last reader.
  */
 export function fewValues(rng: Rng) {
+  // The numbers select spellings of "v" that are easy to mix up, such as `v-1` and `V-1`.
   const confusable = rng.list(3, () => lookalike("v", rng.oneOf([0, 1, 4, 7, 8, 9])));
   const values = ["", "null", `two\n${lookalike("lines", 8)}`, ...confusable];
   const store = { clients: 1, each: 20, shards: 2, keysEach: 5, long: 2 };
@@ -138,7 +145,8 @@ export function rushHour(rng: Rng, fault: "one crash" | "late duplicates") {
   const faultsMs = each * 1_000;
   const healingMs = 300_000 + each * 20_000;
 
-  // A second restart, or a late duplicate of a decision, could make up for a shard that forgets to ask.
+  // Catches a restarted shard that doesn't ask about all its in-doubt transactions. There's only one crash and no
+  // duplicate, because a second restart or a duplicate decision could hide that bug.
   const oneCrash = { crash: { A: 0.02 }, slow: { "manager->A": 1, "A->manager": 1 }, atMost: { crashes: 1 } };
 
   // Two clients hear no outcome while faults last, so the manager has to remember its oldest decisions.

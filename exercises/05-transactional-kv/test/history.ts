@@ -63,8 +63,12 @@ export const readsTheLastWrite: Always = lasting(
 interface Answers {
   /** `none` from a transaction's first write until the manager answers, and then `commit` or `abort`. */
   readonly first: PersistentRecord<string>;
-  /** The last transaction that began to write, as long as only its client has forced a record since. */
+  /**
+   * The transaction that most recently sent its first write. It's cleared when any node but its client forces a record,
+   * so if it's still set when the transaction commits, the commit isn't durable.
+   */
   readonly unlogged?: { readonly tx: string; readonly client: string };
+  /** The violation: the manager changed its answer, or announced a commit that isn't durable. */
   readonly changed?: Diagnosis;
 }
 

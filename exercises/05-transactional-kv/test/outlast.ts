@@ -1,4 +1,4 @@
-/** Losses and outages that outlast every limit in your code. */
+/** Catches a node that gives up: losses and outages last longer than any retry count or timeout in your code. */
 import type { RequirementTools } from "@workbook/grading";
 import { eventually } from "@workbook/harness";
 import { expect } from "vitest";
@@ -13,7 +13,8 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   });
   expect(result).toHold();
 
-  // Only a later reader can tell whether the shards kept their promises while the manager was down.
+  // Only a later reader can tell whether the shards kept their prepared writes while the manager was down. `exempt`
+  // skips every fault but the manager's crash, and gives the reason for each.
   const above = "Checked above.";
   const crashes = { T1: above, T2: "The last client hears only once that it may begin.", A: above, B: above };
   const withReader = await outlast(store({ transactions: "w x 1, w y 1", last: "r x, r y" }), {

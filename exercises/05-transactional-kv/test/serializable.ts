@@ -53,10 +53,15 @@ export async function serializable(
 /** Crashes of any node, or of the nodes named, and a restart after each. */
 export const crashes = (budget: Faults["crashes"]): Partial<Faults> => ({ crashes: budget, restarts: budget });
 
-/** With one key the search is small: any node may crash once, or the shard twice. */
+/**
+ * Fault budgets for a workload on one key, whose searches are small: no fault, one crash of any node, two crashes of A.
+ */
 export const onOneShard = [{}, crashes(1), crashes({ A: 2 })];
 
-/** One search for each node that crashes. Two commits that overlap on two shards have many more schedules than one. */
+/**
+ * A fault budget without faults, and then one for a crash of each of these nodes. The crashes get separate searches,
+ * because two commits that overlap on two shards already have a great many schedules.
+ */
 export const crashOfEach = (...nodes: readonly string[]) => [{}, ...nodes.map((node) => crashes({ [node]: 1 }))];
 
 /** Searches the schedules of these transactions, once for each fault budget. */

@@ -1,9 +1,14 @@
 /**
- * The requirements that you can read while you work, in the order of the steps. The hidden ones cover more anomalies
- * and a busy store.
+ * The visible requirements, in the order of the lesson's steps. The hidden ones cover more anomalies and a busy store.
  *
- * In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|` separates the concurrent transactions T1, T2, …
- * Those in `last` run after all others have ended. Shard A holds x and z, and shard B holds y.
+ * Provided clients run transactions against your transaction manager and your shards. Shard A holds x and z, and shard
+ * B holds y. In a workload, `r x` reads key x, `w x 1` writes 1 to it, and `|` separates the concurrent transactions
+ * T1, T2, … Those in `last` run after all others have ended.
+ *
+ * `serializable` explores every schedule of a workload with up to the given number of faults, and checks that the
+ * history is strictly serializable and that every client finishes. `crashes({ A: 2 })` lets A crash and restart twice,
+ * and `"T1->A"` is the link from T1 to A. `timeouts` counts early timeouts: timers that fire while a message is still
+ * in flight.
  */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
@@ -15,7 +20,7 @@ import { sparesTheReader } from "./decisions.ts";
 import { checkEqualValues } from "./equal-values.ts";
 import { allAreOver, commits, finds, forcesNothing, strictlySerializable } from "./history.ts";
 import { checkUnderEach, crashes, crashOfEach, onOneShard, serializable } from "./serializable.ts";
-import { wishes } from "./waits.ts";
+import { wishes as lockRequests } from "./waits.ts";
 
 interface Workload {
   readonly transactions: string;
@@ -72,7 +77,7 @@ requirement(
         faults: none,
         always: [strictlySerializable],
         sometimes: [commits(sometimes, "T1", "T2")],
-        eventually: [noDeadlock(wishes), noStarvation(wishes), allAreOver(eventually, 2)],
+        eventually: [noDeadlock(lockRequests), noStarvation(lockRequests), allAreOver(eventually, 2)],
       });
       expect(result).toHold();
     }
@@ -84,11 +89,11 @@ requirement(
   { id: "G0", points: 5, concept: "dirty write", mutant: "lets-writers-pass", hint: "what-to-force" },
   async (tools) => {
     const workload = { transactions: "w x 1, w y 1 | w x 2, w y 2", last: "r x | r y" };
-    // Both transactions use A first, so A and B are not symmetric.
+    // Both transactions use A first, so a crash of A doesn't cover a crash of B, which gets its own search below.
     for (const faults of crashOfEach("A", "T1")) await serializable(tools, { ...workload, faults });
 
-    // This search has many more schedules, so crashes fall between handlers only. "durable" has crashes between
-    // effects, and of the manager.
+    // A crash of B gives many more schedules, so here B crashes only between handlers. The requirement "durable" covers
+    // crashes in the middle of a handler, and crashes of the manager.
     const conditions = { crashCuts: "handlers", bound: { states: 4_000_000 } } as const;
     await serializable(tools, { ...workload, faults: crashes({ B: 1 }), conditions });
   },
@@ -104,7 +109,7 @@ requirement(
     // A client that retransmits a request can get an answer from before the restart and one from after it. It uses only
     // the first.
     const crashAndRetry = { ...crashes({ A: 1 }), timeouts: { T1: 1 } };
-    // A store without locks has many more schedules than one with locks: more than seven million.
+    // The bound leaves room for a correct store that uses no locks, which needs more than seven million states here.
     const conditions = { crashCuts: "handlers", bound: { states: 8_000_000 } } as const;
     await serializable(tools, { transactions: "r x, w y 1 | r y, w x 2", faults: crashAndRetry, conditions });
   },
@@ -120,8 +125,8 @@ requirement(
 );
 
 /**
- * No crash loses a message, and each message can arrive again at any time: also after all timers, and after a restart
- * of its receiver.
+ * A "forgetless" network keeps every message that was ever sent, and can deliver it again at any time, even after all
+ * timers have fired or after its receiver has restarted.
  */
 const endlessDuplicates = { network: "forgetless", bound: { states: 50_000 } } as const;
 
@@ -129,7 +134,7 @@ requirement(
   "late duplicates don't lock or change anything, before or after their transaction ends",
   { id: "late", points: 5, concept: "idempotency", mutant: "a-late-write-locks-for-ever", hint: "what-has-ended" },
   async (tools) => {
-    const goals = [noLockLeak(wishes)];
+    const goals = [noLockLeak(lockRequests)];
     for (const transactions of ["w x 1, abort", "w x 1", "r x, w x 1"])
       for (const duplicates of [{ "T1->A": 2 }, { "T1->manager": 1, "manager->A": 1 }])
         await serializable(tools, { transactions, last: "r x, w x 2", faults: { duplicates }, goals });
@@ -138,7 +143,7 @@ requirement(
     const rewritten = { transactions: "w x 1, w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...rewritten, last: "r x", goals });
 
-    // After the vote, another transaction holds a lock that conflicts with the duplicate.
+    // A duplicate of T1's read can arrive after A has voted on T1, when T2 holds the write lock on x.
     const voted = { transactions: "r x, w z 1 | w x 2", faults: { duplicates: { "T1->A": 1 } } };
     await serializable(tools, { ...voted, last: "r x, r z", goals });
 
@@ -148,61 +153,77 @@ requirement(
     const faults = crashes({ A: 1 });
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults, conditions: endlessDuplicates });
 
-    // A shard must keep its memory through a second restart, too.
+    // A shard must still recognize old duplicates after a second restart.
     const conditions = { ...endlessDuplicates, crashCuts: "handlers", bound: { states: 500_000 } } as const;
     await serializable(tools, { transactions: "w x 1, w x 2", last: "r x", faults: crashes({ A: 2 }), conditions });
   },
 );
 
+async function checkTwoCrashes(tools: RequirementTools): Promise<void> {
+  const workload = { transactions: "w x 1, w y 1", last: "r x | r y" };
+  const oneNodeTwice = ["T1", "manager", "A", "B"].map((node) => ({ [node]: 2 }));
+  const twoNodesOnce = [
+    { manager: 1, A: 1 },
+    { A: 1, B: 1 },
+    { T1: 1, A: 1 },
+    { T1: 1, manager: 1 },
+  ];
+  for (const budget of [...oneNodeTwice, ...twoNodesOnce])
+    await serializable(tools, { ...workload, faults: crashes(budget) });
+}
+
+/**
+ * The manager crashes, and B, which has voted Yes, misses the decision. On A, the transaction has either written or
+ * only read. Both workloads also run with a crash and unlimited duplicates.
+ */
+async function checkLostDecision(tools: RequirementTools): Promise<void> {
+  const lostDecision = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
+  for (const transactions of ["w x 1, w y 1", "r x, w y 1"]) {
+    await serializable(tools, { transactions, last: "r x | r y", faults: lostDecision });
+    for (const node of ["A", "manager"])
+      await serializable(tools, {
+        transactions,
+        last: "r x | r y",
+        faults: crashes({ [node]: 1 }),
+        conditions: endlessDuplicates,
+      });
+  }
+}
+
+/** Two transactions have nothing in common but their shard, so both can be in doubt at once. */
+async function checkTwoInDoubt(tools: RequirementTools): Promise<void> {
+  for (const node of ["A", "manager"])
+    await serializable(tools, { transactions: "w x 1 | w z 2", last: "r x, r z", faults: crashes({ [node]: 1 }) });
+}
+
+async function checkLateCommitRequests(tools: RequirementTools): Promise<void> {
+  // The client misses the outcome and asks to commit again. By then A, where it only read, has forgotten the
+  // transaction.
+  const lostOutcome = { ...crashes({ A: 1 }), drops: { "manager->T1": 1 } };
+  await serializable(tools, { transactions: "r x, w y 1", last: "r y", faults: lostOutcome });
+
+  // The manager tells a shard that the transaction is aborted, and crashes. Then the client asks to commit.
+  const forgottenAbort = crashes({ T1: 1, manager: 2 });
+  await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgottenAbort });
+
+  // A timer of the manager fires early, and the manager crashes. Then an old duplicate of the commit request arrives.
+  const earlyTimeout = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
+  await serializable(tools, {
+    transactions: "w x 1",
+    last: "r x",
+    faults: earlyTimeout,
+    conditions: endlessDuplicates,
+  });
+}
+
 requirement(
   "a commit survives on both shards, whichever nodes crash, even twice",
   { id: "durable", points: 5, concept: "write-ahead log", mutant: "does-not-force-prepared", hint: "what-to-force" },
   async (tools) => {
-    const workload = { transactions: "w x 1, w y 1", last: "r x | r y" };
-    const oneNodeTwice = ["T1", "manager", "A", "B"].map((node) => ({ [node]: 2 }));
-    const twoNodesOnce = [
-      { manager: 1, A: 1 },
-      { A: 1, B: 1 },
-      { T1: 1, A: 1 },
-      { T1: 1, manager: 1 },
-    ];
-    for (const budget of [...oneNodeTwice, ...twoNodesOnce])
-      await serializable(tools, { ...workload, faults: crashes(budget) });
-
-    // The manager crashes, and a shard that has voted Yes has not heard the decision. The other shard has written, too,
-    // or only read.
-    const lostDecision = { ...crashes({ manager: 1 }), drops: { "manager->B": 1 } };
-    for (const transactions of ["w x 1, w y 1", "r x, w y 1"]) {
-      await serializable(tools, { transactions, last: "r x | r y", faults: lostDecision });
-      for (const node of ["A", "manager"])
-        await serializable(tools, {
-          transactions,
-          last: "r x | r y",
-          faults: crashes({ [node]: 1 }),
-          conditions: endlessDuplicates,
-        });
-    }
-
-    // Two transactions have nothing in common but their shard, so both can be in doubt at once.
-    for (const node of ["A", "manager"])
-      await serializable(tools, { transactions: "w x 1 | w z 2", last: "r x, r z", faults: crashes({ [node]: 1 }) });
-
-    // The client has not heard of its commit. The shard on which it has only read has forgotten the transaction.
-    const lostOutcome = { ...crashes({ A: 1 }), drops: { "manager->T1": 1 } };
-    await serializable(tools, { transactions: "r x, w y 1", last: "r y", faults: lostOutcome });
-
-    // The manager tells a shard that the transaction is aborted, and crashes. Then the client asks to commit.
-    const forgottenAbort = crashes({ T1: 1, manager: 2 });
-    await serializable(tools, { transactions: "w x 1", last: "r x", faults: forgottenAbort });
-
-    // A timer of the manager fires early, and the manager crashes. Then an old duplicate of the commit request arrives.
-    const earlyTimeout = { ...crashes({ manager: 1 }), timeouts: { manager: 1 } };
-    await serializable(tools, {
-      transactions: "w x 1",
-      last: "r x",
-      faults: earlyTimeout,
-      conditions: endlessDuplicates,
-    });
+    await checkTwoCrashes(tools);
+    await checkLostDecision(tools);
+    await checkTwoInDoubt(tools);
+    await checkLateCommitRequests(tools);
   },
 );
 

@@ -97,7 +97,9 @@ export class SequentialCoordinator {
     this.ctx.setTimer("silence", 100);
   }
 
-  /** No message is in flight, so a missing reply will never arrive. */
+  /**
+   * In this exercise, a timer fires only when no message is in flight, so a reply that's still missing will never come.
+   */
   onTimer(): void {
     this.end(this.state === "preCommitted" ? "commit" : "abort");
   }

@@ -1,4 +1,9 @@
-/** The scenarios that fuzzing tries. */
+/**
+ * The fuzzing scenarios: random runs with more participants than an exhaustive search can handle.
+ *
+ * `crash` is the probability of a crash per step. Each run uses a random fraction of it, so 100 means almost always.
+ * `outage` is how long a node stays down, and `sparesStarts` rules out a crash during a node's first start.
+ */
 import { eventually, type NodeId } from "@workbook/harness";
 import { allYes, drawVoters, everybody, everybodyUpDecidesButForTotalFailure, type Voters } from "@workbook/properties";
 import { calm, constant, type Rng, type Swarm, uniform } from "@workbook/simulator";
@@ -9,12 +14,13 @@ import { commitProperties, everyRule, situations } from "../test/properties.ts";
 /** The size of a large cluster. It stays below 32, because correct code may keep a set of nodes in a bit mask. */
 const large = 24;
 
+/** No faults, and no jumps of the clock. */
 const steady = { ...calm, sleepMs: 0 };
 
 /** Nodes crash, and restart within a second. */
 export const crashRecovery = { ...steady, crash: 0.2, outage: uniform(1, 1_000), atMost: { crashes: 5 } };
 
-/** In one cluster of three, a crashed node stays down. */
+/** Picks how long crashed nodes stay down: forever in a third of the clusters, and up to a second in the rest. */
 const drawOutage = (rng: Rng) => rng.oneOf([crashRecovery.outage, crashRecovery.outage, constant(Infinity)]);
 
 /** Names that are easy to confuse: p1, p10, p01, p2, p20, p02, … */
@@ -25,8 +31,8 @@ function confusableNames(count: number): NodeId[] {
 }
 
 /**
- * The list is sorted by name. An election that compares names is as safe as one that compares positions, so both have
- * to pass.
+ * Generates up to `maxSize` participants, or `largeSize` in a large cluster. A correct election may rank them by name
+ * or by position in the list, so we sort the names to make both rankings the same.
  */
 function drawSortedVoters(rng: Rng, maxSize: number, largeSize: number): Voters {
   const { votes } = drawVoters(rng, maxSize, largeSize);
@@ -45,12 +51,14 @@ function setUp(voters: Voters, crashing: "none" | "coordinator" | "any", faults:
  */
 function amongScripted(rng: Rng) {
   const { names } = drawSortedVoters(rng, 10, large);
-  // In a large cluster, the leader has to pre-commit all but the last.
+  // A large cluster always gets `situations[6]`, in which only the last peer is pre-committed, so that p0 has to send
+  // the pre-commit to all the others.
   const { own, others: pair, outcome } = rng.isLargeCluster ? situations[6]! : rng.oneOf(situations);
   const others = names.map((_, index) => pair[index === names.length - 1 ? 1 : 0]!);
   const crash = Object.fromEntries(names.slice(1, -1).map((id) => [id, 0.3]));
 
-  // A leader broadcasts its decision, and the last peer never crashes. A participant that adopts one needn't send it.
+  // If p0 makes the decision, it must broadcast it. We check that at the last peer, which never crashes. If a peer has
+  // already decided, p0 only adopts that decision, and needn't send it to anyone.
   const adoptsDecision = others.includes("committed") || others.includes("aborted");
   const informedPeers = adoptsDecision ? [] : names.slice(-1);
   return {
@@ -68,7 +76,8 @@ export const scenarios = {
   "every node crashes in its first round": (rng: Rng) => {
     const voters = drawSortedVoters(rng, 6, 12);
     const run = setUp(voters, "any", { crash: 100, sparesStarts: true, atMost: { crashes: voters.names.length + 1 } });
-    // After a total failure all nodes may ask forever, so the run ends early.
+    // Once every node has crashed, all of them may keep asking forever. So we cut the run short, and require no
+    // decision.
     return { ...run, healingMs: 2_000, eventually: [] };
   },
   "the coordinator pre-commits one participant and disappears, and participants crash": (rng: Rng) => {

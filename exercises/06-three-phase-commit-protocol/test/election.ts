@@ -1,6 +1,8 @@
 /**
- * Rules for which node may finish the transaction, and when. [BHG87 ch. 7] These rules hold in every run. A protocol
- * that breaks one of them may still reach a single decision where few nodes take part.
+ * Rules for which node may finish the transaction as its leader, and when. [BHG87 ch. 7] Nodes are ranked from low to
+ * high: the coordinator, p1, p2, … After a crash, a node is recovering, and no longer counts as active.
+ *
+ * We check these rules directly, because breaking one may take more nodes to cause a disagreement than a search has.
  */
 import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import { is } from "@workbook/properties";
@@ -62,7 +64,7 @@ function nextProgress(event: Observed, progress: Progress): Progress {
     return progress === "crashed" && is(event.message, { type: "ack" }) ? "returned" : progress;
   }
 
-  // A reply says as much as a pre-commit: every participant has voted Yes.
+  // A peer's reply `preCommitted` counts as a pre-commit, because it too proves that every participant has voted Yes.
   const learnsOfPreCommit =
     event.kind === "deliver" && (is(event.message, { type: "preCommit" }) || isPreCommittedReply(event.message));
   return learnsOfPreCommit && progress === "uncertain" ? "preCommitted" : progress;
@@ -134,7 +136,8 @@ const leading: Monitor<Leading> = {
     const { kind, node } = event;
     const { behind, excused } = state;
 
-    // When a timer fires, every pre-commit has arrived. A shrunk run may leave that out.
+    // Messages are faster than timers, so once a timer fires, we count every pre-commit that was sent as received. We
+    // can't rely on seeing its delivery, because shrinking a failing run may remove that step.
     if (kind === "timer" || kind === "wake") return { excused, behind: behind.filter((id) => !excused.includes(id)) };
     if (kind === "crash" || (kind === "deliver" && is(event.message, { type: "preCommit" })))
       return { behind: behind.filter((id) => id !== node), excused: [...excused, node] };

@@ -75,7 +75,7 @@ export const answersEveryQuestion = (node: NodeId) =>
 /** The state of the first participant, the states of the others, and the outcome that the four rules demand. */
 type Situation = { own: "uncertain" | "preCommitted"; others: State[]; outcome: "commit" | "abort" };
 
-/** Situations of three participants, for each of the four rules. */
+/** Test cases with three participants for the lesson's four termination rules, TR1 to TR4. */
 export const situations: readonly Situation[] = [
   // TR1: one has aborted.
   { own: "uncertain", others: ["aborted", "uncertain"], outcome: "abort" },
@@ -107,7 +107,7 @@ const loggedVote: Monitor<"none" | "none, and back from a crash" | "perhaps"> = 
   },
 };
 
-/** A participant without a promise is not in doubt, so it aborts without waiting for others. */
+/** If p1 restarts with an empty log, it can't have voted Yes. So it must abort without waiting for the others. */
 export const whoIsFreeAborts = eventually(
   "the abort of a participant that has promised nothing",
   loggedVote,

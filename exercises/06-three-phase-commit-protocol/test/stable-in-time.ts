@@ -2,13 +2,16 @@
 import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import { is } from "@workbook/properties";
 
-/** The record that a node needs before its next message. */
+/**
+ * What a node has forced to its log so far, and so what it may do next. You choose the format of your records, so the
+ * monitor can't read them, and goes by when they reach stable storage.
+ */
 type RequiredRecord =
-  /** Its Yes needs a record, but its abort needs none. */
+  /** A participant with an empty log. It may abort, but must force a record before it votes Yes. */
   | "free"
   /** It has a record, so it may vote Yes. */
   | "promise kept"
-  /** Its decision needs a record. */
+  /** The coordinator, or a participant that has voted Yes. It must force a record before it decides. */
   | "bound"
   /** It has just forced a record, so it may decide. */
   | "decision kept"
@@ -64,7 +67,8 @@ function nextState(event: Observed, need: RequiredRecord): RequiredRecord {
     case "send":
       return is(event.message, { type: "vote", vote: "yes" }) ? "bound" : need;
     default:
-      // A record of an earlier handler is not the decision, which a node carries out in the handler that forces it.
+      // A new handler starts. A node decides in the same handler that forces the decision, so the record that it forced
+      // earlier must have been something else.
       return hasJustForced ? "bound" : need;
   }
 }

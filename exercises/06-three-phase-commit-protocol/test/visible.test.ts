@@ -1,5 +1,11 @@
-/** The visible requirements, in step order. The hidden ones crash more nodes in one run. */
-import { requirement } from "@workbook/grading";
+/**
+ * The visible requirements, in step order. The hidden ones crash more nodes in one run.
+ *
+ * `threePhaseCommit({ votes })` runs your coordinator with one of your participants per vote; N is their number.
+ * `explore` checks every schedule with up to the given numbers of crashes and restarts, on a reliable network.
+ * `stableInTime` requires a node to force its Yes and its decision to the log before it acts on them.
+ */
+import { type RequirementTools, requirement } from "@workbook/grading";
 import { always, eventually, type Monitor, type NodeId, none, sometimes } from "@workbook/harness";
 import {
   agreement,
@@ -131,9 +137,11 @@ requirement(
     hint: "termination",
   },
   async ({ explore }) => {
+    // The coordinator goes silent and leaves your p1 in the state `own`. The provided p2 and p3 are in the states
+    // `others`.
     for (const { own, others, outcome } of situations) {
       const uncertain = ["p2", "p3"].filter((_, index) => others[index] === "uncertain");
-      // A leader broadcasts its decision. A participant that adopts one doesn't have to.
+      // If p1 makes the decision, it must broadcast it. If it adopts the decision of a peer, it doesn't have to.
       const leads = !others.includes("committed") && !others.includes("aborted");
       const deciders = leads ? ["p1", "p2", "p3"] : ["p1"];
       const result = await explore(termination({ own, others }), {
@@ -146,6 +154,7 @@ requirement(
       expect(result).toHold();
     }
 
+    // Now a provided p1 leads, and your p2 has to follow it.
     const asFollower = await explore(follower({}), {
       network,
       faults: none,
@@ -156,7 +165,7 @@ requirement(
   },
 );
 
-/** The leader's pre-commit is acknowledged to the leader. */
+/** p2 sends its ack to the leader p1, which sent the pre-commit, and not to the coordinator. */
 const acknowledgesTheLeader = always(
   "acks of a leader's messages",
   {
@@ -211,6 +220,59 @@ requirement(
   },
 );
 
+/**
+ * One participant, with three crashes. This search comes first, because a retry counter multiplies the states, so code
+ * that gives up after many retries is cheapest to catch in the smallest cluster.
+ */
+async function checkOneParticipantDecides({ explore }: RequirementTools): Promise<void> {
+  const smallest = await explore(threePhaseCommit({ votes: ["yes"] }), {
+    network,
+    faults: { ...none, crashes: 3, restarts: 2 },
+    bound,
+    always: [...commitProperties(["yes"]).always, electionRules],
+    eventually: [
+      everybodyUpDecidesButForTotalFailure(eventually),
+      whoIsFreeAborts,
+      stillKnows("coordinator"),
+      stillKnows("p1"),
+      adoptsTheDecision,
+    ],
+  });
+  expect(smallest).toHold();
+}
+
+/** Two and three participants. A budget is an upper limit, so each search also covers fewer crashes and restarts. */
+async function checkSeveralParticipantsDecide({ explore }: RequirementTools): Promise<void> {
+  const searches = [
+    ...assignments(2).map((votes) => ({ votes, crashes: 3, restarts: 2 })),
+    ...assignments(3).map((votes) => ({ votes, crashes: 2, restarts: 0 })),
+    { votes: allYes(3), crashes: 3, restarts: 1 },
+  ];
+  for (const { votes, crashes, restarts } of searches) {
+    const result = await explore(threePhaseCommit({ votes }), {
+      network,
+      faults: { ...none, crashes, restarts },
+      // A message to a crashed node may arrive after its restart. With three participants, that would multiply the
+      // states.
+      deliverAfterRestart: votes.length < 3,
+      bound,
+      always: [...commitProperties(votes).always, electionRules],
+      sometimes: [whoeverIsLeft("abort"), ...(votes.includes("no") ? [] : [whoeverIsLeft("commit")])],
+      nonBlocking: "all",
+      mayBlock: totalFailure(sometimes),
+      // A recovering participant must adopt a decision that the leader sends it. Two participants are enough to test
+      // that.
+      eventually: [
+        everybodyUpDecidesButForTotalFailure(eventually),
+        ...(votes.length === 2 ? [adoptsTheDecision] : []),
+      ],
+    });
+    expect(result).toHold();
+  }
+}
+
+// In a total failure, every node that is up has crashed before and is in doubt. A node that is down may have decided,
+// so they have to wait.
 requirement(
   "every node that is up decides, except in a total failure",
   {
@@ -220,48 +282,8 @@ requirement(
     mutant: "ignores-an-aborted-participant",
     hint: "recovery",
   },
-  async ({ explore }) => {
-    // The smallest cluster comes first: code that counts its retries and eventually gives up has the fewest states
-    // here.
-    const smallest = await explore(threePhaseCommit({ votes: ["yes"] }), {
-      network,
-      faults: { ...none, crashes: 3, restarts: 2 },
-      bound,
-      always: [...commitProperties(["yes"]).always, electionRules],
-      eventually: [
-        everybodyUpDecidesButForTotalFailure(eventually),
-        whoIsFreeAborts,
-        stillKnows("coordinator"),
-        stillKnows("p1"),
-        adoptsTheDecision,
-      ],
-    });
-    expect(smallest).toHold();
-
-    // A budget is an upper limit, so the last entry also covers all runs with fewer crashes or restarts.
-    const searches = [
-      ...assignments(2).map((votes) => ({ votes, crashes: 3, restarts: 2 })),
-      ...assignments(3).map((votes) => ({ votes, crashes: 2, restarts: 0 })),
-      { votes: allYes(3), crashes: 3, restarts: 1 },
-    ];
-    for (const { votes, crashes, restarts } of searches) {
-      const result = await explore(threePhaseCommit({ votes }), {
-        network,
-        faults: { ...none, crashes, restarts },
-        // With three participants, late messages would multiply the states.
-        deliverAfterRestart: votes.length < 3,
-        bound,
-        always: [...commitProperties(votes).always, electionRules],
-        sometimes: [whoeverIsLeft("abort"), ...(votes.includes("no") ? [] : [whoeverIsLeft("commit")])],
-        nonBlocking: "all",
-        mayBlock: totalFailure(sometimes),
-        // Two participants are enough for a leader that tells a recovering one.
-        eventually: [
-          everybodyUpDecidesButForTotalFailure(eventually),
-          ...(votes.length === 2 ? [adoptsTheDecision] : []),
-        ],
-      });
-      expect(result).toHold();
-    }
+  async (tools) => {
+    await checkOneParticipantDecides(tools);
+    await checkSeveralParticipantsDecide(tools);
   },
 );

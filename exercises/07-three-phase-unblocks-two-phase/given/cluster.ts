@@ -13,7 +13,7 @@ export {
 } from "@workbook/protocols";
 export * from "./small-protocols.ts";
 
-/** A node that answers questions with your functions. A replay passes the one to repeat, as JSON. */
+/** One node, which calls your functions. To replay a failed call, `question` holds its type and arguments as JSON. */
 export const analysis = defineCluster("analysis", ({ question }: { question?: string }) => ({
   nodes: { you: (ctx) => new Examinee(ctx, question) },
   inFlightCap: 1,

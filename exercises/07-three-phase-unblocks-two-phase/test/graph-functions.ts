@@ -58,7 +58,8 @@ export const testedIsNonBlocking: TestedFunction<IsNonBlocking> = {
   listArguments: ({ graph }) => [graph],
   listExpected: ({ graph }) => [listUnsafeStates(graph).length === 0],
   reductions: reduceGraph<IsNonBlocking>(({ graph }) => {
-    // Correct code may skip the nodes that have decided, so they mustn't be the only reason.
+    // Correct code may skip the states of nodes that have decided. So if a shrunk graph violates the theorem, it must
+    // do so in the state of an undecided node.
     const [unsafe] = listUnsafeStates(graph);
     return unsafe === undefined || graph.locals[unsafe.state]?.decision === undefined;
   }),

@@ -1,6 +1,7 @@
 /**
- * Checks blocking points: the model checker searches each position separately, without the graph, and the answers are
- * compared.
+ * Tests `blockingPoints`. A crash position is the number of effects (sends, log writes and decisions) that the
+ * coordinator has performed when it crashes. The learner's function finds the blocking positions in a state graph. To
+ * check them independently, the model checker runs one search for each position.
  */
 
 import { type OwnSearches, type Played, playScript } from "@workbook/grading";
@@ -48,7 +49,7 @@ async function buildCrashGraph(cluster: Cluster, checker: OwnSearches) {
   return graph;
 }
 
-/** Compares both answers for one position. If they differ, a run shows the right one. */
+/** Compares the learner's answer for one position with the checker's. If they differ, returns a run that shows why. */
 async function comparePosition(
   cluster: Cluster,
   effects: number,
@@ -78,7 +79,10 @@ async function comparePosition(
     : (await playWithoutCrash(cluster)).flaw(property, sentence);
 }
 
-/** Broken when the coordinator has crashed at this position and all participants have decided. */
+/**
+ * An invariant that we want to see violated: its counterexample is a run in which the coordinator crashes at this
+ * position and all participants still decide.
+ */
 function someoneStaysUndecided(isThisCrash: (at: CrashPosition) => boolean) {
   type State = CrashPosition & { readonly undecided: number };
   return always<State>(

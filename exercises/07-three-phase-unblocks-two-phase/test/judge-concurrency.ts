@@ -1,4 +1,4 @@
-/** Checks concurrency sets and the theorem, on the graphs that the learner's functions received. */
+/** Tests `concurrencySet` and `isNonBlocking` (Skeen's theorem) on the state graphs of the provided protocols. */
 
 import type { OwnSearches } from "@workbook/grading";
 import type { FunctionTest } from "@workbook/grading/internal/function-tests";
@@ -19,7 +19,7 @@ import { testedConcurrencySet, testedIsNonBlocking } from "./graph-functions.ts"
 
 const participants = 2;
 const voters: readonly NodeId[] = ["p1", "p2"];
-/** The further votes of the protocol in which a participant can take back its Yes. */
+/** Extra votes for `fickleThreePhaseCommit`. A "fickle" participant votes Yes, and then rejects the pre-commit. */
 const fickleVotes: readonly Vote[][] = [
   ["fickle", "yes"],
   ["yes", "fickle"],
@@ -157,8 +157,8 @@ function findNearest({ globals }: Graph, ...locals: readonly number[]): number {
 }
 
 /**
- * The same graph with the complete votes last, or first. A correct answer does not depend on the order of the global
- * states. The first state stays in its place.
+ * The same graph with its global states sorted by their number of Yes votes, so that those with every Yes come last, or
+ * first. This catches code that depends on the order of the states. The initial state stays at index 0.
  */
 function reorder({ globals, ...graph }: Graph, complete: "last" | "first"): Graph {
   const sign = complete === "last" ? 1 : -1;
@@ -174,7 +174,7 @@ function reorder({ globals, ...graph }: Graph, complete: "last" | "first"): Grap
   return { ...graph, globals: moved };
 }
 
-/** Asks in three orders whether a protocol is non-blocking, and checks the answers. */
+/** Tests `isNonBlocking` on a protocol's graph three times, each time with the global states in a different order. */
 export function theoremOn(protocol: Protocol): FunctionTest<IsNonBlocking> {
   return {
     about: `Skeen's theorem on ${protocol.clusterName}`,

@@ -8,7 +8,9 @@ import { testedBlockingPoints, testedConcurrencySet, testedIsNonBlocking } from 
 /** A global state: the local state of each node in words, and what has happened by then. */
 type StateSketch<S> = { readonly states: Readonly<Record<NodeId, string>>; readonly seen: S };
 
-/** The participants or crash points of a large graph. Correct code may keep a set of them in a number's 32 bits. */
+/**
+ * The number of participants or crash points in a large graph. It's below 32, because correct code may use a bit mask.
+ */
 const stressSize = 24;
 
 /** Asks for the blocking points of generated graphs. */
@@ -63,10 +65,10 @@ function generateCrashGraph(rng: Rng): CrashGraph {
   const runs = [[...beforeCommit, ...runFrom(stateAfter(points, false), enter(nodes, "has committed"))]];
 
   for (let point = 1; point <= points; point++) {
-    // A long path to a decision tests something only at a point that doesn't block.
+    // A long path catches code that stops looking for a decision too soon. That only shows if the point doesn't block.
     const isLong = stress === "steps" && point === 1;
     const runCount = stress === "points" || isLong ? 1 : pickSize("runs", 3, 20);
-    // Half of the time, no run has this number.
+    // The index of the run in which the straggler never decides. Half of the time it's out of range, so no run blocks.
     const blockedRun = isLong ? runCount : rng.below(2 * runCount);
     const straggler = pickDeviant(rng, participants);
 
@@ -103,7 +105,9 @@ const flaws = [
   "pre-commits before its Yes",
 ] as const;
 
-/** A protocol with a round before the commit and a round before the abort. One node may spoil it. */
+/**
+ * A protocol with a round before the commit and a round before the abort. One node may deviate from it (see `flaws`).
+ */
 function generateFailureFreeGraph(rng: Rng): FailureFreeGraph {
   const nodes = nodesOf(rng, rng.size(6, stressSize));
   const voters = nodes.filter((id) => id !== "coordinator");
@@ -160,7 +164,7 @@ function nodesOf(rng: Rng, participants: number): NodeId[] {
   return shuffled(rng, ["coordinator", ...rng.list(participants, (index) => lookalike("coordinator-peer", index))]);
 }
 
-/** In a large graph it is the last node, because code with a size limit doesn't get that far. */
+/** Picks the node that behaves differently. In a large graph it's the last one, which code with a size limit misses. */
 function pickDeviant(rng: Rng, nodes: readonly NodeId[]): NodeId {
   return rng.isLargeCluster ? nodes.at(-1)! : rng.oneOf(nodes);
 }

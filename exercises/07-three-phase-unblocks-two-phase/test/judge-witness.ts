@@ -1,4 +1,7 @@
-/** Checks a witness: plays its script on two-phase commit, and looks for a decision that can still follow. */
+/**
+ * Tests `witness`, which scripts a run that is supposed to block two-phase commit. We play the script, and then look
+ * for a way to continue the run in which a participant still decides. If there is one, the script is wrong.
+ */
 
 import { type OwnSearches, type Played, playScript } from "@workbook/grading";
 import type { FunctionTest, TestedFunction } from "@workbook/grading/internal/function-tests";
@@ -103,8 +106,8 @@ async function tryTimeouts(
 }
 
 /**
- * Checks that three-phase commit blocks no node after the corresponding crash. This depends on the course, not on the
- * learner.
+ * Checks that three-phase commit blocks no node after the corresponding crash. A failure would be a bug in the provided
+ * protocol, not in the learner's script, so it throws.
  */
 async function assertThreePhaseCommitDecides(
   { observed }: Played,

@@ -1,6 +1,6 @@
 /**
- * The ways to shrink a state graph. What remains is an excerpt: its states occur in the original, and one leads to
- * another if the original has a path between them.
+ * When a learner's function fails on a state graph, these reductions shrink the graph so that the report can show a
+ * small one. Every remaining state occurs in the original, and an edge stands for a path in the original.
  */
 import type { Reduction } from "@workbook/grading/internal/function-tests";
 import type { NodeId, StateGraph } from "@workbook/harness";
@@ -17,7 +17,7 @@ type IsChosen = (index: number) => boolean;
 
 const maxShownLength = 28;
 
-/** @param isValid whether a smaller question is still a fair one */
+/** @param isValid rejects a shrunk input that correct code doesn't have to handle */
 export function reduceGraph<Q extends GraphQuestion>(isValid: (smaller: Q) => boolean): Reduction<Q>[] {
   const createReduction = (
     countParts: (graph: StateGraph) => number,
@@ -72,7 +72,7 @@ function removeGlobalStates(graph: GraphQuestion["graph"], isChosen: IsChosen) {
   return blockedStates(smaller).every((isBlocked, state) => isBlocked === wasBlocked[state]) ? smaller : undefined;
 }
 
-/** A cluster keeps its initial state, which comes before its others, as long as it keeps any. */
+/** The states that aren't chosen for removal, plus the initial (first) state of each cluster that still has a state. */
 function listKeptStates({ globals }: StateGraph, isChosen: IsChosen): number[] {
   const clusters = new Set(globals.filter((_, state) => !isChosen(state)).map(({ cluster }) => cluster));
   const initialStates = [...clusters].map((index) => globals.findIndex(({ cluster }) => cluster === index));

@@ -1,4 +1,13 @@
-/** The visible requirements, in step order. The hidden ones ask for more participants and more protocols. */
+/**
+ * The visible requirements, in step order. The hidden ones ask for more participants and more protocols.
+ *
+ * `examine(yourFunctions, test)` calls one of your functions with the test's inputs, and checks the results against the
+ * model checker's own. The number in `witnessOf` and `blockingPointsOf` is the number of participants.
+ *
+ * `theoremOn` tests your `isNonBlocking`. By Skeen's theorem, a protocol is non-blocking if and only if:
+ * 1. no local state has both a commit and an abort in its concurrency set, and
+ * 2. a local state with a commit in its concurrency set occurs only after every participant has voted Yes.
+ */
 import { requirement } from "@workbook/grading";
 import {
   cooperativeTwoPhaseCommit,
@@ -14,6 +23,9 @@ import { blockingPointsOf } from "./judge-blocking-points.ts";
 import { concurrencySetsOf, theoremOn } from "./judge-concurrency.ts";
 import { witnessOf } from "./judge-witness.ts";
 
+/** A cluster of one node, which only calls your functions and reports their results. */
+const yourFunctions = analysis({});
+
 requirement(
   "one coordinator crash blocks two participants in two-phase commit, and none in three-phase commit",
   {
@@ -24,7 +36,7 @@ requirement(
     hint: "all-in-doubt",
   },
   async ({ examine }) => {
-    expect(await examine(analysis({}), witnessOf(2))).toHold();
+    expect(await examine(yourFunctions, witnessOf(2))).toHold();
   },
 );
 
@@ -38,7 +50,7 @@ requirement(
     hint: "backwards",
   },
   async ({ examine }) => {
-    expect(await examine(analysis({}), blockingPointsOf(twoPhaseCommit, 2))).toHold();
+    expect(await examine(yourFunctions, blockingPointsOf(twoPhaseCommit, 2))).toHold();
   },
 );
 
@@ -53,7 +65,7 @@ requirement(
   },
   async ({ examine }) => {
     for (const protocol of [twoPhaseCommit, threePhaseCommit])
-      expect(await examine(analysis({}), concurrencySetsOf(protocol))).toHold();
+      expect(await examine(yourFunctions, concurrencySetsOf(protocol))).toHold();
   },
 );
 
@@ -67,8 +79,10 @@ requirement(
     hint: "two-conditions",
   },
   async ({ examine }) => {
+    // In the last protocol, the coordinator asks p2 for its vote twice, and the second request replaces p2's
+    // pre-commit.
     const protocols = [twoPhaseCommit, cooperativeTwoPhaseCommit, threePhaseCommit, twiceAskedThreePhaseCommit];
-    for (const protocol of protocols) expect(await examine(analysis({}), theoremOn(protocol))).toHold();
+    for (const protocol of protocols) expect(await examine(yourFunctions, theoremOn(protocol))).toHold();
   },
 );
 
@@ -82,7 +96,9 @@ requirement(
     hint: "two-conditions",
   },
   async ({ examine }) => {
+    // The first protocol has its extra round before an abort instead of a commit. The second commits right after the
+    // votes.
     for (const protocol of [preAbortTwoPhaseCommit, hastyThreePhaseCommit])
-      expect(await examine(analysis({}), theoremOn(protocol))).toHold();
+      expect(await examine(yourFunctions, theoremOn(protocol))).toHold();
   },
 );
