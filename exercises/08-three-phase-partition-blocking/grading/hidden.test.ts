@@ -1,5 +1,16 @@
-/** The scripts and the quorum rule with more participants, and the protocol under partitions, crashes and losses. */
-import { requirement } from "@workbook/grading";
+/**
+ * The hidden requirements. The learner submits three things:
+ *
+ * - Two scripts, which are lists of deliveries, timeouts and partitions to play on the course's three-phase commit.
+ *   `splitBrain` must make two nodes decide differently, and `blocked` must leave every node unable to decide.
+ * - `classify`, the quorum rule. It says what a side (the participants that can reach each other) may do.
+ * - A coordinator and a participant that use this rule. A participant is "ready" once it has pre-committed or
+ *   pre-aborted. The quorums `commit` (Vc) and `abort` (Va) say how many must be ready for each outcome.
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run.
+ */
+import { type ExamineOptions, type RequirementTools, requirement } from "@workbook/grading";
 import { type Always, always, type Decision, eventually, type NodeId, none } from "@workbook/harness";
 import { agreement, everybody } from "@workbook/properties";
 import { uniform } from "@workbook/simulator";
@@ -12,6 +23,11 @@ import { quorumIsReady } from "../test/quorum-is-ready.ts";
 import { besideAReadyOne, sides } from "../test/sides.ts";
 import { frequent, scenarios } from "./scenarios.ts";
 
+/** `examine` sends the test's inputs to `analysis`, a node that calls the learner's code, and checks the results. */
+async function checkFunction({ examine }: RequirementTools, test: ExamineOptions): Promise<void> {
+  expect(await examine(analysis({}), test)).toHold();
+}
+
 function neverDecides(participant: NodeId): Always {
   return always("a side without a quorum waits", ({ nodes }) => {
     const hasDecided = nodes.some(({ id, decision }) => id === participant && decision !== undefined);
@@ -23,28 +39,35 @@ function neverDecides(participant: NodeId): Always {
 requirement(
   "the script that splits three-phase commit is as short as possible, for two and three participants",
   { id: "shortest-split", points: 5, concept: "split brain", mutant: "waits-for-an-ack", hint: "two-silences" },
-  async ({ examine }) => {
-    for (const participants of [2, 3])
-      expect(await examine(analysis({}), splitBrainOf(participants, { shortest: true }))).toHold();
+  async (tools) => {
+    // The script may take no more steps than the shortest split that the model checker finds.
+    for (const participants of [2, 3]) await checkFunction(tools, splitBrainOf(participants, { shortest: true }));
 
-    for (const scriptOf of [splitBrainOf, blockedOf]) expect(await examine(analysis({}), scriptOf(10))).toHold();
+    // Both scripts must also work in a larger cluster, where their length doesn't matter.
+    const manyParticipants = 10;
+    await checkFunction(tools, splitBrainOf(manyParticipants));
+    await checkFunction(tools, blockedOf(manyParticipants));
   },
 );
 
 requirement(
   "the quorum rule is correct for any quorums",
   { id: "any-quorums", points: 10, concept: "quorums", mutant: "half-is-a-quorum", hint: "count-the-votes" },
-  async ({ examine }) => {
-    // Every pair of quorums that intersect: Vc + Va > N.
+  async (tools) => {
+    // `classifyOf` compares the learner's `classify` with the correct rule on every side that can occur. Trying all
+    // quorums that intersect (Vc + Va > participants) catches code that assumes majorities.
     for (const participants of [3, 4, 5])
       for (let commit = 1; commit <= participants; commit++)
         for (let abort = participants + 1 - commit; abort <= participants; abort++)
-          expect(await examine(analysis({}), classifyOf(participants, { commit, abort }))).toHold();
+          await checkFunction(tools, classifyOf(participants, { commit, abort }));
 
+    // A large cluster catches code with a size limit, such as code that counts only the first twenty states.
     const largeSize = 70;
-    for (const commit of [12, 36]) {
+    const smallMinority = 12;
+    const bareMajority = 36;
+    for (const commit of [smallMinority, bareMajority]) {
       const abort = largeSize + 1 - commit;
-      expect(await examine(analysis({}), classifyOf(largeSize, { commit, abort }))).toHold();
+      await checkFunction(tools, classifyOf(largeSize, { commit, abort }));
     }
   },
 );
@@ -53,15 +76,19 @@ requirement(
   "a side decides if it has enough votes, and waits if not, even with a majority",
   { id: "sides", points: 10, concept: "quorums", mutant: "waits-for-everybody", hint: "count-the-votes" },
   async ({ explore }) => {
+    // Only the participant `yours` runs the learner's code. The others are stubs that start in a given state, or are
+    // unreachable. This catches a participant that waits for replies from across the partition.
     for (const { outcome, ...partition } of sides) {
       const { yours = "p1" } = partition;
-      const waits = { always: [neverDecides(yours), quorumIsReady(partition)] };
+      const noDecisionWithoutQuorum = quorumIsReady(partition);
+      const waits = { always: [neverDecides(yours), noDecisionWithoutQuorum] };
       const decides = (decision: Decision) => ({
         always: [agreement],
         eventually: [everybody(eventually, decision, [yours])],
       });
 
       const properties = outcome === "wait" ? waits : decides(outcome);
+      // A "multiset" network delivers each message once, in any order.
       expect(await explore(side(partition), { network: "multiset", faults: none, ...properties })).toHold();
     }
   },
@@ -71,12 +98,19 @@ requirement(
   "under fuzzing, all nodes of a large cluster reach the same decision",
   { id: "sample", points: 5, concept: "network partition", mutant: "gives-up", hint: "ask-again" },
   async ({ explore, fuzz }) => {
-    // A node that crashes repeatedly reads what it wrote while it recovered.
+    // Before fuzzing, search two tiny clusters exhaustively with up to three crashes (`crashLoop`). If a node logs
+    // something wrong while it recovers, the bug shows only when it crashes again and reads that record.
     const single = { votes: ["yes" as const], commit: 1, abort: 1 };
-    const safety = [agreement, quorumIsReady(single), waitsBeforeItAborts];
-    for (const cluster of [quorumCommit(single), side(besideAReadyOne)])
+    const noDecisionWithoutQuorum = quorumIsReady(single);
+    const safety = [agreement, noDecisionWithoutQuorum, waitsBeforeItAborts];
+    const coordinatorAndOneParticipant = quorumCommit(single);
+    const participantWithPreAbortedPeer = side(besideAReadyOne);
+    // A "forgetless" network may deliver each message any number of times, or never.
+    for (const cluster of [coordinatorAndOneParticipant, participantWithPreAbortedPeer])
       expect(await explore(cluster, { network: "forgetless", faults: crashLoop, always: safety })).toHold();
 
+    // Random runs of larger clusters catch bugs such as counting p10's reply for p1 too. Crashes, partitions, losses
+    // and duplicates happen for `faultsMs`, and then the nodes have `healingMs` to decide.
     const times = { latency: uniform(0, 40), faultsMs: 2_000, healingMs: 20_000 };
     const result = await fuzz({ clusters: 30, ...times, faults: frequent, scenarios });
     expect(result).toHold();

@@ -1,4 +1,7 @@
-/** The scenarios that fuzzing tries. */
+/**
+ * The scenarios that fuzzing tries. `drawVoters(rng, 7, 12)` generates the names and votes of up to 7 participants, or
+ * of 12 if the fuzzer asks for a large cluster. With `"none"`, nobody votes No.
+ */
 import { eventually, type NodeId, sometimes } from "@workbook/harness";
 import { drawVoters, everybody, type Voters } from "@workbook/properties";
 import { calm, type Rng, type Swarm, uniform } from "@workbook/simulator";
@@ -62,7 +65,7 @@ export const scenarios = {
     withFaults(rng, drawVoters(rng, 7, 12), frequent),
   "a side of a partition is one participant short of a quorum": (rng: Rng) => ({
     ...onOneSide(rng, drawVoters(rng, 7, large).names, "wait"),
-    // Your participant asks forever, so the run ends early.
+    // Without a quorum your participant keeps asking forever, so cut the run short.
     healingMs: 4_000,
   }),
   "rare crashes and partitions, with any votes": (rng: Rng) => withRareFaults(rng, drawVoters(rng, 7, 12)),

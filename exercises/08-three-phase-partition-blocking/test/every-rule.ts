@@ -1,4 +1,4 @@
-/** All the rules that the searches check separately, for fuzzing to check together. */
+/** The lesson's rules for participants as invariants, and `everyRule`, which bundles all properties for random runs. */
 import { type Always, always, eventually, type Monitor, type NodeId, none } from "@workbook/harness";
 import {
   agreement,
@@ -21,7 +21,7 @@ export const crashLoop = { ...none, crashes: 3, restarts: 3, timeouts: 1 };
 interface NoVotes {
   /** Nodes that have decided or crashed. */
   readonly excused: readonly NodeId[];
-  /** A participant that has voted No, and is not among them. */
+  /** A participant that has voted No, and has neither decided nor crashed yet. */
   readonly refusing?: NodeId;
   /** True if the step in which it voted No has ended without an abort. */
   readonly waits?: boolean;
@@ -108,7 +108,8 @@ export function everyRule({ votes, names }: Voters, quorums: Quorums, isFaultles
   if (votes.includes("no")) outcome.push(nobodyCommits);
   else if (isFaultless) outcome.push(nobodyAborts);
 
-  // With larger quorums, all participants can be ready while neither quorum is complete.
+  // If the quorums are larger than necessary, faults can leave some participants pre-committed and the rest
+  // pre-aborted, with too few for either quorum. Then even correct code never decides.
   const canEnd = isFaultless || quorums.commit + quorums.abort === votes.length + 1;
   const participantRules = [abortsAtItsNo, waitsBeforeItAborts, asksAll(names)];
   const answers = answersOnceDecided("stateRequest", ["stateReply", "doCommit", "abort"]);

@@ -1,4 +1,7 @@
-/** Checks the quorum rule on the sides that can occur. [Skeen82] */
+/**
+ * Tests `classify`, the quorum rule. Its input is a side: the states of the participants that can reach each other
+ * during a partition. [Skeen82]
+ */
 import { type ExamineOptions, playScript } from "@workbook/grading";
 import { states } from "#given/cluster.ts";
 import type { State } from "#given/messages.ts";
@@ -43,7 +46,7 @@ export function classifyOf(participants: number, quorums: Quorums): ExamineOptio
   };
 }
 
-/** The correct answers for a side. If both attempts are possible, either is right. */
+/** The correct answers for a side. If both `tryCommit` and `tryAbort` could succeed, either is right. */
 function listCorrectVerdicts(side: readonly State[], quorums: Quorums): Verdict[] {
   const count = (state: State) => side.filter((member) => member === state).length;
   if (count("committed") > 0 || count("preCommitted") >= quorums.commit) return ["commit"];
@@ -89,8 +92,8 @@ function interleave(side: readonly State[]): State[] {
 }
 
 /**
- * True if a run can lead to this side: not both outcomes are decided, and the quorum of a decision can have been
- * complete.
+ * True if a correct protocol can produce this side. It can't have settled on both outcomes. And if it has settled on
+ * one, the participants that are ready for the opposite outcome must leave enough others for a quorum.
  */
 function isReachable(side: readonly State[], participants: number, { commit, abort }: Quorums): boolean {
   const count = (state: State) => side.filter((member) => member === state).length;

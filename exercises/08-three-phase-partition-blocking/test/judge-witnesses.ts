@@ -1,4 +1,7 @@
-/** Checks the two scripts: plays them on the course's own nodes, and checks the result. */
+/**
+ * Tests your scripts `splitBrain` and `blocked`. A script is a list of deliveries, timeouts and partitions
+ * (`given/script.ts`), which these tests play on the course's own three-phase commit.
+ */
 import { type ExamineOptions, nextDecision, type OwnSearches, type Played, playScript } from "@workbook/grading";
 import { type Cluster, type NodeId, none, stepsAfterStarts, type Violation } from "@workbook/harness";
 import { agreement, allYes, is } from "@workbook/properties";
@@ -7,7 +10,8 @@ import { cautiousThreePhaseCommit, textbookThreePhaseCommit } from "@workbook/pr
 const network = "multiset";
 const property = "one partition";
 /**
- * With more nodes, too many continuations can follow to search all of them. Each timer then fires in a run of its own.
+ * Up to this many nodes, every way to continue after the script is searched for a decision. A larger cluster has too
+ * many, so it gets one run per node, in which that node times out.
  */
 const maxSearchedNodes = 4;
 
@@ -28,7 +32,7 @@ export function splitBrainOf(participants: number, { shortest = false } = {}): E
   };
 }
 
-/** Asks for a script that blocks a three-phase commit that concludes nothing from silence, and checks it. */
+/** Tests the script `blocked`, on a cautious three-phase commit that never takes a timeout as proof of a crash. */
 export function blockedOf(participants: number): ExamineOptions {
   const cluster = cautiousThreePhaseCommit({ votes: allYes(participants) });
   return {

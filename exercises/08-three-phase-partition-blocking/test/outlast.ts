@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Checks that your nodes never give up. `outlast` loses messages, and crashes and pauses nodes, for longer than any
+ * retry count or duration in your code. `exempt` lists the faults to skip, each with its reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { eventually } from "@workbook/harness";
 import { allYes, everybodyUpDecides } from "@workbook/properties";
@@ -14,7 +17,8 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   ];
 
   for (const quorums of minimalQuorums) {
-    const properties = everyRule({ votes, names: ["p1", "p2"] }, quorums, false);
+    const isFaultless = false;
+    const properties = everyRule({ votes, names: ["p1", "p2"] }, quorums, isFaultless);
     expect(await outlast(quorumCommit({ votes, ...quorums }), properties)).toHold();
 
     // A coordinator that keeps retrying could make up for participants that have given up.

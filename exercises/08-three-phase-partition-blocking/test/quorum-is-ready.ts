@@ -1,6 +1,7 @@
 /**
- * The rules of quorum-based commit, checked on the messages that the nodes send. [Skeen82] A protocol that breaks one
- * may still reach agreement in a small cluster.
+ * The rules of quorum-based commit, checked on the messages that the nodes send. [Skeen82] Checking agreement isn't
+ * enough, because code that breaks these rules may still agree in a small cluster. A participant is "ready" for an
+ * outcome once it has pre-committed or pre-aborted.
  */
 import { type Always, always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import { is } from "@workbook/properties";

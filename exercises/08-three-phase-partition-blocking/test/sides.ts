@@ -1,4 +1,4 @@
-/** Sides of partitions, one participant of which is yours. [Skeen82] */
+/** Test cases for one side of a partition: your participant, and the scripted ones that it can reach. [Skeen82] */
 import type { NodeId } from "@workbook/harness";
 import type { Rng } from "@workbook/simulator";
 import type { State } from "#given/messages.ts";
@@ -24,7 +24,7 @@ const sideWith =
   };
 
 const majorities = sideWith({ commit: 3, abort: 3 });
-/** Sides on which both attempts are possible are left out, because either is right. */
+/** With these quorums, some sides could correctly reach either outcome. The table leaves those out. */
 const uneven = sideWith({ commit: 4, abort: 2 });
 /** Here one participant that is ready to commit is a quorum. */
 const alone = sideWith({ commit: 1, abort: 5 });
@@ -54,13 +54,13 @@ export const sides: readonly Side[] = [
   strict("uncertain", ["uncertain", "uncertain"], "wait"),
   strict("preCommitted", ["uncertain", "uncertain"], "wait"),
   strict("preCommitted", ["uncertain", "preCommitted", "uncertain"], "commit"),
-  // No lower participant can be reached, so p3 has to act itself.
+  // p1 is unreachable and the scripted p2 never leads, so p3 can't leave the job to a lower-numbered participant.
   { own: "uncertain", others: ["unreachable", "uncertain"], yours: "p3", outcome: "abort", commit: 2, abort: 2 },
   // The coordinator alone knows the outcome, and its message to p1 was lost.
   { own: "uncertain", others: ["unreachable"], aborted: true, outcome: "abort", commit: 2, abort: 2 },
 ];
 
-/** Your participant may join one that is ready to abort, and receive the pre-commit only after that. */
+/** The only other participant is pre-aborted. Yours may pre-abort too, and then get the delayed `preCommit`. */
 export const besideAReadyOne = { own: "preCommitted", others: ["preAborted"], commit: 1, abort: 2 } as const;
 
 /** Generates a side of these participants that has just enough of them for one outcome, or one too few for each. */

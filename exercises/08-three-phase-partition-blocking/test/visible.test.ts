@@ -1,4 +1,16 @@
-/** The visible requirements, in step order. The hidden ones ask for more sides, quorums and participants. */
+/**
+ * The visible requirements, in step order. The hidden ones ask for more sides, quorums and participants.
+ *
+ * The first three test your two scripts and `classify`: `examine` calls them through the one-node cluster `analysis`,
+ * and checks the results. The rest run your coordinator and participants (`quorumCommit`). `commit` (Vc) and `abort`
+ * (Va) are the quorums: how many participants must be ready, that is pre-committed or pre-aborted, for each outcome.
+ * The invariant `quorumIsReady` rejects a decision without its quorum.
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. A "multiset" network delivers each message once, in any order, unless
+ * a fault interferes. A "forgetless" one may deliver it any number of times, or never. `timeouts` counts early
+ * timeouts: timers that fire while a message is still in flight.
+ */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { type Budget, eventually, type Faults, none, sometimes } from "@workbook/harness";
@@ -29,8 +41,8 @@ const majorities = { commit: 2, abort: 2 };
 const outcomes = [everybody(sometimes, "commit"), everybody(sometimes, "abort")];
 
 /**
- * About ten times the reference's largest search. Code that needs more is tested instead, so that a grade stays within
- * a minute or so.
+ * About ten times as many states as the reference solution needs. Code that needs more gets random tests instead, so
+ * that grading takes only a minute or so.
  */
 const bound = { states: 2_000_000 };
 
@@ -74,7 +86,8 @@ requirement(
       expect(result).toHold();
     }
 
-    // With Va = 1, a participant that has heard of only one pre-commit must not begin to abort before its timer fires.
+    // With Va = 1, a participant can abort on its own. It mustn't start to before its timer fires, even if it has heard
+    // of only one pre-commit so far.
     for (const quorums of [majorities, { commit: 3, abort: 1 }]) {
       for (const votes of assignments(3)) {
         const unanimous = !votes.includes("no");
@@ -94,11 +107,11 @@ requirement(
 interface EarlyTimeoutSearch extends Quorums {
   readonly participants: number;
   readonly timeouts: Budget;
-  /** True if the search ends only when two decisions differ, and not at the incomplete quorum before. */
+  /** Leaves out `quorumIsReady`, so that a counterexample goes on until two nodes really decide differently. */
   readonly skipsQuorumCheck?: boolean;
 }
 
-/** The early timers in each search. A leader needs two: one to ask, one to act. */
+/** A participant needs two timeouts to lead the others to a decision: one to ask for their states, one to act. */
 const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
   // The lesson shows how two nodes decide differently here.
   { participants: 3, ...majorities, timeouts: 2, skipsQuorumCheck: true },
@@ -109,8 +122,8 @@ const earlyTimeoutSearches: readonly EarlyTimeoutSearch[] = [
   // Two lead at the same time.
   { participants: 2, commit: 1, abort: 2, timeouts: 4 },
   { participants: 2, commit: 2, abort: 1, timeouts: 4 },
-  // The quorums are larger than necessary. One participant can rule out an outcome, but that is no quorum for the
-  // other.
+  // The quorums are larger than necessary. One pre-aborted participant makes a commit impossible, but still isn't
+  // enough for an abort, and vice versa.
   { participants: 2, commit: 2, abort: 2, timeouts: 2 },
 ];
 
@@ -181,9 +194,9 @@ requirement(
 
     await checkCrashOfNoVoter(tools);
 
-    // With three participants, any node may crash, including one that leads because of its name. A message may be
-    // delayed forever, so a crash between two sends adds no new runs. The searches above cover a crash between a record
-    // and a send.
+    // With three participants, any node may crash, even one that your code picks as the leader by its name. Nodes crash
+    // only between handlers here (`crashCuts`). A crash between two sends looks the same as losing the second message,
+    // and the searches above cover a crash between a log write and a send.
     const withThree = await explore(quorumCommit({ votes: allYes(3), ...majorities }), {
       network: "forgetless",
       symmetry: true,
