@@ -10,7 +10,7 @@ export {
 } from "@workbook/protocols";
 export { chain, twoCalls } from "./chain.ts";
 
-/** A node that answers questions with your functions. A replay passes the one to repeat, as JSON. */
+/** A node that calls your functions. To replay a failing call, `question` holds its input as JSON. */
 export const analysis = defineCluster("analysis", ({ question }: { question?: string }) => ({
   nodes: { you: (ctx) => new Examinee(ctx, question) },
   inFlightCap: 1,

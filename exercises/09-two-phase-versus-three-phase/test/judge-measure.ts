@@ -1,4 +1,4 @@
-/** Tests `measure` against the course's own meter, on runs of real protocols and on generated ones. */
+/** Tests `measure` against `Meter`, the course's own cost counter, on real protocols' runs and on generated ones. */
 import { type Played, playScript } from "@workbook/grading";
 import type { FunctionTest, Mismatch, TestedFunction } from "@workbook/grading/internal/function-tests";
 import { type Cluster, lookalike, type Plain } from "@workbook/harness";
@@ -77,6 +77,7 @@ function generateRecording(rng: Rng): Recording {
   const nodes = rng.list(1 + (stress === "nodes" ? 70 : rng.size(6)), (index) => lookalike("node", index));
   const hosts = Object.fromEntries(nodes.map((id) => [id, lookalike("db.host", rng.below(nodes.length + 1))]));
 
+  // Messages are numbered in steps of `stride`. `rng.size(20, 600)` is up to 20, or 600 in a large run.
   const stride = rng.oneOf([1, 10, 2 ** 32]);
   const unsent = rng.list(rng.size(20, 600), (index) => index * stride);
   const maxInFlight = { "in flight": 300, chain: 1 }[stress as string] ?? rng.size(6, 40);
@@ -129,7 +130,7 @@ function compareCosts(expected: Cost, answer: Plain): Mismatch | undefined {
   return { property: "cost", sentence: `${yours} in this run, but the correct count is ${expected[field]}` };
 }
 
-/** Records a run for `measure`. Its messages are numbered backward, because a number says nothing about time. */
+/** Records a run for `measure`. Messages are numbered backward, to catch code that orders them by number. */
 function buildRecording({ run, choices }: Played, hosts: Recording["hosts"]): Recording {
   const events: RecordedEvent[] = [];
   const numberOf = (message: number) => run.flight.messages.length - 1 - message;

@@ -22,7 +22,10 @@ export function costOf({ observed }: Pick<Played, "observed">, hosts: Recording[
   return { messages, forcedWrites, delaysToDecide, delaysInAll };
 }
 
-/** Makes each event a step of its own, because the meter counts all messages of one step to one machine as one. */
+/**
+ * Converts an event for `Meter`, which counts all messages that one step sends to one machine as a single message. Here
+ * each must count, so a `wake` event starts a new step before every event.
+ */
 export function toObserved(event: RecordedEvent): Observed[] {
   return [{ kind: "wake", node: event.node }, event] as unknown as Observed[];
 }

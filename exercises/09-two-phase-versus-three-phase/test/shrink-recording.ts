@@ -8,7 +8,7 @@ const listNodes = ({ hosts }: Recording) => Object.keys(hosts);
 const listMessages = ({ events }: Recording) => events.flatMap((event) => (event.kind === "send" ? event.message : []));
 const listForces = ({ events }: Recording) => events.filter(({ kind }) => kind === "force");
 
-/** Generated names are made to be confused, as `node-1` and `NODE-1` are. */
+/** The names to simplify for the report. Generated ones are confusable on purpose, like `node-1` and `NODE-1`. */
 const listOddNames = (names: readonly string[]) => [...new Set(names)].filter((name) => !/^[a-z]+\d*$/.test(name));
 
 export const recordingReductions: readonly Reduction<Measure>[] = [
@@ -51,7 +51,7 @@ function removeNodes(recording: Recording, nodes: ReadonlySet<NodeId>): Recordin
   return { events, hosts: Object.fromEntries(Object.entries(hosts).filter(([node]) => !nodes.has(node))) };
 }
 
-/** Shortens a chain without breaking it: a message's sender takes over the other messages of its receiver. */
+/** Removes one hop from a chain of messages: without its first message, a → b → c becomes a → c. */
 function bypassMessages(recording: Recording, messages: ReadonlySet<number>): Recording | undefined {
   const sends = recording.events.filter((event) => event.kind === "send");
   const chosen = sends.find(({ message }) => messages.has(message));

@@ -1,5 +1,9 @@
 /**
  * The visible requirements. The hidden ones measure aborts and simulated samples, and ask about more situations.
+ *
+ * `examine(analysis({}), test)` calls one of your four functions with the test's inputs, and compares its results with
+ * the correct ones. `analysis` is a one-node cluster that wraps your code. `measureOf`, `windowOf` and so on build the
+ * tests, mostly from runs of the course's own protocols.
  */
 import { requirement } from "@workbook/grading";
 import { allYes } from "@workbook/properties";
@@ -35,7 +39,8 @@ requirement(
       for (const protocol of [twoPhaseCommit, presumedAbortTwoPhaseCommit, threePhaseCommit])
         expect(await examine(analysis({}), measureOf(protocol, votes, "co-located"))).toHold();
 
-    // Here a message within the machine is recorded after one from another machine, though it is earlier in time.
+    // The coordinator shares a machine with the last participant. That participant's vote takes no time, but it's
+    // recorded after the vote from the other machine, so the last message in a recording isn't always the latest.
     expect(await examine(analysis({}), measureOf(twoPhaseCommit, allYes(2), "co-located with the last"))).toHold();
 
     // The decision is passed along four nodes, and each forces its log twice in a row.
@@ -54,6 +59,7 @@ requirement(
   "the blocking window of two-phase commit is 3 of 6 positions with one participant, and 5 of 8 with two",
   { id: "window", points: 15, concept: "blocking", mutant: "counts-states", hint: "positions" },
   async ({ examine }) => {
+    // A position is a point at which the coordinator may crash, counted in the sends, writes and decisions before it.
     expect(await examine(analysis({}), windowOf(twoPhaseCommit, 1, { blocking: 3, positions: 6 }))).toHold();
     expect(await examine(analysis({}), windowOf(twoPhaseCommit, 2, { blocking: 5, positions: 8 }))).toHold();
   },
