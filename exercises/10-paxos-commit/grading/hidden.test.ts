@@ -1,4 +1,15 @@
-/** The hidden requirements: crashes of every node, permanent failures, and fuzzing with all faults. */
+/**
+ * The hidden requirements: crashes of every node, permanent failures, and fuzzing with all faults.
+ *
+ * In `paxosCommit`, every role runs the learner's code: resource managers (rm1, …) vote, 2F+1 acceptors (a1, …) store
+ * the votes in one Paxos instance per resource manager, and leaders (l0, …) announce the outcome. A leader that times
+ * out takes over with its next ballot. Two leaders "duel" when both are running ballots.
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. `timeouts` counts early timeouts: timers that fire while a message is
+ * still in flight. `consistent` lists the invariants: all decisions agree and are final, a commit needs `prepared`
+ * chosen in every instance, and each ballot follows the rules of Paxos.
+ */
 
 import { requirement } from "@workbook/grading";
 import { always, eventually, type Faults, none, sometimes } from "@workbook/harness";
@@ -8,15 +19,17 @@ import { expect } from "vitest";
 import { gone, paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { checkLongFaults } from "../test/outlast.ts";
-import { both, consistent, namesOf, outcomes, twoLeaders } from "../test/properties.ts";
+import { consistent, namesOf, outcomes, twoLeaders, both as twoPrepared } from "../test/properties.ts";
 import { faults, scenarios } from "./scenarios.ts";
 
 /** By default, one resource manager votes `prepared`, F is 1, and F+1 acceptors are active. */
 interface Search {
   readonly votes?: readonly Value[];
+  /** F: how many acceptors may fail. */
   readonly f?: number;
+  /** How many acceptors get the votes while nothing fails. The others are spares. */
   readonly active?: number;
-  /** The leader of each ballot. */
+  /** The leader of each ballot, from ballot 0. There are no further ballots, so a leader can run out of them. */
   readonly ballots: readonly string[];
   readonly faults: Partial<Faults>;
 }
@@ -29,23 +42,24 @@ function crashInDuel(id: string, { timeouts = 1 } = {}): Search {
 }
 
 /**
- * Two leaders compete, and must still agree. At a second timeout, l1 also proposes to an acceptor that hasn't
- * promised.
+ * Leaders compete while a node restarts, which catches state that wasn't logged, such as an acceptor's promise. With a
+ * second timeout, l1 retries its proposal, so that it also reaches an acceptor that has promised nothing.
  */
 const duels: Record<string, Search> = {
   "the resource manager crashes": crashInDuel("rm1"),
   "an active acceptor crashes": crashInDuel("a2"),
   "the spare acceptor crashes": crashInDuel("a3"),
   "the old leader crashes": crashInDuel("l0"),
-  // A second instance multiplies the states, so the other crashes in such a duel are left to fuzzing.
-  "an acceptor crashes with one of two votes in its memory": { ...crashInDuel("a1"), votes: both },
+  // A second resource manager multiplies the states, so only a1 crashes in this duel. Fuzzing crashes the others.
+  "an acceptor crashes with one of two votes in its memory": { ...crashInDuel("a1"), votes: twoPrepared },
   "any node crashes while both resource managers time out": {
-    votes: both,
+    votes: twoPrepared,
     ballots: ["l0"],
     faults: { crashes: 1, restarts: 1, timeouts: { rm1: 1, rm2: 1 } },
   },
   "the new leader crashes, and times out twice": crashInDuel("l1", { timeouts: 2 }),
   "an acceptor crashes, and the new leader times out twice": crashInDuel("a1", { timeouts: 2 }),
+  // Catches a late reply from ballot 1 that's counted for ballot 10. The leader `gone` never starts ballots 2 to 9.
   "one leader has ballots 1 and 10, which look alike as text": {
     ballots: ["l0", "l0", ...Array<string>(8).fill(gone), "l0"],
     faults: { timeouts: { l0: 2 } },
@@ -53,22 +67,25 @@ const duels: Record<string, Search> = {
 };
 
 function withoutLeaderAnd(acceptor: string): Search {
-  return { votes: both, ballots: twoLeaders, faults: { crashes: { [acceptor]: 1, l0: 1 } } };
+  return { votes: twoPrepared, ballots: twoLeaders, faults: { crashes: { [acceptor]: 1, l0: 1 } } };
 }
 
-/** Nodes that stay down, and messages that are lost. The `deciders`, by default all resource managers, still decide. */
+/**
+ * Messages are lost, and a crashed node stays down unless `restarts` says otherwise. The `deciders`, by default all
+ * resource managers, must still decide. This catches code that doesn't retry, or that waits for every acceptor.
+ */
 const losses: Record<string, Search & { readonly deciders?: readonly string[] }> = {
   "l0 and a1 are down": withoutLeaderAnd("a1"),
   "l0 and a1 are down, and all acceptors get the votes": { ...withoutLeaderAnd("a1"), active: 3 },
   "l0 and a3 are down": withoutLeaderAnd("a3"),
   "l0 and a3 are down, and all acceptors get the votes": { ...withoutLeaderAnd("a3"), active: 3 },
   "l0 is down, and l1's decision is lost": {
-    votes: both,
+    votes: twoPrepared,
     ballots: ["l0", "l1", "l0"],
     faults: { crashes: { l0: 1 }, drops: { "l1->rm2": 1 } },
   },
   "l1 is down, and l0's decision is lost": {
-    votes: both,
+    votes: twoPrepared,
     ballots: ["l0", "l1", "l0"],
     faults: { crashes: { l1: 1 }, drops: { "l0->rm2": 1 } },
   },
@@ -98,14 +115,14 @@ const losses: Record<string, Search & { readonly deciders?: readonly string[] }>
     faults: { crashes: { a2: 1 }, drops: { "l0->a3": 1 }, timeouts: { l0: 1 } },
   },
   "rm1 is down, and a message is lost": {
-    votes: both,
+    votes: twoPrepared,
     f: 0,
     ballots: ["l0", "l0"],
     faults: { crashes: { rm1: 1 }, drops: 1 },
     deciders: ["rm2"],
   },
   "rm1 is down, and rm2 restarts": {
-    votes: both,
+    votes: twoPrepared,
     f: 0,
     ballots: ["l0", "l0"],
     faults: { crashes: { rm1: 1, rm2: 1 }, restarts: { rm2: 1 } },
@@ -125,11 +142,11 @@ requirement(
   async ({ explore }) => {
     for (const { votes = onePrepared, ballots, faults } of Object.values(duels)) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
-        network: "forgetless",
+        network: "forgetless", // Delivers each message any number of times, or never.
         faults: { ...none, ...faults },
         always: consistent(votes),
         sometimes: outcomes(votes, ballots),
-        // Leaves room for acceptors that report to every leader, not just the ballot's.
+        // A correct solution has many more states if its acceptors report to every leader, not just the ballot's.
         bound: { states: 4_000_000 },
       });
       expect(result).toHold();
@@ -150,16 +167,19 @@ requirement(
     const { explore } = tools;
     for (const search of Object.values(losses)) {
       const { votes = onePrepared, f = 1, active = f + 1, ballots, faults, deciders = namesOf(votes) } = search;
+      const acceptorCount = 2 * f + 1;
+      // A "multiset" network delivers each message once, in any order, unless it's one of the `drops`.
       const result = await explore(paxosCommit({ votes, f, ballots, active }), {
         network: "multiset",
         faults: { ...none, ...faults },
-        always: consistent(votes, 2 * f + 1),
+        always: consistent(votes, acceptorCount),
         sometimes: [everybody(sometimes, "commit", namesOf(votes))],
         eventually: [everybodyDecides(eventually, deciders)],
       });
       expect(result).toHold();
     }
 
+    // Catches a node that gives up: losses and outages last longer than any retry count or duration in the code.
     await checkLongFaults(tools);
   },
 );
@@ -174,9 +194,16 @@ requirement(
     hint: "what-to-force",
   },
   async ({ fuzz, explore }) => {
-    expect(await fuzz({ clusters: 45, latency: logNormal(40, 4000), faults, healingMs: 1_000, scenarios })).toHold();
+    // Random clusters run with crashes, losses, duplicates and partitions, and then for `healingMs` without faults.
+    // The scenarios in which a leader has to finish set a longer time.
+    const medianMs = 40;
+    const p99Ms = 4_000;
+    const latency = logNormal(medianMs, p99Ms);
+    expect(await fuzz({ clusters: 45, latency, faults, healingMs: 1_000, scenarios })).toHold();
 
-    // Ballot 10 has chosen `prepared`. As text, it comes before ballot 9.
+    // The learner's leaders l1 and l2 take over with three stub acceptors. One accepted `aborted` in ballot 9, and two
+    // accepted `prepared` in ballot 10, so `prepared` is chosen. A leader that compares ballots as strings takes "9"
+    // for the highest, and aborts.
     const cluster = takeover({ values: ["aborted", "prepared", "prepared"], ballots: [9, 10, 10] });
     const chosenValueStands = always("a chosen value stands", ({ nodes }) => {
       const hasAborted = nodes.some(({ decision }) => decision === "abort");

@@ -26,7 +26,10 @@ export const scenarios = {
     splitVotes(deploy(rng, { f: 1, refusals: 0, leaders: 2 })),
 };
 
-/** The size of a role in a large cluster. Other clusters leave it to chance. */
+/**
+ * How many nodes a role has in a large cluster: `size`, or up to 150 if the fuzzer wants to exceed a constant in the
+ * learner's code. In other clusters it's `undefined`, and the caller picks a small number at random.
+ */
 function sizeIfLarge(rng: Rng, size: number): number | undefined {
   return rng.isLargeCluster ? Math.min(rng.size(0, size), 150) : undefined;
 }
@@ -53,7 +56,8 @@ function deploy(rng: Rng, shape: Shape) {
   const acceptors = rng.list(2 * f + 1, (nth) => `a${numbers[nth]}`);
   const leaders = rng.list(shape.leaders ?? rng.size(4), (nth) => `l${nth}`);
 
-  // Each leader gets one ballot, and random leaders get the later ones. Unused ballots raise those numbers.
+  // Each leader gets one ballot, and random leaders get the later ones. A gap of unused ballots in between gives the
+  // later ones higher numbers.
   const laterBallots = rng.list(rng.size(24), () => rng.oneOf(leaders));
   const unusedBallots = rng.list(rng.oneOf([0, 6]), () => gone);
   const ballots = [...leaders, ...unusedBallots, ...laterBallots];
@@ -79,7 +83,8 @@ function duel({ wiring, managers, always }: Deployment) {
 
 /** The leaders hear from different acceptors, so their ballots propose different values. */
 function splitVotes({ wiring, managers, acceptors, leaders, always }: Deployment) {
-  // Each resource manager is cut off from two of the three acceptors.
+  // Each resource manager is cut off from two of the three acceptors. A run scales all loss rates by a random factor
+  // below 1, so it takes a rate like 100 to lose everything.
   const cut = managers.flatMap((id, nth) => acceptors.toSpliced(nth % 3, 1).map((to) => [`${id}->${to}`, 100]));
   const lossy = leaders.flatMap((id) => acceptors.map((to) => [`${id}->${to}`, 0.7]));
   const drop = Object.fromEntries([...cut, ...lossy]);

@@ -1,7 +1,9 @@
 /**
- * The rules of the ballots, checked against the messages that the nodes send. A violation shows up here immediately.
- * Without these rules it would show only in a cluster in which some later ballot chooses another value.
- * [Lamport98, GL06]
+ * The rules of Paxos, checked against the messages that the nodes send. This catches a bug immediately, whereas
+ * agreement would fail only if some later ballot went on to choose another value. [Lamport98, GL06]
+ *
+ * Each resource manager's vote is chosen by a separate run of Paxos, called an instance. An instance is identified by
+ * its resource manager's node id, such as `rm1`. Rule numbers refer to the lesson.
  */
 import { type Always, always, type Diagnosis, lasting, type Monitor, type NodeId } from "@workbook/harness";
 import type { Accepted, Ballot, Phase1b, Phase2a, Phase2b, Value } from "#given/messages.ts";
@@ -10,7 +12,7 @@ import type { Accepted, Ballot, Phase1b, Phase2a, Phase2b, Value } from "#given/
 type Sorted<T> = Readonly<Record<string, T>>;
 
 interface Ballots {
-  /** The proposed values, by instance and ballot: `rm1 0`. */
+  /** The proposed values. The key `rm1 0` means rm1's instance, ballot 0. */
   readonly proposed: Sorted<Value>;
   /** The ballots in which each acceptor has accepted, by acceptor and instance: `a1 rm1`. */
   readonly accepted: Sorted<readonly Ballot[]>;
@@ -88,6 +90,7 @@ function isAllowed(value: Value, instance: NodeId, reports: readonly Phase1b["ac
   const last = reports.map((report) => report[instance]);
   const countUpTo = (maxBallot: Ballot) =>
     last.filter((accepted) => accepted === undefined || accepted.ballot <= maxBallot).length;
+  // Ballots start at 0, so "up to -1" counts only the acceptors that have accepted nothing.
   if (value === "aborted" && countUpTo(-1) > half) return true;
   return last.some((accepted) => accepted?.value === value && countUpTo(accepted.ballot) > half);
 }
@@ -161,5 +164,6 @@ const monitors = new Map<number, Monitor<Ballots>>();
 export function ballotsAreRight(acceptors: number): Always {
   const monitor = monitors.get(acceptors) ?? followBallots(acceptors);
   monitors.set(acceptors, monitor);
+  // `lasting` says that a violation never goes away, so a long run needs only one check, at its end.
   return lasting(always("the rules of the ballots", monitor, ({ broken }) => broken));
 }

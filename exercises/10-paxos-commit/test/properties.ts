@@ -26,9 +26,9 @@ export const both = ["prepared", "prepared"] as const;
 export const twoLeaders = ["l0", "l1"];
 
 /**
- * The outcomes that some run must reach: both if all are prepared and a leader may take over early, otherwise one.
- * Without a second ballot no leader takes over, and a resource manager that is not asked may wait instead of voting
- * `aborted`.
+ * The outcomes that some run must reach. After an `aborted` vote, that's an abort. Otherwise it's a commit, and also an
+ * abort if there is a second ballot, whose leader may take over before the votes arrive. With one ballot, correct code
+ * may never abort: a resource manager that gets no `prepare` may wait instead of voting `aborted`.
  */
 export function outcomes(votes: readonly Value[], ballots: readonly string[] = twoLeaders, managers = namesOf(votes)) {
   const commit = everybody(sometimes, "commit", managers);

@@ -1,4 +1,15 @@
-/** The requirements that you can see while you work. The hidden ones allow more faults, and require more. */
+/**
+ * The requirements that you can see while you work. The hidden ones allow more faults, and require more.
+ *
+ * `paxosCommit` runs your resource managers (rm1, …, one per vote), your 2f+1 acceptors (a1, …) and your leaders (l0,
+ * …). `ballots` lists the leader of each ballot, and `active` is how many acceptors get the votes while nothing fails.
+ * `consistent` lists the safety properties, such as agreement and the rules of Paxos.
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. A "multiset" network delivers each message once, in any order, unless
+ * a fault interferes. A "forgetless" one may deliver it any number of times, or never. `timeouts` counts early
+ * timeouts: timers that fire while a message is still in flight.
+ */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, none, sometimes } from "@workbook/harness";
 import {
@@ -20,7 +31,10 @@ import { paxosCommit, takeover } from "#given/cluster.ts";
 import type { Value } from "#given/messages.ts";
 import { fasterPaxosCommitCost, measure, paxosCommitCost, twoPhaseCommitCost } from "./costs.ts";
 import { decidesWhatItAnnounces } from "./leaders.ts";
-import { both, consistent, namesOf, outcomes, twoLeaders } from "./properties.ts";
+import { consistent, namesOf, outcomes, twoLeaders, both as twoPrepared } from "./properties.ts";
+
+/** 2f+1, for the clusters with f = 1. */
+const acceptorCount = 3;
 
 const voteCombinations: readonly (readonly Value[])[] = [
   ["prepared"],
@@ -31,7 +45,7 @@ const voteCombinations: readonly (readonly Value[])[] = [
   ["aborted", "aborted"],
 ];
 
-/** Votes of larger clusters. The first `aborted` vote can differ at each active acceptor. */
+/** With several `aborted` votes, each active acceptor may receive a different one first. */
 const severalAborted: readonly (readonly Value[])[] = [
   ["prepared", "aborted", "aborted"],
   ["prepared", "aborted", "aborted", "aborted"],
@@ -46,7 +60,12 @@ requirement(
       const result = await explore(paxosCommit({ votes, f: 1, ballots: ["l0"], active: 2 }), {
         network: "multiset",
         faults: none,
-        always: [agreement, finality, unanimous ? nobodyAborts : nobodyCommits, commitIsChosen(namesOf(votes), 3)],
+        always: [
+          agreement,
+          finality,
+          unanimous ? nobodyAborts : nobodyCommits,
+          commitIsChosen(namesOf(votes), acceptorCount),
+        ],
         sometimes: [everybody(sometimes, unanimous ? "commit" : "abort", namesOf(votes))],
         eventually: [everybodyDecides(eventually, namesOf(votes)), decidesWhatItAnnounces("l0")],
       });
@@ -72,6 +91,7 @@ requirement(
   "with one acceptor, a commit costs the same as in two-phase commit",
   { id: "no-dearer", points: 5, concept: "message complexity", mutant: "logs-each-instance", hint: "one-record" },
   async (tools) => {
+    // Commits once with n resource managers and f = 0. "co-located" puts acceptors on the managers' machines.
     for (const placement of ["apart", "co-located"] as const)
       for (const n of [2, 3, 4, 5, 6]) await measure(tools, n, 0, placement, [twoPhaseCommitCost(n, placement)]);
   },
@@ -105,10 +125,10 @@ requirement(
       { crashed: "rm1", survivor: "rm2" },
       { crashed: "rm2", survivor: "rm1" },
     ] as const) {
-      const result = await explore(paxosCommit({ votes: both, f: 1, ballots: twoLeaders, active: 2 }), {
+      const result = await explore(paxosCommit({ votes: twoPrepared, f: 1, ballots: twoLeaders, active: 2 }), {
         network: "multiset",
         faults: { ...none, crashes: { [crashed]: 1 } },
-        always: consistent(both),
+        always: consistent(twoPrepared),
         sometimes: [everybody(sometimes, "abort", [survivor]), everybody(sometimes, "commit", [survivor])],
         eventually: [everybodyDecides(eventually, [survivor])],
       });
@@ -128,7 +148,7 @@ requirement(
   },
   async ({ explore }) => {
     for (const { votes, active } of [
-      { votes: both, active: 3 },
+      { votes: twoPrepared, active: 3 },
       { votes: ["prepared", "aborted"], active: 2 },
       { votes: ["aborted", "prepared"], active: 2 },
       { votes: ["aborted", "aborted"], active: 2 },
@@ -136,7 +156,7 @@ requirement(
       const result = await explore(paxosCommit({ votes, f: 1, ballots: twoLeaders, active }), {
         network: "forgetless",
         faults: { ...none, timeouts: { l1: 1 } },
-        always: [...consistent(votes), ...(votes === both ? [] : [nobodyCommits])],
+        always: [...consistent(votes), ...(votes === twoPrepared ? [] : [nobodyCommits])],
         sometimes: outcomes(votes),
       });
       expect(result).toHold();
@@ -158,7 +178,7 @@ requirement(
     for (const { votes, ballots, active, timeouts } of [
       { votes: ["prepared"], ballots: ["l0", "l0", "l0"], active: 2, timeouts: { l0: 2 } },
       { votes: ["prepared"], ballots: ["l0", "l1", "l0"], active: 2, timeouts: { l0: 1, l1: 2 } },
-      { votes: both, ballots: ["l0", "l0"], active: 3, timeouts: { l0: 1 } },
+      { votes: twoPrepared, ballots: ["l0", "l0"], active: 3, timeouts: { l0: 1 } },
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active }), {
         network: "forgetless",
@@ -173,7 +193,10 @@ requirement(
   },
 );
 
-/** Three ballots have left a value at one acceptor each. None is chosen, although two acceptors name the same one. */
+/**
+ * Your leaders take over with three scripted acceptors, two of which accepted the same value, but in different ballots.
+ * That value isn't chosen, so this catches a leader that adds up a majority across ballots.
+ */
 async function checkMajorityPerBallot({ explore }: RequirementTools): Promise<void> {
   for (const { twice, once } of [
     { twice: "aborted", once: "prepared" },
@@ -182,7 +205,7 @@ async function checkMajorityPerBallot({ explore }: RequirementTools): Promise<vo
     const result = await explore(takeover({ values: [twice, twice, once], ballots: [1, 3, 2] }), {
       network: "multiset",
       faults: none,
-      always: [agreement, finality, oneAnnouncement, oneValueChosen(3)],
+      always: [agreement, finality, oneAnnouncement, oneValueChosen(acceptorCount)],
       sometimes: [somebody(sometimes, "commit"), somebody(sometimes, "abort")],
       eventually: [everybodyDecides(eventually, ["l2"])],
     });
@@ -221,7 +244,7 @@ requirement(
     for (const { votes, ballots, faults } of [
       { votes: ["prepared"], ballots: ["l0", "l1", "l1"], faults: { crashes: 1, restarts: 1 } },
       { votes: ["prepared"], ballots: ["l0", "l1", "l1"], faults: { drops: 1 } },
-      { votes: both, ballots: ["l0", "l0", "l0"], faults: { drops: 1 } },
+      { votes: twoPrepared, ballots: ["l0", "l0", "l0"], faults: { drops: 1 } },
     ] as const) {
       const result = await explore(paxosCommit({ votes, f: 1, ballots, active: 2 }), {
         network: "multiset",
