@@ -37,7 +37,8 @@ function manyStepsAfterPivot(rng: Rng, drop: number) {
 }
 
 /**
- * A number of steps or orders. Beyond 80, a plan is unrealistic, and takes longer to test than the rest of the grade.
+ * A number of steps or orders: up to 8, or 20 in a large cluster. The fuzzer may ask for more, to exceed a constant in
+ * the learner's code. But beyond 80, a plan is unrealistic, and takes longer to test than the rest of the grade.
  */
 function randomCount(rng: Rng): number {
   return Math.min(rng.size(8, 20), 80);

@@ -24,7 +24,7 @@ import type { Action } from "#given/messages.ts";
 import { type PlanName, plans, type Step, stepsOf } from "#given/plan.ts";
 import { type Entry, isAction, nameOf } from "#given/service.ts";
 
-/** The order of a cluster that has only one. */
+/** The default, for clusters in which the client places a single order. */
 const singlePurchase: readonly Purchase[] = [{ saga: "order-1", client: "client", coordinator: "coordinator" }];
 
 /** A step with the names of its two effects, such as `reserve book` and `release book`. */

@@ -45,7 +45,10 @@ const retriedOrders = {
   "a step after the pivot has to be retried": { plan: "charge-decides", refuses: "none" },
 } as const;
 
-/** A service that stays busy hides all later requests, so each one that can get `busy` comes first in one order. */
+/**
+ * A saga never gets past a service that stays busy. So each request that can get a `busy` reply needs an order in which
+ * it's the first such request.
+ */
 const busyOrders = {
   ...retriedOrders,
   "a release has to be retried": { plan: "ship-decides", refuses: "charge" },
@@ -72,7 +75,10 @@ export async function checkEndlessLosses(
   }
 }
 
-/** Checks the guarantee through losses and outages that outlast every limit in your code. */
+/**
+ * Checks the guarantee while losses and outages last longer than any retry count or duration in your code. `exempt`
+ * lists the faults to skip, each with its reason.
+ */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const reason = "Only the coordinator crashes.";
   const exempt = {

@@ -1,4 +1,18 @@
-/** The requirements that you can read while you work. The hidden ones check the same properties with more faults. */
+/**
+ * The requirements that you can read while you work. The hidden ones check the same properties with more faults.
+ *
+ * `order` runs your coordinator between a provided client and provided services. A plan lists the saga's steps
+ * (`given/plan.ts`). Its pivot is the step after which nothing may be compensated, such as `ship` in "ship-decides".
+ * `environments` pairs each plan with each step that a service may reject (`refuses`), and with "none".
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. A "multiset" network delivers each message once, in any order, unless
+ * a fault interferes.
+ *
+ * Three invariants recur: steps run in order and are compensated in reverse (`guarantee`), and the client is told the
+ * true outcome (`truthful`) under the right saga name (`named`). `end` is the outcome expected without faults, while
+ * `ends` accepts either outcome. `checkOrders` explores with all five.
+ */
 import { requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
 import { expect } from "vitest";
@@ -7,6 +21,9 @@ import { bothComplete, environments, guaranteeOf } from "./order-properties.ts";
 import { checkEndlessLosses, checkOrders, coordinatorFaults } from "./properties.ts";
 
 const everyPlan = ["ship-decides", "charge-decides", "two-items"] as const;
+
+/** Your coordinator crashes and restarts, and its timers fire early, while a message is still in flight. */
+const faultsOf = ({ crashes = 0, earlyTimeouts = 0 }) => coordinatorFaults(crashes, earlyTimeouts);
 
 requirement(
   "without failures, every step runs in sequence and the client learns that the saga completed",
@@ -73,9 +90,9 @@ requirement(
   { id: "indefinite", points: 15, concept: "timeout handling", mutant: "takes-silence-for-a-no", hint: "no-answer" },
   async (tools) => {
     const all = environments(["ship-decides", "charge-decides"]);
-    await checkOrders(tools, all, coordinatorFaults(0, 4));
+    await checkOrders(tools, all, faultsOf({ earlyTimeouts: 4 }));
     await checkOrders(tools, all, { ...none, drops: 1 });
-    await checkOrders(tools, all, { ...coordinatorFaults(1, 0), drops: 1 });
+    await checkOrders(tools, all, { ...faultsOf({ crashes: 1 }), drops: 1 });
     await checkEndlessLosses(tools);
   },
 );
@@ -84,8 +101,10 @@ requirement(
   "each step has its own idempotency key, which stays the same after a restart",
   { id: "keys", points: 10, concept: "saga_id + step_id", mutant: "new-keys-after-a-restart", hint: "whose-key" },
   async (tools) => {
-    await checkOrders(tools, environments(["two-items"]), coordinatorFaults(1, 1));
+    // Both reservations go to the same service. If they share a key, it takes the second one for a duplicate.
+    await checkOrders(tools, environments(["two-items"]), faultsOf({ crashes: 1, earlyTimeouts: 1 }));
 
+    // The same happens to two orders if the key leaves out the saga's name.
     const plan = "ship-decides";
     const environment = { plan, refuses: "none", busy: 0 } as const;
     const options = { network: "multiset", faults: none, eventually: [bothComplete(plan)] } as const;
@@ -98,7 +117,7 @@ requirement(
   { id: "pivot", points: 10, concept: "saga orchestrator", mutant: "goes-back-after-the-pivot", hint: "the-pivot" },
   async (tools) => {
     for (const busy of [1, 2])
-      await checkOrders(tools, environments(["charge-decides"], busy), coordinatorFaults(2, 1));
+      await checkOrders(tools, environments(["charge-decides"], busy), faultsOf({ crashes: 2, earlyTimeouts: 1 }));
   },
 );
 
@@ -106,7 +125,13 @@ requirement(
   "the client learns the saga's outcome, which is true and stays true",
   { id: "told", points: 5, concept: "eventual consistency", mutant: "tells-too-early", hint: "the-end" },
   (tools) =>
-    checkOrders(tools, environments(["ship-decides", "charge-decides"]), coordinatorFaults(2, 1), (environment) => {
-      return { eventually: [guaranteeOf(environment).wordOfEnd] };
-    }),
+    checkOrders(
+      tools,
+      environments(["ship-decides", "charge-decides"]),
+      faultsOf({ crashes: 2, earlyTimeouts: 1 }),
+      (environment) => {
+        const clientLearnsOutcome = guaranteeOf(environment).wordOfEnd;
+        return { eventually: [clientLearnsOutcome] };
+      },
+    ),
 );
