@@ -53,7 +53,10 @@ const cancellationAtShipping: Monitor<boolean> = {
   },
 };
 
-/** Without this goal, a service that never hears of a cancellation would vacuously heed them all. */
+/**
+ * Shipping must subscribe to cancellations. Otherwise it would trivially pass `heedsCancellation`, which only forbids
+ * shipping an order after receiving its cancellation.
+ */
 export const shippingHearsCancellation: Goal = eventually(
   "shipping hears of a cancellation",
   cancellationAtShipping,

@@ -1,4 +1,4 @@
-/** An event that reports a change is published only after the change is in a ledger. */
+/** A service may publish a change, such as `paymentTaken`, only after forcing it to its log (its "ledger"). */
 import { type Always, always, type Monitor, type Observed, type Plain } from "@workbook/harness";
 import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { ShopEvent } from "#given/events.ts";

@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Checks that your services don't rely on time. `outlast` crashes and pauses them for longer than any duration in your
+ * code. `exempt` lists the faults to skip, each with its reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { shop } from "#given/cluster.ts";

@@ -85,7 +85,8 @@ export const goesBack = (j: number) => sagaGoesBack(sometimes, sagas, j);
 const defaultNames = (fates: readonly Fate[]) => fates.map((_, index) => `order-${index + 1}`);
 
 /**
- * Every order has ended as its fate demands: all its effects are left, or none. A canceled order may end either way.
+ * Every order has ended, and the customer knows how. It's shipped if its fate is "well", and fully compensated if a
+ * service rejects it. A "well" order that the customer cancels may end either way.
  */
 export function allEnd(fates: readonly Fate[], cancels: Cancels, names = defaultNames(fates)): Goal {
   const findOpen = (all: SaidSagas) =>
@@ -109,7 +110,10 @@ export function allEnd(fates: readonly Fate[], cancels: Cancels, names = default
   );
 }
 
-/** Names the service whose step or compensation an order is waiting for. */
+/**
+ * Names the service whose step or compensation an order is waiting for. `done` counts the steps that have taken effect,
+ * and `standing` those of them that haven't been compensated.
+ */
 function diagnoseOpenOrder(
   saga: string,
   { done, standing, status }: SaidSaga,

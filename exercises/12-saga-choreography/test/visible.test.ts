@@ -1,4 +1,16 @@
-/** The requirements that you can read while you work. The hidden ones add crashes, late events and cancellations. */
+/**
+ * The requirements that you can read while you work. The hidden ones add crashes, late events and cancellations.
+ *
+ * `shop` runs your three services with the provided bus and customer. Each order has a "fate": it goes "well", or a
+ * service rejects it, and `endOf(fate)` is the outcome to expect. Steps must run in order and be compensated in reverse
+ * (`guarantee`), the customer must be told the truth (`truthful`), and a service must store a change before it
+ * publishes it (`truthfulNews`).
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. A "multiset" network delivers each message once, in any order, unless
+ * a fault interferes. `checkShop(tools, orders, faults, sometimes, ...extraInvariants)` explores with the usual
+ * invariants, and requires that every order ends.
+ */
 
 import { requirement } from "@workbook/grading";
 import { eventually, none } from "@workbook/harness";
@@ -45,7 +57,8 @@ requirement(
 requirement(
   "a service both changes its state and publishes, or does neither, despite two crashes and a duplicate message",
   {
-    // `truthfulNews` is left out here, so that the shortest counterexample shows what a false event leads to.
+    // `truthfulNews` would stop a run as soon as an unstored change is published. Without it, the counterexample goes
+    // on to show the damage.
     id: "atomic",
     points: 20,
     concept: "event-driven architecture",
@@ -74,7 +87,8 @@ requirement(
   "a canceled order is either shipped or fully compensated, even if the cancellation arrives before the order",
   { id: "cancelled", points: 15, concept: "choreography", mutant: "forgets-an-early-cancellation", hint: "too-early" },
   async (tools) => {
-    // A service that publishes on a timer needs an early timeout to overtake the cancellation.
+    // Some run must ship the order before the cancellation arrives. If your services publish on a timer, that's only
+    // possible when their timers may fire early, while the cancellation is still in flight.
     const timeouts = { inventory: 1, payment: 1 };
     for (const crashes of oneCrash) {
       const faults = withRestarts(crashes, { duplicates: 1, timeouts });
