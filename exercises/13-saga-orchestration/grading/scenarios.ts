@@ -35,6 +35,8 @@ type Workload = ReturnType<typeof randomWorkload>;
  * at once.
  */
 function randomWorkload(rng: Rng, kinds: readonly Fate[], { burst = false } = {}) {
+  // Up to 20 sagas, or 50 in a large cluster. To exceed a constant in the learner's code, the fuzzer may ask for more,
+  // which is capped at 300.
   const sagas = Math.min(rng.size(20, 50), 300);
   const dealt = Object.fromEntries(rng.list(sagas, (nth) => [confusableId("order", nth), rng.oneOf(kinds)]));
   const stumbles = rng.oneOf([0, rng.below(maxAttempts)]);
@@ -46,7 +48,7 @@ function randomWorkload(rng: Rng, kinds: readonly Fate[], { burst = false } = {}
   };
 }
 
-/** Crashes and transient failures leave one attempt for each command, so every saga must end as its fate says. */
+/** Crashes and transient failures are too few to use up a command's attempts, so each saga must end as fated. */
 function onFastNetwork({ sagas, dealt, stumbles, cluster }: Workload) {
   const serviceCrash = stumbles > 0 ? 0 : 0.01; // A service that restarts repeats its transient failures.
   return {

@@ -1,4 +1,7 @@
-/** The operator receives only poisoned sagas, and for each of them the full history. */
+/**
+ * The properties of dead letters. The orchestrator may hand a saga to the operator only if it can't continue, as when a
+ * command is poisoned (every attempt fails). The letter's history must match the services' logs, or "ledgers".
+ */
 import { type Always, always, type Diagnosis, eventually, type Goal, type Monitor } from "@workbook/harness";
 import { type Deal, type Fate, fateOf } from "#given/fate.ts";
 import type { Command, CommandName, DeadLetter, HistoryEntry, StatusReport } from "#given/messages.ts";
@@ -6,7 +9,7 @@ import { messageOf } from "./chances.ts";
 import { factOf } from "./saga-effects.ts";
 
 interface SagaRecord {
-  /** The facts in the services' ledgers, in order. */
+  /** What the services have logged for this saga, in order, such as `reserve done` and `charge refused`. */
   readonly facts: readonly string[];
   /** The history in the last dead letter. */
   readonly letter?: readonly HistoryEntry[] | undefined;
@@ -41,8 +44,8 @@ const sagaRecords: Monitor<SagaRecords> = {
 };
 
 /**
- * A history lists each fact in order. An unanswered command may have happened or not. A saga is given up only after
- * such a command.
+ * Compares a dead letter's history with what the services have logged. It must list all of that in order, and end with
+ * an `unanswered` command, the only reason to give up. A service may or may not have executed that command.
  */
 function checkHistory(facts: readonly string[], history: readonly HistoryEntry[]): Diagnosis | undefined {
   if (history.at(-1)?.outcome !== "unanswered")
@@ -79,7 +82,7 @@ function isNoOpCompensation(facts: readonly string[], command: CommandName, outc
   return outcome === "done" && undone !== undefined && facts.includes(`${undone} refused`);
 }
 
-/** A dead letter lists all that has happened and all that is unknown. */
+/** A dead letter's history agrees with the services' logs, and leaves none of their entries out. */
 export const truthfulHistory: Always = always("truthful history", sagaRecords, (all) => {
   return Object.values(all).find(({ wrong }) => wrong)?.wrong;
 });
@@ -204,7 +207,7 @@ function isPoisonedFate(fate: Fate): boolean {
   return fate.endsWith("poisoned");
 }
 
-/** If a service replies to a step only once and the reply is lost, every retry fails. */
+/** True if a dead letter is acceptable. With "well once" every retry fails, so one lost reply is enough for that. */
 function mayDie(fate: Fate): boolean {
   return isPoisonedFate(fate) || fate === "well once";
 }

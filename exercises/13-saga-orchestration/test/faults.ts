@@ -15,7 +15,7 @@ export function early(orchestrator: number): Pick<Faults, "timeouts"> {
 /** The fates of sagas that cannot continue. */
 export const poisoned = ["reserve poisoned", "charge poisoned", "refund poisoned", "release poisoned"] as const;
 
-/** A day. Pauses may be much longer than `pauseMs` says. */
+/** How long a simulation continues after the faults stop: a day, because your pauses may far exceed `pauseMs`. */
 export const healingMs = 24 * 60 * 60 * 1_000;
 
 /** One saga that ends as a dead letter, whether or not the orchestrator compensates an unanswered step. */

@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Checks that sagas end after long faults. `outlast` loses messages, and crashes and pauses nodes, for longer than any
+ * retry count or duration in your code. `exempt` lists the faults to skip, each with its reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { eventually } from "@workbook/harness";
 import { expect } from "vitest";
@@ -21,6 +24,7 @@ const fatesByOutcome = { compensated: "ship refused", completed: "well", dead: "
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   for (const fate of Object.values(fatesByOutcome)) {
     const cluster = rush({ sagas: 1, fates: [fate], tireless: true });
+    // These budgets inject no faults. They tell `safety` to leave out what crashes and timeouts make impossible.
     const always = safety([fate], { ...crashes(1), ...early(maxAttempts) });
     const ends = [allAreTold(eventually, 1), everyDeadSagaHasALetter];
     expect(await outlast(cluster, { always, eventually: ends, exempt })).toHold();

@@ -72,7 +72,7 @@ function describeShortPause(
   if (isNextCommand || last.count > maxAttempts) return undefined;
 
   const minPauseMs = pauseMs(last.count);
-  // After years of virtual time, a difference of two times is no longer exact.
+  // Round to 0.1 ms, because timestamps have floating-point errors after years of virtual time.
   const elapsedMs = Math.round(10 * (atMs - last.atMs)) / 10;
   if (elapsedMs >= minPauseMs) return undefined;
 

@@ -4,11 +4,15 @@ import { fieldOf, noFields, type PersistentRecord, withField } from "@workbook/p
 import { nameOfSaga } from "#given/fate.ts";
 import type { Command, DeadLetter, Reply, StatusReport } from "#given/messages.ts";
 import { maxAttempts } from "#given/retry.ts";
-import { messageOf } from "./chances.ts";
+import { messageOf as sentCommandOrDeadLetter } from "./chances.ts";
 
 /**
- * The progress since the restart: nothing, a command of the first saga, and then one of another saga while the first
- * one is not over.
+ * Which sagas the orchestrator has resumed since it restarted:
+ *
+ * - "never restarted": there has been no restart yet.
+ * - "restarted": it isn't working on the first saga, either not yet or because it has given up on it.
+ * - "first": it has sent a command for the first saga.
+ * - "both": it has then sent something for another saga, without giving up on the first one.
  */
 type Resumed = "never restarted" | "restarted" | "first" | "both";
 
@@ -19,7 +23,7 @@ const resumption: Monitor<Resumed> = {
   observe: (state, event) => {
     if (event.kind === "restart") return event.node === "orchestrator" && state !== "both" ? "restarted" : state;
 
-    const message = state === "restarted" || state === "first" ? messageOf(event) : undefined;
+    const message = state === "restarted" || state === "first" ? sentCommandOrDeadLetter(event) : undefined;
     if (!message) return state;
     if (message.saga !== nameOfSaga(0)) return state === "first" ? "both" : state;
     return message.type === "deadLetter" ? "restarted" : "first";
@@ -41,16 +45,25 @@ interface Turn {
   readonly count: number;
 }
 
-/** Detects head-of-line blocking. Time is a logical clock, which ticks at the first attempt at each command. */
+/**
+ * Detects head-of-line blocking. Suppose saga B is ready for its next command at time 3. Saga A starts a command at
+ * time 4, uses all its attempts, and ends as a dead letter. If B's command is sent only then, B was waiting for A.
+ *
+ * Times come from a logical clock, `now`, which ticks whenever a command is sent for the first time.
+ */
 interface Turns {
   readonly now: number;
   /**
-   * The moment from which a saga could proceed: it was accepted, or its reply arrived. `null` while a command is
-   * outstanding.
+   * For each saga, the time since which it has been ready for its next command. It's `null` while the saga waits for a
+   * reply, and missing for a saga that hasn't been seen yet.
    */
   readonly ready: PersistentRecord<number | null>;
+  /** Each saga's current command. A restart clears this. */
   readonly busy: PersistentRecord<Turn>;
-  /** The latest first attempt at a command that has been given up since the orchestrator started last. */
+  /**
+   * The time at which a command started that went on to use all its attempts and end in a dead letter: 4 in the
+   * example. With several such commands it's the latest time, and with none since the last restart it's -1.
+   */
   readonly spent: number;
   /** Describes the command that was blocked. */
   readonly stopped?: string | undefined;
@@ -64,7 +77,7 @@ const turns: Monitor<Turns> = {
     if (event.node !== "orchestrator") return state;
     if (event.kind !== "send" && event.kind !== "deliver") return { ...state, busy: noFields, spent: -1 };
 
-    const message = messageOf(event);
+    const message = sentCommandOrDeadLetter(event);
     if (message) return afterSending(state, message);
     const reply = event.message as unknown as Reply | StatusReport;
     return makesReady(state, reply) ? { ...state, ready: withField(state.ready, reply.saga, state.now) } : state;
@@ -72,6 +85,8 @@ const turns: Monitor<Turns> = {
 };
 
 function makesReady({ ready, busy }: Turns, reply: Reply | StatusReport): boolean {
+  // A new saga is ready once the orchestrator shows that it has accepted it, by reporting any status but "unknown".
+  // After that, a saga becomes ready whenever its current command gets a definite reply.
   if (reply.type === "status") return reply.status !== "unknown" && fieldOf(ready, reply.saga) === undefined;
   return (reply.type === "done" || reply.type === "refused") && fieldOf(busy, reply.saga)?.command === reply.command;
 }
@@ -84,7 +99,8 @@ function afterSending(state: Turns, { type, saga }: Command | DeadLetter): Turns
   if (before?.command === type)
     return { ...state, busy: withField(busy, saga, { ...before, count: before.count + 1 }) };
 
-  // A command that was outstanding at a crash is ready at the restart.
+  // A command that a crash interrupted could have been resent right at the restart. `spent` only covers commands sent
+  // since then, so time 0 gives the same result below as the real time of the restart.
   const wasInterrupted = fieldOf(ready, saga) === null && !before;
   const readyAt = wasInterrupted ? 0 : (fieldOf(ready, saga) ?? now);
   return {

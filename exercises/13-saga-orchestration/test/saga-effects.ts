@@ -75,12 +75,12 @@ export const sideBySide: Goal = sometimes("two sagas under way at once", sagas, 
   return Object.values(all).filter(({ standing }) => standing > 0 && standing < sagaSteps.length).length > 1;
 });
 
-/** Every saga has had the effects that its fate allows. A saga whose `begin` was lost has none. */
+/** Every saga that has had any effect ends as its fate requires. This ignores a saga whose `begin` was lost. */
 export function endsAsFated(dealt: readonly Fate[]): Goal {
   return endAsFated("the end of every saga", dealt, Object.keys);
 }
 
-/** The same, where no `begin` is lost. */
+/** Every saga ends as its fate requires. Use this when no `begin` can be lost. */
 export function allEndAsFated(dealt: Deal, count?: number): Goal {
   const names = sagasOf(dealt, count);
   return endAsFated("the end of all sagas", dealt, () => names);

@@ -90,9 +90,7 @@ export function isSaid(status: Status): Goal {
   );
 }
 
-/**
- * The last status of each saga that the clients of a rush received, and the sagas of which the operator has a letter.
- */
+/** For each saga, the last status that the client (`crowd`) received, and whether the operator has a dead letter. */
 type FinalStatuses = Readonly<Record<string, { readonly status?: Status; readonly hasLetter?: boolean }>>;
 
 const finalStatuses: Monitor<FinalStatuses> = {

@@ -1,4 +1,15 @@
-/** The requirements that you can read while you work. The hidden ones add dead letters, and many concurrent sagas. */
+/**
+ * The requirements that you can read while you work. The hidden ones add dead letters, and many concurrent sagas.
+ *
+ * `orders` runs your orchestrator with a provided client, services and operator. There is one saga per "fate": all goes
+ * "well", a step is "refused", or a command is "poisoned", so that every attempt at it fails and the saga ends as a
+ * dead letter to the operator. The client asks for the status `inquiries` times.
+ *
+ * `explore` checks every schedule within a fault budget: `always` must hold in every state, `sometimes` in at least one
+ * run, and `eventually` by the end of every run. A "multiset" network delivers each message once, in any order, unless
+ * a fault interferes. `crashes(n)` lets your orchestrator crash and restart n times, and `early(n)` lets n of its
+ * timers fire while a message is still in flight.
+ */
 import { requirement } from "@workbook/grading";
 import { eventually, type Goal, none, sometimes } from "@workbook/harness";
 import { calm } from "@workbook/simulator";
@@ -7,7 +18,7 @@ import { orders, patience } from "#given/cluster.ts";
 import type { Fate } from "#given/fate.ts";
 import { maxAttempts } from "#given/retry.ts";
 import { triesAll } from "./chances.ts";
-import { deadLetters, everyPoisonedSagaIsLeft } from "./dead-letters.ts";
+import { deadLetters, everyPoisonedSagaIsLeft as poisonedSagasReachOperator } from "./dead-letters.ts";
 import { crashes, early, healingMs, poisoned } from "./faults.ts";
 import { backsOff } from "./pauses.ts";
 import { resumesTogether } from "./resumption.ts";
@@ -15,7 +26,7 @@ import { safety } from "./safety.ts";
 import { allEndAsFated, completes, endsAsFated, goesBack, sideBySide } from "./saga-effects.ts";
 import { isSaid } from "./statuses.ts";
 
-/** The end of a saga with this fate, as a goal that some run must reach. */
+/** The outcome that some run must reach for this fate. `goesBack` takes the number of steps that get compensated. */
 function endOf(fate: Fate): Goal[] {
   if (fate === "well") return [completes(sometimes)];
   if (fate === "charge refused") return [goesBack(sometimes, 1)];
@@ -89,7 +100,7 @@ requirement(
   },
 );
 
-/** A second `begin` can meet a saga with any outcome, and gets these statuses. */
+/** A duplicate `begin` must return the saga's current status. Each status listed here must come back in some run. */
 const repeatedBegins = [
   { fate: "charge refused", statuses: ["compensating", "compensated"] },
   { fate: "well", statuses: ["completed"] },
@@ -156,7 +167,9 @@ requirement(
   "the pause after each attempt is long enough, and the required pause doubles each time",
   { id: "back-off", points: 5, concept: "message retries", mutant: "pauses-always-as-long", hint: "how-patient" },
   async ({ simulate }) => {
-    // Sagas that don't overlap, or that overlap from the start, show most bugs in the fewest events.
+    // `explore` has no clock, so pauses are measured in simulations. `patience` starts two sagas `everyMs` apart. These
+    // two runs come first because they give the shortest counterexamples: the sagas either don't overlap at all, or
+    // overlap from the start.
     for (const everyMs of [10_000, 300]) {
       const options = { seeds: 1, latency: { kind: "constant", ms: 5 }, faults: calm, healingMs } as const;
       expect(
@@ -164,8 +177,8 @@ requirement(
       ).toHold();
     }
 
-    // First the services fail transiently. Then some of their replies are lost, and an orchestrator that compensates
-    // may need no dead letter.
+    // Without faults, both poisoned sagas must end as dead letters. With lost replies they needn't: your orchestrator
+    // may compensate an earlier, unanswered step and never get to the poisoned command.
     const lostReplies = { "inventory->orchestrator": 1, "payment->orchestrator": 1 };
     for (const { seeds, faults, ends } of [
       { seeds: 1, faults: calm, ends: [deadLetters(eventually, 2)] },
@@ -205,19 +218,19 @@ requirement(
         deliverAfterRestart: false,
         always: safety(fates, faults),
         sometimes: [completes(sometimes), sideBySide, ...(faults === none ? [] : [resumesTogether])],
-        eventually: [end(fates), everyPoisonedSagaIsLeft(fates)],
+        eventually: [end(fates), poisonedSagasReachOperator(fates)],
       });
       expect(result).toHold();
     }
 
-    // A healthy saga ends before another can die. With two stuck ones, a restart can find one dead and the other still
-    // running.
+    // Above, the healthy saga always ends before the poisoned one runs out of attempts. It takes two poisoned sagas for
+    // a restart to find one dead and the other still running.
     const bothStuck = ["reserve poisoned", "charge poisoned"] as const;
     const result = await explore(orders({ fates: bothStuck, inquiries: 0 }), {
       network: "multiset",
       faults: crashes(1),
       always: safety(bothStuck, crashes(1)),
-      eventually: [everyPoisonedSagaIsLeft(bothStuck)],
+      eventually: [poisonedSagasReachOperator(bothStuck)],
     });
     expect(result).toHold();
   },
