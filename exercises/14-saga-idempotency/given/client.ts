@@ -53,7 +53,7 @@ export class Client implements SingleHandlerNode<Answer> {
   }
 }
 
-/** Sends its first round between the first two requests of a client that starts immediately. */
+/** Starts half a retry interval late, so that its requests fall between another client's attempts. */
 export class LateClient extends Client {
   override onStart(): void {
     this.round++;

@@ -141,7 +141,7 @@ export const manyOrders = defineCluster(
 );
 
 type Clients = Passes & {
-  /** How long requests may be retried. If omitted, the receiver gets no `timing`. */
+  /** The retry window that the receiver is given, in years. If it's 0 or omitted, keys must be kept forever. */
   readonly years?: number;
   /** If true, the other client starts a little later and requests only refunds. */
   readonly withdraws?: boolean;

@@ -1,4 +1,4 @@
-/** Many senders that ignore responses. Each retries until the last moment that `timing` allows, and some give up. */
+/** Many senders, to test key expiry. Each retries until its retry window (`retryForMs`) ends, and some give up. */
 import { type Context, lookalike, type NodeId, type SingleHandlerNode } from "@workbook/harness";
 import type { Answer, Request } from "./messages.ts";
 
@@ -28,7 +28,7 @@ type Timeline = Readonly<Record<string, Request["type"] | "mistake">>;
 const keepsRetrying: Timeline = { 0: "charge", 0.5: "charge", 0.9: "mistake", 1: "charge" };
 const givesUp: Timeline = { 0: "charge", 0.1: "refund", 1: "refund" };
 /**
- * The last charge and the refund may overtake each other, and the bank may reply only when the key is too old to keep.
+ * The last charge and the refund can arrive in either order, and the key may be due to expire before the bank replies.
  */
 const givesUpLate: Timeline = { 0: "charge", 0.9: "charge", 1: "refund" };
 const timelines = [givesUpLate, keepsRetrying, givesUp];

@@ -35,8 +35,8 @@ export type Passes = {
 };
 
 /**
- * The rounds of such a client. A last pass asks for all refunds, so that the receiver has to finish each charge that it
- * has begun.
+ * The client's requests, grouped into rounds that it sends together. An extra pass at the end requests a refund for
+ * every key, so that the receiver has to finish each charge that it has begun.
  */
 export function lookalikeRounds({ keys, atOnce, passes }: Passes, random: () => number): Request[][] {
   const oneOf = <T>(items: readonly T[]) => items[Math.floor(random() * items.length)]!;

@@ -6,7 +6,7 @@ import type { Answer } from "#given/messages.ts";
 import { centsIn, entriesOf, recordsOf } from "./ledger.ts";
 
 interface LedgerTotal {
-  /** All entries so far. */
+  /** Every ledger entry so far, as `KIND KEY`, so that one that a compaction rewrites isn't counted again. */
   readonly entries: PersistentRecord<true>;
   readonly cents: number;
   readonly lost?: string;
@@ -35,7 +35,7 @@ export const balanceIsKept: Always = always(
 );
 
 interface UnrecordedDebits {
-  /** The keys under which the bank has taken money that the receiver has not entered yet. */
+  /** The keys that the bank has debited, but that have no entry in the receiver's ledger yet. */
   readonly keys: PersistentRecord<true>;
   readonly forgotten?: string;
 }
@@ -60,7 +60,8 @@ const unrecordedDebits: Monitor<UnrecordedDebits> = {
 };
 
 /**
- * However late a refund comes, the receiver still knows a charge that the bank has made and the ledger does not show.
+ * The receiver never expires a key that the bank has debited but that isn't in the ledger yet. If it did, it would
+ * respond `refunded` to a late refund without returning the money.
  */
 export const begunIsKept: Always = always("begun charges", unrecordedDebits, ({ forgotten }) => {
   if (!forgotten) return undefined;

@@ -9,7 +9,10 @@ import { receiverGoals, receiverInvariants } from "./properties.ts";
 export interface Conversation {
   /** The client's requests. A comma waits for the responses so far, and a plus doesn't: `charge k 4200 + refund k`. */
   readonly says: string;
-  /** A `forgetful` bank ignores keys, so it can't be combined with a crash. Default: `idempotent`. */
+  /**
+   * Default: `idempotent`. Don't crash the receiver with a `forgetful` bank, which ignores keys: after the restart, no
+   * receiver could find out whether the money has moved.
+   */
   readonly bank?: "idempotent" | "forgetful";
   /** How many debits the bank declines at first. */
   readonly declines?: number;

@@ -17,7 +17,7 @@ import { entriesOf } from "./ledger.ts";
 interface Mismatches {
   /** The account and cents of the charges under each key, or `several` once they differ. */
   readonly come: PersistentRecord<string>;
-  /** The key of a mismatch that no second request justifies. */
+  /** A key that got `mismatch` although no two different charges had arrived with it. */
   readonly unearned?: string;
 }
 
@@ -67,9 +67,7 @@ const unused: KeyUsage = { come: noFields, begun: undefined, answered: 0, mismat
 
 interface KeyUsages {
   readonly all: PersistentRecord<KeyUsage>;
-  /**
-   * Counts the requests under each key that still have to get their `mismatch`. A crash ends the work on all of them.
-   */
+  /** For each key, how many requests are still owed a `mismatch`. After a crash, the receiver owes none. */
   readonly owed: PersistentRecord<number>;
   readonly wrong: Diagnosis | undefined;
 }
@@ -161,9 +159,9 @@ function describeCharge({ account, cents }: Charge | Debit): string {
 }
 
 /**
- * The receiver answers `charged` or `refused` only to requests for the charge that it has begun. Any other request
- * under its key is a mismatch. An answer does not tell to which request it belongs, so this counts both. Use it only
- * where different requests come under one key.
+ * Once the receiver has sent a charge to the bank, only retries of that charge may get `charged` or `refused`, and any
+ * other charge with its key must get `mismatch`. A response names only the key, not the request, so this compares the
+ * number of responses of each kind with the number of requests. Use it only where different charges share a key.
  */
 export const responsesMatchRequests: Always = always("an answer to the right request", uses, ({ wrong }) => wrong);
 
@@ -179,7 +177,7 @@ export const reportsEveryMismatch: Goal = eventually(
   }),
 );
 
-/** The work under a key. A `conflict` is possible only while it is `charging` or `refunding`. */
+/** How far the receiver has got with a key. It may respond `conflict` only while `charging` or `refunding`. */
 type Work = "first request" | "charging" | "answered" | "refunding" | "refunded";
 
 interface Conflicts {
@@ -217,7 +215,7 @@ function workAfter(work: Work | undefined, type: Message["type"]): Work {
   return startsCharging ? "charging" : work;
 }
 
-/** A request gets no `conflict` if it is the first under its key, or if the work under its key is done. */
+/** The receiver responds `conflict` only while a charge or a refund with the same key is in progress. */
 export const nobodyHasToWait: Always = always(
   "no conflict",
   conflicts,
@@ -255,7 +253,7 @@ export function allAreAtTheBank(charges: number): Goal {
     observe: (before, event) => {
       if (before.hasWaited || before.asked === charges) return before;
 
-      // No monitor sees the reply to a call arrive, so it counts from when the bank sends it.
+      // Monitors can't see the reply to a call arrive, so stop counting debits as soon as the bank sends a reply.
       if (event.node === "bank") return { ...before, hasWaited: true };
       if (event.node !== "receiver") return before;
       if (event.kind === "send") return event.to === "bank" ? { asked: before.asked + 1 } : before;

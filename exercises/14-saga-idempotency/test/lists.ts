@@ -1,6 +1,6 @@
 /**
- * Each sender works through its list of payments. Its first key belongs to its first payment, its second key to the
- * second, and so on.
+ * Checks that each sender works through its list of payments in order. Senders make up their own keys, so the monitor
+ * matches keys to payments by position: the first key that a sender uses belongs to its first payment, and so on.
  */
 import {
   type Always,
@@ -20,7 +20,7 @@ interface Begun {
   readonly key: string;
   /** The definite responses that the sender has received. */
   readonly heard: readonly Answer["type"][];
-  /** The requests for its charge since the sender started. */
+  /** How many times the sender has requested this charge since it last restarted. */
   readonly charges: number;
   readonly gaveUp?: true;
   /** The outcome that the sender has reported. */
@@ -29,7 +29,7 @@ interface Begun {
 
 interface Progress {
   readonly begun: readonly Begun[];
-  /** The conflicts since the sender started. Each of them may start its count anew. */
+  /** The `conflict` responses since the last restart. After each, the sender may send `patience` more requests. */
   readonly conflicts: number;
 }
 
@@ -42,7 +42,10 @@ interface Senders {
 
 const atStart: Progress = { begun: [], conflicts: 0 };
 
-/** An invariant and a goal: the senders follow rules 7 and 8, and each reports an outcome for all its payments. */
+/**
+ * Returns an invariant and a goal. The invariant is the lesson's rules 7 and 8: each payment keeps a key of its own,
+ * and giving up is final. The goal is that each sender reports an outcome for all its payments.
+ */
 export function listsAreFollowed(lists: Readonly<Record<NodeId, readonly Payment[]>>): [Always, Goal] {
   const senders: Monitor<Senders> = {
     name: "lists of payments",

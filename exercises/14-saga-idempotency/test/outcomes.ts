@@ -9,7 +9,10 @@ import { type AllTold, changedWord, chargesIn, entered, nothingTold, untrueOf, w
 /** The steps of an order, by their amounts. */
 const stepsByCents = new Map(orderOf(150).map(({ cents, step }) => [cents, step]));
 
-/** The known outcome of each step. The amount of an entry tells its step, because the sender chooses its own keys. */
+/**
+ * The known outcome of each step. The sender's keys could be anything, so a ledger entry is matched to its step by the
+ * amount, which is unique.
+ */
 const outcomes: Monitor<AllTold> = {
   name: "outcomes",
   watches: ["stable", "compact", "emit"],

@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Catches code that gives up or forgets too soon. `outlast` keeps each fault going for longer than any retry limit or
+ * deadline in your code. `exempt` lists the faults to skip, each with the reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { eventually } from "@workbook/harness";
 import { conserved } from "@workbook/properties";
@@ -14,6 +17,7 @@ const exempt = { drops: toAndFromBank, duplicates: toAndFromBank, crashes: { ban
 
 const noCrashes = { ...exempt, crashes: "With a bank that ignores keys, the receiver doesn't crash." };
 const onlyPauses = { ...noCrashes, drops: "The client's retries are provided." };
+/** The responses that mean "try again later". `outlast` keeps these coming past any retry limit too. */
 const refusals = ["conflict"];
 
 const receiverProperties = { always: receiverInvariants, eventually: receiverGoals };
@@ -24,7 +28,7 @@ export async function checkSlowBank({ outlast }: RequirementTools): Promise<void
   expect(await outlast(cluster, { ...receiverProperties, exempt: onlyPauses, refusals })).toHold();
 }
 
-/** These receivers get no `timing`, so they may never forget a key. */
+/** Checks both nodes under long faults. The receiver isn't given a retry window, so it must keep every key. */
 export async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
   const properties = { always: endToEndInvariants, eventually: [allOutcomesReported(2), conserved(eventually, money)] };
   const orders = [
@@ -34,7 +38,8 @@ export async function checkLongFaults({ outlast }: RequirementTools): Promise<vo
   for (const { exempt, ...banking } of orders)
     expect(await outlast(order({ payments: 2, ...banking }), { ...properties, exempt, refusals })).toHold();
 
-  // A tombstone, a refund and the request behind a key have to outlast a long outage too.
+  // After a long outage, the receiver must still know that l was refunded before its charge (a tombstone), that k was
+  // refunded, and that k's amount was 4200.
   const says = "refund l, charge k 4200, refund k, charge k 4300 + charge l 500";
   const cluster = conversation({ says, bank: "idempotent", declines: 0 });
   const crashes = { bank: reliable, client: "It has no log." };

@@ -40,7 +40,10 @@ export function callsOverlap(first: Call, second: Call): Goal {
   );
 }
 
-/** In some run, a crash interrupts the charge of l, and a new refund of k is served while that is recovered. */
+/**
+ * In some run, a crash interrupts the charge with key `l`. After the restart, the receiver starts a new refund for key
+ * `k` without waiting for that charge to finish.
+ */
 export const refundsWhileItRecovers: Goal = sometimes(
   "a credit during another key's recovery",
   calls,

@@ -1,4 +1,4 @@
-/** The guarantees of the receiver and the sender. Each requirement checks them all. */
+/** The guarantees of the receiver and the sender, grouped by which of your nodes a cluster contains. */
 import { type Always, eventually, type Goal } from "@workbook/harness";
 import { conserved, exactlyOnce } from "@workbook/properties";
 import { allAnswered, truthfulAnswers } from "./answers.ts";
@@ -11,28 +11,28 @@ import { movesWhatWasAsked, receiptsAreTheBanks } from "./receipts.ts";
 import { eachRequestIsAnswered } from "./replies.ts";
 import { oneAfterAnother } from "./turns.ts";
 
-/** For runs with the learner's receiver and any sender. */
+/** For runs with your receiver and any sender. */
 export const receiverInvariants: readonly Always[] = [
   exactlyOnce(effectsByKey),
   truthfulAnswers,
   receiptsAreTheBanks,
   movesWhatWasAsked,
-  mismatchIsEarned,
-  nobodyHasToWait,
+  mismatchIsEarned, // No `mismatch` unless two different charges have arrived with the key.
+  nobodyHasToWait, // No `conflict` unless a charge or a refund with the key is in progress.
 ];
 
-/** The end of each run of a client with the learner's receiver. */
+/** What must eventually hold for your receiver and a provided client: all is answered, and the money adds up. */
 export const receiverGoals: readonly Goal[] = [allAnswered, eachRequestIsAnswered, conserved(eventually, money)];
 
 /**
- * For runs with one of your senders and any receiver. The runs with two crashes leave these out: they have only
- * one payment, and would need over 50% more states.
+ * For runs with one of your senders and any receiver. The hidden searches of one payment with two crashes leave these
+ * out, because tracking them would take over 50% more states.
  */
 export const senderInvariants: readonly Always[] = [pausesAfterConflict, oneAfterAnother, givesUpAtPatience];
 
 /**
- * For runs with your receiver and one sender of yours. The sender chooses the keys, so effects count by their amount,
- * too.
+ * For runs with your receiver and one of your senders. A sender that retries with a fresh key pays twice, although each
+ * key takes effect only once. To catch that, effects are also identified by amount, which is unique to each payment.
  */
 export const endToEndInvariants: readonly Always[] = [
   ...receiverInvariants,

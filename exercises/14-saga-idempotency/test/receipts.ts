@@ -11,10 +11,7 @@ interface Account {
   readonly asked: readonly string[];
   /** A refund was asked for. */
   readonly unwanted?: true;
-  /**
-   * The charge that was made, at the bank or in the receiver's ledger. All movements under the key are of the same
-   * money.
-   */
+  /** The amount and account of the first debit or ledger entry with this key. All later ones must match it. */
   readonly charge?: string;
   /** The number of the bank's debit. */
   readonly receipt?: number;
@@ -120,8 +117,8 @@ function withAccount(books: Books, key: string, change: Partial<Account>): Books
 }
 
 /**
- * Each receipt is the one that the bank gave, and the bank has declined what is refused and given back what is
- * refunded.
+ * The bank's ledger backs each response: `charged` carries the bank's receipt, `refused` follows a declined debit or a
+ * request for a refund, and `refunded` means that any debit has been credited back.
  */
 export const receiptsAreTheBanks: Always = always(
   "the bank's receipts",

@@ -36,10 +36,7 @@ function withKeyOf(keys: readonly string[], message: unknown): readonly string[]
   return keys.includes(key) ? keys : [...keys, key].sort();
 }
 
-/**
- * After a crash, the receiver asks the bank for a charge under a new key, and an interrupted charge is not finished
- * yet.
- */
+/** In some run, the restarted receiver sends a new charge to the bank before it has finished an interrupted one. */
 export const servesWhileItRecovers: Goal = sometimes("a new charge while another is recovered", recovery, (state) => {
   const isOld = (key: string) => state.old.includes(key);
   return state.crashed && state.open.some(isOld) && !state.open.every(isOld);

@@ -3,10 +3,7 @@ import { eventually, type Goal, type Monitor } from "@workbook/harness";
 import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Answer, Request } from "#given/messages.ts";
 
-/**
- * Counts the requests that have come to the receiver and have no answer, by sender and key. A crash ends the work on
- * all of them.
- */
+/** Counts the receiver's unanswered requests, by sender and key. After a crash, it no longer owes them a response. */
 const unanswered: Monitor<PersistentRecord<number>> = {
   name: "unanswered requests",
   watches: ["deliver", "send", "crash"],

@@ -29,8 +29,8 @@ function faultsOf(nodes: readonly string[], crash: Swarm["crash"], loss: number)
 }
 
 /**
- * The faults of a sender and your receiver. A sender may retry after each conflict, so frequent duplicates would
- * multiply.
+ * The faults for your sender and your receiver. Duplicates are capped because they could snowball: a duplicate gets a
+ * `conflict`, which may cause a retry, which can be duplicated in turn.
  */
 export const faultsOfOrders: Swarm = {
   ...faultsOf(["sender"], { sender: 0.1, receiver: 0.1 }, 0.5),
@@ -46,7 +46,7 @@ export function senderProperties(lists: Readonly<Record<string, readonly Payment
   return { always: [isFollowed, pausesAfterConflict, givesUpAtPatience], eventually: [hasEnded] };
 }
 
-/** Your senders and your receiver. */
+/** Your receiver, and one of your senders for each saga. Each sender makes `payments` payments. */
 export function manySagas(sagas: number, payments: number): Scenario {
   const senders = senderProperties(lookalikeOrders(sagas, payments));
   return {
@@ -63,7 +63,7 @@ export function unavailableReceiver(kind: "conflict" | "silence", requests: numb
   return {
     cluster: isBusy ? patienceTest({ busy: requests }) : longSilence({ unheard: requests, unheardRefunds: requests }),
     faults: { ...faultsOfOrders, crash: { sender: 0.2 } },
-    // The sender chooses how long it pauses.
+    // The sender chooses how long it pauses between retries, so allow two minutes for each request.
     healingMs: 120_000 * (1 + requests),
     ...senderProperties({ sender: orderOf(isBusy ? 1 : 2) }),
   };
@@ -81,8 +81,9 @@ export function twoClientsScenario(params: Parameters<typeof twoClients>[0]): Sc
 }
 
 /**
- * All charges come before the bank's first reply, and then all refunds. After a crash, either can be the next request
- * under a key.
+ * Catches a receiver that limits its concurrent bank calls. One client sends all its charges at once, and the latency
+ * is so even that they all arrive before the bank's first reply. A second client requests their refunds a little later,
+ * so after a crash, the next request for a key can be either its charge or its refund.
  */
 export function concurrentCharges(keys: number): Scenario {
   const scenario = twoClientsScenario({
@@ -98,8 +99,8 @@ export function concurrentCharges(keys: number): Scenario {
 }
 
 /**
- * Your receiver has to remember this many keys at a time, and may expire as many again. No message is later than
- * `timing` allows.
+ * Payments are spaced so that `keys` keys are live at a time. There are twice as many in all, so your receiver can
+ * expire the early ones. No message takes longer than `maxDelayMs`, because the receiver relies on that limit.
  */
 export function expiringKeys(keys: number, retryForMs: number, maxDelayMs: number): Scenario {
   const spacingMs = Math.ceil((retryForMs + maxDelayMs) / keys);

@@ -1,4 +1,7 @@
-/** Charges in a ledger, compared with what the nodes say of them. */
+/**
+ * Compares each charge in the ledger with what a node has "told" about it: the receiver in a response (`answers.ts`),
+ * or the sender in a reported outcome (`outcomes.ts`).
+ */
 import type { Diagnosis } from "@workbook/harness";
 import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import type { Entry } from "#given/messages.ts";
@@ -14,7 +17,7 @@ export interface Told {
   readonly untrue?: Diagnosis | undefined;
 }
 
-/** All charges. A change copies only a few of them, because a simulated day has hundreds. */
+/** All charges. A simulation has hundreds, so they're in a persistent record, which an update doesn't copy whole. */
 export interface AllTold {
   /** By key or by step. */
   readonly charges: PersistentRecord<Told>;
@@ -68,7 +71,7 @@ export function entered(told: Told, name: string, { kind }: Entry): Told {
   };
 }
 
-/** A violation, if this statement differs from the one before. */
+/** A violation, if what a node reports about a charge `now` differs from what it reported before. */
 export function changedWord({ said }: Told, name: string, now: string): Diagnosis | undefined {
   return said === undefined || said === now
     ? undefined

@@ -1,6 +1,11 @@
 /**
- * The visible requirements. The hidden ones add faults. In a client's script (`says`), `charge k 4200` charges
- * 4200 cents with the key `k`. A comma waits for the responses so far, and a plus sends requests concurrently.
+ * The visible requirements. The hidden ones add faults. Your sender asks your receiver for charges and refunds, and the
+ * receiver calls the provided bank. An "idempotent" bank recognizes a repeated key, whereas a "forgetful" one moves the
+ * money again. Either rejects the first `declines` debits. `properties.ts` lists what must hold.
+ *
+ * `checkConversations` tests your receiver alone, against a scripted client. In the script (`says`), `charge k 4200`
+ * charges 4200 cents with the key `k`, to ann's account unless another name follows. A comma waits for the responses so
+ * far, and a plus sends requests concurrently.
  */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
@@ -23,12 +28,16 @@ import { endToEndInvariants, receiverGoals, receiverInvariants, senderInvariants
 import { servesWhileItRecovers } from "./recovery.ts";
 import type { Scenario } from "./settings.ts";
 
+/** No faults, although messages can still arrive in any order. */
 const calm = { network: "multiset", faults: none } as const;
 
 const charged = [isAnswered("charged")];
 const refused = [isAnswered("refused")];
 
-/** Two requests never overlap here, since that's a problem for step 3. */
+/**
+ * The receiver crashes, and the requests in flight to it are lost. That way an old request can't overlap its retry,
+ * which you don't handle until step 3 of the lesson.
+ */
 const plainCrash = { faults: receiverCrashes, deliverAfterRestart: false };
 
 /** A single fault-free run, for checks that take more than a hundred requests. */
@@ -87,6 +96,8 @@ requirement(
       expect(result).toHold();
     }
 
+    // A provided receiver ignores the first `unheard` requests for each of two charges. The sender must give up after
+    // exactly `patience` of them, and report the payment as "withdrawn".
     for (const unheard of [patience - 1, patience]) {
       const outcome = unheard < patience ? "paid" : "withdrawn";
       const result = await explore(silence({ unheard }), {
@@ -152,9 +163,9 @@ requirement(
       { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful" },
       { says: "charge k 4200, refund k, charge k 4300", bank: "forgetful", ...declined },
       { says: "charge k 4200, refund k + charge k 4300", bank: "forgetful" },
-      // A mismatch must not end the guard of the charge that's in progress.
+      // After it responds `mismatch`, the receiver must still know that the first charge is at the bank.
       { says: "charge k 4200 + charge k 4200 ben + charge k 4200", bank: "forgetful" },
-      // The same letters and digits, split differently.
+      // These look the same to a receiver that concatenates account and amount: `ann14200`.
       { says: "charge k 4200 ann1, charge k 14200 ann", bank: "forgetful" },
       // A falsy amount, which a program may mistake for a missing one.
       { says: "charge k 0, charge k 4200, refund k", faults },
@@ -193,7 +204,7 @@ requirement(
     });
     expect(three).toHold();
 
-    // The first step's name is a prefix of the second's.
+    // Two steps of 500 cents each, where the first one's name is a prefix of the second one's.
     const similar = await explore(similarSteps({ bank: "idempotent", declines: 0 }), {
       network: "multiset",
       faults: { ...none, duplicates: { "receiver->sender": 1 }, drops: { "sender->receiver": 1 } },
@@ -201,6 +212,7 @@ requirement(
     });
     expect(similar).toHold();
 
+    // Two senders make three payments of 500 cents. If two payments share a key, the total comes up short.
     const both = await explore(twoOrders({ bank: "idempotent", declines: 0 }), {
       network: "multiset",
       faults: none,
@@ -231,12 +243,15 @@ requirement(
   },
 );
 
-/** A simulation of key expiry: the parameters of the cluster, its faults, and the number of runs. */
+/**
+ * A "day" is a simulation of key expiry. A provided client starts a payment every `spacingMs` and retries it for
+ * `retryForMs`, and a message takes up to `maxDelayMs`. `seeds` is the number of runs.
+ */
 type Day = Parameters<typeof courseOfTime>[0] & {
   crash: Swarm["crash"];
   outageMs: number;
   seeds: number;
-  /** If true, every run uses the full fault rates. */
+  /** If true, every run uses the full fault rates, instead of a random fraction of them. */
   exact?: boolean;
 };
 
@@ -265,7 +280,7 @@ const days: Record<string, Day> = {
     seeds: 2,
   },
   crashes: { payments: 40, spacingMs: 500, bank: "idempotent", declines: 0, ...usual, crash: { receiver: 0.02 } },
-  // These runs are long, so none is spent on low rates of faults.
+  // These runs are long, so `exact` keeps us from wasting any of them on a low fault rate.
   "sixty keys at once": {
     payments: 100,
     spacingMs: 50,
@@ -288,8 +303,9 @@ const days: Record<string, Day> = {
   "a slow network": slowDay,
 };
 
-// The brief days come first, because a failing run includes every request that is sent before the failure.
-// In `sends`, `charge@1` is a charge at the end of the retry window, and a `mistake` has a different amount.
+// The brief days run first, because their counterexamples have fewer requests to read. In `sends`, `charge@0` is a
+// charge at the start of the retry window, and `charge@1` one at its end. A `mistake` is a charge with the same key but
+// a different amount.
 const brief = { payments: 1, spacingMs: 500, bank: "idempotent", declines: 0, ...usual } as const;
 const briefDays: readonly Day[] = [
   { ...brief, sends: "charge@0 charge@1", seeds: 100 },
@@ -311,15 +327,16 @@ requirement(
     for (const day of briefDays) expect(await simulateDay(tools, day, { always: invariants })).toHold();
 
     for (const day of Object.values(days)) {
-      // Twice the keys that can be needed at once, with four records each: a charge and a refund, each begun and made.
+      // The log may hold twice as many keys as can be live at once, plus one record for the balance. A key may take
+      // four records: one before and one after the bank call, for both its charge and its refund.
       const maxRecords = 4 * 2 * Math.ceil((day.retryForMs + day.maxDelayMs) / day.spacingMs) + 1;
       const always = [...invariants, logHoldsAtMost("receiver", maxRecords)];
       const sometimes = [isAnswered(day.varied ? "refused" : "charged")];
       expect(await simulateDay(tools, day, { always, sometimes })).toHold();
     }
 
-    // The last refunds arrive too late for a correct response. They only test whether the receiver still knows the
-    // charges it has begun.
+    // At `lateMs`, long after the retry window, the client requests every refund. Finished keys may have expired by
+    // then, so the only check is that the receiver hasn't forgotten a debit that a crash kept out of its ledger.
     for (const day of [{ ...slowDay, payments: 1, sends: "charge@0", crash: { receiver: 0.5 } }, slowDay]) {
       const properties = { always: [begunIsKept], sometimes: [isAnswered("charged")] };
       expect(await simulateDay(tools, { ...day, lateMs: 40_000 }, properties)).toHold();
