@@ -9,7 +9,10 @@ export type Market = {
   readonly orders: number;
   /** The number of items, of accounts, and of addresses to which the carrier delivers. */
   readonly names: number;
-  /** The stock of most items. An account can pay for this many of one item, either exactly or with one cent missing. */
+  /**
+   * The stock of most items. It also sets the balances: account n can afford `supply` units of item n, either exactly
+   * or with one cent missing.
+   */
   readonly supply: number;
   /** The number of nodes that place orders. */
   readonly customers: number;

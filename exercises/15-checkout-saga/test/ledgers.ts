@@ -48,7 +48,10 @@ function storedRecords(event: Observed): readonly Plain[] {
   return event.kind === "stable" ? [event.record] : [];
 }
 
-/** For a monitor that adds effects up: when a log is replaced, it sees only the new effects, one at a time. */
+/**
+ * Wraps a monitor that adds up effects, so that it doesn't count them again when a compaction rewrites the log. The
+ * wrapped monitor sees only the new effects, one at a time.
+ */
 export function withNewEffects<S extends object>(monitor: Monitor<S>): Monitor<S & Pick<HadEffects, "had">> {
   return {
     name: monitor.name,
@@ -82,7 +85,7 @@ const stored: Monitor<{ readonly all: PersistentRecord<NodeId>; readonly lost?: 
     const { node } = event;
     if (event.kind === "send") {
       const { type, command, order } = event.message as unknown as Reply;
-      // A compensation may find nothing to undo.
+      // A compensation may have had nothing to undo, so its `done` needs no log record.
       if (type !== "done" || command === "release" || command === "refund") return before;
 
       const name = nameOf(node, { type: command, order });

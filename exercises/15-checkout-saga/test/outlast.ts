@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Catches code that gives up or forgets too soon. `outlast` keeps each fault going for longer than any retry limit or
+ * deadline in your code. `exempt` lists the faults to skip, each with the reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { checkout, refusedBefore } from "#given/cluster.ts";
@@ -12,7 +15,7 @@ export async function checkLongFaults(tools: RequirementTools): Promise<void> {
   await checkRejections(tools);
 }
 
-/** However late a rejected command arrives again, it stays rejected, although there's enough for it by then. */
+/** However late a rejected command arrives again, it stays rejected, even if the stock or the money is back. */
 async function checkRejections({ outlast }: RequirementTools): Promise<void> {
   const properties = { always: [...invariants(smallShop(1)), answersStand], eventually: [everyRequestIsAnswered] };
   const exempt = { crashes: { orchestrator: "It follows a script, and has no log." } };
@@ -21,13 +24,14 @@ async function checkRejections({ outlast }: RequirementTools): Promise<void> {
 }
 
 async function checkOrders({ outlast }: RequirementTools): Promise<void> {
-  // The second order needs every request and every compensation.
+  // The undeliverable order fails at the last step, so it exercises every command and every compensation.
   for (const orders of ["ann book home", "ann book nowhere"]) {
     const always = allInvariants(smallShop(1));
     const properties = { always, eventually: [allAreTold(1), allOrNothing] };
     expect(await outlast(checkout({ orders, books: 1 }), properties)).toHold();
 
-    // A customer who asks again could make up for an orchestrator that has given up.
+    // A customer's polling could revive an order that the orchestrator has given up on, and so hide the bug. Check
+    // again with a customer who crashes and stays down.
     const above = "Checked above.";
     const exempt = {
       crashes: { orchestrator: above, inventory: above, payment: above, shipping: above },

@@ -27,8 +27,8 @@ export function invariants(shop: Shop) {
 }
 
 /**
- * Adds the properties that need customers and all services. Only for simulations, because they'd add states to a
- * search.
+ * `invariants`, plus those that need customers and all services. Use this only in simulations: in an exhaustive search,
+ * the extra monitors would add states.
  */
 export function allInvariants(shop: Shop) {
   return [...invariants(shop), refusalsAreEarned(shop), asOrdered(shop), reasonsAreGiven, answersStand, effectsAreKept];

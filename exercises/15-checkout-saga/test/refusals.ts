@@ -1,4 +1,4 @@
-/** A service rejects a request only if there wasn't enough, and never changes its reply. */
+/** A service rejects a request only for lack of stock or money, and never changes its reply. */
 import {
   type Always,
   always,
@@ -21,7 +21,7 @@ import type { Charge, Command, Reply, Reserve } from "#given/messages.ts";
 import type { Shop } from "#given/shop.ts";
 import { moneyOf, stockOf } from "./ledgers.ts";
 
-/** What a request needs. */
+/** The stock or the account that a request draws on, and how much it takes. */
 type Need = { readonly place: string; readonly amount: number };
 
 /** The amounts, and the commands that have taken effect. */
@@ -32,7 +32,7 @@ interface Needs {
   readonly money: Ledger;
   /** The requests that have arrived, by command and order. */
   readonly arrived: PersistentRecord<true>;
-  /** The unanswered requests for which there has always been enough. */
+  /** The unanswered requests that must not be rejected: the stock or money has sufficed ever since they arrived. */
   readonly open: PersistentRecord<Need>;
   readonly unearned?: Diagnosis;
 }

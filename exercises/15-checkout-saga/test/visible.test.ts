@@ -1,4 +1,10 @@
-/** The requirements that you can read while you work. The hidden ones check the same properties with more faults. */
+/**
+ * The visible requirements. The hidden ones check the same properties with more faults.
+ *
+ * Provided customers place orders with your orchestrator, which calls your inventory, payment and shipping services. In
+ * `ann book home`, the account `ann` buys a book for the address `home`. `books` is the stock, and `ends` lists the
+ * expected outcomes. `kinds` has one order for each of the four possible outcomes.
+ */
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { type Faults, none } from "@workbook/harness";
 import { exactlyOnce, neverNegative } from "@workbook/properties";
@@ -13,8 +19,8 @@ import { checkCheckout, invariants, kinds } from "./properties.ts";
 import { answersStand, everyRequestIsAnswered, refusalsAreEarned } from "./refusals.ts";
 
 /**
- * Checks that these orders have these outcomes when nothing fails. Each order is an account, an item and an
- * address. The account `poor` can't pay for a book, and the address `nowhere` is undeliverable.
+ * Checks that these orders have these outcomes when nothing fails. The account `poor` can't pay for a book, and the
+ * address `nowhere` is undeliverable.
  */
 async function checkOutcomes(
   { explore }: RequirementTools,
@@ -30,8 +36,8 @@ async function checkOutcomes(
       neverNegative(stockOf(shop)),
       neverNegative(moneyOf(shop)),
       nothingShipsUnpaid,
-      oneTruth,
-      trueWords,
+      oneTruth, // A final status never changes.
+      trueWords, // A completed order has shipped, and a canceled one never ships.
     ],
     eventually: [ordersEnd(...ends), allOrNothing],
   });
@@ -58,7 +64,7 @@ requirement(
   async (tools) => {
     await checkOutcomes(tools, "ann book home", { books: 0, ends: ["out of stock"] });
 
-    // These orders leave something to compensate, which the next step checks.
+    // Only the reported reason is checked here. Compensating these orders is the lesson's next step.
     for (const { orders, reason } of laterRejections) {
       const options = { network: "multiset", faults: none, eventually: [ordersEnd(reason)] } as const;
       expect(await tools.explore(checkout({ orders, books: 1 }), options)).toHold();
@@ -127,7 +133,8 @@ requirement(
       { duplicates: { "inventory->orchestrator": 1 }, drops: 1 },
       { timeouts: 2 },
     ];
-    // A checkout that charges first, and answers each question, has twenty times the states of the reference.
+    // The state limit is raised because a correct checkout that charges before it reserves, and responds to every
+    // status query, has twenty times as many states as the reference solution.
     const options = { states: 4_000_000, ends: ["completed", "out of stock"] } as const;
     for (const faults of budgets) await checkCheckout(tools, "ann book home, ben book home", { ...options, faults });
 
@@ -177,7 +184,7 @@ requirement(
     for (const { orders, ...options } of kinds)
       await checkCheckout(tools, orders, { ...options, faults: { timeouts: 2, drops: 1, duplicates: 1 } });
 
-    // The customer leaves and never asks again.
+    // The customer crashes and never restarts, so the orchestrator must finish the order without being asked again.
     const result = await tools.explore(checkout({ orders: "ann book nowhere", books: 1 }), {
       network: "multiset",
       faults: { ...none, crashes: { customers: 1, orchestrator: 1 }, restarts: { orchestrator: 1 }, drops: Infinity },
