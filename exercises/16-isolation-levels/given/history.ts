@@ -118,8 +118,8 @@ export function readAndWritten(reader: Transaction, writer: Transaction): string
 }
 
 /**
- * The keys that a query read from the database: those that exist at any point and that its own transaction hadn't
- * written.
+ * The keys that a query depends on. For a scan, that includes keys that were inserted only later. Keys that its own
+ * transaction had already written don't count, because their values didn't come from the database.
  */
 export function keysOf({ rows, ended }: History, { query, own }: Look): string[] {
   const all = query.type === "read" ? [query.key] : [rows, ...ended.map(({ writes }) => writes)].flatMap(Object.keys);

@@ -47,7 +47,7 @@ async function buildViolation(
   return (await playScript(cluster, "multiset", script)).flaw(name, sentence);
 }
 
-/** The run for an answer that cannot be played: nothing happens in it. */
+/** An empty run. Every violation comes with a run, even if the answer is too malformed to execute. */
 const noRun = () => ({ ...runOf({ level: "read committed", steps: stepsOf("T1", "commit") }), script: [] });
 
 /** Asks for the audit, and checks it. */
@@ -105,7 +105,7 @@ function explainMiss(anomaly: Anomaly, schedule: Schedule): string {
   return `two transactions must commit, and ${definitions[anomaly]}`;
 }
 
-/** Asks for the table, and checks each cell by all schedules of two transactions. */
+/** Asks for the table, and checks each cell by trying every interleaving of that anomaly's entry in `pairs`. */
 export const yourTable: ExamineOptions = {
   about: "the table",
   questions: async () => [{ type: "table" }],

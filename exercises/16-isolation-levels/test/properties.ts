@@ -88,7 +88,7 @@ function classifyWrongRead(history: History, request: Request & Query, found: Ro
   if (sources.length > 0 && !isCommittedValue)
     return sources.some(({ end }) => end === "refused") ? "partial-commit" : "dirty-read";
 
-  // A scan can also lose a row by its prefix.
+  // A row that's missing from a scan may be a bug in prefix matching, so don't blame the versions for it.
   const isMissingFromScan = request.type === "scan" && !Object.hasOwn(found, key);
   return writers.some(isCommitted) && !isMissingFromScan ? "wrong-version" : "wrong-rows";
 }
@@ -124,8 +124,9 @@ const firstCommitterWins: AnswerRule = (history, { type, tx }, answer) => {
 
 /**
  * A store may reject a transaction that conflicts with a concurrent one that is open or has committed. It may also
- * reject a pivot, which has read-write conflicts in both directions, even if the other transactions didn't commit:
- * a store that records conflicts in two flags can't take one back [CRF08].
+ * reject a pivot, which has read-write conflicts in both directions, even if the other transactions didn't commit. That
+ * allows for serializable snapshot isolation (SSI), which keeps just one flag per direction, and so can't clear a
+ * conflict when the transaction that caused it aborts [CRF08].
  */
 const refusesForAReason: AnswerRule = (history, { tx }, answer) => {
   if (answer.type !== "refused") return undefined;

@@ -1,6 +1,13 @@
 /**
- * The visible requirements, in the order of the lesson's steps. In a workload, `r` reads a key, `s` scans a prefix, and
- * `w` writes a key. Transactions separated by `|` run concurrently, and those separated by `;` run in sequence.
+ * The visible requirements, in the order of the lesson's steps.
+ *
+ * The first six check `schedules.ts`. `analysis({})` is a single node that calls your functions there. `examine` asks
+ * it for a schedule or for your table, and `judge-schedules.ts` checks the answer on the course's model database.
+ *
+ * The rest run one of your stores through every interleaving of each workload, and check its responses against
+ * `properties.ts`. In a workload, `r` reads a key, `s` scans a prefix, and `w` writes a key. Transactions separated by
+ * `|` run concurrently, and those separated by `;` run in sequence. At first, ann and bob hold 100, and doctor/eve and
+ * doctor/max hold 1.
  */
 import { requirement } from "@workbook/grading";
 import { expect } from "vitest";
