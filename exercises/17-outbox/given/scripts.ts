@@ -3,8 +3,8 @@ import type { Naming } from "@workbook/harness";
 import type { Row } from "./messages.ts";
 
 /**
- * One action of a transaction. An `insert` updates the customer order first, which locks its key until the transaction
- * ends.
+ * One action of the transaction `by`. Before a transaction inserts a row, it updates the customer order, and holds that
+ * lock until it ends. So rows with the same key always commit in id order.
  */
 export type Action =
   | ({ readonly type: "insert"; readonly by: string } & Row)

@@ -1,4 +1,22 @@
-/** The same guarantees under unlimited losses, very late duplicates, and all faults together. */
+/**
+ * The hidden requirements: unlimited losses, very late duplicates, and all faults together.
+ *
+ * A provided database runs a shop's transactions, which insert rows into the outbox. Your relay reads the rows and
+ * publishes them to your consumer, which applies and acknowledges them. A row's key is the customer order that it's
+ * about. Each committed row must take effect exactly once, after the earlier rows with its key, and the outbox must be
+ * cleaned up. Your two nodes and the two `links` between them can fail, but the database can't.
+ *
+ * `check(tools, shop, faults)` checks all that in every schedule. Among the faults, `timeouts` counts timers that fire
+ * early, while a message could still be delivered. The shop's `scenario` is a script from `given/scripts.ts`:
+ *
+ * - "one": a single row.
+ * - "pair": two rows with the same key, in one transaction.
+ * - "twins": two rows that differ only in their ids, in two transactions.
+ * - "late": two rows with different keys, where the lower id commits last.
+ * - "late-pair": like "late", followed by a second row for the late key.
+ *
+ * With a `firstId` of 8 or 9, the ids reach 10, which catches code that compares them as strings.
+ */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { eventually, type Monitor, sometimes } from "@workbook/harness";
@@ -13,7 +31,10 @@ import { check, links } from "../test/search.ts";
 
 const onBothLinks = (amount: number) => Object.fromEntries(links.map((link) => [link, amount]));
 
-/** How many rows the consumer gets before their duplicates, and how likely a step is to crash. */
+/**
+ * The cases for `checkLateDuplicates`: how many rows the consumer gets before the duplicates start, and how likely it
+ * is to crash each time it handles an event.
+ */
 const histories = {
   "a short history": { rows: 12, crashProbability: 0 },
   "a short history with crashes": { rows: 12, crashProbability: 0.5 },
@@ -45,12 +66,13 @@ const allAreAcknowledged = eventually(
 );
 
 /**
- * Random transactions, with the properties to check. A large cluster always has 40 orders, so that no key's queue takes
- * long to drain.
+ * A shop with random transactions, and the properties to check. `firstIds` and `orders` are the choices for the first
+ * row id and for the number of keys. A large cluster always has 40 keys: rows with the same key are published one at a
+ * time, so with few keys they'd take too long to drain.
  */
 function randomShop(rng: Rng, { firstIds, orders }: Record<"firstIds" | "orders", readonly number[]>) {
   const shop = {
-    transactions: rng.size(20, 45),
+    transactions: rng.size(20, 45), // Up to 20, or at least 45 in a large cluster.
     firstId: rng.oneOf(firstIds),
     orders: rng.isLargeCluster ? 40 : rng.oneOf(orders),
     seed: rng.below(10_000),
@@ -59,20 +81,25 @@ function randomShop(rng: Rng, { firstIds, orders }: Record<"firstIds" | "orders"
 }
 
 /**
- * Simulates the consumer with a provided relay, which publishes a history and then duplicates some of its rows. Each
- * row must take effect once, and each duplicate must be acknowledged.
+ * Catches a consumer that forgets old rows, whether by count, by age or in a crash. A provided relay publishes `rows`
+ * rows, the lowest id last, and then publishes every 25th again. Each row must take effect once, and each duplicate
+ * must be acknowledged.
  */
 async function checkLateDuplicates({ simulate }: RequirementTools, { rows, crashProbability }: History): Promise<void> {
   const properties = allTakeEffect(historyOf(rows));
-  const result = await simulate(replay({ rows }), {
+  const consumerWithRepeatingRelay = replay({ rows });
+  const result = await simulate(consumerWithRepeatingRelay, {
     seeds: 1,
     latency: constant(1),
+    // Allow a second per row with faults, and as long again without.
     faultsMs: 1_000 * rows,
     healingMs: 1_000 * rows,
-    // The clock jumps by years. A long latency instead would take a consumer with a periodic timer millions of ticks.
+    // `sleepMs` makes the clock jump by over a year now and then, so that duplicates are very late. Really delaying
+    // them that long would mean simulating millions of ticks for a consumer with a periodic timer. `exact` uses the
+    // full crash probability, instead of a random fraction of it.
     faults: { ...calm, crash: { consumer: crashProbability }, exact: true, outage: constant(10), sleepMs: 400 * dayMs },
-    shrinkingEvents: 20_000,
-    waitsForGoals: true,
+    shrinkingEvents: 20_000, // Limits the work spent on shortening a failing run.
+    waitsForGoals: true, // A slow but correct consumer gets extra time.
     ...properties,
     sometimes: crashProbability > 0 ? [aCrash] : properties.sometimes,
     eventually: [...properties.eventually, allAreAcknowledged],
@@ -104,6 +131,8 @@ requirement(
   "each row takes effect once and in order, despite late commits, crashes, and lost and duplicated messages",
   { id: "everything", points: 10, concept: "exactly-once semantics", mutant: "restores-one-key", hint: "crashes" },
   async (tools) => {
+    // Each exhaustive search has only a few faults, because all of them together can take millions of states. The
+    // fuzzing below combines them.
     for (const node of ["relay", "consumer"]) {
       const crashes = { [node]: 1 };
       await check(tools, { scenario: "late-pair", firstId: 8 }, { crashes });
@@ -111,6 +140,7 @@ requirement(
       await check(tools, { scenario: "one" }, { crashes: { [node]: 2 }, drops: { "consumer->relay": 1 } });
     }
 
+    // Keeps a link or a node down for longer than any retry limit or deadline in your code.
     await checkLongFaults(tools);
 
     const result = await tools.fuzz({

@@ -176,12 +176,12 @@ function observeLeftovers(before: Leftovers, event: Observed): Leftovers {
 
 // The polling rate.
 
-/** The reads that a relay may make in a row. */
+/** How many times the relay may read the database without pausing or receiving an ack. */
 const maxReads = 3;
 
 /**
- * The reads that the relay may still make. A pause renews them, and each ack allows as many more: acks can arrive
- * together.
+ * How many more reads the relay may make. A pause resets this budget to `maxReads`. An ack adds `maxReads`, up to a
+ * cap, because several acks can arrive together and the relay may poll after each.
  */
 const readsLeft: Monitor<number> = {
   name: "reads left",
@@ -235,8 +235,8 @@ const readsSinceAck: Monitor<number> = {
 };
 
 /**
- * The pauses are still long enough after this many rows, whose acks can arrive together. For a simulation of one
- * second.
+ * The relay returns to a normal polling rate after a burst of rows. In a one-second simulation, it may read 100 times
+ * after the last ack, plus `maxReads` times per row, because the acks can arrive together and each may trigger a poll.
  */
 export function calmsDownAfter(rows: number): Always {
   const sentence = `after ${rows} rows, the relay reads the database more than 100 times per second while idle`;

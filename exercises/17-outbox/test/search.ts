@@ -7,8 +7,8 @@ import { committedIn, type Shop, scriptOf } from "#given/scripts.ts";
 import { allTakeEffect, type OutboxProperties, outboxProperties } from "./properties.ts";
 
 /**
- * Checks all guarantees in every schedule of a shop, with these faults. An early timer of the database is a commit at
- * any moment.
+ * Checks all guarantees in every schedule of a shop, with these faults. The database runs its transactions on a timer,
+ * so `timeouts: { database: 1 }` lets one commit at any moment, even between two of the relay's statements.
  */
 export async function check({ explore }: RequirementTools, shop: Shop, faults: Partial<Faults>): Promise<void> {
   expect(await explore(outbox(shop), { ...conditionsOf(faults), ...outboxProperties(shop) })).toHold();

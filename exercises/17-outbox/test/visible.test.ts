@@ -2,7 +2,8 @@
  * The visible requirements, whose scenarios are in `given/scripts.ts`. The hidden ones add faults.
  *
  * `check(tools, shop, faults)` runs the database, your relay and your consumer. In every schedule, each committed row
- * must take effect once, in its key's order, and the outbox must be cleaned up.
+ * must take effect once, after the earlier rows with its key, and the outbox must be cleaned up. `timeouts` lets a
+ * node's timer fire while messages are still in flight. For the database, that means a commit at any moment.
  */
 import { requirement } from "@workbook/grading";
 import { none } from "@workbook/harness";
@@ -85,6 +86,8 @@ requirement(
   "an unacknowledged key doesn't hold up other keys",
   { id: "stuck-key", points: 10, concept: "message ordering", mutant: "one-row-at-a-time", hint: "other-keys" },
   async (tools) => {
+    // Your relay runs with a provided consumer that never acknowledges the rows of one customer `order`. All other rows
+    // must still take effect.
     const stuckShops = [
       { scenario: "two-orders", order: 1 },
       { scenario: "late-pair", order: 2 },
