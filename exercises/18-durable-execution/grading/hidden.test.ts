@@ -1,8 +1,18 @@
 /**
  * The hidden requirements: all guarantees together, across two deployments, and under fuzzing.
  *
- * The worker gets the next of its `releases` at each restart. A release is a name from `given/releases.ts`, or is
- * written out: `[tax? charge:42]` calls `patched("tax")`, and then runs the step `charge(42)`.
+ * A provided worker runs one order's workflow in your `Execution`, which records the steps in a history and sends them
+ * to provided services. The worker can crash at any moment, and restarts with the next of its `releases`, which are
+ * versions of the workflow's code. Each step must take effect once, and get the same response in a replay. If the new
+ * code doesn't match the history, the order must stop as "stuck" (a nondeterminism error) until a matching release is
+ * deployed. `test/observer.ts` checks these guarantees.
+ *
+ * A release is a name from `given/releases.ts`, where "first" reserves each of the order's `items`, charges and ships,
+ * and the others vary that. Or it's a list of terms in brackets, such as `[tax? charge:42]`:
+ *
+ * - `charge:42` runs the step `charge(42)`, and `+` joins concurrent steps.
+ * - `tax?` calls `patched("tax")`, which records a patch marker in the history if the order takes the new path.
+ * - `tax?charge:42` runs the step only if `patched("tax")` is true.
  */
 
 import { requirement } from "@workbook/grading";
@@ -13,18 +23,22 @@ import { type ReleaseName, releases } from "#given/releases.ts";
 import { checkLongFaults } from "../test/outlast.ts";
 import { check, propertiesOf, type Trial } from "../test/properties.ts";
 
+/**
+ * `check` tries every schedule of each entry, with one crash per change of release unless `crashes` says otherwise. At
+ * least one schedule must have the outcome `reaches`, which is "finished" by default.
+ */
 const deployments: Record<string, Trial> = {
   "a second patch": { releases: ["patched-check", "two-patches"] },
   "one patch after another": { releases: ["first", "patched-check", "two-patches"], items: [] },
   "a rollback of one patch": { releases: ["two-patches", "patched-check"], items: [], reaches: "stuck" },
-  "a patch at the end returns": {
+  "a patch at the end is rolled back and redeployed": {
     releases: ["patched-survey", "first", "patched-survey"],
     items: [],
     reaches: "stuck",
   },
   "a rollback of a moved step": { releases: ["first", "pay-later", "first"], items: [] },
-  "a patch in a stuck order": { releases: ["first", "apologises", "first"], items: [], reaches: "stuck" },
-  "a moved step returns": { releases: ["pay-later", "first", "pay-later"], items: [], reaches: "stuck" },
+  "a stuck order calls patched()": { releases: ["first", "apologises", "first"], items: [], reaches: "stuck" },
+  "a moved step is redeployed": { releases: ["pay-later", "first", "pay-later"], items: [], reaches: "stuck" },
   "changes with similar names": {
     releases: ["[tax-1? charge:42]", "[tax? tax-10? tax-1? charge:42 gift? tax?]"],
     items: [],
@@ -59,6 +73,9 @@ requirement(
   "an order resumes after fifty restarts in a row, half with a charge in flight and half while stuck",
   { id: "crash-loop", points: 5, concept: "failure recovery", mutant: "gives-up-when-often-stuck", hint: "stuck" },
   async (tools) => {
+    // Catches an execution that gives up after some number of attempts. The worker starts 25 times with each release.
+    // Under "first", it crashes before its charge is answered. "new-price" charges a different amount, so the order is
+    // stuck. Once "first" is back, `settle` lets the run continue without faults.
     const params = { releases: ["first", "new-price", "first"], items: [], starts: 25 } as const;
     const crashAndRestart = [
       { do: "crash", node: "worker1" },
@@ -73,21 +90,30 @@ requirement(
   "all rules hold for identical concurrent steps, and for many long orders across any releases",
   { id: "any-order", points: 5, concept: "failure recovery", mutant: "runs-keys-together", hint: "the-key" },
   async (tools) => {
+    // Two concurrent steps with the same name and input still need a key and a response each.
     await check(tools, { releases: ["at-once"], items: ["book", "book"], crashes: 2 });
+    // The second release mismatches in one of several concurrent steps, and is rolled back.
     await check(tools, { releases: ["first", "check-at-once", "first"], reaches: "stuck" });
+    // The second release lacks the last step, so it can return before the history ends.
     await check(tools, { releases: ["survey", "first", "survey"], items: [], reaches: "stuck" });
+    // Two orders must not share an idempotency key.
     await check(tools, { releases: ["at-once"], items: [], orders: 2, crashes: 1 });
+
+    // Keeps a link or the worker down for longer than any retry limit or deadline in your code.
     await checkLongFaults(tools);
 
-    // An execution may perform its steps one after another, which takes long on a slow link.
+    // Orders get an hour to finish after the faults end, because a correct execution may send concurrent steps one at a
+    // time, which takes long on a slow link.
     const result = await tools.fuzz({ clusters: 45, healingMs: 3_600_000, scenarios });
     expect(result).toHold();
   },
 );
 
+// The parts of random workflows. Some are prefixes of others, to catch code that compares them loosely.
 const markers = ["tax?", "tax-1?", "tax-10?", "gift?"];
 const calls = ["reserve:book", "reserve:book-1", "reserve:book-10", "charge:4", "charge:42", "insure:42", "mail:book"];
 
+/** What the fuzzer runs. `rng.size(n)` is a size from 1 to n, which is small in the first clusters. */
 const scenarios = {
   "short workflows, edited in each release": (rng: Rng) => withEdits(rng, randomTerms(rng, rng.size(6))),
   "one order through the shop's releases": (rng: Rng) => withGivenReleases(rng, 1),
@@ -97,7 +123,7 @@ const scenarios = {
   "several orders at once": (rng: Rng) => withGivenReleases(rng, rng.oneOf([2, 11])),
 };
 
-/** The given number of concurrent steps, in the notation of `Written`. */
+/** A term with this many random concurrent steps, such as `reserve:book+charge:42`. */
 function batch(rng: Rng, steps: number): string {
   return rng.list(steps, () => rng.oneOf(calls)).join("+");
 }

@@ -10,13 +10,13 @@ import type { Shown } from "#given/worker.ts";
 
 /** The guarantees of an execution, in the order in which the lesson adds them. */
 export const guarantees = [
-  "a true outcome",
-  "one key a step",
-  "replay",
-  "agreement",
-  "steps under way",
-  "the end",
-  "version marks",
+  "a true outcome", // An order finishes with the workflow's result, and is stuck only after a mismatch.
+  "one key a step", // Each step has its own idempotency key, and keeps it across restarts.
+  "replay", // A step gets its own response, and isn't sent again once the workflow has received that.
+  "agreement", // An order goes no further once the code differs from a completed step in the history.
+  "steps under way", // The same goes for a step that was in flight at a crash.
+  "the end", // An order doesn't finish before its history ends, and a finished order stays finished.
+  "version marks", // `patched` agrees with the history, and the code skips no recorded patch marker.
 ] as const;
 
 /** A violated guarantee, or a mismatch between code and history that violates it if the execution continues. */
@@ -24,7 +24,7 @@ interface RuleViolation {
   /** The guarantee's name. */
   readonly promise: (typeof guarantees)[number];
   readonly sentence: string;
-  /** Set where the citation table tells violations of one guarantee apart. */
+  /** Tells violations of one guarantee apart, so that `exercise.json` can cite a different lesson rule for each. */
   readonly code?: string | undefined;
 }
 
@@ -33,7 +33,7 @@ interface Entry {
   readonly at: number;
   /** The entry as a failure message shows it, such as `charge(42)`. */
   readonly what: string;
-  /** The key under which a step has left the worker. A marker has none. */
+  /** The idempotency key that the worker sent the step with. A marker has none. */
   readonly key?: string;
   readonly answer?: Answer;
   /** True once the workflow has got the answer. */
@@ -44,10 +44,10 @@ interface Entry {
 interface Run {
   /** The steps that it has asked for while it agreed with the history. */
   readonly steps: readonly string[];
-  /** The answer that it has got for each marker. */
+  /** What `patched` has returned in this run, for each marker. */
   readonly paths: Readonly<Record<string, boolean>>;
   readonly mismatch?: RuleViolation;
-  /** True if it disagrees with an entry that the history perhaps has. */
+  /** True if the code differs from an entry in `Order.perhaps`. Both getting stuck and continuing are then correct. */
   readonly mayBeStuck?: boolean;
   /** True once a step has thrown an error into it. */
   readonly isBroken?: boolean;
@@ -55,9 +55,9 @@ interface Run {
 
 /** The observer's knowledge of an order. */
 export interface Order {
-  /** Steps that have left the worker, and markers for which the workflow has got `true`. */
+  /** Entries that must be in the history: steps that were sent, and markers for which `patched` returned true. */
   readonly sure: readonly Entry[];
-  /** Entries that were asked for, and may or may not be recorded. */
+  /** Entries that the workflow requested, but that have had no visible effect, so they may or may not be recorded. */
   readonly perhaps: readonly Entry[];
   /** Results that the workflow has returned at the end of this history. */
   readonly results: readonly Answer[];
@@ -150,7 +150,7 @@ function compareWithHistory(order: Order, what: string): Order {
   return updateRun(order, { mismatch: { promise: "steps under way", sentence: inFlight } });
 }
 
-/** True if the rest of the run must leave no trace. */
+/** True after a mismatch, an error or the order's end. The workflow's further calls must not add to the history. */
 function isOver({ run, isFinished }: Order): boolean {
   return Boolean(run.mismatch ?? run.isBroken ?? isFinished);
 }
@@ -291,7 +291,7 @@ function addPossibleEntry(order: Order, what: string): Order {
   return isKnown || stepAt(order, at) ? order : { ...order, perhaps: [...order.perhaps, { at, what }] };
 }
 
-/** Adds an entry that has had an effect. A step ends all doubt about its place. */
+/** Moves an entry from `perhaps` to `sure`. A step also rules out every other candidate for its position. */
 function addRecordedEntry(order: Order, entry: Entry): Order {
   const isSettled = ({ at, what }: Entry) => at === entry.at && (entry.key !== undefined || what === entry.what);
   const rest = order.perhaps.filter((other) => !isSettled(other));

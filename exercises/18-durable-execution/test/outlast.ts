@@ -1,4 +1,7 @@
-/** Losses and outages that outlast every limit in your code. */
+/**
+ * Catches code that gives up too soon. `outlast` keeps each fault going for longer than any retry limit or deadline in
+ * your code. `exempt` lists the faults to skip, each with the reason.
+ */
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { shop } from "#given/cluster.ts";

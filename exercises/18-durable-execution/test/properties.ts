@@ -140,7 +140,10 @@ export async function check({ explore }: RequirementTools, trial: Trial): Promis
   expect(result).toHold();
 }
 
-/** Checks only for a double charge. The guarantees rule it out, but they stop a run before the harm shows. */
+/**
+ * Checks only for a double charge. `check` catches the same bugs, but its counterexample ends at the first broken
+ * guarantee, before you can see the customer pay twice.
+ */
 export async function checkCharges({ explore }: RequirementTools, releases: Shop["releases"]): Promise<void> {
   const result = await explore(shop({ releases, items: [] }), {
     network: "multiset",

@@ -1,9 +1,11 @@
 /**
  * The visible requirements. The hidden ones check the same rules with more crashes, releases and orders.
  *
- * In `check`, the worker may crash at any moment, and restarts with the next of its `releases` (`given/releases.ts`).
- * Every schedule must keep the guarantees listed in `observer.ts`, as far as `upTo`, and some schedule must have the
- * outcome `reaches`.
+ * In `check`, a provided worker runs an order's workflow in your `Execution`. It may crash at any moment, and restarts
+ * with the next of its `releases`, which are versions of the workflow's code (`given/releases.ts`). Every schedule must
+ * keep the `guarantees` in `observer.ts`. `upTo` names the last one to check, so that a requirement doesn't depend on
+ * later steps of the lesson. Some schedule must have the outcome `reaches`: "finished" by default, or "stuck", which
+ * means that the code doesn't match the history.
  */
 import { requirement } from "@workbook/grading";
 import { check, checkCharges } from "./properties.ts";
