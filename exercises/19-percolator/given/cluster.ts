@@ -51,7 +51,7 @@ export const store = defineCluster("store", (plans: Readonly<Record<NodeId, stri
   return { nodes, inFlightCap: 40, answersAtOnce: true };
 });
 
-/** T1 runs its plan until it commits, and finds another transaction's lock on ann whenever it asks. */
+/** T1 retries its plan until it commits. Before each of its requests to the shard, a new writer locks ann and dies. */
 export const hotKey = defineCluster("hot-key", ({ T1 }: { readonly T1: string }) => {
   const shards = { A: ["ann"] };
   const plans = parsePlans(T1).map((plan) => ({ ...plan, attempts: Number.MAX_SAFE_INTEGER }));

@@ -1,4 +1,12 @@
-/** Several transactions on one primary key, and busy stores under random faults. `given/plan.ts` has the notation. */
+/**
+ * The hidden requirements of Percolator. Provided clients run the learner's `Transaction` against the learner's shards
+ * and a provided timestamp oracle. What the clients see must satisfy snapshot isolation (`safety`), and every client
+ * that's up must finish. A transaction's primary key is the one whose record decides whether it has committed.
+ *
+ * `check(tools, plans, faults)` explores every schedule of one client per plan. The plan "w x 1; pause, r y" writes 1
+ * to x and commits, lets the other clients run, and then reads y in a second transaction. Shard A holds x and z, and
+ * shard B holds y and bob.
+ */
 
 import { requirement } from "@workbook/grading";
 import { calm, exponential, logNormal, type Rng, type Swarm } from "@workbook/simulator";
@@ -12,35 +20,43 @@ requirement(
   "a transaction's outcome stands, whatever other transactions do to its primary key",
   { id: "shared-primary", points: 4, concept: "commit point", mutant: "stops-at-another-record", hint: "resolving" },
   async (tools) => {
-    // T2 is rolled back on x, between T1's start and T1's commit.
+    // T2 loses z to T3, and so leaves a rollback record on x. Then T1, which began earlier, commits x and crashes with
+    // y still locked. Catches a shard that stops at T2's record when a reader of y asks whether T1 has committed.
     const T2 = "w x 2, pause, w z 2; pause, r y, r x";
     await check(tools, { T1: "w x 1, pause, w y 1", T2, T3: "pause, w z 3" }, { crashes: { T1: 1 } });
 
-    // T2 rolls back T1.2, the second transaction of T1, and then has to roll itself back on the same keys. A
-    // duplicate of T1.2's prewrite is still in flight.
+    // T2 times out early on a lock of T1's second transaction, which is only slow, and rolls that back. Then T2 hits a
+    // conflict on bob, and rolls itself back on the same keys. Catches a shard that keeps only a key's latest rollback
+    // record, and so lets a duplicate prewrite revive T1's transaction.
     const plans = { T1: "w bob 1; w x 1, w y 1; pause, r x, r y", T2: "w y 2, w x 2, w bob 2" };
     await check(tools, plans, { duplicates: { "T1->A": 1 }, timeouts: { T2: 1 } });
   },
 );
 
+/** A random run has faults for this long. Then it gets `healingMs` without faults, in which to finish. */
 const faultsMs = 10_000;
 
 interface Scenario extends Omit<BusyStore, "each" | "width" | "lastAtMs"> {
   readonly transactionsPerClient: number;
   readonly keysPerTransaction: number;
-  /** The probability of a crash in each step. The oracle and the last client never crash. */
+  /** The maximum probability of a crash in each step. The oracle and the client `last` never crash. */
   readonly crash: { readonly clients: number; readonly shards: number };
+  /** The maximum probabilities of the other faults. Those that are left out don't happen (`calm`). */
   readonly faults?: Partial<Swarm>;
 }
 
-/** A busy store under these faults. It must provide snapshot isolation, and every client must finish. */
+/**
+ * Clients c1, c2 and so on run random transactions. One more client, `last`, takes a snapshot early and reads it long
+ * after the faults, which catches a shard that discards old versions. Then it overwrites every key, which catches a
+ * lock that can't be resolved.
+ */
 function createScenario({ transactionsPerClient: each, keysPerTransaction: width, crash, faults, ...size }: Scenario) {
   const clients = Array.from({ length: size.clients }, (_, index) => `c${index + 1}`);
   const shards = Array.from({ length: size.shards }, (_, index) => `s${index + 1}`);
-  const rates = [...clients.map((id) => [id, crash.clients]), ...shards.map((id) => [id, crash.shards])];
+  const crashRates = [...clients.map((id) => [id, crash.clients]), ...shards.map((id) => [id, crash.shards])];
   return {
     cluster: busyStore({ ...size, each, width, lastAtMs: 3 * faultsMs }),
-    faults: { ...calm, outage: exponential(200), ...faults, crash: Object.fromEntries(rates) },
+    faults: { ...calm, outage: exponential(200), ...faults, crash: Object.fromEntries(crashRates) },
     always: safety,
     sometimes: [canCommit("c1")],
     eventually: [allFinish([...clients, "last"])],
@@ -49,6 +65,7 @@ function createScenario({ transactionsPerClient: each, keysPerTransaction: width
 
 const lossy = { drop: 0.1, duplicate: 0.1, slow: 0.1, partition: 0.001 };
 
+/** `rng.size(max, large)` isn't a range: it returns 1 to `max`, or `large` in the fuzzer's few large clusters. */
 const scenarios = {
   "clients crash in the middle of their commits": (rng: Rng) =>
     createScenario({
@@ -80,6 +97,7 @@ const scenarios = {
       faults: { ...lossy, crashLoop: 0.5 },
     }),
   "wide transactions on keys with confusable names": (rng: Rng) => {
+    // The fuzzer goes beyond `large` to exceed a constant in the learner's code, hence the cap.
     const keys = Math.min(2 + rng.size(10, 24), 100);
     return createScenario({
       clients: 2,
@@ -88,6 +106,7 @@ const scenarios = {
       shards: rng.size(4),
       keys,
       lookalikes: true,
+      // A commit takes more steps with more keys, so each step gets a lower chance of a crash.
       crash: { clients: 0.3 / keys, shards: 0.05 / keys },
       faults: { drop: 0.02, duplicate: 0.1 },
     });
@@ -108,6 +127,7 @@ requirement(
   "many clients on several shards get snapshot isolation under random faults",
   { id: "everything", points: 8, concept: "snapshot isolation", mutant: "keeps-four-versions", hint: "duplicates" },
   async (tools) => {
+    // These catch code that gives up: a fault lasts longer, or a key is locked more often, than any limit in the code.
     await checkLongFaults(tools);
     await checkRepeatedLocks(tools);
 

@@ -11,12 +11,12 @@ import { type Attempt, listForeignReads, seen } from "./history.ts";
 import { allFinish } from "./properties.ts";
 
 /**
- * In each pair, both transactions write one key. Each also reads a key that the other changes, which shows if they're
- * concurrent.
+ * In each pair, the two transactions write a common key. Each also reads a key that the other changes: if neither sees
+ * the other's change, they were concurrent, and only one may commit.
  */
 const pairs = [
   { T1: "r x, pause, w x 1", T2: "r x, pause, w z 2, w x 1" },
-  // Ann already has 100.
+  // T1's write leaves Ann's opening balance of 100 as it is.
   { T1: "r ann, pause, w ann 100, w x 1", T2: "r x, pause, w ann 70" },
 ];
 

@@ -16,7 +16,8 @@ import { openingBalances } from "#given/cluster.ts";
 export type Access = Extract<Report, { readonly key: string }>;
 
 /**
- * One transaction. Its clock is the number of commits that clients have seen, which is all that real-time order needs.
+ * One transaction. `beganAt` and `endedAt` count the commits that clients had seen by then, not milliseconds. That's
+ * enough to tell whether one transaction committed before another began.
  */
 export interface Attempt {
   readonly client: NodeId;
@@ -67,21 +68,22 @@ function addReport(before: Seen, client: NodeId, report: Report): Seen {
   const name = nameAttempt(client, nth);
   const attempt = fieldOf(before.attempts, name);
 
-  // A shard may emit values of its own.
+  // Not a client's report: your shard may call `ctx.emit` too.
   if (!attempt) return before;
 
   const update = (change: Partial<Attempt>) => withField(before.attempts, name, { ...attempt, ...change });
   if ("key" in report) return { ...before, attempts: update({ accesses: [...attempt.accesses, report] }) };
   if (report.type === "abort") return { ...before, attempts: update({ decision: "abort" }) };
 
-  // The half puts this commit after every begin so far, and before every later one.
+  // Adding 0.5 orders this commit after every `beganAt` so far, and before every later one.
   const attempts = update({ decision: "commit", endedAt: before.commits + 0.5 });
   return { ...before, attempts, commits: before.commits + 1 };
 }
 
 /**
- * The transactions, for the isolation checker. One whose client never learned the outcome counts as committed once
- * another has read from it. Aborted ones come first, so that a value that a retry writes again belongs to the retry.
+ * The transactions, in the isolation checker's format. If a client never learned an outcome, its transaction counts as
+ * committed once another has read one of its writes. Aborted transactions come first: a retry writes the same values
+ * again, and a read of those must be attributed to the retry.
  */
 export function listTransactions({ attempts }: Seen): Transaction[] {
   const all = fieldsOf(attempts).sort(([, left], [, right]) => rank(left) - rank(right));
@@ -102,7 +104,7 @@ function rank({ decision, beganAt }: Attempt): number {
   return decision === "abort" ? -1 : beganAt;
 }
 
-/** The reads that a transaction's own writes don't answer. */
+/** A transaction's reads of keys that it hasn't written itself by then. */
 export function listForeignReads(accesses: readonly Access[]): Access[] {
   const written = new Set<string>();
   return accesses.filter(({ type, key }) => {

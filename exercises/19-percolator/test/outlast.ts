@@ -1,4 +1,4 @@
-/** Losses, outages and refusals that outlast every limit in your code. */
+/** Catches code that gives up: faults and locks here last longer than any retry limit or timeout in your code. */
 import type { RequirementTools } from "@workbook/grading";
 import { calm, constant, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -25,7 +25,8 @@ const lockedOut: Witness = {
 export async function checkRepeatedLocks({ simulate }: RequirementTools): Promise<void> {
   const oneRun = { seeds: 1, latency: constant(1), faults: calm, audits: false, shrinkingEvents: 500 };
 
-  // The writers never stop, so the run ends with its witness. A backoff may make that take very long.
+  // New writers keep locking the key forever, so the run ends once T1 has been told "locked" often enough. With a
+  // backoff that can take very long, so there's practically no time limit.
   const length = { witness: lockedOut, faultsMs: 1e12, healingMs: 0 };
 
   for (const T1 of ["r ann", "w ann 1"])

@@ -24,9 +24,9 @@ const rightTotal = always("a right total", seen, ({ attempts }) => {
 });
 
 /**
- * Finds a fractured read: a transaction sees one write of another, and an older value where that one wrote too. A value
- * is certainly older if it's the initial one. If two writers of both keys show on one key each, one of them is
- * fractured, whichever came first.
+ * Finds a fractured read: T wrote x and y, and a reader sees T's x but an older y. That's certain in two cases. Either
+ * y still has its initial value, or it comes from another transaction that also wrote both keys. In the second case,
+ * the reader has missed half of whichever writer committed later.
  */
 function diagnoseFracturedRead({ attempts }: Seen): Diagnosis | undefined {
   const all = fieldsOf(attempts);

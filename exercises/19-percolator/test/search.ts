@@ -11,7 +11,7 @@ import { allFinish, canCommit, neverAborts, safety } from "./properties.ts";
 export const transfer = "w ann 70, w bob 130";
 export const audit = "r ann, r bob";
 
-/** Either key of the transfer may be its primary: the shard that has the primary, and the other key. */
+/** Your code may pick either account as the transfer's primary. For each choice: its shard, and the other account. */
 export const primaries = [
   { shard: "A", secondary: "bob" },
   { shard: "B", secondary: "ann" },
@@ -42,8 +42,8 @@ export async function check(
     network: "multiset",
     faults: { ...none, ...faults },
     deliverAfterRestart,
-    // A client that sends many requests at once has far more schedules than the reference, and is then tested with
-    // random runs. Executions take most of the time here, and the reference needs less than half of these.
+    // A search that exceeds this bound falls back to random runs, as it does for a client that sends many requests at
+    // once. Executing your code takes most of the time, and the reference solution needs under half of `executions`.
     bound: { states: 120_000, executions: 3_000 },
     always: [...safety, neverAborts([...mustCommit, ...readOnly])],
     sometimes: clients.map((client) => canCommit(client)),

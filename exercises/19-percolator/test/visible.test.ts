@@ -1,9 +1,13 @@
 /**
  * The visible requirements, in the order of the steps. A client that crashes never comes back.
  *
- * `check(tools, plans, faults, mustCommit)` runs one client per plan on two shards: A holds ann, x and z, and B holds
- * bob and y. Every schedule must provide snapshot isolation, and no transaction in `mustCommit` may abort. `T1.2` is
- * T1's second transaction, and `given/plan.ts` explains the notation of plans.
+ * `check(tools, plans, faults, mustCommit)` runs one client per plan, each with your `Transaction`, on two of your
+ * shards: A holds ann, x and z, and B holds bob and y. Every schedule must provide snapshot isolation, and no
+ * transaction in `mustCommit` may abort. `T1.2` is T1's second transaction.
+ *
+ * The plan "w x 1; pause, r y" writes 1 to x and commits, lets the other clients run, and then reads y in a second
+ * transaction. Ann and Bob start with 100 each: the plan `transfer` moves 30 between them, and `audit` reads both. The
+ * fault `timeouts` lets a client's timers fire early, so that it takes a slow client for a crashed one.
  */
 import { requirement } from "@workbook/grading";
 import { calm, constant } from "@workbook/simulator";
@@ -68,7 +72,7 @@ requirement(
     await check(tools, { transfer, auditor: audit });
     await check(tools, { T1: "w x 1, w y 1; r y, r x" }, {}, ["T1"]);
 
-    // A read that passes a lock can also lose an update.
+    // A read that ignores a lock can also cause a lost update.
     await check(tools, { T1: "r y, w x 1, w y 1", T2: "r y, w y 2" });
   },
 );
@@ -92,8 +96,8 @@ requirement(
     // The primary key has a newer version by the time that somebody asks about the crashed transaction.
     await check(tools, { T1: "w x 1, w y 1", T2: "pause, r x, w x 2; r x, r y" }, faults);
 
-    // A lock may expire by a shard's timer, which a search can postpone beyond any number of retries. A simulation
-    // keeps the time.
+    // Your shard may use a timer to expire locks. A search has no clock, and could delay that timer until T2 has used
+    // up its retries. So this case is simulated, with timers that fire on time.
     const result = await tools.simulate(store({ T1: "w x 1, w y 1", T2: "pause, w y 2, retry" }), {
       seeds: 30,
       latency: constant(1),
@@ -111,6 +115,7 @@ requirement(
   "a slow client whose locks time out either commits everywhere or aborts everywhere",
   { id: "slow-client", points: 10, concept: "commit point", mutant: "commits-all-keys-at-once", hint: "commit-point" },
   async (tools) => {
+    // The auditor first reads one account, which may roll the slow transfer back, and then audits both.
     await check(tools, { transfer, auditor: auditAfter("ann") }, { timeouts: { auditor: 2 } });
     await check(tools, { transfer, auditor: auditAfter("bob") }, { timeouts: { auditor: 2 } });
 
@@ -138,6 +143,7 @@ requirement(
   "a delayed prewrite can't revive a transaction that was rolled back",
   { id: "late-prewrite", points: 6, concept: "rollback record", mutant: "leaves-no-record", hint: "duplicates" },
   async (tools) => {
+    // Your code chooses the transfer's primary key, so both choices are tried. `shard` is the one with the primary.
     for (const { shard, secondary } of primaries) {
       const faults = { duplicates: { [`transfer->${shard}`]: 1 }, timeouts: { auditor: 2 } };
       await check(tools, { transfer, auditor: auditAfter(secondary) }, faults);

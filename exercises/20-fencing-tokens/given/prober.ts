@@ -5,7 +5,7 @@
 import type { Context } from "@workbook/harness";
 import { leaseMs, retryMs, type Token, type ToLeases } from "./messages.ts";
 
-/** A failing run can't be shrunk to fewer requests, so there are many short runs. */
+/** Kept small so that a failing run is short: shrinking can't remove requests from it. */
 const requestsPerRun = 8;
 
 /** Waits that end early in a lease, just before its end, and after it. */

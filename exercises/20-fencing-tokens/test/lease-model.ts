@@ -1,9 +1,10 @@
 /**
- * Checks each reply of the lease service against a timed model of a lease.
+ * Checks each reply of the lease service against a timed model of a lease. A term is the `leaseMs` that a lease lasts
+ * from a grant or a renewal.
  *
- * The rules leave the service some choices, and a request that isn't a pending call gets no reply that would show them.
- * So the model keeps bounds: until when the lease must be held, and until when it may be. A reply is wrong only if no
- * correct service could have sent it.
+ * The model can't know the service's exact state: the rules leave the service some choices, and a request gets a reply
+ * only if its sender is still waiting in `ctx.call`. So the model keeps bounds: until when the lease must be held, and
+ * until when it may be. A reply is wrong only if no correct service could have sent it.
  */
 import type { Diagnosis, NodeId } from "@workbook/harness";
 import { type Granted, leaseMs, type Reply, type Token, type ToLeases } from "#given/messages.ts";
@@ -33,11 +34,11 @@ interface Lease {
 
 interface Model {
   readonly lease?: Lease | undefined;
-  /** The latest time at which a lease that no reply has shown may have begun. */
+  /** The service may have granted a lease without a visible reply. This is the latest time at which it could have. */
   readonly unseenFromMs?: number | undefined;
   /**
-   * The clients that a service with a queue may keep the lease for, each with the earliest time at which it can have
-   * become theirs.
+   * A service may queue the clients that it turns away, and reserve the lease for the next one. These are the clients
+   * that may be queued, each with the earliest time at which its reserved term could have begun.
    */
   readonly waiters: Readonly<Record<NodeId, number>>;
   /** Whether the service has restarted since the latest grant. */

@@ -1,4 +1,4 @@
-/** Losses and outages that outlast every limit in your code. */
+/** Catches code that gives up: the faults here last longer than any retry limit or timeout in your code. */
 import type { RequirementTools } from "@workbook/grading";
 import { calm, constant, uniform, type Witness } from "@workbook/simulator";
 import { expect } from "vitest";
@@ -28,9 +28,13 @@ const newLease: Witness = {
 const oneRun = { seeds: 1, latency: uniform(1, 100), audits: false, shrinkingEvents: 5_000 };
 const longPauses = { ...calm, outage: constant(1.5 * leaseMs), exact: true };
 
-/** One fault costs a worker only one lease. Here the workers keep pausing, so they're fenced again and again. */
+/**
+ * Catches a worker that gives up after it has been fenced many times. A single fault, however long, costs it only one
+ * lease, so here the workers pause again and again.
+ */
 export async function checkRepeatedFencing({ simulate }: RequirementTools): Promise<void> {
-  // An attempt takes few events here, so there's room for very many. The reader never stops, so there's no goal.
+  // Whenever w1 pauses, a provided reader can take the lease and fence it. That's cheap to simulate, so it goes on
+  // until w1 has had more leases than any count in your code. The reader never stops, so w1 needn't finish.
   const againstReader = await simulate(workers({ jobs: [1], workMs: 10_000, readsEveryMs: 10_000 }), {
     ...oneRun,
     faults: { ...longPauses, pause: { w1: 1 } },

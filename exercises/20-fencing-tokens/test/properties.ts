@@ -46,7 +46,10 @@ export const noLostUpdate = invariant<Progress>("no lost update", {
 
 type Lease = { readonly holder: NodeId; readonly token: Token };
 
-/** The lease, and whether the service's last chance to end it was the release of another token, rather than a timer. */
+/**
+ * The current lease. `isAfterStaleRelease` means that the service has received a release of another token, and none of
+ * its timers has fired since. If it grants the lease again now, it has wrongly obeyed that release.
+ */
 type Tenure = Verdict & { readonly lease?: Lease; readonly isAfterStaleRelease?: true };
 
 /**

@@ -18,7 +18,7 @@ import { keepsRenewing, onlyGrantedTokens, survivesOneLoss } from "./worker-mode
 /** The invariants that hold under all faults. */
 export const safety: readonly Always[] = [noLostUpdate, tokensGrow];
 
-/** The same for a simulation, which can afford to check each reply of the storage. */
+/** `safety`, plus the checks of the storage's requests and replies that only a simulation can afford. */
 export const sampledSafety: readonly Always[] = [...safety, storageKeepsItsFence, onlyGrantedTokens];
 
 /** Two workers with one job each. */
@@ -40,12 +40,12 @@ export async function search(
   const result = await explore(workers(workload), {
     network: "multiset",
     faults: { ...none, ...faults },
-    // A worker that takes a new lease after each timeout has endlessly many tokens, and is then tested with random
-    // runs.
+    // A search that exceeds this bound falls back to random runs. That happens if a worker takes a new lease after each
+    // timeout, because every new token is a new state.
     bound: { states: 30_000, executions: 3_000 },
     always,
-    // A search ignores the lengths of timers, so a lease that is kept for a waiter could expire before each of its
-    // retries.
+    // Finishing only has to stay possible. A search ignores the lengths of timers, so a lease that the service reserves
+    // for a waiting worker could expire before each of that worker's retries.
     possible: faults ? [] : [{ ...allFinish(assignJobs(workload)), kind: "possible" }],
   });
   expect(result).toHold();
@@ -123,8 +123,8 @@ export function checkRenewals(tools: RequirementTools, workload: Workload, sampl
 }
 
 /**
- * Checks the lease service's replies to random requests. A single client shows a needless `busy`, which a queue could
- * excuse with two.
+ * Checks the lease service's replies to random requests from one client, and then from two. It takes a lone client to
+ * expose a needless `busy`: with two, the service might be reserving the lease for the other one.
  */
 export async function probe({ simulate }: RequirementTools, faults?: Partial<Swarm>): Promise<void> {
   for (const clients of [1, 2]) {

@@ -9,7 +9,7 @@ import { invariant, messageOf, type Verdict } from "./monitors.ts";
 interface Model extends Verdict {
   /** The highest token that the storage has accepted. */
   readonly fence: Token;
-  /** The latest request, in the order of tokens and with a read before its write. */
+  /** The request with the highest token so far. Of a read and a write with that token, it's the write. */
   readonly newest?: ToStorage | undefined;
   /** The entries that the list must have, and those that it may have. */
   readonly required: Entries;
@@ -71,7 +71,7 @@ function judgeReply(model: Model, request: ToStorage, reply: Reply<ToStorage>): 
   return extra ? diagnose("stale-entry", `returns the entry ${extra}, which no write above the fence had`) : undefined;
 }
 
-/** The runner explains a list that isn't an array. */
+/** This model skips a list that isn't an array, because `given/runner.ts` has a clearer error for it. */
 function hasMalformedList(message: ToStorage | Reply<ToStorage>): boolean {
   return (message.type === "write" || message.type === "found") && !Array.isArray(message.entries);
 }

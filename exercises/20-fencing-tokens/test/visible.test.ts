@@ -1,8 +1,11 @@
 /**
- * The visible requirements, in the order of the steps.
+ * The visible requirements, in the order of the steps. For each job, your worker takes the lease, which lasts 3
+ * seconds, and adds one entry to the list in the storage.
  *
- * `search` checks every schedule, and `sample` checks random runs. Both take a workload, the invariants, and then the
- * faults. The workload `{ jobs: [2, 1] }` runs the lease service, the storage, w1 with two jobs, and w2 with one.
+ * `search` checks every schedule, and `sample` checks `seeds` random runs. Both take a workload, the invariants, and
+ * then the faults: counts for `search`, and probabilities for `sample`. The workload `{ jobs: [2, 1] }` runs the lease
+ * service, the storage, w1 with two jobs, and w2 with one; `pair` is `{ jobs: [1, 1] }`. Each job takes `workMs`, and
+ * the last worker starts at `lastAtMs`. A `zombie` is a provided client that keeps using the token of an ended lease.
  */
 
 import { requirement } from "@workbook/grading";
@@ -92,7 +95,9 @@ requirement(
   { id: "long-job", points: 8, concept: "lease renewal", mutant: "never-renews", hint: "renewal" },
   async (tools) => {
     await checkNoTakeover(tools, { ...pair, workMs: 30_000, lastAtMs: 2_800 });
-    await checkTakeover(tools, 7_000);
+
+    const longJobMs = 7_000;
+    await checkTakeover(tools, longJobMs);
 
     // w2 starts late, so the run goes on after w1 has finished.
     await sample(tools, { ...pair, lastAtMs: 10_000 }, [stopsRenewing], { seeds: 2 });
@@ -115,6 +120,8 @@ requirement(
   async (tools) => {
     const workload = { jobs: [1], lastAtMs: 1_000, zombie: "renews-the-old" } as const;
     await sample(tools, workload, [noStaleRenewal], { seeds: 2, healingMs: 60_000 });
+
+    // Provided clients send random requests to the lease service alone, and each reply is checked.
     await probe(tools);
   },
 );
@@ -139,7 +146,7 @@ requirement(
     const faults = { crash: { storage: 0.8 }, drop: { "w1->leases": 0.9 }, outage: uniform(0, 200) };
     await sample(tools, { ...pair, workMs: 8_000, lastAtMs: 2_000 }, sampledSafety, { seeds: 40, faults });
 
-    // With more jobs, somebody reads what the storage has recovered after a zombie's request.
+    // A paused worker sends a stale request, and the storage restarts. The extra jobs then read what it has recovered.
     const zombies = { crash: { storage: 0.5 }, pause: { w1: 0.4, w2: 0.4 } };
     await sample(tools, { jobs: [2, 2, 2] }, sampledSafety, { seeds: 40, faults: zombies });
   },

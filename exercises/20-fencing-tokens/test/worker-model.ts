@@ -26,7 +26,7 @@ export const onlyGrantedTokens = invariant<Verdict & { readonly owners: Readonly
   },
 );
 
-/** A worker may wait for a reply before it counts the time to its next renewal. */
+/** Slack for a worker that waits for one renewal's reply before it sets the timer for the next. */
 const roundTripMs = 200;
 
 /** A worker's attempt at a job, from its latest `acquire` on. */
@@ -46,7 +46,7 @@ interface Attempts extends Verdict {
   readonly renewalToken?: Token;
 }
 
-/** A worker that watches the clock may give up a lease that has run out, or nearly so, for all that it knows. */
+/** Whether the worker has reason to think that its lease has run out, or nearly so. If so, it may stop renewing. */
 function mayPresumeExpiry({ activeMs, renewedMs, renewedBeforeMs }: Attempt, punctualSinceMs: number): boolean {
   const hasTriedInVain = activeMs - renewedMs >= leaseMs / 2 - 1;
   const wasRenewedLate = renewedMs - renewedBeforeMs >= 0.75 * leaseMs;

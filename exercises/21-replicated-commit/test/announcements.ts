@@ -3,13 +3,18 @@ import { type Diagnosis, eventually, type Goal, type Monitor } from "@workbook/h
 import { fieldOf, fieldsOf, noFields, type PersistentRecord, withField } from "@workbook/properties";
 import { groupOfNode, messageOf } from "./traffic.ts";
 
-/** `overdue`: it has had to ask for a decision that others already had. `settled`: it needs no further announcement. */
+/**
+ * The status of a party, which is a client or a group that needs a decision. It's `settled` once it has been sent the
+ * decision in time, and `overdue` if it had to ask for a decision that others already had.
+ */
 type Status = "waiting" | "overdue" | "settled";
 
 interface Audience {
   /** For `T1 A` or `T1 client`: the status of a group that has voted Yes for T1, or of T1's client. */
   readonly parties: PersistentRecord<Status>;
-  /** For each transaction, which came first. The response to an inquiry only has to go to its sender. */
+  /**
+   * Whether each transaction's decision or an inquiry was sent first. After an inquiry, only its sender must be told.
+   */
   readonly firsts: PersistentRecord<"decision" | "inquire">;
 }
 

@@ -17,7 +17,7 @@ interface Keys {
   readonly soleWriters: PersistentRecord<Tx | false>;
   /** Has `A1 ann` if A1 has served a read of ann, and no late prepare of ann has reached it since. */
   readonly idle: PersistentRecord<true>;
-  /** Has `T1` once it's decided, and `A1 T1` once A1 has sent an append for it, which may time out. */
+  /** Valid reasons for a No: `T1` once T1 is decided, and `A1 T1` once A1 has sent an append that may time out. */
   readonly excused: PersistentRecord<true>;
   readonly elected: PersistentRecord<NodeId>;
   readonly violation?: Diagnosis;

@@ -81,7 +81,7 @@ function violate(state: History, guarantee: Guarantee, code: string, node: NodeI
   return { ...state, violation: { guarantee, code, sentence, subjects: [node], data: { role: roleOf(state, node) } } };
 }
 
-/** The same wrong response has different causes in each role, so citations depend on it. */
+/** The rule that a failure cites depends on this role, because the same wrong response has different causes in each. */
 function roleOf({ elected }: History, replica: NodeId): "first" | "successor" | "deposed" {
   const leader = fieldOf(elected, groupOfNode(replica));
   if (leader === undefined) return "first";

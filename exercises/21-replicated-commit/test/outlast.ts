@@ -1,4 +1,4 @@
-/** Losses and outages that outlast every limit in your code. */
+/** Catches code that gives up: the faults here last longer than any retry limit or timeout in your code. */
 import type { RequirementTools } from "@workbook/grading";
 import { expect } from "vitest";
 import { participantAlone, store } from "#given/cluster.ts";

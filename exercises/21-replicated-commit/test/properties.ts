@@ -53,12 +53,12 @@ function forbidAborts(monitor: typeof aborts): Always {
   );
 }
 
-/** For a single transaction with a scripted coordinator, where no timer is a reason to abort. */
+/** No transaction aborts, even after a timeout. Use it for a single transaction with a scripted coordinator. */
 export const neverAborts: Always = forbidAborts({ ...aborts, watches: ["send"] });
 
 /**
- * For other searches without conflicts. Timers fire in any order, so code that batches its appends on a timer may be
- * too slow to commit.
+ * No transaction aborts unless a replica's timer has fired. Use it for scripts without conflicts. The exception is for
+ * code that batches its appends on a timer: a search fires timers in any order, so a timeout can beat the batch.
  */
 export const abortsOnlyIfSlow: Always = forbidAborts(aborts);
 

@@ -20,8 +20,8 @@ const noExtremes = { delayedDuplicate: 0, sleepMs: 0 };
 
 /** A workload on a lossy network, with these faults and invariants in addition to the usual ones. */
 function createTrial(params: Workload, faults: Partial<Swarm>, invariants: readonly Always[]) {
-  // Before step 9, only a scripted coordinator can get a key unlocked, so a reader may wait in vain once that has
-  // finished.
+  // With a scripted coordinator, the readers needn't finish. Your participant doesn't ask for a lost decision until
+  // step 9, so a key may stay locked once the coordinator's script has ended.
   const isScripted = "coordinator" in params.scripts;
   const goals = isScripted ? [allFinish(["coordinator"])] : [resolvesDoubts, allFinish(Object.keys(params.scripts))];
   return {

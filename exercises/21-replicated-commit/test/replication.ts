@@ -62,7 +62,7 @@ export const replicatedDecision: Always = lasting(
 interface Confirmations {
   /** The reads that have reached a replica, as `A1 client ann`. A retransmission is the same read. */
   readonly arrived: PersistentRecord<true>;
-  /** For each replica, those that have arrived since the log last accepted it. */
+  /** For each replica, the reads that have arrived since the log last accepted one of its requests. */
   readonly unconfirmed: PersistentRecord<PersistentRecord<true>>;
   readonly violation?: Diagnosis;
 }

@@ -48,13 +48,14 @@ async function check(
 ): Promise<SearchResult> {
   const { script } = cluster.params as ParticipantAlone | Store;
 
-  // A simultaneous inquiry always beats an append that waits for a timer.
+  // T1 needn't be able to commit if the script aborts it, or sends an inquiry along with its `begin`. In code that
+  // batches its appends on a timer, that inquiry always arrives before the votes, and aborts T1.
   const mayAlwaysAbort = script.includes("abort T1") || script.includes(", inquire T1");
 
   const result = await explore(cluster, {
     network: "multiset",
     faults: { ...none, ...faults },
-    // Code that appends a record for every retransmission has no end of states, and is then tested with random runs.
+    // Beyond this bound, random runs take over. Code that appends a record for every retransmission always gets there.
     bound: { states: 150_000, executions: 6_000 },
     always: [...safety, ...properties.filter((property) => property.kind === "always")],
     sometimes: mayAlwaysAbort ? [] : [canCommit("T1")],
@@ -67,7 +68,7 @@ async function check(
   return result;
 }
 
-/** The group's election timer may fire while messages are in flight, so the failover can happen at any moment. */
+/** A `timeouts` budget that lets the group's election timer fire early, so its leader can change at any moment. */
 export function failover(group: string): Readonly<Record<NodeId, number>> {
   return { [`log${group}`]: 1 };
 }

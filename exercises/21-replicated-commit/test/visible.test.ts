@@ -1,9 +1,15 @@
 /**
- * The visible requirements, in the order of the steps. A replica that crashes never comes back.
+ * The visible requirements, in the order of the steps. Group C is the coordinator. The participant group A stores ann
+ * and amy, and B stores bob. A group's replicas (A1, A2) run your code and lead in that order, and its log (logA) is
+ * provided. A replica that crashes never comes back. A Yes vote is also called a promise.
  *
  * `checkParticipant` runs group A with a scripted coordinator, and `checkStore` runs the listed replicas with a
- * scripted client. `given/script.ts` explains the notation. Both check `safety` in every schedule, and that each
- * request gets a response. Their last two arguments add faults and further properties.
+ * scripted client. Both check `safety` in every schedule, and that each request gets a response. Their last two
+ * arguments add faults and further properties. In a script (see `given/script.ts`), a comma joins requests that are
+ * sent together, and a semicolon waits for the responses.
+ *
+ * Timers normally fire only when no message is in flight, as during a script's `pause`. The fault `timeouts` lets them
+ * fire early, and `failover("A")` applies it to group A's election timer, so the leader can change at any moment.
  */
 
 import { requirement } from "@workbook/grading";
@@ -18,7 +24,7 @@ import { listHistories } from "./workloads.ts";
 
 const oneWrite = "prepare T1 ann=1; decide T1; get ann";
 
-/** A second copy of an append can reach the log after any of the later ones. */
+/** A duplicate of an append, which can reach the log after later records. */
 const lateRecord = { duplicates: { "A1->logA": 1 } };
 
 requirement(
@@ -62,6 +68,8 @@ requirement(
     // T1's messages arrive again after T2 has overwritten its value.
     const twoWrites = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=2; decide T2; pause";
     await checkParticipant(tools, { script: `${twoWrites}; prepare T1 ann=1, decide T1; get ann`, replicas: 1 });
+
+    // T1 either commits or has its prepare overtaken by its abort, and T2 commits. Afterwards, the key must be free.
     for (const script of listHistories(["committed", "overtaken"], ["committed"]))
       await checkParticipant(tools, { script, replicas: 1 }, {}, [grantsFreeKeys]);
   },
@@ -72,12 +80,15 @@ requirement(
   { id: "takeover", points: 12, concept: "failover", mutant: "serves-before-it-has-read", hint: "takeover" },
   async (tools) => {
     await checkParticipant(tools, { script: "prepare T1 ann=1; pause; prepare T2 ann=2; decide T1", replicas: 2 });
+
+    // `after: 1` holds the election back until the log has one record.
     await checkParticipant(tools, { script: oneWrite, replicas: 2, after: 1 }, { timeouts: failover("A") });
 
     // The records of two writers of one key must reach the log in an order that the new leader can replay.
     const handover = "prepare T1 ann=1; decide T1, prepare T2 ann=2; decide T2; pause; get ann";
     await checkParticipant(tools, { script: handover, replicas: 2 });
 
+    // Two writers of one key. The first list has the ways in which T1 ends, and the second those of T2.
     const histories = [
       ...listHistories(["committed"], ["committed", "inDoubt"]),
       ...listHistories(["aborted"], ["inDoubt"]),
@@ -85,12 +96,13 @@ requirement(
     for (const script of histories)
       await checkParticipant(tools, { script, replicas: 2 }, lateRecord, [grantsFreeKeys]);
 
-    // T2 changes nothing, but a successor needs both of its records: one to reject T3, and one to keep T4's value.
+    // T2 writes the value that ann already has, but must still be logged. A successor needs T2's prepare record to
+    // reject T3, and its outcome record to keep T4's value.
     const unchanged = "prepare T1 ann=1; decide T1; pause; prepare T2 ann=1; pause; prepare T3 ann=3; pause; abort T3";
     const overwritten = `${unchanged}; pause; decide T2; pause; prepare T4 ann=4; decide T4; pause; get ann`;
     await checkParticipant(tools, { script: overwritten, replicas: 2 }, {}, [replicatedYes]);
 
-    // The successor inherits two promises. It has to repeat one, and to defend the other.
+    // The successor inherits two promises. It has to vote Yes for T2 again, and to keep T3 away from T1's key.
     const twoPromises = "prepare T1 ann=1; prepare T2 amy=2; pause; prepare T2 amy=2; prepare T3 ann=3; decide T1";
     await checkParticipant(tools, { script: twoPromises, replicas: 2 }, {}, [grantsFreeKeys]);
 
@@ -165,7 +177,7 @@ requirement(
     const overlapping = "prepare T1 ann=1; decide T1, get ann, get amy";
     const { todos } = await checkParticipant(tools, { script: overlapping, replicas: 1 }, {}, [confirmedReads]);
 
-    // A reader can get its response before the run reaches any `todo`.
+    // Skip fuzzing while the code still reaches a `todo()`: a reader could get its response before a run gets that far.
     if (todos.length === 0) await fuzzParticipant(tools);
   },
 );
@@ -181,7 +193,7 @@ requirement(
       { timeouts: failover("C") },
     );
 
-    // The successor inherits both proposals, in either order.
+    // The votes call for a commit and the inquiry for an abort, so C2 can find both records, in either order.
     const contested = "begin T1 ann=1, inquire T1; pause; inquire T1; pause; begin T1 ann=1";
     await checkStore(tools, { script: contested, replicas: "C1 C2 A1" }, {}, [replicatedDecision]);
   },

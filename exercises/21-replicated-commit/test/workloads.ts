@@ -1,7 +1,7 @@
 /**
- * Generates short workloads. Each runs a few transactions, and then audits the result: it repeats old requests, reads
- * the keys, and writes again. Records can have any format, so the way to judge a log is to elect a successor and audit
- * that.
+ * Generates short workloads. Each runs a few transactions, and ends with an audit: it repeats old requests, reads the
+ * keys, and writes again. The checker can't interpret your log records, whose format is up to you. So it elects a new
+ * leader, which knows only what the log says, and audits that leader.
  */
 import type { NodeId } from "@workbook/harness";
 import type { Rng } from "@workbook/simulator";
@@ -52,8 +52,8 @@ function interleave<T>(rng: Rng, sequences: readonly (readonly T[])[]): T[] {
 }
 
 /**
- * Up to two elections while the transactions run, and often one between them and the audit. Not always, because it
- * wipes leaked locks.
+ * The times of up to two elections. They fall while the transactions run, or between those and the audit. Some runs
+ * have no late election, because it would hide a lock that the old leader has leaked in memory.
  */
 function pickElections(rng: Rng): number[] {
   const times = rng.list(rng.oneOf([0, 1, 1, 2]), () => 1 + rng.below(rng.oneOf([300, 1_200])));
@@ -84,8 +84,8 @@ export function generateForParticipant(rng: Rng, hasElections: boolean): Workloa
 }
 
 /**
- * Three writers of one key, each of which comes just after an append of the last one's outcome would time out. A
- * successor is then audited.
+ * Three transactions write one key in turn. Each begins just after the append of the previous one's outcome would have
+ * timed out. Then a new leader is elected, and has to return the right value.
  */
 export function createHandovers(): Workload {
   const writers = [1, 2, 3].map((number) => fates.committed(`T${number}`, `ann=${number}`));

@@ -36,8 +36,8 @@ export function planCustomers(market: Market): Map<NodeId, Plan> {
   }
 
   if (laterMs !== undefined) {
-    // A design may clean up only when somebody asks, and refuse that request. It may have to do so at each provider in
-    // turn.
+    // The later customer tries three times. A design may release a stale reservation only when a new request runs into
+    // it, and refuse that request. This can happen once at each of the two providers.
     const maxRefusals = 3;
     const maxTrips = maxRefusals * (Math.min(seats, rooms) + 1);
     // She pauses after a booking too, so that she doesn't compete with her own last trip.

@@ -20,7 +20,7 @@ export const alone: readonly Market[] = [single, { seats: 1, rooms: 0 }, { seats
 /** Two customers who want the last trip. */
 export const rivals: Market = { ...single, customers: 2 };
 
-/** Two customers at different agencies. The provider with more stock can't cover up the other's mistakes. */
+/** Two customers at different agencies. Both can get a seat, so it's up to the hotel not to sell its room twice. */
 export const fewRooms: Market = { seats: 2, rooms: 1, customers: 2, agencies: 2 };
 
 /** Its mirror image, because a design may treat the providers differently. */
@@ -42,8 +42,8 @@ export async function search(
       faults: { ...none, ...faults },
       bound: { states: 100_000, executions: 2_000 },
       always: safety,
-      // A search ignores the lengths of different nodes' timers, so a design that starts over could lose the same race
-      // forever.
+      // The goals only have to stay reachable. A search ignores the lengths of different nodes' timers, so a correct
+      // design that starts over after a timeout could lose the same race forever.
       possible: liveness.map((goal) => ({ ...goal, kind: "possible" })),
     });
     expect(result).toHold();
@@ -59,8 +59,8 @@ const latency = uniform(1, 10);
 const healingMs = 20_000;
 
 /**
- * A simulation that ends with the later customer. She comes just after the delayed duplicates, which arrive in the
- * middle of the healing phase.
+ * The cluster and options of a simulation in which a later customer must be able to buy all that's left. She comes a
+ * second after the delayed duplicates, which arrive halfway through the fault-free healing phase.
  */
 export function withLaterCustomer(earlier: Market, faults: Partial<Swarm>, faultsMs = 8_000) {
   const market = { ...earlier, laterMs: faultsMs + healingMs / 2 + 1_000 };

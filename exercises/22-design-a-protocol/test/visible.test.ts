@@ -1,8 +1,13 @@
 /**
- * The visible requirements. Each step adds one kind of fault.
+ * The visible requirements. Provided customers book trips through your agency, and your two providers, the airline and
+ * the hotel, sell the seats and rooms. Each step adds one kind of fault.
+ *
+ * A market is the stock plus the customers. `single` has one seat, one room and one customer, and the list `alone` adds
+ * markets that lack the seat or the room. `rivals`, `fewSeats` and `fewRooms` have two customers and stock for one
+ * trip, and `pairs` lists all markets with two customers.
  *
  * `search(tools, markets, faults)` checks rules 1 to 3 in every schedule of each market. `sample(tools, faults, seeds)`
- * checks random runs, after which one more customer must get whatever is left. `search.ts` defines the markets.
+ * checks random runs, after which one more customer must get whatever is left. Its faults are probabilities.
  */
 import { requirement } from "@workbook/grading";
 import { compareCosts } from "./costs.ts";
@@ -72,6 +77,7 @@ requirement(
   "a late message does no harm",
   { id: "delays", points: 12, concept: "timeouts", mutant: "lets-reservations-expire", hint: "late" },
   async (tools) => {
+    // Two timers may fire early, while the messages that they wait for are still in flight.
     await search(tools, [single], { timeouts: 2 });
     await sample(tools, slow);
   },
@@ -97,6 +103,8 @@ requirement(
     await search(tools, [single, rivals], { crashes });
     await search(tools, [single], { crashes, drops: 2 });
     await search(tools, [single], { crashes: { ...crashes, ...restarts }, restarts });
+
+    // `sparesStarts` keeps a node from crashing as it first starts, before it has done anything.
     await sample(tools, { crash: { agency: 0.5 }, sparesStarts: true }, 20);
     await sample(tools, { ...lossy, crash: { agency: 0.5, airline: 0.4, hotel: 0.4 }, sparesStarts: true });
 

@@ -24,8 +24,8 @@ interface Pending {
 const retryMs = 300;
 
 /**
- * Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if a shard's
- * handlers await.
+ * Creates a channel, whose retries resend the identical message. A loop around `ctx.call` would need a new call id for
+ * each retry if a shard's handlers await, so a search would never run out of new states.
  */
 export function createChannel(ctx: Context): Channel {
   const pending = new Map<number, Pending>();
@@ -44,7 +44,7 @@ export function createChannel(ctx: Context): Channel {
       const request = { ...unnumbered, op: lastOp };
       send(shard, request);
 
-      // The checker can see an `await`, so it can also follow a `Promise.all` of several requests.
+      // This `await` isn't redundant: the checker tracks it, which lets it follow a `Promise.all` of several requests.
       return await new Promise<never>((resolve) => pending.set(request.op, { shard, request, resolve }));
     },
     receive: (reply) => {

@@ -95,7 +95,7 @@ export const stories = {
 /** The name of a small plan. */
 export type Story = keyof typeof stories;
 
-/** With more payments, a balance would lose its precision. */
+/** Amounts double with each payment, so with more of them, a balance would lose its floating-point precision. */
 const maxPayments = 48;
 
 /** The lists of shards that a random job can use. */

@@ -21,7 +21,7 @@ export type Waited = { readonly type: "waited"; readonly ms: number };
 type Wait = { readonly type: "wait"; readonly ts: Timestamp };
 type Reading = Interval & { readonly type: "reading"; readonly offset: string };
 
-/** A node can also wait by polling its clock, so time passes once in this many of its readings. */
+/** Every fourth reading of a node's clock advances the true time. Otherwise, waiting by polling would never end. */
 const readingsPerTick = 4;
 
 /** Keeps the true time. */

@@ -47,7 +47,8 @@ interface Statement {
 }
 
 /**
- * The amounts are distinct powers of two, so the lowest bit of what's left decides whether the next one is included.
+ * Works out which payments a balance includes. Their amounts are distinct powers of two, so it decodes the change like
+ * a binary number, from the smallest amount up: 105 is the opening 100 plus T1 ($1) and T3 ($4).
  */
 function explainBalance({ payments }: History, shard: NodeId, balance: number): Statement {
   const entries = Object.entries(payments)
@@ -214,7 +215,7 @@ function observeLoneAudit(state: LoneAudit, event: Observed): LoneAudit {
 
   if (message.type === "waited") return message.ms > 0 ? fail("audit-waits", `waits ${message.ms} ms`) : state;
   if (message.type === "now" && message.ticks) {
-    // Any reading may happen to tick, but only a loop gets to a second one.
+    // Every fourth reading advances the time, so one tick may be chance. A second one means that the node is polling.
     const isPolling = pollers.includes(event.node);
     return isPolling ? fail("audit-waits", "polls the clock") : { ...state, pollers: [...pollers, event.node] };
   }

@@ -14,7 +14,10 @@ export function restarting(crashes: Readonly<Record<NodeId, number>>): Partial<F
   return { crashes, restarts: crashes };
 }
 
-/** A shard that reads its clock at every retry lets time pass without end, and is then tested with random runs. */
+/**
+ * A search that exceeds this bound falls back to random runs. That happens if a shard reads its clock at every retry,
+ * because readings advance the time, and every new time is a new state.
+ */
 export const bound = { states: 40_000, executions: 3_000 };
 
 /** Checks every schedule of a story under these faults, and that all of its jobs finish. */

@@ -1,9 +1,12 @@
 /**
- * The visible requirements, in the order of the steps.
+ * The visible requirements, in the order of the steps. Ann, Bob and Carol each use your `Gateway` to make payments and
+ * to audit (read) the accounts on your shards x, y and z. A story from `given/stories.ts` says who does what. A "call"
+ * in its name is a phone call, by which one person's job begins only after another's.
  *
- * `search(tools, setup, invariants, faults)` checks every schedule of a story from `given/stories.ts`, and that all of
- * its jobs finish. The clocks of the nodes in `fast` are ε ahead, and the others are ε behind. A clock in `setBack` is
- * ahead only at its first use.
+ * `search(tools, setup, invariants, faults)` checks every schedule of a story, and that all of its jobs finish.
+ * `safety` says that an audit's snapshot is `whole` (it has all of a payment or none) and fresh (it has every payment
+ * that was done or seen before it began). The clocks of the nodes in `fast` are ahead by ε, the maximum error, and the
+ * others are ε behind. A clock in `setBack` is ahead only at its first use.
  */
 
 import { requirement } from "@workbook/grading";

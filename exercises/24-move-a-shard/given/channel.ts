@@ -36,7 +36,8 @@ function countIncarnation({ log, restarted }: Context): number {
 }
 
 /**
- * Unlike a loop around `ctx.call`, a retry here is the same message, so a search stays finite even if handlers await.
+ * Creates a channel, whose retries resend the identical message. A loop around `ctx.call` would need a new call id for
+ * each retry if handlers await, so a search would never run out of new states.
  */
 export function createChannel(ctx: Context): Channel {
   const pending = new Map<string, Pending>();
@@ -70,8 +71,8 @@ export function createChannel(ctx: Context): Channel {
 }
 
 /**
- * Sends what a handler has returned, which needn't be a message. Without an `askId`, the harness does that for a
- * `ctx.call`.
+ * Replies to an `ask` with what the handler returned, which needn't be a message. A request without an `askId` didn't
+ * come from `ask`, so the value is returned instead, for the harness to send as the reply to a `ctx.call`.
  */
 export function sendReply(ctx: Context<AnyMessage>, to: NodeId, askId: string | undefined, value: unknown): unknown {
   if (askId === undefined) return value ?? null;

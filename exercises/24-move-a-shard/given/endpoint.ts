@@ -26,7 +26,7 @@ function createContext(ctx: Context, channel: Channel, shards: readonly NodeId[]
   const { id, restarted, send, call, setTimer, cancelTimer, sleep, now, random } = ctx;
   const methods = { ask: channel.ask, send, call, setTimer, cancelTimer, sleep, now, random };
 
-  // The checker compares a node's own fields after each step, and skips what they inherit.
+  // The methods go on the prototype, because the checker compares own fields after each step, and skips inherited ones.
   return Object.assign(Object.create(methods), { id, restarted, shards: [...shards], log: new OwnLog(ctx.log) });
 }
 

@@ -151,6 +151,6 @@ export function openStore(log: Log, opening: Ranges): Store {
     },
   };
 
-  // The checker already compares the log, and skips what an object inherits.
+  // Hides the store behind a prototype, which the checker skips when it compares states. The log has the same data.
   return Object.create(store);
 }

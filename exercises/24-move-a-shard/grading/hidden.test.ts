@@ -1,4 +1,14 @@
-/** Later moves, pairs of faults, long faults, and many clients and moves under random faults. */
+/**
+ * The hidden requirements of moving a shard. The learner's `Mover` moves the key range x between the learner's shards:
+ * from a to b, or to each of `stops` in turn. A provided directory records the range's owner, and an epoch that grows
+ * with each change. Meanwhile, provided clients such as ann run a `story`, which is a workload from `given/stories.ts`.
+ * In "deposit", one write races with the move, and in "deposit-afterwards" it comes after a pause.
+ *
+ * The rules (`listRules`) are that clients see a single, strictly serializable database, that all jobs and moves
+ * finish, and that in the end the owner has every write and no other shard keeps rows. `search` checks them in every
+ * schedule, and `searchEach` does so once for each list of faults. `checkArrival` checks them in one run without
+ * faults, in which the range must also reach its last stop.
+ */
 
 import { type RequirementTools, requirement } from "@workbook/grading";
 import { calm, constant, exponential, logNormal, type Rng, type Swarm, type Witness } from "@workbook/simulator";
@@ -16,19 +26,26 @@ requirement(
   "a range can move back, while messages of its first move are still in flight",
   { id: "move-back", points: 6, concept: "fencing token", mutant: "obeys-an-old-drop", hint: "duplicates" },
   async (tools) => {
+    // Catches a shard that obeys a late message of the first move, such as the one that told it to delete the range.
     await search(tools, { story: "deposit-afterwards", stops: ["b", "a"] }, { duplicates: 1 });
     await searchEach(tools, { story: "deposit", stops: ["b", "a"] }, [["a duplicate"], ["a restarts"], ["b restarts"]]);
+
+    // Checks only that the second move, too, keeps serving clients while it copies the bulk of the rows.
     await searchOnly(tools, { story: "deposit-and-read", stops: ["b", "c"] }, copiesOnlineAgain);
 
     // Each letter is the shard that the range moves to next.
     await checkArrival(tools, { story: "transfers", stops: [..."bbacabcbacab"] });
 
-    // The client works through all moves, and afterwards at the first epoch that has two digits.
+    // Ten moves take the range to epoch 10 while Ann keeps depositing. Catches code that compares epochs as text.
     await checkArrival(tools, { story: "steady-deposits", stops: [..."bcabacbcab"] });
   },
 );
 
-/** What the other requirements leave out. Each row of `faults` is one search. GRADER.md says what isn't here. */
+/**
+ * Combinations of story and faults beyond those of the other requirements. Each row of `faults` is one search, in which
+ * each of its faults may happen once. In "a times out", a timer of shard a fires early, so the shard may cancel a move
+ * that's only slow. The solution's GRADER.md explains why other combinations are skipped.
+ */
 const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
   "a first move": {
     story: "deposit",
@@ -57,7 +74,8 @@ const searches: Record<string, Setup & { readonly faults: Fault[][] }> = {
     story: "transfer",
     faults: [["a loss"], ["b restarts"], ["the mover restarts"], ["the mover dies", "a restarts"]],
   },
-  // The second attempt has work to do only if the first was cancelled.
+  // The second move to b has work to do only if the first was cancelled. Catches a shard that then fails to freeze the
+  // range (stop serving it) a second time.
   "a second attempt": {
     story: "deposit",
     stops: ["b", "b"],
@@ -91,7 +109,11 @@ const retriesAreProvided = "The client's retries are provided.";
 const sameAsLinkFaults = "It keeps all of its state, so an outage looks like the faults of its links.";
 const coveredByFirstStory = "The first story covers that.";
 
-/** The stories that run under long faults. `exempt` lists the faults that each one skips, with the reason. */
+/**
+ * These catch code that gives up. `outlast` tries each fault on each link and node, for longer than any retry limit or
+ * timeout in the learner's code. `exempt` lists where it skips a fault, with the reason; "the first story" is the first
+ * entry here. A node in `staysDown` never restarts.
+ */
 const longFaults = {
   "any link or node of a move": {
     setup: { story: "deposit-afterwards" },
@@ -117,6 +139,7 @@ const longFaults = {
   },
   "a transfer that stays in doubt": {
     setup: { story: "transfer" },
+    // "busy" means "try again later". A fault lasts until that reply has come more often than any count in the code.
     refusals: ["busy"],
     exempt: {
       crashes: coveredByFirstStory,
@@ -141,14 +164,24 @@ async function checkLongFaults({ outlast }: RequirementTools): Promise<void> {
     expect(await outlast(bank(setup), { ...listRules(planStory(setup)), ...faults })).toHold();
 }
 
-/** The story's length is fixed, so this can only report a limit that it doesn't reach. */
-const moreReceiptsThanAnyLimit: Witness = {
-  name: "a write before the move",
-  matches: (event) => event.node === "a" && recordOf(event)?.type === "executed",
-  exceedsCounts: true,
-};
+/**
+ * Catches a move that carries only some of the receipts, the stored results by which a shard recognizes a retry. Ann
+ * makes 140 deposits, the range moves, and she retries them all.
+ */
+async function checkManyReceipts(tools: RequirementTools): Promise<void> {
+  // Counts the writes on shard a. If the learner's code has a higher limit than that, the result says "not checked".
+  const witness: Witness = {
+    name: "a write before the move",
+    matches: (event) => event.node === "a" && recordOf(event)?.type === "executed",
+    exceedsCounts: true,
+  };
+  await checkArrival(tools, { story: "many-retries", moveAtMs: 1_300 }, { witness });
+}
 
-/** Rows change on both sides of a page's cursor, and leave a long catch-up. */
+/**
+ * The range is large enough to be copied in pages, and clients write both rows that are already copied and rows that
+ * aren't yet. Catches a move that misses some of those writes when it catches up after the copy.
+ */
 async function checkLargeRange({ simulate }: RequirementTools): Promise<void> {
   const setup = { story: "scattered-writes", extraRows: 250 } as const;
 
@@ -157,19 +190,25 @@ async function checkLargeRange({ simulate }: RequirementTools): Promise<void> {
   expect(await simulate(bank(setup), { ...slowMove, ...options, ...listRules(planStory(setup)) })).toHold();
 }
 
-/** Losses and crashes fall between the pages of a copy. */
+/** Losses and crashes interrupt a copy of several pages. Catches a mover that takes a timeout for the last page. */
 async function checkInterruptedCopy({ simulate }: RequirementTools): Promise<void> {
   const setup = { story: "deposit", extraRows: 120 } as const;
   const faults = { ...calm, drop: 0.4, crash: { a: 0.2, b: 0.2, mover: 0.2 }, outage: exponential(100) };
+  // `audits: false` skips the extra run that checks whether the code is deterministic.
   const options = { latency: constant(1), faultsMs: 3_000, healingMs: 200_000, seeds: 12, audits: false };
   expect(await simulate(bank(setup), { ...options, faults, ...listRules(planStory(setup)) })).toHold();
 }
 
-/** Random jobs and moves on three shards. The rules must hold, and ranges that don't move must stay available. */
-function createRush(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
+/**
+ * A rush, as in rush hour, is a cluster with random jobs and moves on three shards. The rules must hold, and ranges
+ * that don't move must stay available. Each client runs `jobs` jobs, up to `pauseMs` apart, and a second mover moves a
+ * second range. `faults` has the maximum probability of each fault.
+ */
+function createScenario(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
   const { clients = 2, jobs = 5, rows = 2, moves = 2, movers = 1, pauseMs = 100 } = sizes;
 
-  // The serial orders grow exponentially with the clients, and each move carries all rows and receipts.
+  // The fuzzer may ask for huge sizes, to exceed a constant in the learner's code. Those would take too long: checking
+  // serializability is exponential in the number of clients, and each move carries all rows and receipts.
   const capped = {
     clients: Math.min(clients, 6),
     jobs: Math.min(jobs, 150),
@@ -190,25 +229,26 @@ function createRush(rng: Rng, sizes: Partial<Rush>, faults: Partial<Swarm>) {
 
 const longOutage = exponential(2 * moveTimeoutMs);
 
+/** `rng.size(max, large)` isn't a range: it returns 1 to `max`, or `large` in the fuzzer's few large clusters. */
 const scenarios = {
   "many clients and rows": (rng: Rng) =>
-    createRush(rng, { clients: 1 + rng.size(3, 5), rows: rng.size(12, 40), movers: 2 }, { drop: 0.05 }),
+    createScenario(rng, { clients: 1 + rng.size(3, 5), rows: rng.size(12, 40), movers: 2 }, { drop: 0.05 }),
   "messages of earlier moves arrive late": (rng: Rng) =>
-    createRush(rng, { moves: 1 + rng.size(2, 4) }, { drop: 0.05, duplicate: 0.6, delayedDuplicate: 0.5 }),
+    createScenario(rng, { moves: 1 + rng.size(2, 4) }, { drop: 0.05, duplicate: 0.6, delayedDuplicate: 0.5 }),
   "the nodes restart many times": (rng: Rng) =>
-    createRush(
+    createScenario(
       rng,
       { jobs: 1 + rng.size(6, 12), movers: 2, pauseMs: 500 },
       { crash: { a: 0.1, b: 0.1, c: 0.1, mover: 0.1, directory: 0.03 } },
     ),
   "slow movers have their moves cancelled": (rng: Rng) =>
-    createRush(
+    createScenario(
       rng,
       { jobs: 1 + rng.size(6, 8), moves: 3, pauseMs: moveTimeoutMs },
       { pause: { mover: 0.2 }, crash: { mover: 0.1 }, duplicate: 0.2, outage: longOutage },
     ),
   "the movers die": (rng: Rng) =>
-    createRush(
+    createScenario(
       rng,
       { jobs: rng.size(2, 3), moves: 1, movers: 2 },
       { crash: { mover: 0.3, mover2: 0.2 }, staysDown: ["mover", "mover2"] },
@@ -228,6 +268,6 @@ requirement(
     // These come last, because their failing runs are the longest.
     await checkLargeRange(tools);
     await checkInterruptedCopy(tools);
-    await checkArrival(tools, { story: "many-retries", moveAtMs: 1_300 }, { witness: moreReceiptsThanAnyLimit });
+    await checkManyReceipts(tools);
   },
 );

@@ -1,5 +1,8 @@
 /**
- * Rule 4. The bulk copy is recognized by the balance of a row that nobody writes, so its messages may have any shape.
+ * Rule 4: only the cutover, when the range changes its owner, may stop clients. The bulk copy before it must not.
+ *
+ * The messages of a move may have any shape, so these monitors recognize the bulk copy by the cold row: a row that
+ * nobody writes, and whose unusual balance they look for in each message.
  */
 import {
   type Always,
@@ -21,7 +24,10 @@ export function findRefusal(event: Observed, types = ["rejected", "busy"]): stri
   return message && types.includes(message.type) ? message.answersAsk : undefined;
 }
 
-/** No monitor sees the reply to a `ctx.call` arrive, so a message that could be one counts from when it's sent. */
+/**
+ * Whether the event's data counts as having reached the destination. A monitor can't see the reply to a `ctx.call`
+ * arrive, so a message that could be such a reply counts as soon as it's sent.
+ */
 export function mayReachDestination(event: Observed, destination: NodeId = "b"): boolean {
   if (event.node === destination) return true;
   if (event.kind !== "send" || event.to !== destination) return false;
@@ -71,7 +77,10 @@ const bulkCopy: Monitor<BulkCopy> = {
   observe: (state, event) => observeCopy(state, event, "a", "b"),
 };
 
-/** For a story with one client and no faults, in which x moves from a to b. */
+/**
+ * The source serves Ann until the bulk copy has arrived, and doesn't copy the cold row a second time. Use it for a
+ * story with one client and no faults, in which x moves from a to b.
+ */
 export const copiesOnline = always("the bulk copy stops nobody", bulkCopy, ({ outage }) => outage);
 
 /** Catches a source that holds requests back instead of rejecting them. */

@@ -8,7 +8,7 @@ import { findRefusal, mayReachDestination } from "./availability.ts";
 import { findOverdue, observeWaits, type Waits } from "./waits.ts";
 import { recordOf } from "./world.ts";
 
-/** A row is known by its balance. */
+/** How far the copy has come. Each row has a unique balance, which stands for it in these lists. */
 interface Progress {
   /** The rows that haven't reached b. */
   readonly missing: readonly number[];
@@ -66,7 +66,7 @@ export function servesUntilLastPage(plan: Plan): Always {
   });
 }
 
-/** Pages may overlap or be retransmitted, so it takes most of the rows to make a second copy. */
+/** Shard a doesn't copy the range twice. Pages may overlap or be retransmitted, so it may resend half of the rows. */
 export function copiesOnce(plan: Plan): Always {
   return watchCopy(plan, ({ resent }) => {
     if (resent.length <= (plan.extraRows ?? 0) / 2) return undefined;

@@ -18,7 +18,10 @@ type Options = Demands & {
   readonly sometimes?: readonly Goal[];
 };
 
-/** A mover that retries a cancelled move raises the epoch without end, and is then tested with random runs. */
+/**
+ * A search that exceeds this bound falls back to random runs. That happens if a mover keeps retrying a cancelled move,
+ * because every attempt raises the epoch, and so leads to new states.
+ */
 const bound = { states: 60_000, executions: 3_000 };
 
 /** Checks the rules in every schedule of a story under these faults. */
@@ -82,6 +85,7 @@ const cutover: Witness = {
 
 const endOfMove: Witness = { name: "the end of the move", matches: (event) => recordOf(event)?.type === "returned" };
 
+/** How fast a move runs. A run ends at its `witness` event, or else at `faultsMs`. */
 const paces = {
   // Shows whether a request waits for the move. That includes the clean-up.
   slow: { ...slowMove, latency: constant(latencyMs), witness: endOfMove },

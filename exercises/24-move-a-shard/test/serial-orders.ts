@@ -12,7 +12,7 @@ export type Outcome = number | string | null;
 /** The state that a serial order of jobs leads to. */
 export type Order = {
   readonly balances: Readonly<Record<string, number | null>>;
-  /** What the running jobs that it includes have to return. */
+  /** By client, the result that a job has to return if it's still running, but already part of this order. */
   readonly outcomes: Readonly<Record<NodeId, Outcome>>;
 };
 

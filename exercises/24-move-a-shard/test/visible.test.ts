@@ -1,9 +1,13 @@
 /**
  * The visible requirements, in the order of the steps.
  *
- * Clients run a story from `given/stories.ts` while the range x moves from shard a to b, or to each of `stops` in turn.
+ * Your mover moves the key range x between your shards: from a to b, or to each of `stops` in turn. Meanwhile, provided
+ * clients such as ann run a `story`, which is a workload from `given/stories.ts`.
+ *
  * `search(tools, setup, faults)` checks the rules of `properties.ts` in every schedule, and `searchEach` does so once
- * for each list of faults. `checkArrival` checks that the range reaches its destination if nothing fails.
+ * for each list of faults. `searchOnly` checks one invariant instead of the rules. Two checks simulate a run without
+ * faults: `checkArrival` requires the range to reach its destination, and `checkDuringMove` checks invariants while the
+ * move runs at a given pace. A slow pace exposes a request that has to wait for the move.
  */
 
 import { requirement } from "@workbook/grading";
@@ -13,6 +17,7 @@ import { copiesOnce, servesUntilLastPage } from "./large-copy.ts";
 import { checkArrival, checkDuringMove, restartOf, search, searchEach, searchOnly } from "./search.ts";
 import { repliesPromptly } from "./waits.ts";
 
+/** The first requirements let the old owner keep its rows, because you only delete those in a later step. */
 const beforeCleanUp = { allowsLeftovers: true };
 
 requirement(

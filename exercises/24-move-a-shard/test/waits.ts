@@ -1,6 +1,6 @@
 /**
- * Finds requests that a shard holds back. In a slow move, waiting for any of its steps takes far longer than serving a
- * client does.
+ * Finds requests that a shard holds back until the move has progressed. The simulation slows down only the links that
+ * the move uses, so such a request takes far longer than one that's served right away.
  */
 import { always, type Diagnosis, type Monitor, type NodeId, type Observed } from "@workbook/harness";
 import type { Envelope } from "#given/channel.ts";
@@ -8,10 +8,10 @@ import { rangeOf } from "#given/client.ts";
 import type { Request } from "#given/messages.ts";
 import { recordOf } from "./world.ts";
 
-/** A slow link takes 20 times as long, so its round trip ends just before a retransmission. */
+/** A normal link's latency. A slow one takes 20 times as long, so its round trip just beats the 300 ms retry timer. */
 export const latencyMs = 7;
 
-/** Enough for five lookups, but only half of what a slow link takes. */
+/** How long a shard may hold a request: five round trips to the directory, but only half of a slow link's latency. */
 const maxWaitMs = 10 * latencyMs;
 
 type Wait = Pick<Request, "id" | "key"> & {
@@ -23,7 +23,10 @@ type Wait = Pick<Request, "id" | "key"> & {
 /** The latest request of each client. */
 export type Waits = Readonly<Record<NodeId, Wait>>;
 
-/** A source that writes to both shards may do so in either order, and may delay its reply until both have the write. */
+/**
+ * Whether the shard starts to work on the request, by executing or forwarding it. A design that writes to both shards
+ * during a move may do either first, and may delay its reply until both have the write.
+ */
 function startsWork(event: Observed, { id, key }: Wait): boolean {
   if (event.kind !== "send") return recordOf(event)?.type === "executed";
   return new RegExp(`\\b(${id}|${key})\\b`).test(JSON.stringify(event.message));
@@ -75,5 +78,5 @@ const replies: Monitor<Replies> = {
   observeTimed: observeReplies,
 };
 
-/** For a slow move whose clients use only the ranges that stay put. */
+/** No shard holds a request back. Use it for a slow move whose clients use only the ranges that aren't moving. */
 export const repliesPromptly = always("other ranges stay available", replies, ({ outage }) => outage);
