@@ -2,6 +2,14 @@
  * Internal: the portable core of the grader. It runs a requirement's searches on a target's nodes, and builds the
  * record. It needs neither Node.js nor a test runner, because a {@link Platform} supplies the target's code.
  *
+ * These words are used throughout the package:
+ *
+ * - A target is the code being graded: a submission, the starter, the reference solution, a mutant (which has a
+ *   deliberate bug) or a variant (another correct solution).
+ * - A requirement is one graded test. Its body calls tools such as `explore` and `fuzz`, and each call is a search.
+ * - A setting is the text that names a search by its cluster, network and faults.
+ * - A record is a requirement's result, and a token is a string from which a run can be replayed.
+ *
  * @packageDocumentation
  */
 

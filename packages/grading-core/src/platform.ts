@@ -19,7 +19,7 @@ export interface TargetCode {
   readonly limitChecks?: Bundle["limitChecks"];
   /** Likely oversights in its sources. */
   readonly slips?: readonly Slip[] | undefined;
-  /** The label table of its exercise. */
+  /** How its exercise's runs are labeled in diagrams. The table also lists the nodes that the course provides. */
   readonly labels?: LabelTable | undefined;
   /** The location of the code that changes a part of a node's state, such as `coordinator.ts:31`. */
   changes(part: NodePart): string | undefined;

@@ -12,19 +12,19 @@ import { formatCall, formatValue } from "./format-value.ts";
 import { type AnyFunctionTest, isFunctionTest } from "./function-test.ts";
 import { measureInput, shrinkInput } from "./shrink-input.ts";
 
-/** The rules that one call can break. The others concern the code as a whole. */
+/** The harness rules whose violation can be blamed on a single call. The other rules concern the code as a whole. */
 const callRules = new Set<Rule>(["handler-threw", "endless-loop", "real-world", "plain-data", "too-large"]);
 const labelColumns = "expected: ".length;
 
 export interface CallViolation extends Violation {
-  /** The judge's run by itself, where the counterexample has a call. */
+  /** The protocol run that the test's `judge` found, if any. Lessons show it in place of the failing call. */
   readonly illustration?: Violation | undefined;
 }
 
 /**
- * Finds what's wrong with an examination's answers. A `todo` isn't wrong.
+ * Checks the results of the calls. If any call stopped at a `todo`, the code is unfinished, and no result is judged.
  *
- * @throws Refusal when the code breaks a rule, unless the call can be shown
+ * @throws Refusal when the code breaks a harness rule, and that can't be reported as one failing call
  */
 export async function checkCalls(
   examinee: Examinee,
@@ -79,7 +79,7 @@ function findFailure({ tested }: AnyFunctionTest, call: Call): FailedCall | unde
   return mismatch && { ...call, failure: { code: "flaw", subjects: [], ...mismatch } };
 }
 
-/** The harness names the handler that threw, which the learner didn't write. */
+/** The harness blames an exception on the wrapper node's handler. This names the learner's function instead. */
 function blameFunction(failure: Failure, name: string): Failure {
   if (failure.thrown === undefined) return failure;
 

@@ -1,4 +1,7 @@
-/** Asks the node that wraps a learner's functions. It gets each question as a message, and emits the answer. */
+/**
+ * Calls a learner's function through a provided node that wraps it, the examinee. The node receives the function's
+ * input (a question) as a message, and emits the result (the answer).
+ */
 import {
   type Cluster,
   type Executor,

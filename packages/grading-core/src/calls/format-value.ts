@@ -56,7 +56,7 @@ function formatBlock(open: string, lines: readonly string[], close: string): str
 function formatInline(value: unknown): string {
   if (!isComposite(value)) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(formatInline).join(", ")}]`;
-  // An answer has this in place of what isn't plain data, such as NaN.
+  // A value that isn't plain data, such as NaN, arrives as `{ $source: "NaN" }`.
   if ("$source" in value && typeof value.$source === "string") return value.$source;
 
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);

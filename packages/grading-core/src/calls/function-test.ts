@@ -1,4 +1,9 @@
-/** How an exercise describes a function that its learners write, so that a wrong result reads like a failed test. */
+/**
+ * How an exercise describes a function that its learners write, so that a wrong result reads like a failed test.
+ *
+ * A question is one input of the function, and an answer is its result. Some functions produce a script: a schedule of
+ * deliveries, timeouts and faults. A script has no expected value, so the test's `judge` plays it to check it.
+ */
 import type { Message, Plain, Violation } from "@workbook/harness";
 import type { Token } from "@workbook/token";
 import type { OwnSearches } from "../searches/trusted-searches.ts";
@@ -14,7 +19,9 @@ export interface FunctionTest<Question = unknown> {
   readonly about: string;
   readonly tested: TestedFunction<Question>;
   readonly questions: (own: OwnSearches) => Promise<readonly Question[]>;
-  /** Finds a run of a protocol that refutes the answers. Reports show it for a script, and lessons always do. */
+  /**
+   * Finds a protocol run that shows the answers to be wrong. Lessons show that run; reports do so only for a script.
+   */
   readonly judge?: (answers: readonly Plain[], own: OwnSearches) => Promise<Violation | undefined>;
 }
 

@@ -1,11 +1,14 @@
-/** Where a report shows a failing call, a lesson shows the run of a protocol that refutes the same code. */
+/**
+ * When a learner's function is wrong, the grade report shows the failing call. A lesson shows an illustration instead:
+ * a protocol run that demonstrates the same bug. This file stores both in one record.
+ */
 import { type RequirementRecord, recordOf } from "../records/record.ts";
 import type { TestCase } from "../requirements/test-case.ts";
 import { SearchLog } from "../searches/search-log.ts";
 import type { CallViolation } from "./check-calls.ts";
 
 export interface IllustratedRecord extends RequirementRecord {
-  /** What these fields would be for that run. */
+  /** The record's fields as they would be if the protocol run were the counterexample. */
   readonly illustration?: Pick<RequirementRecord, "message" | "run" | "steps" | "trace">;
 }
 

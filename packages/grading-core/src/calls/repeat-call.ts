@@ -1,4 +1,4 @@
-/** Repeats the call that a recorded run came from, on today's code. */
+/** Replays a failure of a learner's function: reads the input from the recorded run, and calls the current code. */
 import type { Cluster, Message, Trace } from "@workbook/harness";
 import type { FunctionCall } from "@workbook/harness/internal";
 import type { Token } from "@workbook/token";
@@ -47,7 +47,10 @@ function readQuestion({ cluster }: Pick<Token, "cluster">, test: AnyFunctionTest
   return about === test.about && typeof question === "string" ? [JSON.parse(question) as Message] : [];
 }
 
-/** A replay shrinks no further. It needs the judge only for a script, since a judge knows no shrunk input. */
+/**
+ * Adapts a test for a replay by turning shrinking off. It also removes the judge, which expects answers to the original
+ * questions and not to a shrunk one. A script keeps its judge, because nothing else can check it.
+ */
 function keepInput({ judge, tested, ...test }: AnyFunctionTest): AnyFunctionTest {
   const isScript = tested.findMismatch === undefined;
   return { ...test, tested: { ...tested, reductions: [] }, ...(isScript && judge && { judge }) };

@@ -44,7 +44,7 @@ class Shrinker<Input> {
 
   async reduce(reduction: Reduction<Input>): Promise<void> {
     for (let chunk = reduction.countParts(this.smallest); chunk > 0; chunk = Math.floor(chunk / 2)) {
-      // Going backward keeps the indexes of the chunks that are still to be tried.
+      // Go backward, so that removing a chunk doesn't shift the indexes of those that are still to be tried.
       for (let end = reduction.countParts(this.smallest); end > 0 && !this.isStopped; end -= chunk) {
         const candidate = reduction.apply(this.smallest, (index) => index >= end - chunk && index < end);
         if (candidate !== undefined) await this.tryCandidate(candidate);

@@ -1,6 +1,7 @@
 /**
- * The fuzzer: randomized simulation with swarm testing. Each trial generates a cluster from one of the exercise's
- * scenarios, and each run picks its own fault rates. Regular trials come first, then extreme faults, then stress sizes.
+ * The fuzzer: randomized simulation in which each run picks its own fault rates (swarm testing). A trial generates one
+ * cluster from one of the exercise's scenarios, and simulates it with several seeds. Regular trials come first, then
+ * trials with extreme faults, then stress trials, whose clusters are sized to exceed a constant in the code.
  */
 import type { Cluster } from "@workbook/harness";
 import { logNormal, Rng, type Simulation, type SimulationConfig, uniform } from "@workbook/simulator";
@@ -40,11 +41,12 @@ const extremes = {
 };
 
 /**
- * Stress trials run only if the code contains a large number, as in `slice(-500)`, so that other code doesn't pay for
- * them. The sizes are fixed, so that a recorded run can still find its cluster after the number is removed.
+ * A constant in the graded code, as in `slice(-500)`, may be a limit that only a larger workload exposes. Stress trials
+ * run only for code with such a constant. Their sizes come from a fixed list, so that a recorded failure can still be
+ * replayed after the learner removes the constant. `clusters` is per size, and `nodes` is the maximum.
  */
 const stress = { sizes: [20, 40, 80, 150, 300, 600, 1_200], clusters: 8, nodes: 320 };
-/** The events of one stress size, and of all sizes together. */
+/** The budget of simulated events for one stress size, and for all sizes together. */
 const stressEvents = { each: 400_000, total: 800_000 };
 
 /** The checker's own limits assume small clusters and short runs. Correct code may exceed them in others. */
@@ -116,7 +118,8 @@ function generateTrial({ clusters, scenarios, draw, ...config }: FuzzOptions, nu
 
   // An audit reruns a seed to check determinism. All clusters run the same code, so every fourth is enough.
   const audits = number % 4 === 1;
-  // No lesson forbids slow or chatty code unless a rule says so, and then a property checks it.
+  // Exceeding these limits of the checker isn't a failure. An exercise that forbids slow or chatty code checks that
+  // with a property of its own.
   const excuses = rng.isLargeCluster ? checkerLimits : ["never stops sending"];
   const leniencyOptions = { waitsForGoals: true, excuses };
   const runOptions = { ...leniencyOptions, seeds, shrinkingEvents, audits };

@@ -1,6 +1,7 @@
 /**
- * Runs a target's nodes through losses and outages that outlast the limits in its code, and explains the run that
- * fails.
+ * Implements a requirement's `outlast` tool, which catches code that gives up. It reads the possible retry limits and
+ * timeouts from the graded code, and then simulates faults that last longer. For example, if the code says
+ * `attempts < 50`, a link loses more than 50 retries in a row.
  */
 import { type Cluster, describeCluster, type NodeId } from "@workbook/harness";
 import { firstOf, formatDuration } from "@workbook/harness/internal";
@@ -57,7 +58,7 @@ export async function outlastTarget(
   const search = async (executors: readonly TargetExecutor[]): Promise<Simulation> => {
     const counts = await listRetryCounts(testCase);
     const { durations: durationsMs = [] } = await platform().load(testCase);
-    // Other code may make a request wait instead, and then there's no refusal to check.
+    // A refusal is a "try again later" reply. Only the reference must send one: other code may make the request wait.
     const expectsRefusals = testCase.graded.target.kind === "solution";
     const limits = { counts, durationsMs, refusals: options.refusals ?? [], expectsRefusals };
     const spec = { description, ...readExemptions(options), ...limits, faults: faultsByDepth[depth] };
@@ -127,7 +128,7 @@ function requireNode(name: string, nodes: readonly NodeId[]): void {
   if (!nodes.includes(name)) throw new Error(`this cluster has no node "${name}"; it has ${nodes.join(", ")}`);
 }
 
-/** A diagram doesn't show how much time passes, or that the fault would have gone on for as long as it took. */
+/** Says how long the fault lasted, which a diagram doesn't show, and what kind of limit to look for in the code. */
 function explainFailure({ plan, lostMessages, oldMessages, faultMs }: NonNullable<Outlasted["failure"]>): string[] {
   const { fault, isSlow, rounds } = plan;
   if (!fault || rounds === 0) return [];

@@ -17,8 +17,8 @@ export interface Reduction {
 }
 
 /**
- * The limit on sizes in each attempt. A token finds its cluster's properties again through its seed, which names the
- * reduction, so stored tokens depend on this list and on the numbering of the seeds.
+ * The limit on sizes in each attempt. Don't change this list or the numbering of the seeds: a replay decodes the trial
+ * and the attempt from a stored token's seed, in order to generate the same cluster and properties again.
  */
 const sizeLimits = [1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 6, 6, 3, 3, 3, 3, 4, 4, 8, 8, 12, 12];
 const runsPerAttempt = 20;
@@ -113,7 +113,7 @@ function restrictTo(property: string, options: SimulationOptions): SimulationOpt
 
   return {
     ...options,
-    // Overtime is cut short at the bound, so a lower one could make slow code miss a goal.
+    // A run that hasn't reached its goals may continue up to the bound, so lowering it could fail slow, correct code.
     ...(!isGoal && { bound: { events: budget.eventsPerRun } }),
     excuses: names.filter((name) => name !== property),
     sometimes: [],

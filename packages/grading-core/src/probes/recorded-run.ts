@@ -82,7 +82,7 @@ export async function judgeRun(
   return { verdict: undefined };
 }
 
-/** Today's script makes a run of its own, which says nothing about the recorded one. */
+/** The verdict of the repeated call. There is none for a script, which may now produce a different run. */
 function judgeCall({ call, trace, todo }: RepeatedCall, { cluster }: RecordedRun): RunVerdict | undefined {
   const isSameRun = !call.hasRun && trace.cluster.name === cluster.name;
   return isSameRun && todo === undefined ? (trace.violation ?? "holds") : undefined;
@@ -142,7 +142,8 @@ class RunChecker {
 
     return {
       explore: async (cluster, statedOptions) => {
-        // A run without late messages is judged without them, so that a stored one keeps its verdict.
+        // A late message is one that is delivered after its receiver has crashed and restarted. Allow those only if the
+        // recorded run has one, so that the verdict on other stored runs doesn't change.
         const deliverAfterRestart = statedOptions.deliverAfterRestart !== false && hasLateMessages(run.choices);
         const options = { ...statedOptions, deliverAfterRestart };
 
@@ -168,7 +169,7 @@ class RunChecker {
           });
         return { ...emptyExploration(""), outcome: "held" };
       },
-      // It checks several runs together, so it doesn't apply to a single one.
+      // A survey checks many runs together, so it can't judge a single one.
       survey: async () => emptyExploration(""),
       examine: (cluster: Cluster, options: object) => this.examine(testCase, cluster, options),
     };
@@ -192,8 +193,7 @@ class RunChecker {
     const { always = [], sometimes = [], possible = [], eventually = [] } = options;
     const isRecorded = ({ name }: Pick<Property, "name">) => name === violation?.property;
     const goals = [...sometimes, ...possible, ...eventually, ...endProperties.map((name) => ({ name }))];
-    // Older tokens record a waiting handler as a violation of its own, in place of the goal that it kept from being
-    // reached.
+    // When a handler waited forever, older tokens recorded "never-settles" instead of the goal that was missed.
     const isGoal = goals.some(isRecorded) || violation?.property === "never-settles";
     const checksFinalState = isGoal || this.isRenamed;
 

@@ -60,7 +60,7 @@ export interface RequirementRecord extends RequirementResult {
   readonly notes: readonly string[];
   /** Why it passed by testing and not by proof, if it did. */
   readonly unproved?: string | undefined;
-  /** What it was meant to check and didn't, if it passed. That costs no points. @internal */
+  /** For a requirement that passed, the planned checks that couldn't be completed. They cost no points. @internal */
   readonly unchecked?: readonly Unchecked[] | undefined;
   /**
    * A stable name for a cause other than a violation: the rule that the code broke while loading, `stopped` or
@@ -73,7 +73,7 @@ export interface RequirementRecord extends RequirementResult {
   readonly fault?: Fault | undefined;
   /** Why there was no answer, as a stable code such as `timed-out`. */
   readonly faultCode?: string | undefined;
-  /** The table that it returned, if it passed. */
+  /** A table that the requirement's body returned for the learner to read. Only a passed requirement has one. */
   readonly debrief?: Debrief | undefined;
   /** Likely oversights in the code, such as a missing `await`. Only a failure has them. */
   readonly slips?: readonly Slip[] | undefined;

@@ -1,4 +1,4 @@
-/** Puts a slip into words, for the terminal, Vitest and the page. */
+/** Describes a slip, which is a likely oversight that static analysis has found, such as a missing `await`. */
 import type { Slip } from "@workbook/compiler";
 
 export function describeSlip({ code, location, name, meant }: Slip): string {

@@ -1,6 +1,7 @@
 /**
- * Translates one-line properties, which are predicates on what the nodes have emitted and decided, into a monitor for
- * the engine.
+ * Translates one-line properties into a monitor. A one-line property is a predicate on what the nodes have emitted and
+ * decided, such as `({ emitted }) => emitted.length <= 1`. A monitor is what the model checker and the simulator work
+ * with: a state machine that is fed each event of a run.
  */
 import {
   type Always,

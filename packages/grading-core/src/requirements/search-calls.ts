@@ -16,7 +16,7 @@ export interface SearchCall {
 
 type Tool = (...args: unknown[]) => Promise<SearchResult>;
 
-/** Whoever reads one of these fields knows of a violation. `toReach` and `toBlock` pass without reading any. */
+/** A body that reads one of these fields has noticed a violation. `toReach` and `toBlock` can pass without doing so. */
 const violationFields: ReadonlySet<PropertyKey> = new Set(["outcome", "violation", "brokenIn"]);
 /** A body that reads one of these decides for itself which goals matter, and whether the search has to finish. */
 const verdictFields: ReadonlySet<PropertyKey> = new Set([...violationFields, "unreached", "missed", "blocked", "runs"]);
@@ -51,8 +51,8 @@ export class SearchCalls {
   }
 
   /**
-   * Waits for the searches that the body has left running. Their callers never resume, or they would disturb the next
-   * requirement.
+   * Waits for the searches that the body has left running. The promises that their callers hold never settle, because
+   * code that resumed now would run during the next requirement.
    */
   async close(): Promise<void> {
     this.isClosed = true;
@@ -77,8 +77,9 @@ export class SearchCalls {
   }
 
   /**
-   * Overlapping calls return in reverse order. So a helper that the body doesn't await is still waiting when the body
-   * ends, and can't throw where nothing would catch it.
+   * Holds a call's result back until all later calls have returned. If the body forgets to await a helper, the helper's
+   * search is therefore still pending when the body ends. We can then report the missing `await`, and the helper can't
+   * cause an unhandled rejection.
    */
   private async waitForLaterCalls(call: SearchCall): Promise<void> {
     for (;;) {

@@ -32,10 +32,12 @@ export interface QueueOptions<Result> {
 }
 
 /**
- * How a worker picks its next test case. `first` goes in order, so that the first verdict arrives early. `longest` is
- * longest-job-first scheduling, so that no worker is left alone with a slow test case at the end. If there are ranks,
- * `longest` goes in order too while the longest test case can wait, and `first` takes the longest once only those of
- * rank `Infinity` are left.
+ * How a worker picks its next test case:
+ *
+ * - `first` goes in order, so that the first verdict arrives early. Once only test cases of rank `Infinity` are left,
+ *   it takes the longest.
+ * - `longest` takes the longest, so that no worker is left alone with a slow test case at the end. If there are ranks,
+ *   it goes in order as long as putting off the longest test case wouldn't delay the end of the grade.
  */
 export type PickOrder = "first" | "longest";
 

@@ -57,7 +57,7 @@ export interface StatedProperties {
 type Stated<Options> = Omit<Options, keyof StatedProperties> & StatedProperties;
 
 interface StatedSearchOptions extends Stated<Omit<SearchOptions, "network" | "faults">> {
-  /** Default: `multiset`. */
+  /** Default: `multiset`, which reorders messages freely, but loses or duplicates them only as `faults` allows. */
   readonly network?: SearchOptions["network"];
   /** The faults that may happen. Default: none, and as many `restarts` as `crashes`. */
   readonly faults?: Partial<Faults>;

@@ -1,4 +1,7 @@
-/** The script language and its interpreter. Each command becomes choices that the adversary could also make. */
+/**
+ * The script language and its interpreter. A script is a schedule written by hand: deliver this message, crash that
+ * node, and so on. Each command is translated into choices, the same steps that the model checker picks from.
+ */
 import {
   type Choice,
   type Cluster,

@@ -96,8 +96,8 @@ const maxContinuations = 20_000;
 
 /**
  * Searches breadth-first for a continuation in which a node still decides, without further faults or repairs. That
- * refutes a script which is meant to block all nodes. Each continuation is replayed as a run, because a monitor can't
- * see whether the network is partitioned.
+ * refutes a script which is meant to block all nodes. A property can't see whether the network is partitioned, so this
+ * doesn't use the model checker: it replays the script, partition included, followed by each continuation.
  *
  * @param cluster the one that the script was played on
  * @param network how messages are delivered

@@ -63,7 +63,10 @@ export interface OutlastOptions extends Pick<SimulateOptions, "always" | "eventu
   };
   /** The nodes that never restart after a crash. At most one of them crashes in a run. */
   readonly staysDown?: readonly NodeId[];
-  /** The types of the replies that mean "try again later". A fault that keeps one coming outlasts every count too. */
+  /**
+   * The types of the replies that mean "try again later". If a fault causes such replies, it lasts until there have
+   * been more of them than any retry limit in the code.
+   */
   readonly refusals?: readonly string[];
 }
 

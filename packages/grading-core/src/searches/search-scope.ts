@@ -1,4 +1,4 @@
-/** What a search covers, as data that survives JSON. Its setting says the same in English, but is only a name. */
+/** What a search covers, as JSON data, so that no program has to parse the search's English name (its setting). */
 import { type Conditions, describeConditions, type Faults, type Network } from "@workbook/harness";
 import { budgetNames, budgetOf } from "@workbook/harness/internal";
 import { describeSampling, seedsOf } from "@workbook/simulator";

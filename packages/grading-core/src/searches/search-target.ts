@@ -23,7 +23,10 @@ import { runSearch, type SearchContext, smokeLimits } from "./run-search.ts";
 import type { SearchOptions, SimulationOptions, SurveyTargetOptions } from "./search-options.ts";
 import { scopeOfExploration, scopeOfSimulation } from "./search-scope.ts";
 
-/** Model-checks a cluster. If a graded search is widened or hits its bound, random testing decides instead. */
+/**
+ * Model-checks a cluster. If the search hits its bound, or has to ignore ever-growing values (see `widening.ts`), it
+ * proves nothing, and random testing decides the grade instead.
+ */
 export async function exploreTarget(
   context: SearchContext,
   cluster: Cluster,
@@ -154,7 +157,10 @@ export async function listRetryCounts(testCase: TestCase): Promise<number[]> {
   return capacities.filter((count) => count <= maxRetryCount);
 }
 
-/** A limit should be passed by more than one, since code may not count its first attempt. */
+/**
+ * A simulation's witness is an event that should occur a given number of times. With `exceedsCounts`, this raises that
+ * number above every possible retry limit in the code, with a margin, since code may not count its first attempt.
+ */
 async function scaleWitness(testCase: TestCase, { witness }: SimulationOptions): Promise<SimulationOptions["witness"]> {
   if (!witness?.exceedsCounts) return witness;
 

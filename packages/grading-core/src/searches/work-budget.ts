@@ -8,18 +8,18 @@ import { replayHistory } from "@workbook/explorer/internal";
 import type { Cluster, Executor, StepRequest } from "@workbook/harness";
 
 /**
- * Searches are measured in states. A step of a node costs as much as this many, plus one for each input that it has to
- * replay.
+ * The unit of work is one visited state. Executing a node's step costs this many units, plus one for each earlier input
+ * that must be replayed first.
  */
 const workPerStep = 20;
 
-/** For all searches, unless one of them sets a higher bound on its states. */
+/** The total work for a requirement's searches, unless one of them sets a higher bound on its states. */
 const searchWork = 1_200_000;
-/** For the searches that don't finish. Whatever kept one from finishing will most likely affect the next ones too. */
+/** The smaller total that applies once a search has failed to finish, because the next ones probably won't either. */
 const unfinishedWork = 200_000;
 /** Every search gets this much, because most bugs show in the first few thousand states. */
 const minSearchWork = 20_000;
-/** With fewer executions, the explorer doesn't try to leave out spent messages. */
+/** The explorer needs this many executions before it tries to prune messages that can no longer have any effect. */
 const executionsForReduction = 10_000;
 
 /** One per requirement, so that the order of requirements doesn't matter. */
@@ -28,7 +28,7 @@ export class WorkBudget {
   searched = 0;
   /** The part of it that went into searches that didn't finish. */
   wasted = 0;
-  /** The stalls that random runs have already extended. */
+  /** The stalls (see `long-run.ts`) that have already been tested at length, so that later searches can skip them. */
   readonly extendedStalls = new Set<string>();
   /** The steps of random runs so far, by kind of run. */
   private readonly steps = new Map<string, number>();
@@ -67,8 +67,8 @@ export function withoutExtraStates(bound: ExploreOptions["bound"]): NonNullable<
 /**
  * Runs a search on a budget. One that uses up its share has the outcome `bounded`.
  *
- * @param minWork the least that its share is
- * @param isObsolete stops it, if that returns true
+ * @param minWork the work that the search may do even if the budget is used up
+ * @param isObsolete stops the search by returning true
  */
 export async function exploreWithin(
   budget: WorkBudget,
@@ -80,8 +80,8 @@ export async function exploreWithin(
   const share = Math.max(minWork, budget.allowSearch(bound?.states));
   const lastWork = budget.searched + share;
   const isStopped = () => isObsolete() || signal?.aborted === true;
-  // The signal is only polled between batches of steps, and one batch can be larger than all before it. Each execution
-  // is two steps.
+  // Bound the executions too: the signal is only polled between batches of steps, and one batch can be larger than all
+  // before it. Each execution is charged as two steps.
   const executions = Math.max(Math.ceil(share / (2 * workPerStep)), budget.wasted > 0 ? 0 : executionsForReduction);
 
   const executor = new MeteredExecutor(options.executor, budget);

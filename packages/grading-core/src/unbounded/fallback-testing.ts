@@ -3,8 +3,9 @@
  * state space infinite, whether the code is correct or gives up at some limit. Only concrete runs that go past every
  * limit in the code can tell the two apart.
  *
- * Many short runs (see `long-run.ts`) find the distinct ways to stall the cluster. Each stall is then extended past the
- * numbers in the code.
+ * A stall is a period in which faults block progress, so that some node keeps retrying. Its length is counted in
+ * rounds, one per timeout. Many short runs (see `long-run.ts`) first find the distinct ways to stall the cluster. Each
+ * is then repeated with more rounds than any constant in the code that could be a retry limit.
  */
 import type { Exploration, LongHistory } from "@workbook/explorer";
 import { type Cluster, playback, type RunOptions, stepsAfterStarts, type Violation } from "@workbook/harness";
@@ -18,32 +19,29 @@ import { LongRun, type RunPlan, type SearchSpec } from "./long-run.ts";
 import { findWitness } from "./witness-search.ts";
 
 /**
- * Short runs: how many, the timeouts in each one's stall, the steps of a requirement's runs, and those that each search
- * gets anyway.
+ * A search gets up to `runs` short runs, each with a stall of `rounds` timeouts. All searches of a requirement share a
+ * budget of `steps`, but each gets at least `minSteps`.
  */
 const shortRuns = { runs: 150, rounds: 12, steps: 24_000, minSteps: 1_500 };
 /** Code with a possible limit gets this many times the runs and steps, to find the stall that reaches it. */
 const factorWithLimit = 4;
 /**
- * A search that has exhausted its widened states needs fewer runs, unless it tests endless losses or the code may have
- * a limit.
+ * The smaller numbers of runs and long stalls for a widened search that ran to completion. They don't apply if the
+ * search allows unlimited message loss, or if the code may have a retry limit.
  */
 const spotCheck = { runs: 24, stalls: 2 };
 /** The further runs that look for a goal that no search has reached, whatever is left of the budget. */
 const witnessRuns = 600;
-/**
- * Long stalls: the minimum and maximum number of timeouts in each, and the steps of a requirement's stalls of one
- * length.
- */
+/** The range of a long stall's length, and a requirement's budget of steps for all stalls of one length. */
 const longStalls = { minRounds: 150, maxRounds: 250_000, steps: 8_000 };
 /**
- * The steps for the stalls that go past a limit in the code. They suffice for a dozen or more, except for the very
- * longest.
+ * The larger budget of steps for stalls that exceed a possible limit in the code. It pays for a dozen stalls or more,
+ * unless they are extremely long.
  */
 const limitSteps = { min: 100_000, perRound: 60, max: 1_500_000 };
 /**
- * Code that reads the clock may have a time limit. A stall outlasts its longest duration, or else a minute, within this
- * many timeouts.
+ * Code that reads the clock may have a deadline, so it gets a stall of up to `rounds` timeouts that lasts longer than
+ * `defaultMs` and than any duration in the code. A deadline of `minLimitMs` or more gets the `limitSteps` budget.
  */
 const clockStalls = { rounds: 2_500, defaultMs: 60_000, minLimitMs: 10_000 };
 /** Starting a run takes as long as this many steps. */
@@ -150,7 +148,7 @@ class RandomTester {
     this.todos = [...search.result.todos];
   }
 
-  /** A sample may miss a rare goal, so one witness of any goal is enough. */
+  /** Checks the `sometimes` goals. Random runs may miss a rare one, so reaching any one of them is enough. */
   async checkGoals(): Promise<MissingGoals> {
     const { result, spec, code, signal } = this.search;
     const goals = (spec.sometimes ?? []).map(({ name }) => name);
@@ -186,8 +184,8 @@ class RandomTester {
   }
 
   /**
-   * Late messages get runs of their own, because they often end the stalls that the others look for. Returns the first
-   * that fails.
+   * Tests messages that arrive after their receiver has restarted, and returns the first run that fails. These runs are
+   * separate because such a message often ends a stall, and the other runs are looking for stalls.
    */
   async runLate(): Promise<LongRun | undefined> {
     if (!this.search.spec.deliverAfterRestart) return undefined;
@@ -211,7 +209,7 @@ class RandomTester {
 
     const countRuns = () => {
       if (isSpotCheck(this.search)) return spotCheck.runs;
-      // A limit can only hide from an exhausted search where some node keeps retrying.
+      // If the search finished, it can only have missed a retry limit if some node keeps retrying, that is, in a stall.
       const mayHideLimit = result.outcome === "bounded" || this.stalls.size > 0;
       return (mayHideLimit ? factor : 1) * shortRuns.runs;
     };

@@ -1,6 +1,6 @@
 /**
- * Diagnoses a search that didn't finish: finds a counter, a collection or a log that kept changing in a node's longest
- * history. It reports what it saw, and only if that went on for longer than a bounded protocol explains.
+ * Tells a learner why a search didn't finish. It looks through a node's longest history (sequence of inputs) for a
+ * counter, a collection or a log that kept changing, and reports one only if it took on suspiciously many values.
  */
 import type { LongHistory } from "@workbook/explorer";
 import { privateMark } from "@workbook/harness";
@@ -17,8 +17,8 @@ import {
 import type { TargetCode } from "../platform.ts";
 
 /**
- * Fewer values than this are no sign that a part of the state grows. A pump repeats one input, so it needs few. In any
- * other history, each new request may rightly add one.
+ * How many distinct values show that a part of the state grows. A pumped history (see `pumping.ts`) repeats one input,
+ * so a few are enough. A history from a search needs more, because each new request may rightly add one.
  */
 const minValues = { pumped: 5, searched: 16 };
 
@@ -87,8 +87,9 @@ export function findGrowth(
   const changingParts = listChanges(steps).filter(
     (changes) => countDistinct(changes) >= threshold && isInOwnCode(changes),
   );
-  // A part that stopped changing in the first half of the history can't be what keeps the search going.
-  // Next to repeated calls, neither can one that has missed the last few, such as a capped backoff.
+  // A part that stopped changing in the first half of the history can't be what keeps the search going. If the node
+  // keeps repeating a call, the part must also have changed during the last few calls, which rules out a capped
+  // backoff.
   const callIndexes = steps.flatMap(({ endsCall }, at) => (endsCall ? at : []));
   const repeatsCalls = callIndexes.length >= minCount;
   const lastCallsFrom = repeatsCalls ? firstOf(callIndexes.slice(-minValues.pumped)) : 0;

@@ -174,7 +174,10 @@ export class LongRun {
       );
   }
 
-  /** A slow leader that finally announces its decision would make up for a node that has stopped asking. */
+  /**
+   * Crashes the node whose timers were held back. Otherwise a slow leader would finally announce its decision, and hide
+   * the bug of a node that has stopped asking for it.
+   */
   private async crashDelayedNode(): Promise<void> {
     const { walk, delayedNode } = this;
     const crash = walk.enabledChoices.find((choice) => choice.kind === "crash" && choice.node === delayedNode);
@@ -253,8 +256,9 @@ function isSpontaneous(choice: Choice): boolean {
 }
 
 /**
- * Approximates a forgetless network by faults on a multiset. It drops messages only if early timeouts are unlimited,
- * because otherwise no timer could notice the loss.
+ * A `forgetless` network can deliver any message that was ever sent, any number of times. Random walks use a `multiset`
+ * network, where delivery consumes a message, so they imitate it with unlimited duplicates. They also drop messages,
+ * but only if early timeouts are unlimited, because otherwise no timer could notice the loss.
  */
 function multisetFaults({ network, faults }: SearchSpec): Faults {
   if (network === "multiset") return faults;

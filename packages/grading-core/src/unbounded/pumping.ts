@@ -207,7 +207,7 @@ interface FieldHistory {
   readonly isCount: boolean;
 }
 
-/** Skips the fields of a growing list's items, which multiply. */
+/** Collects each field's values. Skips names that occur more and more often, as in the items of a growing list. */
 function listHistories(states: readonly StateTree[]): FieldHistory[] {
   const readings = states.map(groupValuesByName);
   const names = new Set(readings.flatMap((reading) => [...reading.keys()]));

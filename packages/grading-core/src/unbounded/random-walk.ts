@@ -15,7 +15,10 @@ import {
 } from "@workbook/harness/internal";
 import type { PropertyChecker } from "@workbook/simulator/internal";
 
-/** Each held message doubles the number of possible restarts. Beyond this many, a restart loses them all. */
+/**
+ * A restart may keep or lose each message that is waiting for the node, so each one doubles the number of choices.
+ * Beyond this many messages, a restart loses them all.
+ */
 const maxHeldMessages = 8;
 
 /** The checker watches the invariants along the way. The caller chooses the steps, and checks the goals. */

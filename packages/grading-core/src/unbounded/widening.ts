@@ -1,10 +1,11 @@
 /**
- * Widening: once a requirement's searches get expensive, or one hits its bound, they stop telling apart the values that
- * `pumping.ts` finds growing. A node with a journal and a backoff then has about as many states as one without.
+ * Widening makes an infinite state space finite by ignoring values that only grow, such as a retry counter or a debug
+ * journal: states that differ only in them count as one. `pumping.ts` finds these values, the omissions. Widening
+ * starts once a requirement's searches get expensive, or one hits its bound.
  *
- * That's a guess, so a widened search proves nothing and convicts nobody. If it finds a violation, or an audit shows
- * that a value does matter, the exact search runs instead. If it finds nothing, random testing looks for what it may
- * have hidden.
+ * It's only a guess that the values don't matter, so a widened search can neither pass nor fail the code. If it finds a
+ * violation, or an audit shows that two merged states behave differently, the exact search runs instead. If it finds
+ * nothing, random testing looks for bugs that it may have hidden.
  */
 import type { Exploration, ExploreOptions, LongHistory } from "@workbook/explorer";
 import { replayHistory } from "@workbook/explorer/internal";
@@ -15,7 +16,7 @@ import { type Pump, pump, type Sample, StepSampler } from "./pumping.ts";
 
 /** The work of a requirement at which it first looks for growth. Until then, a proof is cheap enough. */
 const firstCheck = 50_000;
-/** The work from which a value is also left out if it stops growing, as the counter of a capped backoff does. */
+/** After this much work, widening also ignores values that eventually stop growing, such as a capped backoff. */
 const workForCappedValues = 500_000;
 /** A search with less work of its own has taken too few kinds of steps to pump. */
 const minWorkToPump = 10_000;
@@ -162,7 +163,7 @@ function rankPump({ variesDelays, repeatsMessage }: Pump): number {
   return repeatsMessage ? 0 : 1;
 }
 
-/** By class: what grew in some pump, and was decisive in none. */
+/** For each node class, the values to ignore: those that grew in some pump, and changed the behavior in none. */
 function collectOmissions(pumps: readonly Pump[]): Map<string, Omissions> {
   const omissions = new Map<string, Omissions>();
   for (const className of new Set(pumps.map((pumped) => pumped.className))) {

@@ -1,7 +1,7 @@
 /**
- * Looks for a witness, a run that reaches a `sometimes` goal, after an unfinished search and its random runs have seen
- * none. What a sample has missed is no failure, but code that does nothing must not pass either. So this has a budget
- * of its own, and stops at the first witness.
+ * Looks for a witness, a run that reaches a `sometimes` goal, when neither an unfinished search nor its random runs
+ * have found one. Failing the code would be unfair, since they may just have missed it, but passing it would accept
+ * code that does nothing. So one more search runs on a budget of its own, and stops at the first witness.
  */
 import type { Exploration } from "@workbook/explorer";
 import { always, type Cluster, type Executor, isSame, none } from "@workbook/harness";
@@ -62,7 +62,7 @@ async function search({ cluster, executor, provided, signal }: WitnessQuery, spe
     return results;
   };
 
-  // The explorer checks a goal only at its end, but an invariant in each state.
+  // Watch the goals as invariants: the explorer checks those in each state, but goals only when the search ends.
   let isFound = false;
   const watchers = (spec.sometimes ?? []).map(({ name, monitor, reached }) =>
     always(name, monitor, (state) => {
