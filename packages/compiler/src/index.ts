@@ -2,6 +2,9 @@
  * Internal: the compiler. It bundles a submission, instruments it, and analyses which of its state the model checker
  * must track.
  *
+ * The code being compiled is called the target. In this package, "own" code is the target's, as opposed to the "given"
+ * code that the exercise provides. A "node" is either an AST node or a member of a cluster.
+ *
  * @packageDocumentation
  */
 

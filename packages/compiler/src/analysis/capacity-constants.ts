@@ -186,7 +186,10 @@ class LimitFinder {
     if (!ms || isInDoubt) this.counts.push(...values);
   }
 
-  /** A cap on a delay or on its exponent ends nothing, but one on a size truncates a list. */
+  /**
+   * Handles a cap such as `Math.min(x, 500)`. It counts as a limit only if `x` comes from a collection's size, because
+   * then it may truncate a list. A cap on a backoff's delay or exponent never makes a node give up.
+   */
   private visitCap(operands: readonly Node[]): void {
     const capsSize = operands.some((operand) => this.flow.trace(operand).vertices.some(isSizeVertex));
     if (capsSize) for (const operand of operands) this.addCounts(operand);
@@ -195,7 +198,7 @@ class LimitFinder {
   private visitComparison(left: Node, right: Node | undefined): void {
     const operands = right ? [left, right] : [left];
     const origins = operands.map((operand) => this.flow.trace(operand));
-    // Otherwise, it compares plain data, such as two keys.
+    // If neither side is a constant or a growing value, the code is only comparing data, such as two keys.
     const mayBeLimit = origins.some((origin) => origin.isExact || grows(origin));
     if (mayBeLimit) for (const operand of operands) this.addCounts(operand);
 
@@ -214,7 +217,7 @@ class LimitFinder {
     const largest = (bound && pickLargest(bound)) || pickLargest(origin);
     if (!largest && (!bound || bound.isExact || bound.steps.size > 0)) return;
 
-    // A sum of delays counts the attempts in larger steps.
+    // A limit on a sum of delays is also a retry limit: `waited += 100` with `waited > 5000` allows about 50 attempts.
     const { ms } = this.units.of(growing);
     const accumulates = ms && !isTime && (origin.steps.has("+") || origin.steps.has("-"));
     const step = Math.min(...origin.values.filter(isAmount));
@@ -270,7 +273,7 @@ function grows({ steps, vertices }: Origin): boolean {
   return steps.size > 0 || vertices.some(isSizeVertex);
 }
 
-/** False for the numbers with which code starts counting, or says "never". */
+/** False for 0 and 1, from which code starts counting, and for `Infinity`, which means "never". */
 function isAmount(value: number): boolean {
   return value > 1 && value < Infinity;
 }

@@ -1,6 +1,7 @@
 /**
- * Finds the submission's clock reads, and those for which the model checker may freeze the clock, by what depends on
- * them. Simulations always use the true virtual time. In a search:
+ * Decides which calls of `ctx.now()` the model checker may ignore. Reading the clock normally makes the time part of a
+ * node's state, so that states stop repeating. Where the time can't matter, a search freezes the clock: the call
+ * returns a constant. Simulations always use the true virtual time. In a search:
  *
  * - The clock is left out of a node's state if its times flow only into fields that are left out.
  * - It's frozen for a time that only sets a delay, as in `setTimer("again", 100 + (ctx.now() % 16))`. If the code also

@@ -13,7 +13,10 @@ import { type ClassHierarchy, className } from "./class-hierarchy.ts";
 import { collections, type MemberDefinitions } from "./member-definitions.ts";
 import { fieldName, identifierName, isFunction, isHandlerName, keyName, type SyntaxIndex } from "./syntax-index.ts";
 
-/** The steps from an expression's value to the object: names of fields, and the three below. Empty for the object. */
+/**
+ * How to get from an expression's value to the tracked object: `["orders", item]` means `value.orders[i]`. Each step is
+ * a field name or one of the three markers below. The empty path means that the value is the object itself.
+ */
 type Path = readonly string[];
 /** An item of an array or a Set, or a value under a computed key. */
 const item = "[item]";
@@ -61,7 +64,7 @@ export class EscapeAnalysis {
   // The state of one query.
   private visited = new Map<Node, Set<string>>();
   private copies: Node[] = [];
-  /** True while the value that is being followed is a node. */
+  /** True while the value that is being followed is a protocol node, that is, an object with handlers. */
   private isNode = false;
 
   constructor(

@@ -8,8 +8,8 @@ import { contextMethodOf, PromiseCalls } from "./promise-calls.ts";
 import { fieldName, isFunction, isHandlerName, keyName, type SyntaxIndex } from "./syntax-index.ts";
 
 /**
- * What happens to a value. A condition `tests` it, which makes sense for a promise only if that's stored and may be
- * absent.
+ * What the code does with a value. `tests` means using it as a condition. A promise is always truthy, so that only
+ * makes sense for a stored one that may be absent.
  */
 type Use = "awaits" | "reads" | "tests" | "drops" | "passes on";
 

@@ -1,6 +1,7 @@
 /**
  * A conservative syntactic purity check of a submission. It passes if the code is deterministic, and has no module
- * state that `ModuleSnapshot` would miss. Then unchanged modules needn't be evaluated again.
+ * state that `ModuleSnapshot` would miss. The loaded modules can then be reused for as long as the snapshot shows that
+ * no node has modified them.
  */
 import type { AnyNode, Class, Node, Program, Statement } from "acorn";
 import { full } from "acorn-walk";

@@ -27,7 +27,8 @@ export interface Origin extends Constants {
 
 const unknown: Constants = { values: [], isExact: false };
 /**
- * A smaller factor scales a value, and a larger one is a quantity itself: compare `2 * delay` with `100 * attempts`.
+ * Tells a multiplier from an amount. A smaller factor only scales a value and keeps its unit, like the 2 in
+ * `2 * delay`. A larger one is taken for an amount in its own right, like the 100 ms in `100 * attempts`.
  */
 export const minQuantity = 8;
 const maxValues = 32;
@@ -56,7 +57,7 @@ export class ValueFlow {
     });
     full(program, (node) => {
       this.visitWrite(node as AnyNode);
-      // Each use of a named constant stands alone, so that one use says nothing about another.
+      // Don't link the uses of a named constant: using it as a delay in one place shouldn't make it a time everywhere.
       if (syntax.foldConstant(node) === undefined) this.connect(node, ...this.listInputs(node as AnyNode));
     });
   }

@@ -23,7 +23,7 @@ export async function sealed({ slips: _, limitChecks: _checks, ...bundle }: Bund
   return { ...bundle, ...(limits && { limits }), code: minified.code, map: { sources: [], mappings: [] } };
 }
 
-/** Limits are looked up by the name of a class. Those of a renamed class would only give away its fields. */
+/** Drops the limits of renamed classes. Lookups by class name would miss them, and they'd reveal the field names. */
 function withoutRenamedClasses(limits: Bundle["limits"], literals: readonly Literal[]): Bundle["limits"] {
   if (limits === undefined) return undefined;
 

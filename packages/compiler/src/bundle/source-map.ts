@@ -122,13 +122,13 @@ export function findWriteSite(
   return undefined;
 }
 
-/** The compiler wraps the clock reads that a search ignores. */
+/** Patterns for calls of `ctx.now` and `ctx.call`. They skip reads wrapped in `unused(…)`, which a search ignores. */
 const methodPatterns = {
   now: ["\\.now\\((?<!\\.unused\\(\\(\\)=>[\\w.$]+\\()"],
   call: ["\\.call\\([^;]*timeoutMs", "\\.call\\("],
 };
 
-/** A record with a type counts only where that type is spelled out, because another write may be innocent. */
+/** If the record's type is known, only a write that names that type matches, so that no other write gets blamed. */
 function listLogWritePatterns(record = ""): string[] {
   const anyWrite = "\\.log\\.(write|force)\\(";
   return [record === "" ? anyWrite : `${anyWrite}[^;]*"${escapeRegExp(record)}"`];

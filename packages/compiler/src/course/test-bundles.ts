@@ -1,6 +1,6 @@
 /**
- * A cache that lasts for one full test run. Its self-tests, hunts and editions compile the same mutants and variants,
- * in different processes. No test changes the course's own files, so a target's name is enough for a key.
+ * A cache of bundles that lasts for one full run of this project's test suite, in which several processes compile the
+ * same mutants and variants. No test changes the course's own files, so a target's name is enough for a key.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,7 @@
 /**
- * Gives each call of an async function a frame. A function can't get at its own promise, so it becomes an ordinary one
- * that runs its body through a hook, which sees both. That adds no microtask. In outline:
+ * Gives each call of an async function a frame: an object through which the checker can see the call's state while it's
+ * suspended. The frame must be linked to the call's promise, which an async function can't get at. So the function is
+ * rewritten to an ordinary one that passes its body to a hook, `run`. That adds no microtask. In outline:
  *
  *     async pay(order) { return x; }
  *     pay(a) { return run(async (frame, order) => { try { return frame.result = x; } finally { frame.ends(); } }, a); }

@@ -55,7 +55,7 @@ const nonRetainingMethods = new Set([
   "toSorted",
 ]);
 
-/** Diagrams show only the closures that have a location and capture something. */
+/** Registers all closures and classes. Diagrams show only those closures that have a location and capture something. */
 export function exposeCaptures(program: Program, options: HookOptions): Insertion[] {
   const pass = new CapturePass(program, options);
   const insertions: Insertion[] = [];
@@ -95,7 +95,7 @@ class CapturePass {
         return methods.length > 0 ? wrap(node, `${this.hook}.methods(`, `,${this.describe(node, methods)})`) : [];
       }
       case "NewExpression": {
-        // A proxy looks like its target, whatever its handler holds. A new symbol keeps its states apart.
+        // The checker can't see state in a proxy's handler. Reporting a new symbol each time prevents any merging.
         const isProxy = this.definitions.globalName(node.callee) === "Proxy";
         return isProxy ? wrap(node, `${this.hook}.closure(`, ',":proxy","handler",()=>Symbol())') : [];
       }

@@ -1,7 +1,10 @@
 /**
- * Spills to a function's frame what the engine holds across an `await` outside of any variable: the left operand in
- * `count() + (await next())`, the position of a loop, or the error that a `finally` block will rethrow. This file lists
- * the syntax that may enclose an `await`. Inside any other, the suspended state counts as hidden.
+ * Exposes the temporaries that JavaScript holds across an `await` outside of any variable: the left operand in
+ * `count() + (await next())`, the position of a loop, or the error that a `finally` block will rethrow. Each is
+ * spilled, that is, copied to a slot in the function's frame, where the checker can read it.
+ *
+ * If an `await` is inside syntax that this file doesn't list, the suspended state is marked as hidden, and the checker
+ * doesn't merge it with other states.
  */
 import type {
   AnyNode,
@@ -211,7 +214,9 @@ export class HeldValues {
     return `${slot}.position`;
   }
 
-  /** The current key tells the position, unless the body can change it. */
+  /**
+   * Records the position of a `for…in` loop by its current key. That requires a `const`, which the body can't change.
+   */
   private holdKeys({ left, right }: ForInStatement): string[] | undefined {
     if (left.type !== "VariableDeclaration" || left.kind !== "const") return undefined;
     const key = left.declarations[0]?.id;
@@ -230,7 +235,7 @@ export class HeldValues {
       const open = `{${slot}="return";${handler ? "try" : ""}`;
       return [...jumps, ...wrap(guarded, open, `${slot}="normal"}catch(error){${slot}=[error];throw error}`)];
     });
-    // An inner `finally` block can cancel a jump, so the slot doesn't prove that there is no result.
+    // Always include the pending return value: an inner `finally` block can cancel a jump that the slot has recorded.
     return `[${slot},${this.frame}.result]`;
   }
 

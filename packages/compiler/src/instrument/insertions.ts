@@ -1,4 +1,4 @@
-/** Instrumentation only inserts text, and never a line break, so line numbers stay valid. */
+/** The text edits that instrumentation passes produce. None contains a line break, so line numbers stay valid. */
 import type { Node } from "acorn";
 
 /**

@@ -9,7 +9,7 @@ import { hookSuffix, type Insertion, prependToBody, wrap } from "./insertions.ts
 export interface Probe {
   readonly file: string;
   readonly line: number;
-  /** Its further lines, without those of the probes inside it. */
+  /** The other lines of a piece that spans several, except for lines that belong to a nested probe. */
   readonly moreLines: number[];
   /** The first line of the outermost function around it. */
   readonly functionLine: number;

@@ -52,7 +52,7 @@ export interface BundleHooks {
    * @param where finds the location: `coordinator.ts:31`
    */
   readonly entered?: (where: () => string | undefined) => boolean;
-  /** True to give each step's result its path. It needs a debug bundle. */
+  /** True to record which lines of the submission each step runs. It needs a debug bundle. */
   readonly recordsPaths?: boolean;
 }
 
@@ -112,7 +112,12 @@ function createSandbox({ map, probes }: Bundle, scriptName: string, { clock, rec
 
 type ModuleAccess = Pick<Evaluation, "renewal" | "inspect">;
 
-/** @param renewed present if the modules may be reused. Otherwise, only a search pays for their snapshot */
+/**
+ * Lets the executor check whether a node has modified module-level state.
+ *
+ * @param renewed builds a new cluster from the same modules. It's absent if they can't be reused, and then the snapshot
+ * is taken only when a search asks for it
+ */
 function watchModules(bundle: Bundle, takeSnapshot: () => ModuleSnapshot, renewed?: Renewal["renewed"]): ModuleAccess {
   let snapshot: ModuleSnapshot | undefined;
   const getSnapshot = () => (snapshot ??= takeSnapshot());

@@ -73,7 +73,7 @@ export class ModuleSnapshot {
     const isFunction = typeof object === "function";
     const isGeneratorFunction = isFunction && Symbol.toStringTag in object;
     for (const [index, { value, get, set }] of saved.fields.entries()) {
-      // The prototype of a generator function would pass for a generator.
+      // Skip a generator function's prototype, which would be mistaken for a generator, whose state can't be read.
       if (isGeneratorFunction && saved.keys[index] === "prototype") continue;
       for (const part of [value, get, set]) this.add(part);
     }
@@ -95,7 +95,7 @@ export class ModuleSnapshot {
     if (captures?.names.length) this.saveValues(() => captures.names.map((_, index) => captures.read(index)));
     if (listPrivateFields(object).length > 0) this.saveValues(() => listPrivateFields(object).flat());
 
-    // The prototype of a subclass passes for an instance.
+    // The prototype of a subclass of Map, Set or Date passes `instanceof`, but has no contents to read.
     if (isCode) return;
     if (object instanceof Map || object instanceof Set) this.saveValues(() => [...object.entries()].flat());
     if (object instanceof Date) this.saveValues(() => [object.getTime()]);

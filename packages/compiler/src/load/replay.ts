@@ -1,4 +1,4 @@
-/** Replays a recorded run: each handler runs once, in the recorded order, and each step gets its path. */
+/** Replays a recorded run. Each handler runs once, in the recorded order, and the lines that it runs are recorded. */
 import {
   type Choice,
   type Clock,

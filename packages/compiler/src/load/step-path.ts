@@ -1,4 +1,7 @@
-/** Turns what a step's probes have recorded into lines of source. The record may come from untrusted code. */
+/**
+ * Builds a step's path, the list of source lines that it ran, from what the probes of `path-probes.ts` have recorded.
+ * That record may come from untrusted code.
+ */
 import type { TraceStep } from "@workbook/harness";
 import type { PathEntry, PathLine } from "@workbook/harness/internal";
 import type { Bundle } from "../bundle/compile.ts";
@@ -20,7 +23,8 @@ export function createPathReader({ texts = {}, probes = [] }: Bundle) {
 
 class PathBuilder {
   /**
-   * A handler runs to its end even if its node crashes in it, so a path ends at the first effect that didn't happen.
+   * True once the path has reached the node's crash. A crash inside a handler is simulated by running the whole handler
+   * and discarding its later effects, so the path has to stop at the first discarded one.
    */
   isCut = false;
   /** The lines by location, such as `coordinator.ts:31`. */
@@ -59,7 +63,7 @@ class PathBuilder {
     this.awaitsEntry = false;
     if (probe.isEntry) return;
 
-    // An `await` that this step has reached itself didn't wait for another event.
+    // Mark the line as resumed only if its `await` began in an earlier step.
     if (kind === "resume" && !line.ran) line.resumes = true;
     if (kind === "true" || kind === "false") line.outcomes = [...(line.outcomes ?? []), kind === "true"];
     if (kind === "visit") for (const number of probe.moreLines) this.openLine(probe, number).ran = true;

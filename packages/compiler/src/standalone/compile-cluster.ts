@@ -1,6 +1,9 @@
 /**
- * The compiler's pipeline for a cluster in any project: slices its file, bundles what is left, and instruments all of
- * it.
+ * The compiler's pipeline for `@workbook/checker`, whose users define clusters in their own projects. It removes the
+ * tests from the cluster's file (`slice.ts`), bundles what is left, and instruments all of it.
+ *
+ * A cluster is a model if its nodes use only `ctx`, and the checker can see all of their state. Otherwise it's service
+ * code, which `service-bundle.ts` compiles. An error from `compileCluster` makes the checker fall back to that.
  */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -101,8 +104,8 @@ export async function compileCluster(origin: ClusterOrigin, isSearch: boolean): 
 type Scopes = ReturnType<typeof analyze>;
 
 /**
- * True for the two constructs whose state `SharedState` can't watch, and the one built-in that can read the clock
- * unnoticed.
+ * True if the code has state that `SharedState` can't watch, in a `Proxy` or in a class that captures a local variable,
+ * or if it uses `Intl`, which can read the clock unnoticed.
  */
 function hidesState({ scopes, globalScope }: Scopes): boolean {
   const usedByClasses = scopes.flatMap(({ type, through }) => (type === "class" ? through : []));
@@ -147,7 +150,8 @@ export async function bundleCluster({ file, name, runner }: ClusterOrigin, optio
   const traceMap = new TraceMap(output.map);
   const names = traceMap.sources.map((source) => unescapeUrl(source ?? ""));
   const ownFiles = names.filter((name) => !findPackage(name) && existsSync(name));
-  // A model doesn't need these checks, because each of its steps is compared with the test's own code.
+  // A model needs no such checks: each step also runs in the modules that the test imported, and must do the same
+  // there.
   if (isService) {
     requireNoSetup(names.map(findPackage));
     for (const name of ownFiles) await requireSameCompilation(resolve(name), output.js, runner);

@@ -10,7 +10,11 @@ const startSynonyms = ["restart", "restarted", "recover", "recovery", "init", "i
 const startSpellings = "s[tar]{2,5}(?:up|ed)?";
 const startLike = new RegExp(`^(?:on_?)?(${[startSpellings, ...startSynonyms].join("|")})$`, "i");
 
-/** @param text the program and its parameters, in which a method may be called, or its message's type may occur */
+/**
+ * Returns a check that rejects a node with a method such as `onRestart`, which nothing would ever call.
+ *
+ * @param text the program and its parameters, which are searched for a call of the method or a message of its type
+ */
 export function createLifecycleCheck(text: string): (node: object) => void {
   const acceptedNames = new Set(["onStart"]);
   return (node) => {

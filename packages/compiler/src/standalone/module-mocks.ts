@@ -40,7 +40,7 @@ export function createMockPlugin(runner: TestRunner, mocks: Map<string, ModuleMo
   };
 }
 
-/** A partial mock refers to the original. */
+/** Generates a module that exports the mock's values. It also loads the real module, which a partial mock needs. */
 function writeStub(id: string, names: readonly string[]): string {
   const exports = names
     .map((name) => JSON.stringify(name))

@@ -9,7 +9,7 @@ import { type Insertion, prependToBody } from "../instrument/insertions.ts";
 
 /** The function to which a bundle passes its variables. */
 export const exposeName = "__checkerExpose";
-/** A variable that only the scope of a module has. */
+/** The name of a marker variable that is added to module scopes, so that the inspector can tell them from others. */
 export const moduleMark = "__checkerModule";
 
 /** A variable in one evaluation of a bundle. */
@@ -45,7 +45,7 @@ export function exposeVariables(top: Scope, map: BundleMap, originalNames: Reado
   };
 
   return [top, ...top.childScopes.filter(({ block }) => commonJs.has(block))].flatMap(({ block, variables }) => {
-    // V8 keeps only the variables that a closure captures.
+    // The marker captures itself, because V8 keeps only the variables that some closure captures.
     const text = `var ${moduleMark}=()=>${moduleMark};${exposeName}(${variables.flatMap(describe)});`;
     return prependToBody(Object(block).body, text, "");
   });

@@ -1,6 +1,7 @@
 /**
- * Compiles and evaluates a cluster as service code. The checker needn't see into such nodes, so any JavaScript will do,
- * and each incarnation evaluates the modules afresh, with globals of its own.
+ * Compiles and evaluates a cluster as service code: ordinary Node.js code, which may use timers and packages. The
+ * checker doesn't inspect the state of such nodes, so any JavaScript will do. Each incarnation (a node's life from one
+ * start to the next crash) evaluates the modules afresh, with globals of its own.
  */
 import { dirname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -75,7 +75,7 @@ export class SharedState {
       for (const [name, field] of listPrivateFields(value)) queue.push([`${path}.${name}`, field]);
       this.cells.push({ path, isInModule, read: () => readContents(value), saved: readContents(value) });
 
-      // The prototype of a generator function would pass for a generator.
+      // Skip a generator function's prototype, which would be mistaken for a generator and rejected.
       for (const key of Reflect.ownKeys(value).filter((key) => key !== "prototype" || !isGeneratorFunction(value))) {
         const { value: field, get, set } = Reflect.getOwnPropertyDescriptor(value, key)!;
         for (const part of [field, get, set]) queue.push([`${path}.${String(key)}`, part]);

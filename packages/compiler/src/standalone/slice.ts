@@ -37,14 +37,11 @@ const propertyFunctions = new Set(["always", "sometimes", "eventually"]);
 
 export interface SliceOptions {
   /**
-   * True if the steps won't be compared with those of the test's code, so that the slice itself must look for
-   * differences.
+   * True for service code. If the nodes depend on test setup that the slice removes, a model notices at run time,
+   * because each step also runs in the test's modules. For service code, the slicer has to look for such setup.
    */
   readonly isService: boolean;
-  /**
-   * True to keep an import for a side effect only if its path is relative. Others may be for the test, as
-   * `dotenv/config` is.
-   */
+  /** True to drop side-effect imports of packages, such as `import "dotenv/config"`, which may be for the test. */
   readonly skipsBareImports?: boolean;
 }
 
@@ -132,7 +129,7 @@ function listSharedData(
       locate(offset),
     );
   };
-  // Only a `vi.mock` can be looked up later.
+  // Reject these kinds of mocks now. The test runner can be asked about a `vi.mock` later, but not about them.
   const mock = code.search(/\b(vi\.doMock|jest\.(mock|doMock|unstable_mockModule))\(/);
   if (mock >= 0) reject("a module", mock);
   const changes = [...outside].flatMap((statement) => (kept.has(statement) ? [] : statement.changes));

@@ -1,8 +1,10 @@
 /**
- * Operator instrumentation, as in concolic testing. A search gives service code proxies in place of times and random
- * numbers, and any use of a proxy is noticed, except by `typeof`, `===`, a condition or a lookup by identity. This pass
- * routes those through hooks, along with the arithmetic that should work on such a value, and the operations that look
- * into a random id.
+ * Operator instrumentation, as in concolic testing. A search can't try every time or random number, so it gives service
+ * code a proxy in place of each (an "unknown value"), and stops if the code's behavior depends on one.
+ *
+ * A proxy can't intercept `typeof`, `===`, a condition or a lookup by identity, so this pass routes those through
+ * hooks. It does the same for arithmetic, which should work on unknown values, and for operations that read the
+ * characters of a random id.
  */
 import type {
   AnyNode,

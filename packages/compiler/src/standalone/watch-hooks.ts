@@ -1,6 +1,6 @@
 /**
- * Instrumentation that only watches, so that a pass can say what it may have missed. It reports the errors that code
- * catches, and what code computes from the clock. No hook changes a value.
+ * Instrumentation behind the warnings of a passing check. It reports the errors that the code catches, which may hide a
+ * typo, and what the code computes from the clock, which may reveal an untested deadline. No hook changes a value.
  */
 import type { AnyNode, BinaryExpression, CallExpression, Node } from "acorn";
 import { fieldName, identifierName } from "../analysis/syntax-index.ts";
