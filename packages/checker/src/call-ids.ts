@@ -46,8 +46,9 @@ class CallWatcher implements Executor {
   private readonly callers = new Set<string>();
   private readonly unsafeCallers = new Set<string>();
   /**
-   * The kinds of calls that may end without the reply of a given handler, and those whose handler may reply in a later
-   * step.
+   * Two sets of calls, each identified by caller, callee and type. In the first, the caller may move on before the
+   * handler replies, after a timeout or the reply to a duplicate. In the second, the handler may reply in a later step.
+   * A call that is in both makes reuse unsafe.
    */
   private readonly mayEndEarly = new Set<string>();
   private readonly mayReplyLate = new Set<string>();

@@ -47,7 +47,7 @@ export function locateCall({ stack }: Error): string | undefined {
   return file && `${displayPath(file.startsWith("file:") ? fileURLToPath(file) : file)}:${line}`;
 }
 
-/** The user's line may be far below the frames of a package. */
+/** Captures a stack trace of unlimited depth, because the user's line may be far below the frames of a package. */
 export function captureWholeStack(): Error {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = Infinity;

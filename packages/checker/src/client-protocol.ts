@@ -76,8 +76,8 @@ function isPlain(value: unknown): boolean {
 
 /**
  * Returns the function that runs a message's handler. If a client has sent the message, the handler gets its arguments,
- * and its outcome becomes the reply. The exception is a slip, such as a typo in a fake, which the caller would take for
- * an outage.
+ * and its result or error becomes the reply. An accidental error, such as a TypeError from a typo in a fake, ends the
+ * check instead, because the caller would mistake it for an outage and handle it.
  */
 export function createInvoker(
   sandbox: Sandbox,

@@ -147,7 +147,8 @@ function call(ctx: Context, to: string, type: string, args: unknown[], options: 
     throw Object.assign(error, { name: "TimeoutError", code: "ETIMEDOUT" });
   };
 
-  // A search can't see the listener. Without a label on the callback, the waiting node is identified by its history.
+  // A search can't see the state of the abort listener. Leaving the callback unlabeled tells it not to merge the
+  // waiting node's state with others.
   if (signal) return abortable(chain(response, settle), signal);
   return chain(response, labelFunction(settle, `${to}.${type} ${options.timeoutMs}`));
 }

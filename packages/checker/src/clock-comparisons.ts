@@ -1,18 +1,30 @@
 /**
- * Finds the durations that code compares with the clock, by forward-mode automatic differentiation. Each number that a
- * step derives from the time has a rate at which it grows, so a comparison tells how much later its result would
- * change. A number is recognized by its value.
+ * Finds the deadlines in simulated code, so that the checker can warn if no outage was long enough to reach one.
+ *
+ * The method is forward-mode automatic differentiation. Take `Date.now() - since > 30_000`, evaluated 2 s after
+ * `since`. The clock grows at a rate of 1 per millisecond, and so does the difference, 2,000. The comparison would
+ * therefore flip in another 28 s, which is the duration that we record.
+ *
+ * A JavaScript number can't carry a tag, so rates are kept in a map from value to rate. For the rest of that step, any
+ * operand that equals 2,000 is assumed to come from the clock.
  */
 import { epochMs } from "./platform/clock.ts";
 
 /** A deadline that is further away stands for "never". */
 const maxDurationMs = 400 * 86_400_000;
-/** A number of this size is a timestamp, in seconds or less. A smaller one may equal a time by chance. */
+/**
+ * A number this large is taken for a Unix timestamp, in seconds or a finer unit, and is also tracked after rounding.
+ * Doing that for smaller numbers would cause too many accidental matches.
+ */
 const minTimestamp = 1e9;
 
 /** A comparison in the code. */
 interface Site {
-  /** How much more often it has had an operand from the clock than not. */
+  /**
+   * Positive if this seems to be a comparison of times. An evaluation adds 1 if it depends on the clock. Otherwise it
+   * subtracts 1, unless an operand is zero, which cancels out accidental matches. A timestamp from this run is
+   * conclusive, and adds infinity.
+   */
   evidence: number;
   longestMs: number;
   location?: string | undefined;
@@ -63,7 +75,7 @@ export class ClockComparisons {
     else this.compare(site, left, right, leftRate - rightRate);
   }
 
-  /** Zero is too common to be recognized. */
+  /** Records that a value grows at this rate. Zero is skipped, because too many unrelated numbers would match it. */
   private derive(value: number, rate: number): void {
     if (!rate || !value) return;
 
@@ -76,7 +88,8 @@ export class ClockComparisons {
     const site = this.sites.get(id) ?? { evidence: 0, longestMs: 0 };
     this.sites.set(id, site);
 
-    // A database may compare a deadline with a time that it got in a message.
+    // A timestamp that came in a message has no rate, because this step didn't read it from the clock. So any number
+    // between the start of the run and now also counts as a time.
     const earlier = Math.min(left, right);
     const isPastTime = earlier >= epochMs && earlier <= this.now;
     if (rate === 0 && !isPastTime) {

@@ -111,7 +111,7 @@ export class SearchTally extends FaultTally {
     };
   };
 
-  /** The search doesn't mark such timeouts as early, because every one may be. */
+  /** With unlimited timeouts, the search marks none as early, so every expired timer counts as a timeout fault. */
   private hasUnlimitedTimeouts(node: string): boolean {
     const { timeouts } = this;
     return (typeof timeouts === "number" ? timeouts : timeouts[node]) === Infinity;
@@ -198,7 +198,7 @@ function warnOfShortOutages(seeds: readonly SeedCoverage[], { comparisons }: Dou
   const comparison = comparisons.findLongest();
   if (outageMs === 0 || !comparison || comparison.longestMs <= outageMs) return [];
 
-  // The comparison has only shown what was left of the duration.
+  // Round the estimate: the comparison only showed the time that remained, and not the whole duration.
   const durationMs = Math.ceil(Number(comparison.longestMs.toPrecision(2)));
   const message = `${comparison.location ?? "The code"} compares the clock with a duration of about ${formatDuration(durationMs)}, but no pause, crash or partition lasted longer than ${formatDuration(Math.ceil(outageMs))}. To see one outlast it, set outageMs: [10, ${3 * durationMs}] and faultsMs: ${4 * durationMs}.`;
   return [{ code: "OUTAGES_TOO_SHORT", message }];

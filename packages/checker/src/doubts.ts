@@ -1,4 +1,7 @@
-/** Collects the signs that a pass has checked less than its author thinks. */
+/**
+ * Collects doubts: signs that a passing check tested less than its author thinks, such as a node that never got a
+ * message, or a TypeError that the code caught. `coverage.ts` turns them into warnings.
+ */
 import type { WatchHooks } from "@workbook/compiler/standalone";
 import type { Input, Sandbox } from "@workbook/harness";
 import { labelFunction } from "@workbook/harness/internal";
@@ -15,7 +18,9 @@ const otherHandlers = new Set(["onStart", "onTimer"]);
 /** The doubts about one check. */
 export class Doubts {
   readonly comparisons = new ClockComparisons(() => this.code?.sandbox.locate(new Error()));
-  /** The first slip that the nodes have caught, such as a call of a method that a client's result doesn't have. */
+  /**
+   * The first accidental error that a node has caught, such as a TypeError from calling a method that doesn't exist.
+   */
   swallowed: { readonly text: string; readonly location: string | undefined } | undefined;
   /** True while modules are loading. That's when packages probe for features, by trying them. */
   isLoading = true;
@@ -80,11 +85,12 @@ export class Doubts {
     return node;
   }
 
-  /** If the check passes, nothing has let this error fail a run. */
+  /** Remembers a caught error if it looks accidental, so that a passing check can warn about it. Returns the error. */
   noteCaught(error: unknown, isOwn = true): unknown {
     if (this.swallowed || this.isLoading || !this.code || !(error instanceof Error)) return error;
 
-    // A package may find out a value's type by calling a built-in method on it, whose frame is then the first.
+    // Ignore a package that tests a value's type by calling a built-in method on it and catching the error. The top
+    // stack frame is then native.
     const isTypeProbe =
       !isOwn && /^ +at .*(<anonymous>|native)\)?$/.test(/^ +at .*/m.exec(`${error.stack}`)?.[0] ?? "");
     const isSlip = Object(error).code === "ERR_INVALID_ARG_TYPE" || this.code.isSlip(error);

@@ -1,7 +1,10 @@
 /**
- * Runs a model's nodes, and stops at anything that would make a verdict unsound. Each step runs twice: in the
- * instrumented copy, whose state the search can see, and in the code that the test has loaded, which must have the same
- * effects.
+ * Runs the nodes of a model, a cluster that uses only `ctx` (see `prepare.ts`), and stops at anything that would make a
+ * verdict unsound.
+ *
+ * Each step runs twice: in the checker's instrumented copy of the code, whose state the search can see, and in the
+ * original that the user's test imported. If the effects differ, the test has probably mocked or changed something that
+ * the copy lacks.
  */
 import type { LoadedCluster } from "@workbook/compiler/standalone";
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
@@ -160,8 +163,8 @@ function rejectUnsearchable(node: string, { draws, readsClock, effective }: Step
 }
 
 /**
- * A search orders a node's timers by their lengths, and tries only one length for a delay that depends on chance or the
- * clock.
+ * Falls back to service code if the order of a node's timers may depend on a random or clock-based delay. For a model,
+ * a search tries only one length of such a delay, so it would miss the other orders.
  */
 async function rejectGuessedOrder({ node, history, input }: StepRequest, executor: LiveExecutor): Promise<void> {
   const run = executor.begin();

@@ -149,7 +149,10 @@ export function explore(cluster: Cluster, options: ExploreOptions): Promise<Expl
 
 type Settings = z.infer<ReturnType<typeof createSchema>>;
 
-/** Also returns the counterexample of a first search, if the order of its timers was impossible. */
+/**
+ * Searches, and if the counterexample fires timers in an impossible order, searches again with deadlines tracked (see
+ * `timer-order.ts`). The first counterexample is then returned as `suspect`.
+ */
 async function searchAndRefine(
   subject: Awaited<ReturnType<Prepare>>,
   search: Omit<engine.ExploreOptions, "executor">,
@@ -181,8 +184,8 @@ async function searchAndRefine(
 }
 
 /**
- * A node that polls until a distant deadline takes too many steps for a search that tracks deadlines, but not for a
- * simulation.
+ * Uses simulation to confirm a suspect counterexample after the search with deadlines has hit its bound. That happens
+ * when a node polls until a distant deadline, which takes too many steps for a search but not for a simulation.
  */
 async function judgeBySimulation(
   { property, trace }: Violation,

@@ -105,7 +105,8 @@ function readTransactions(recorded: History<unknown>): History {
 }
 
 /**
- * Where `versions` leaves values out, a verdict has to hold wherever they belong, or else follow from the reads alone.
+ * Finds the anomalies that the level forbids. If `versions` omits some written values, the order of writes is partly
+ * unknown. A verdict must then be the same for every possible order, or follow from the reads alone.
  */
 function findAnomalies(history: History, level: (typeof levels)[number]) {
   const check = (versions: History["versions"] = {}) =>
@@ -165,10 +166,7 @@ function requireUniqueValues({ transactions }: History): void {
 
 const findRepeated = (texts: string[]) => texts.sort().find((text, index) => text === texts[index + 1]);
 
-/**
- * The keys that a transaction may have written without first reading a value, which would put its write after that
- * value's.
- */
+/** The keys that a transaction may have written without reading a value first. No read reveals those writes' order. */
 function findBlindWrites({ outcome, operations }: Transaction): string[] {
   if (outcome === "aborted") return [];
 

@@ -1,7 +1,11 @@
 /**
- * Loads a cluster in one of two ways. A model uses only its context, so the checker can see its state, and a search
- * merges equal states. Any other cluster is service code, which runs on a virtual platform. A check starts by assuming
- * a model, and restarts if that was wrong.
+ * Loads a cluster in one of two ways:
+ *
+ * - A model uses only `ctx`. The checker can see its nodes' state, so a search merges equal states.
+ * - Any other cluster is service code, which may use `setTimeout`, `Date` or modules of Node.js. It runs on the virtual
+ *   platform in `platform/`, which emulates those.
+ *
+ * A check starts by assuming a model, and starts over with service code if that was wrong.
  */
 import { findOuterWrite, type LoadedCluster, loadCluster, type ServiceBundle } from "@workbook/compiler/standalone";
 import { Observer } from "@workbook/grading-core/observer";
@@ -64,7 +68,8 @@ export async function checkWithFallback<T>(check: Check<T>): Promise<T> {
 }
 
 /**
- * If the test has changed or mocked its copy of the modules, a verdict stands only if it's the same with those changes.
+ * Checks service code. Nodes load fresh modules, which lack any mocks or changes that the test has made. If there are
+ * any, the check runs again with them copied into the nodes, and the two verdicts must agree.
  */
 async function checkWithAudit<T>(check: Check<T>, heap: Heap): Promise<T> {
   let audit: Audit | undefined;

@@ -84,7 +84,10 @@ export class TimerOrder {
     return isConclusive ? result : this.searchInOrder(search);
   }
 
-  /** The timers of different nodes aren't compared, so a message that waits for one can take any time. */
+  /**
+   * The longest that a message may take. If several nodes have timers, a message may be waiting for another node's
+   * timer. Deadlines aren't compared across nodes, so there is no bound then.
+   */
   private get maxWaitMs(): number {
     return this.mayDelayMessages || this.nodesWithTimers.size > 1 ? Infinity : promptMessageMs;
   }

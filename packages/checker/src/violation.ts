@@ -78,7 +78,7 @@ export function describeRun(run: Trace, { properties, maxInFlight }: CheckSettin
   return new ErrorClass(`${sentence}\n\n${diagram}\n\n${advice}`, property, toSvg(trace), code);
 }
 
-/** An exercise knows how many messages its protocol needs. Here, the limit is only an option. */
+/** Replaces the course's message for too many messages in flight, because here the user can also raise the limit. */
 function describeFlood(maxInFlight: number): string {
   return `more than ${maxInFlight} messages are in flight: look for a node that never stops sending, or raise maxInFlight`;
 }

@@ -23,7 +23,7 @@ async function importRunner(): Promise<Runner> {
 // A child process inherits the variable, even if its project has no Vitest.
 const runner = process.env["VITEST"] ? await importRunner().catch(() => undefined) : undefined;
 
-/** Among concurrent tests, Vitest doesn't know which one is calling. */
+/** Returns `undefined` in a concurrent test, because Vitest can't tell which of them is calling. */
 export function findVitestContext(): TestContext | undefined {
   const test = runner?.getCurrentTest();
   return test?.concurrent ? undefined : test?.context;

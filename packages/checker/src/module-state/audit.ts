@@ -64,7 +64,8 @@ export async function auditModules(
   const created = creators.length > 0 && (await loadFreshCopies(source, isSearch, creators).catch(() => undefined));
   const rest = created ? await compareWithTest(source, created, heap, isObserved) : diff;
 
-  // Nothing would notice if a fake called the service to change a variable that differs already.
+  // If a property reads a variable that the test has changed, we can't watch for further changes by a node. In that
+  // case, don't connect copied fakes to the node's modules, where they could change the variable unnoticed.
   const watchable = reads.filter(({ variable }) => !diff.changes.some((change) => change.variable === variable));
   const test = watchable.length < reads.length ? { ...rest.test, variables: new Map() } : rest.test;
   const repeating = repeatSetup(await copies.compileWithMocks(), { ...rest, test });
@@ -102,7 +103,7 @@ function compare(comparison: Comparison, { second }: FreshCopies, variable: Modu
   return comparison.findDifferences([actual, variable.read(), findTwin(variable, second)?.read()]);
 }
 
-/** Any function of the bundle. */
+/** Returns an arbitrary function of the bundle, from which the inspector can find the bundle's script id. */
 function findSample({ first }: FreshCopies): object {
   return first.find(({ file }) => file)?.read ?? {};
 }

@@ -75,14 +75,14 @@ export class Comparison {
     const cached = results.get(actual);
     if (cached) return cached;
 
-    // A cycle finds this entry.
+    // Store a provisional result, so that the recursion ends at a cycle.
     results.set(actual, []);
     const differences = this.compareObjects(values as Triple<object>) ?? whole;
     results.set(actual, differences);
     return differences;
   }
 
-  /** Returns `undefined` for a difference that no path leads to. */
+  /** Returns `undefined` if the objects must be reported as a whole, for example because a private field differs. */
   private compareObjects(objects: Triple<object>): Difference[] | undefined {
     const [actual, first, second] = objects;
     const type = typeOf(first);
@@ -125,8 +125,8 @@ export class Comparison {
   }
 
   /**
-   * The texts of a function differ between compilers, so this goes by its file and its name, which a compiler may have
-   * numbered.
+   * Compares functions by file and name, because the test runner and esbuild compile them to different texts. The name
+   * may have gained a leading underscore or a numeric suffix.
    */
   private isSameFunction(actual: object | undefined, fresh: object): boolean {
     if (!actual || isMock(actual)) return false;
@@ -148,7 +148,7 @@ export class Comparison {
     return isReadable && isUnconfigured(actual, this.heap) && !findNodeMock(fresh)!.isConfigured;
   }
 
-  /** A spy on an inherited method adds a field. */
+  /** True if the difference is only the field that a spy adds when it wraps an inherited method without changing it. */
   private isInheritedSpy(owner: object, { path, value }: Difference): boolean {
     const target = path.length === 1 && isMock(value) && this.unwrapMock(value as object);
     return isObject(target) && target === Object.getPrototypeOf(owner)?.[String(path[0])];

@@ -1,4 +1,7 @@
-/** Loads a cluster's modules twice without starting its nodes, in circumstances that differ as much as they can. */
+/**
+ * Loads two untouched copies of a cluster's modules, as a baseline for finding what the test has changed. The copies
+ * get different clocks, seeds and host names, so that `comparison.ts` can ignore values that differ on every load.
+ */
 import type { EvaluatedService, ModuleVariable, ServiceBundle } from "@workbook/compiler/standalone";
 import type { Input } from "@workbook/harness";
 import { CannotCheckError, watchRefusals } from "../cannot-check.ts";
@@ -14,7 +17,7 @@ export interface FreshCopies {
   readonly bundle: ServiceBundle;
   readonly first: readonly ModuleVariable[];
   readonly second: readonly ModuleVariable[];
-  /** What has run in each copy after loading. */
+  /** The calls that were made in each copy after loading, to create lazy singletons (see `singletons.ts`). */
   readonly creators: readonly Hook[];
   compileWithMocks(): Promise<ServiceBundle>;
 }
@@ -39,13 +42,13 @@ export function loadFreshCopies(
       return { bundle, first, second, creators, compileWithMocks };
     });
 
-  // If a skipped import does matter to the nodes, the audit finds what it has changed.
+  // If loading fails, retry without side-effect imports of packages. Should one matter, the audit finds its changes.
   return load(false).catch(() => load(true));
 }
 
 /**
- * @param isLikeNode true to use the current environment and to call the cluster's function, whose effects thus count as
- * noise
+ * @param isLikeNode true to use the current environment and call the cluster's function, as a node does. Only one of
+ * the two copies does so, and the comparison therefore ignores whatever that changes
  */
 async function loadCopy(source: ClusterSource, bundle: ServiceBundle, creators: readonly Hook[], isLikeNode: boolean) {
   const id = isLikeNode ? "first" : "second";

@@ -1,6 +1,6 @@
 /**
- * A lazy singleton that the test has created often can't be copied, but a node can create its own by calling the same
- * function.
+ * Handles lazy singletons, as in `client ??= connect()`. If the test has already created one, it often can't be copied
+ * into a node, but the node can create its own by calling the same function.
  */
 import { listInitializedNames, type ModuleVariable, type ServiceBundle } from "@workbook/compiler/standalone";
 import { isData } from "../plain-objects.ts";

@@ -36,7 +36,7 @@ export async function readTestModules(variables: readonly ModuleVariable[], sour
   return { values, scripts };
 }
 
-/** Any function of a module leads to its scope. */
+/** Reads the test's values of a module's top-level variables, by inspecting the closure of one of its functions. */
 async function readModule(
   file: string,
   declared: readonly ModuleVariable[],

@@ -1,7 +1,7 @@
 /**
- * Copies values from the test into a node, by closure serialization. The test's functions would run outside the
- * simulation, so a plain one is compiled again from its text, with copies of the variables that it captures. A value
- * that can't be copied throws when it's used.
+ * Copies values such as fakes from the test into a node, by closure serialization. Called directly, the test's
+ * functions would run outside the simulation. So a simple one, without branches, loops or operators, is compiled again
+ * from its text, with copies of the variables that it captures. A value that can't be copied throws when it's used.
  */
 import { isDate, isMap, isProxy, isRegExp, isSet } from "node:util/types";
 import { findPlainExpression, type ModuleVariable } from "@workbook/compiler/standalone";

@@ -16,9 +16,9 @@ export interface TimeSource {
   now(): number;
   /** Milliseconds since the node started. */
   uptime(): number;
-  /** Subtracts one uptime from another, if they aren't ordinary values. */
+  /** Subtracts one uptime from another. Only a search needs it, where times are proxies (`unknown-values.ts`). */
   subtract?(later: number, earlier: number): number;
-  /** Returns a date for a time that isn't an ordinary value. */
+  /** Returns a date if the time is such a proxy, and otherwise `undefined`. */
   toDate?(time: unknown): Date | undefined;
 }
 
@@ -39,7 +39,7 @@ export function createDate({ now, toDate }: TimeSource): DateConstructor {
   return overrideStatics(RealDate, { now }, handler);
 }
 
-/** Without a date, a format would read the real clock. */
+/** An `Intl.DateTimeFormat` that uses virtual time. The real one reads the real clock if `format()` gets no date. */
 export function createDateTimeFormat({ now }: TimeSource): unknown {
   const construct = (target: typeof RealFormat, args: unknown[], newTarget: CallableFunction = target) => {
     const instance: Intl.DateTimeFormat = Reflect.construct(target, args, newTarget);

@@ -50,7 +50,7 @@ export function createGlobals(platform: Platform): Record<string, unknown> {
 /** Adapts the classes whose instances Node.js makes too, and returns those that are replaced. */
 function adaptClasses({ builtIns, sandbox, time, timers }: Platform): object {
   builtIns.isolate(Buffer);
-  // A refusal can interrupt Node.js while it words an error, and has set `Error.stackTraceLimit` to 0 for that.
+  // Node.js sets `Error.stackTraceLimit` to 0 while it builds an error. If we abort the check just then, it stays 0.
   builtIns.isolate(Error);
   builtIns.override(Event.prototype, "timeStamp", { get: time.uptime });
 

@@ -59,7 +59,7 @@ function findHostGlobal(name: string, { mentioned, assigned }: GlobalNames, sand
   if (name === "vi") return createVitest(sandbox).vi;
   if (isBuiltIn(name)) return createTrap(name, Reflect.get(globalThis, name), sandbox);
 
-  // The test's copy of a package or of the service has left it there, as zod does with its registry.
+  // Hide a global that the test's copy of a package or of the service has created, such as zod's registry.
   if (!mentioned.has(name) || assigned.has(name)) return undefined;
 
   const value: unknown = Reflect.get(globalThis, name);
@@ -70,7 +70,8 @@ function findHostGlobal(name: string, { mentioned, assigned }: GlobalNames, sand
 }
 
 /**
- * An assignment makes an enumerable field. Of the globals of Node.js that aren't virtual or pure, only `fetch` is one.
+ * Tells the globals of Node.js from those that code has added by assignment, which are enumerable data properties.
+ * Among the built-in globals that we neither emulate nor pass through, only `fetch` looks like that too.
  */
 function isBuiltIn(name: string): boolean {
   if (name === "fetch" || pureGlobals.has(name)) return true;

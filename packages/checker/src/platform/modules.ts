@@ -54,7 +54,7 @@ export function createLoader(platform: Platform): NodeJS.Require {
   return createStandIn("require", requireReal, Object.assign(require, { main: undefined }), sandbox) as never;
 }
 
-/** The bundler has found every module that is installed, unless its name is computed. */
+/** Handles a `require` that wasn't bundled: either the module isn't installed, or its name is computed at run time. */
 function rejectImport(specifier: string, sandbox: Sandbox): never {
   const isPackage = ![".", "#", "file:"].some((prefix) => specifier.startsWith(prefix));
   // Packages probe for optional dependencies, and expect this call's error.

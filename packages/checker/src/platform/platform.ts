@@ -1,4 +1,7 @@
-/** What the stand-ins of one incarnation are built on. */
+/**
+ * The virtual platform on which service code runs. It replaces the timers, clock, randomness and `process` of Node.js
+ * with deterministic stand-ins. Each incarnation (a node's life from one start to the next crash) has its own.
+ */
 import type { Sandbox } from "@workbook/harness";
 import type { BuiltInState } from "./built-in-state.ts";
 import type { TimeSource } from "./clock.ts";

@@ -43,7 +43,7 @@ export class ProcessEvents {
     if (this.survivedErrors.length === 0) return;
 
     this.hasExited = true;
-    // The caller could catch what is thrown.
+    // Also raise an unhandled rejection, because the caller of `process.exit()` could catch the throw below.
     void Promise.reject(this.survivedErrors.at(-1));
     throw this.survivedErrors.at(-1);
   }

@@ -8,10 +8,10 @@ import { rejectUse } from "./stand-in.ts";
 import { nextTick } from "./ticks.ts";
 import { factsOf } from "./unknown-values.ts";
 
-/** A node replaces the function during its steps. */
+/** Saved, because `process.emitWarning` is overridden while a node runs. */
 const realEmitWarning = process.emitWarning;
 
-/** Returns the listed members of `process`, apart from the pure ones. */
+/** Returns the emulated members of `process`. Those that need no emulation are in `pure-modules.ts`. */
 export function createProcess(platform: Platform): object {
   const { pid, events, sandbox, builtIns } = platform;
   const exit = () => {
@@ -60,11 +60,11 @@ function describeExitCode(): PropertyDescriptor {
   return { get: () => exitCode, set, enumerable: true };
 }
 
-/** An assignment also ends in `defineProperty`. */
+/** A node's own `process.env`, which converts values to strings. The `defineProperty` trap also sees assignments. */
 function createEnv({ builtIns }: Platform): object {
   const defineProperty = (env: object, name: string, { value }: PropertyDescriptor) => {
     const field = { value: `${value}`, writable: true, enumerable: true, configurable: true };
-    // Dates follow only the real variable.
+    // `Date` takes its time zone from the real `process.env`, so set it there too.
     if (name === "TZ") builtIns.override(process.env, name, field);
     return Reflect.defineProperty(env, name, field);
   };

@@ -1,7 +1,7 @@
 /**
- * Random ids in a search. An id is a real string, so that code can store it, hash it and use it as a key. That stands
- * for every id only as long as the code does nothing but compare ids for equality, so the search stops at an operation
- * that may depend on an id's characters.
+ * Random ids in a search. An id is a real string, so that code can store it, hash it and use it as a key. The search
+ * tries one value in place of all possible ones, which is sound only if the code just compares ids for equality. So it
+ * stops at any operation that may depend on an id's characters, such as sorting.
  */
 import type { IdHooks } from "@workbook/compiler/standalone";
 
@@ -85,7 +85,7 @@ export class RandomIds {
     if (value.length < minCharacters) this.rejectShort();
   }
 
-  /** Returns an object with the methods of a string, which reject a result that another id could change. */
+  /** Wraps a string's methods, so that they stop the search if a different random id could give a different result. */
   private watchMethods(text: string): object {
     const ids = this.findIds(text);
     const isSensitive = (method: string, pattern: unknown, result: string) => {

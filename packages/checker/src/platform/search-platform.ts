@@ -19,7 +19,8 @@ export class SearchPlatform {
   readonly ids: RandomIds;
   private readonly isMirrored: boolean;
   /**
-   * For each timer, sleep and call of the running step, the longest that its delay may be. The effect has the shortest.
+   * A random delay is a range. Its effect carries the lower end, and this list has the upper end for each timer, sleep
+   * and call of the running step.
    */
   private longestDelays: (number | undefined)[] = [];
 

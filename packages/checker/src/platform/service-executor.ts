@@ -1,6 +1,6 @@
 /**
- * Runs nodes as service code, on a virtual platform. Nothing looks into such a node: a search identifies it by the
- * inputs that it has taken, and reaches a state by replaying them.
+ * Runs nodes as service code (see `prepare.ts`), on a virtual platform. The checker can't read such a node's state, so
+ * a search identifies the state by the inputs that the node has received, and restores it by replaying them.
  */
 import { createLifecycleCheck, type ServiceBundle } from "@workbook/compiler/standalone";
 import type {

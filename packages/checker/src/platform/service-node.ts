@@ -146,8 +146,8 @@ export class ServiceNode {
 
   /** Only the first import of a module reads the disk. */
   private async waitForImport(name: string, timers: Timers): Promise<unknown> {
-    // Without a top-level `await`, the node exists after this. With one, it has no handlers yet that could run
-    // meanwhile.
+    // Yield once, so that `isLoaded` is set if the modules load synchronously. If it still isn't, a top-level `await`
+    // is pending, and no handler could run during the import, so there's no need to simulate a delay.
     await undefined;
     if (!this.imports.has(name)) this.imports.set(name, this.isLoaded ? timers.waitForIo() : Promise.resolve());
     return this.imports.get(name);

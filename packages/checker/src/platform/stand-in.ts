@@ -1,6 +1,7 @@
 /**
- * Makes the stand-ins for the objects of Node.js. Each lists the members that it has. Every other member of the real
- * object exists too, so that code may import it or test for it, but using it ends the check without a verdict.
+ * Makes stand-ins: the objects that service code gets in place of those of Node.js. The caller lists the members that
+ * it emulates. Every other member of the real object becomes a trap: code may import it or test for it, but using it
+ * ends the check without a verdict.
  */
 import type { Sandbox } from "@workbook/harness";
 import { refuse } from "../cannot-check.ts";
@@ -19,7 +20,7 @@ export function isStandIn(value: unknown): boolean {
 }
 
 /**
- * Adds the unlisted members of the real object to the listed ones, and returns those.
+ * Completes `listed`, which has the emulated members, with traps for the real object's other members, and returns it.
  *
  * `hasConstants` says that the real object's plain data is the same for every node, as a module's is.
  */
@@ -56,7 +57,7 @@ export function createStandIn<T extends object>(
   return listed;
 }
 
-/** Returns a stand-in that lists nothing. */
+/** Returns a stand-in that emulates nothing, so that calling it or any of its methods ends the check. */
 export function createTrap(path: string, real: unknown, sandbox: Sandbox): unknown {
   if (Object(real) !== real) return real;
   if (typeof real !== "function") return createStandIn(path, real as object, {}, sandbox);
@@ -80,7 +81,7 @@ export function overrideStatics<T extends object>(type: T, statics: object, hand
   return new Proxy(type, {
     ...handler,
     get: (_, key) => Reflect.get(Object.hasOwn(statics, key) ? statics : type, key),
-    // An assignment also ends here, unless it's to a subclass.
+    // This trap also sees assignments, except for those to a subclass.
     defineProperty: (_, key, field) => Reflect.defineProperty(statics, key, { configurable: true, ...field }),
   });
 }

@@ -10,10 +10,10 @@ import { factsOf } from "./unknown-values.ts";
 type Callback = (...args: unknown[]) => void;
 type Options = { readonly signal?: AbortSignal; readonly ref?: boolean };
 
-/** These word the errors for invalid arguments. A test may replace them with fakes later. */
+/** The real functions, which we call with invalid arguments to get their errors. Saved before a test can fake them. */
 const real = { ...realPromises, setCallback: realTimers.setTimeout };
 
-/** Only their members matter. */
+/** Real timer handles, used only to list the members that a stand-in needs. */
 const samples = { Timeout: realTimers.setTimeout(() => {}), Immediate: realTimers.setImmediate(() => {}) };
 
 /** How long the thread pool or the disk takes. In a search, a timer that is this short races with every message. */
@@ -131,8 +131,8 @@ export class Timers {
   }
 
   /**
-   * Ticks pile up while the loop's body runs. A search keeps only one, because it could otherwise go on adding them
-   * forever.
+   * Implements `setInterval` of `node:timers/promises`. Ticks pile up while the body of the caller's `for await` loop
+   * runs. A search keeps only one, because it could otherwise go on adding them forever.
    */
   private async *tick(ms: number, value: unknown, { signal }: Options = {}): AsyncGenerator<unknown> {
     const isSearch = factsOf(this.ctx.now()) !== undefined;

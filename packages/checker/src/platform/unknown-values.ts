@@ -129,8 +129,8 @@ function isFormatter(method: string): boolean {
 }
 
 /**
- * Node.js looks at an argument's constructor to word its TypeError, which the real string or number might not have
- * caused.
+ * True while Node.js builds an error, for which it reads the bad argument's constructor. It has then rejected our
+ * proxy, although it might have accepted a real string or number.
  */
 function isInsideNodeError(): boolean {
   return captureWholeStack().stack!.includes("node:internal/errors");
