@@ -1,6 +1,8 @@
 /**
- * The course's protocols as black boxes, for a learner's tests and for games. A class edition has no solutions, so it
- * ships them in one compressed file per exercise, in which a learner can't casually read the code.
+ * The reference solution, its variants and its mutants as black boxes: code that a learner can run but isn't meant to
+ * read. They're used to score a learner's own tests, and in hunts, games in which the learner picks faults to expose a
+ * mutant's bug. A class edition (the students' copy of the course) has no solutions, so it ships them in one compressed
+ * file per exercise.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

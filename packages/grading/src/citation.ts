@@ -1,5 +1,7 @@
 /**
- * Internal: which rule of a lesson a failing run breaks. It reads no files, so the site can use it too.
+ * Internal: works out which of a lesson's numbered rules a failing run breaks, so that the report can cite it. The
+ * exercise's author provides a citation table in `exercise.json`, whose rows say: if this property fails after these
+ * events, the code breaks rule N. This module reads no files, so the site can use it too.
  *
  * @packageDocumentation
  */
@@ -132,7 +134,7 @@ function findRow(citations: readonly CitationRow[], { id, run }: Pick<Failure, "
   return findIn(listEvents(repeatLoop(run))) ?? row;
 }
 
-/** A livelock shows one turn of its loop, but a row may ask for an event that happens twice. */
+/** Appends a second iteration of a livelock's loop. The run has only one, but a row may match on a repeated event. */
 function repeatLoop(run: Trace): Trace {
   const turn = run.steps.slice(run.violation?.loopFrom ?? run.steps.length);
   return { ...run, steps: [...run.steps, ...turn] };

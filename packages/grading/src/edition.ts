@@ -1,6 +1,7 @@
 /**
- * Internal: `edition.json`, which tells a class what a student's copy of the course required. It lies next to an
- * exercise's `src`, both in a learner's edition and in a packed archive.
+ * Internal: `edition.json`, which records the version and the visible requirements of a student's copy of the course
+ * (an edition), so that class grading can notice a difference from the instructor's. It's next to an exercise's `src`,
+ * both in a learner's edition and in a packed archive.
  *
  * @packageDocumentation
  */
@@ -19,7 +20,7 @@ export const editionFile = "edition.json";
 /** The `schema` of the file. Version 0.2.0 wrote none, and ignores it. */
 export const editionFormat = "workbook.edition/1";
 
-/** It's a student's word, so it can put the student on the instructor's list, but never changes a grade. */
+/** A student can edit this file, so it may flag a submission for the instructor, but it never changes a grade. */
 export const editionSchema = z.object({
   version: z.string().max(40).optional(),
   commit: z.string().max(40).optional(),

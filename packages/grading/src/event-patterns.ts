@@ -50,8 +50,8 @@ export function occursIn(sources: readonly string[], events: readonly RunEvent[]
 export function findMatch(sources: readonly string[], events: readonly RunEvent[]): number[] | undefined {
   const patterns = sources.map(parsePattern);
 
-  // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, whose gap is
-  // shorter.
+  // Each stage waits for one event. Of two partial matches with the same bindings, it keeps the later one, which leaves
+  // fewer events in between that could match a `no` pattern.
   let lastStage = createStage();
   lastStage.matches.set("", { end: -1, steps: [], bindings: {} });
   const transitions: Transition[] = [];
@@ -108,7 +108,7 @@ function advance({ from, awaited }: Transition, events: readonly RunEvent[], ind
   const isGapClean = (end: number, bindings: Bindings) =>
     forbidden.length === 0 || !hasAny(forbidden, events.slice(end + 1, index), bindings);
 
-  // The last event only stands for the end of the run.
+  // The last event is the artificial "the run ends", which has no step to highlight.
   const newSteps = index === events.length - 1 ? [] : [event.step];
   return [...matches.values()].filter(mayFollow).flatMap(({ end, steps, bindings }) =>
     bind(awaited, event, bindings)

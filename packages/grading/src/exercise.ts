@@ -50,8 +50,8 @@ export const exerciseSchema = z.strictObject({
       /** What the exercise adds to the track's summary: "crash recovery". */
       topic: z.string().min(1).optional(),
       /**
-       * Lists the exercise in the track of each of these exercises, any of which prepares for it. `name` applies if an
-       * edition has none.
+       * Prerequisites, any one of which is enough. The exercise is listed in the track of each, or in the track `name`
+       * if this edition of the course includes none of them.
        */
       follows: z.array(z.string()).min(1).optional(),
     })
@@ -76,7 +76,7 @@ export const exerciseSchema = z.strictObject({
   strict: z.boolean().optional(),
   /** The default of its searches' option `deliverAfterRestart`: whether a message can outlast its receiver's crash. */
   deliverAfterRestart: z.boolean().optional(),
-  /** Why no requirement calls `outlast`: the rules promise neither any number of losses nor any length of delay. */
+  /** Why no requirement calls `outlast`: the exercise doesn't require code to survive unlimited losses or delays. */
   exemptFromOutlast: z.string().min(1).optional(),
   /**
    * Marks an exercise whose learners invent the protocol. Its messages need no labels, and only these mutants are

@@ -2,6 +2,11 @@
  * Internal: what a grade tells the learner, as plain data. The terminal, Vitest, the site and a student's feedback page
  * only render it, so they agree. It reads no files.
  *
+ * A lesson has numbered steps, each with its own requirements, and numbered rules that a failure can cite. The "step to
+ * fix" is the first that doesn't pass. A grade shows one failure, normally from that step. If that failure is "vague"
+ * (it points to no rule and no line), a clearer one from a later step may replace it. The "horizon" is the last step
+ * that may supply the replacement.
+ *
  * @packageDocumentation
  */
 import type { RequirementRecord } from "@workbook/grading-core";
@@ -59,7 +64,7 @@ export interface Diagnosis {
   readonly guarantee?: string | undefined;
   /** The number of the step that teaches the fix, if it comes after the requirement's own. */
   readonly laterStep?: number | undefined;
-  /** If no rule is cited, those whose faulty behavior occurs in the run. That's too little to cite them. */
+  /** If no rule is cited: the rules whose event patterns occur in the run, whichever property it violates. */
   readonly suspects?: readonly number[] | undefined;
   /** Of two failures, the one with the lower number is easier to understand. */
   readonly plainness: number;
@@ -102,7 +107,7 @@ export type Feedback = FixFeedback | WriteFeedback | MoveOnFeedback;
 
 /** The one failure that a grade shows. */
 export interface ShownFailure extends Explanation {
-  /** Why it isn't one of the step to fix, if it isn't. */
+  /** If this failure isn't from the step to fix, a sentence that tells the learner so. */
   readonly aside: string | undefined;
   /** The ids of the other requirements that violate the same property. */
   readonly sameCause: readonly string[];
@@ -130,7 +135,7 @@ interface MoveOnFeedback {
   readonly failure?: undefined;
 }
 
-/** Follows the question of a `todo`. A learner who has written the answer next to it sees no other sign of progress. */
+/** Printed after a `todo`'s question, for a learner who has written the answer but left the call in place. */
 export const todoAdvice = "Your code stops at this todo(…), so delete the call once you've written the answer.";
 
 /**
@@ -187,8 +192,8 @@ function describeOwner(steps: Lesson["steps"], { id, visibility }: Graded): stri
 }
 
 /**
- * The history after a whole grade. It keeps the horizon that the shown failure needs, so that grading again shows the
- * same one.
+ * Updates the history after a complete grade. If the failure shown came from beyond the step reached, the history
+ * remembers its step as the horizon, so that grading again shows the same failure.
  */
 export function extendHistory(lesson: Lesson, records: readonly Graded[], before: History | undefined): History {
   const { steps } = lesson;
@@ -216,9 +221,11 @@ export function isFinal(
 }
 
 /**
- * The number of the last step whose failure may take a vague one's place. The steps after it fail because they're still
- * to be written, so their runs would point away from the bug. Without a history, it takes evidence to look ahead: a
- * later step that passes, or the same faulty behavior in both runs.
+ * The number of the last step whose failure may replace a vague one. That's normally the furthest step reached: later
+ * ones fail just because they aren't written yet, so their runs would point away from the bug.
+ *
+ * Without a history, we don't know how far the learner got. We then look ahead only to a step that passes, or to one
+ * whose failure cites a rule that the vague run also seems to break.
  */
 function findHorizon(lesson: Lesson, records: readonly Graded[], history: History | undefined): number {
   const { steps } = lesson;
@@ -353,7 +360,7 @@ function describeHeading(
   const number = record.visibility === "hidden" ? 0 : findStep(steps, record.id);
   if (number === 0) return brokenRules && `Rule ${brokenRules}`;
 
-  // A step's title states an insight, so it would read as a diagnosis.
+  // Omit the step's title if it may be unrelated: "Silence is a No" would read as a diagnosis of this failure.
   const untitledStep = `Step ${number} of ${steps.length}`;
   const ownRule = itemAt(steps, number - 1).requirements[record.id];
   const breaksOwnRule = rules.some((rule) => rule === ownRule);

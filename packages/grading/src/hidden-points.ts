@@ -20,7 +20,7 @@ export function countHiddenPoints(
   return readExercise(root, id).hiddenPoints ?? Math.max(0, usualTotal - visiblePoints);
 }
 
-/** Only the full course, which has the solutions, can tell that an exercise has none. */
+/** A copy without solutions also lacks the hidden requirements, so it has to assume that there are some. */
 function mayHaveHiddenRequirements(root: string, id: string): boolean {
   if (!existsSync(join(root, "solutions"))) return true;
   const folder = join(root, "exercises", id, "grading");

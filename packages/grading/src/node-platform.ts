@@ -1,6 +1,10 @@
 /**
- * The grader's platform for Node.js: it bundles targets from their folders, and runs them in this process or in a
- * child.
+ * Implements the `Platform` of `@workbook/grading-core` for Node.js. It bundles each target (the code being graded)
+ * from its folder, and gives the grader two functions:
+ *
+ * - `open` runs the target's nodes in this process or in a child. `level` is the strength of the child's sandbox, and
+ *   `patienceMs` is the timeout for one response.
+ * - `changes` finds the source line that modifies a part of a node's state, such as a counter that keeps growing.
  */
 
 import { type Bundle, type BundleOptions, bundleSubmission, findWriteSite } from "@workbook/compiler";

@@ -11,7 +11,7 @@ export function findOwnExercise(root: string, number: string): { own: string; ot
   if (matches.length < 2 || matches.includes(basename(process.cwd()))) return undefined;
 
   const others = matches.filter((id) => {
-    // All of the course's exercises have both.
+    // The course's own exercises are recognized by having both `strict` and `track`.
     const { strict, track } = readExercise(root, id);
     return strict && track;
   });

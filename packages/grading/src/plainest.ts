@@ -1,13 +1,13 @@
 /**
- * Which failure a grade shows: the plainest one of the earliest step, unless only a later step's run shows which rule
- * is broken.
+ * Picks the one failure that a grade shows: the plainest (easiest to understand) of the lesson's earliest failing step.
+ * A later step's failure can win if only its run shows which rule is broken, or if its run is much shorter.
  */
 import type { RequirementRecord } from "@workbook/grading-core";
 import { rules as codeErrors } from "@workbook/harness";
 import { classifyMiss } from "@workbook/harness/internal";
 import type { Steps } from "./position.ts";
 
-/** A requirement during a grade. */
+/** The current state of a requirement during a grade: still running, or ended with this result. */
 export interface Standing {
   readonly id: string;
   readonly visibility: string;
@@ -26,7 +26,7 @@ interface Kind {
   readonly citesRule?: boolean;
 }
 
-/** The kinds of failures, the plainest first. Ranks are stored with grades, so the kinds keep their places. */
+/** The kinds of failures, the plainest first. Don't reorder them: saved grades contain indexes into this list. */
 const kinds: readonly Kind[] = [
   { shows: "load error" },
   { shows: "invariant", citesRule: true },
@@ -44,7 +44,7 @@ const kinds: readonly Kind[] = [
 /** A run with more steps than fit a screen gives way to one with the same verdict and at most half as many. */
 const longRun = { minSteps: 30, maxRivalShare: 1 / 2 };
 
-/** More events than any run has. */
+/** Plainness is `kind's index * kindWeight + run's length`. No run is this long, so the kind always sorts first. */
 const kindWeight = 2 ** 32;
 
 type Failure = Pick<RequirementRecord, "status" | "run" | "searches" | "outOf">;
@@ -145,7 +145,7 @@ export function findFailureToShow<T extends Standing>(
   const chosen = withRule ?? withRun ?? first;
   if (isRunning(chosen)) return undefined;
 
-  // While there's code to write, a later step may fail in the same way for that reason.
+  // While a `todo` remains, ignore later steps: they may fail in the same way just because they aren't written yet.
   const hasTodo = standings.some(({ status }) => status === "not-started");
   const rivals = candidates.filter((rival) => !hasTodo || findStage(steps, rival) <= findStage(steps, chosen));
   return preferShortRun(chosen, rivals);

@@ -7,7 +7,7 @@ export type Steps = readonly { readonly requirements: Readonly<Record<string, un
 export interface History {
   /** The number of the furthest step that the learner has reached. */
   readonly reached: number;
-  /** The last step whose failure may be shown, if that's a later one. */
+  /** If the last grade showed a failure from a step beyond `reached`, that step's number. See `feedback.ts`. */
   readonly horizon?: number | undefined;
 }
 

@@ -26,7 +26,8 @@ export function formatRelease({ version, commit }: Release): string {
 }
 
 /**
- * The last commit that changed more than a learner's work. It doesn't count if another version was unpacked over it.
+ * The last commit that changed anything but a learner's `src`. Returns `undefined` if HEAD has a different version than
+ * the working tree, as it does after another release was unpacked over the clone.
  */
 function findCommit(root: string, version: string): string | undefined {
   const git = (...args: string[]) => spawnSync("git", args, { cwd: root, encoding: "utf8" }).stdout ?? "";

@@ -47,8 +47,8 @@ export function formatUnchecked(records: readonly RequirementRecord[]): string[]
 }
 
 /**
- * The lines that a report gives its run. With fewer, the step that has the bug is often left out. `npm run replay`
- * shows any run in full.
+ * The maximum height of a run's diagram in a report. With fewer lines, the step that has the bug is often left out.
+ * `npm run replay` shows any run in full.
  */
 export const maxReportLines = 45;
 

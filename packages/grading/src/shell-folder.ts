@@ -23,8 +23,8 @@ export function resolveTypedPath(root: string, path: string): string {
 }
 
 /**
- * The start of a command that runs one of the course's scripts from the learner's shell: `npm run hint`. An exercise
- * that was written for an earlier version lacks most scripts, so in its folder the command names the course's.
+ * The start of a command that runs one of the course's scripts from the learner's shell: `npm run hint`. If the shell
+ * is in an older exercise whose `package.json` lacks that script, `--prefix` points npm to the course's.
  */
 export function npmRun(root: string, script: string): string {
   const id = findShellExercise(root);

@@ -74,7 +74,7 @@ function readTimedExercise(root: string, id: string): TimedExercise {
   return { ...exercise, totalMinutes: Math.max(1, Math.round(minutes / unit)) * unit };
 }
 
-/** Recipes, answers and the details of rules are optional reading. */
+/** Counts the words outside `<details>` blocks. Those hold recipes, answers and details, which are optional reading. */
 function countUnfoldedWords(lesson: string): number {
   return lesson.replace(/<\/summary>.*?<\/details>/gs, "").match(/\S+/g)?.length ?? 0;
 }

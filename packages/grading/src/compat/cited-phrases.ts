@@ -1,6 +1,6 @@
 /**
- * Compatibility with stored runs, whose violations have no code. The table is frozen, and doesn't follow today's
- * messages.
+ * Runs that older versions stored have no violation code, so they're matched to citation rows by a phrase in their
+ * message. These are the old messages' phrases: don't update them when today's messages change.
  */
 
 /** The codes of a citation row, and the phrase by which that row found a violation in released versions. */

@@ -1,6 +1,6 @@
 /**
- * Internal: starts a grade's first worker before the grader is loaded. Both take about as long, and can then do so side
- * by side.
+ * Internal: starts a grade's first worker process before the grader is loaded. Starting and loading take about equally
+ * long, so it pays to overlap them.
  *
  * @packageDocumentation
  */

@@ -108,7 +108,7 @@ export interface GradeState {
   loadErrors: readonly string[];
   /** The requirement of each test case, once a worker has loaded them. */
   requirements?: readonly LoadedRequirement[];
-  /** Present until a worker takes it, ahead of its first test case. */
+  /** The last failure to replay in watch mode. The first worker that's ready replays it, and clears this field. */
   pendingRetry?: Preview | undefined;
   readonly onSlow?: Listener["onSlow"];
 }

@@ -26,8 +26,8 @@ export interface Slowness extends Pick<RequirementRecord, "exercise" | "target">
 }
 
 /**
- * What a watch of one exercise tries first, to answer a save without waiting for the earlier steps. It never affects
- * the records.
+ * What watch mode checks first after a save, to give quick feedback before the lesson's earlier steps are graded again.
+ * It never affects the records.
  */
 export interface Preview {
   /** The failure that the watch showed last, whose run is replayed before any search. */

@@ -7,7 +7,9 @@ import { markCitedSteps } from "../citation.ts";
 import { readExercise } from "../exercise.ts";
 import { loadBundle } from "../node-platform.ts";
 
-/** What has become of a failing run. One that `departs` can't be followed to its end, so only a search can tell. */
+/**
+ * The result of replaying a failing run. `departs` means that the new code diverges from it, so a search must decide.
+ */
 export type Retry =
   | { readonly outcome: "fails"; readonly failure: RequirementRecord }
   | { readonly outcome: "passes" | "departs" };
@@ -34,10 +36,10 @@ export async function retryFailure(
   const { verdict } = await judgeRun([requirement], token);
   if (verdict === undefined) return isSame ? undefined : { outcome: "departs" };
   if (verdict === "holds") return { outcome: "passes" };
-  // Another run may reach the goal.
+  // Missing a `sometimes` goal in this one run proves nothing, because another run may reach it.
   if (verdict.kind === "unreached") return undefined;
 
-  // The search has described a missed goal in more detail, with its loop.
+  // If the same failure recurs, keep the recorded violation, which has more detail, such as a livelock's loop.
   const recorded = failure.run?.violation;
   const isMissedAgain = verdict.kind === "stuck" && verdict.property === recorded?.property;
   const isRepeated = isSame && (isMissedAgain || verdict.sentence === recorded?.sentence);

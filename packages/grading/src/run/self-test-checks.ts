@@ -111,7 +111,7 @@ function listChecks(root: string, id: string): Check[] {
       target: { kind: "solution", name } as const,
       name: `shows ${name}`,
       findProblem: ([record]: readonly RequirementRecord[]) =>
-        // A script that breaks nothing shows how a protocol should go.
+        // A demonstration may also pass, if it's a script that shows a successful run.
         record?.status === "passed" && record.run ? undefined : checkCounterexample(record, maxSteps),
     })),
   ];
@@ -125,7 +125,7 @@ function checkPassesExhaustively(records: readonly RequirementRecord[]): string 
   return checkAllPass(records) ?? (incomplete && `${incomplete.id} ${incomplete.status}: ${incomplete.coverage}`);
 }
 
-/** `outlast` itself covers every link and node, and demands a reason for each one that it leaves out. */
+/** One call is enough, because `outlast` covers every link and node unless it's given a reason to exempt one. */
 function checkCallsOutlast(records: readonly RequirementRecord[]): string | undefined {
   const isCalled = records.some(({ scopes = [] }) => scopes.some(({ kind }) => kind === "outlast"));
   if (isCalled) return undefined;

@@ -137,8 +137,8 @@ function toMutantTarget({ name, fails, setting }: Declared<Mutant>): GradedTarge
 }
 
 /**
- * A smoke run reaches a strict exercise's `todo`s. Any other starter may have a bug instead, which takes a whole search
- * to find.
+ * The starter of a `strict` exercise has `todo`s, which a smoke run is enough to reach. Any other starter may be
+ * complete but buggy code, and finding the bug takes a full search.
  */
 function toStarterTarget(root: string, id: string): GradedTarget {
   return { target: { kind: "starter" }, depth: readExercise(root, id).strict ? "glance" : "full" };

@@ -86,7 +86,8 @@ export class WorkerProcess {
     this.packages = packages;
     this.isConfined = confined !== undefined;
 
-    // A worker never gets the terminal itself: on exit, Node.js would put it back into the mode in which it found it.
+    // Don't let a worker inherit the terminal. On exit, Node.js restores the terminal mode that it saw at startup,
+    // which would undo any change that the parent has made since.
     const stdio = ["ignore", "pipe", "pipe", "ipc"] as const;
     // Node.js 22 and later cache compiled code for the next process.
     const env = { ...process.env, NODE_COMPILE_CACHE: join(packages, "compiled") };
@@ -171,7 +172,7 @@ export class WorkerProcess {
     return [this.process.stdout, this.process.stderr].flatMap((output) => (output ? (output as Socket) : []));
   }
 
-  /** Whether the worker keeps this process alive, as it does from its next message on. */
+  /** Sets whether the worker keeps this process alive. Sending the worker a message turns that back on. */
   setReferenced(isReferenced: boolean): void {
     for (const handle of [this.process, this.process.channel, ...this.outputs])
       handle?.[isReferenced ? "ref" : "unref"]();

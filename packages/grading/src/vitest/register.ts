@@ -185,7 +185,7 @@ async function runAsTest(
   if (record.status !== "passed") throw toError(testCase, record, suite);
 }
 
-/** `expect.soft` records its failure in the test instead of throwing, which would leave the requirement its points. */
+/** Turns a failed `expect.soft` into an exception. It doesn't throw by itself, so the requirement would still pass. */
 function withSoftFailures(body: RequirementBody, { task }: TestContext): RequirementBody {
   return async (tools) => {
     const result = await body(tools);
