@@ -29,14 +29,14 @@ import {
 } from "./messages.ts";
 import { nodeHostEnvironment } from "./node-host.ts";
 
-// A script from standard input gets these as globals. The submission must not.
+// Node.js defines these globals for a script that it reads from standard input. Hide them from the submission.
 for (const name of ["require", "module", "exports", "__filename", "__dirname"])
   Reflect.deleteProperty(globalThis, name);
 
 // Ctrl-C in a terminal reaches every process. This one exits when the grader closes the command pipe.
 process.on("SIGINT", () => {});
 
-/** Small enough for the grader to see progress. */
+/** The most requests to execute before responding, so that the grader's watchdog keeps seeing progress. */
 const maxBatchSize = 32;
 const readBufferBytes = 64 * 2 ** 10;
 

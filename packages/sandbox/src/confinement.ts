@@ -150,8 +150,9 @@ function sharedObjects(): readonly string[] {
 }
 
 /**
- * The sandbox has neither the loader's cache nor Node's own path, relative to which a build like conda-forge's finds
- * its libraries. So the loader is told their folders, except for its own and the C library's, which it knows.
+ * Sets `LD_LIBRARY_PATH` so that Node.js finds its shared libraries in the sandbox. The dynamic loader's cache isn't
+ * there, and Node.js is mounted at `/node`, which breaks builds such as conda-forge's that look for libraries relative
+ * to the executable. The folders of the loader and of libc are left out, because the loader searches them anyway.
  */
 export function libraryPathArgs(libraries: readonly string[]): string[] {
   const folderOf = (file: string) => dirname(normalize(file));

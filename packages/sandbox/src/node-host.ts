@@ -23,7 +23,7 @@ export function nodeHostEnvironment(): HostEnvironment {
   return { settle, rejections, watchPromises };
 }
 
-/** Node.js runs the next tick only once the microtask queue is empty, so there is no number of hops to guess. */
+/** Waits for all pending promise callbacks: a tick that a microtask queues runs only once no microtask is left. */
 function settle(): Promise<void> {
   return Promise.resolve().then(() => new Promise<void>((resolve) => process.nextTick(resolve)));
 }

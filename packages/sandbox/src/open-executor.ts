@@ -184,7 +184,7 @@ function toError(response: ChildResponse | undefined): Error {
   return new Error("the submission's process responded to the wrong request");
 }
 
-/** Few searches use several clusters at a time. */
+/** The size of the pool. A search needs one process per cluster, and few searches use several clusters at once. */
 const maxIdle = 4;
 
 /**

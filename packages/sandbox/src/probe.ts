@@ -16,8 +16,8 @@ export interface Probe {
 type Obstacle = Required<Pick<Probe, "code" | "missing">>;
 
 /**
- * An unavailable level fails immediately, so this is generous: on an overloaded machine, a timeout would select a
- * weaker level.
+ * Generous, because a timeout on an overloaded machine would make the grader pick a weaker sandbox. Waiting costs
+ * nothing otherwise, since a level that is really unavailable fails immediately.
  */
 const probeTimeoutMs = 180_000;
 

@@ -76,7 +76,8 @@ export class Watchdog {
   }
 
   /**
-   * Credits starvation. Some of it may predate the current wait, so this response gets at most the length of that wait.
+   * Extends the deadline by the time that the process has spent waiting for a CPU, and expires if no time is left. Some
+   * of that waiting may predate the current request, so the extension is capped at the request's age.
    */
   #check(): void {
     const waitedMs = performance.now() - this.#since;
