@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-// For engines: the programs that check.
+// For the programs that run checks and report their results.
 
 export { type NarratedRun, narrateRun } from "./board/narrated-run.ts";
 export { type RunOnBoard, runOnBoard } from "./board/run.ts";

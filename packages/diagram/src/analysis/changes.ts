@@ -40,7 +40,7 @@ function diffSteps(trace: Trace): StepChanges[] {
   const latest = new Map<NodeId, { readonly text: string; readonly value: Plain }>();
   return trace.steps.map((step) => {
     const { node, fields: text, choice, effects } = step;
-    // A step that fails has empty fields, and so has one of a very long run.
+    // `fields` is the empty string if the step failed, or if the run was too long to record states.
     if (node !== undefined && text === "") latest.delete(node);
     const isBeforeGap = choice.kind === "start" && trace.omittedEvents !== undefined;
     if (node === undefined || !text || isBeforeGap) return { changes: [], storesNothing: false };
@@ -92,7 +92,7 @@ function diffLists(before: readonly Plain[], after: readonly Plain[], path: stri
   return [isReordered ? { path, before, after } : { path, before, after, items }];
 }
 
-/** Takes an object's first field for its id. */
+/** Guesses whether two list items are versions of one thing, treating an object's first field as its id. */
 function isSameEntity(left: Plain, right: Plain): boolean {
   const identify = (item: Plain) => formatValue(isObject(item) ? (Object.values(item)[0] ?? null) : item, fullDepth);
   return identify(left) === identify(right);
@@ -124,7 +124,7 @@ const maxValueColumns = 64;
 /** A change in one line: `rows.ann.lock: none → {startTs: 1, …}`, or `yes: +p1` for a list or a set. */
 export function describeChange({ path, before, after, items }: Change): string {
   const prefix = path === "" ? "" : `${path}: `;
-  // The step that stored a record has shown it already.
+  // A removed value gets half the room, because the step that stored it has already shown it.
   const beforeColumns = after === null ? maxValueColumns / 2 : maxValueColumns;
   if (!items) return `${prefix}${describeValue(before, beforeColumns)} → ${describeValue(after)}`;
   const texts = [

@@ -11,7 +11,7 @@ export function findNodesInMessage(
   trace: Trace,
   { data, sentence }: TraceViolation,
 ): Record<"named" | "subjects", readonly NodeId[]> {
-  // Of a missed goal's message, only this part is the property's own.
+  // For a missed goal, search only the property's text about what is missing, not the sentence built around it.
   const text = printable(String(data?.["missing"] ?? sentence));
   const mentions = listMentions(trace, text);
   return { named: mentions.map(({ node }) => node), subjects: findSubjects(text, mentions) };

@@ -30,7 +30,7 @@ export function parseFields(text: string): ParsedFields {
 /** Stands for an alias of an object that contains it. */
 const cycle = "<cycle>";
 
-/** Visits a tree in the order in which aliases number its objects. */
+/** An alias refers to an earlier object by number, so the objects must be visited in the order of their numbers. */
 class PlainConverter {
   private readonly objects: (Plain | undefined)[] = [];
 

@@ -1,8 +1,11 @@
 /**
- * Which events of a failing run are marked, and in which order the others give way when the run is folded.
+ * Ranks the events of a failing run by importance, so that a run that is too long to show can be *folded*: drawn
+ * without its least important events.
  *
- * A mark states a fact: the event is an injected fault, matches the broken rule's pattern, or is the violation. The
- * order is no claim about the bug, and a reader can always open the whole run.
+ * *Marked* events rank first, and get a `•` or `✗`: the violation, the injected faults, and the events that match the
+ * pattern of the lesson's rule that was broken. *Kept* events come next: the last changes to the nodes and values
+ * involved in the verdict (the violation's message). The ranking is a heuristic that doesn't say where the bug is, and
+ * a reader can always open the whole run.
  */
 import type { Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { type BudgetName, budgetsOf, faultKinds, isRepair } from "@workbook/harness/internal";
@@ -28,18 +31,18 @@ export interface RankedRow {
 
 /** How many of the last changes to each node or key a fold keeps. */
 const changesKept = 3;
-/** The most steps that it keeps besides the marked ones. */
+/** The most steps that a folded run keeps besides the marked ones. */
 const maxKeptSteps = 10;
 /** How far the messages that led to the violation are followed back. */
 const maxChainLength = 4;
 /** In a shorter run, marks wouldn't help. */
 const minRowsToMark = 14;
 
-/** All rows of a run, in the order in which they get room. */
+/** All rows of a run, the most important first. */
 export function rankRows(trace: Trace, rows: readonly Row[]): RankedRow[] {
   const inputs = findInputs(trace);
   const loopFrom = trace.violation?.loopFrom ?? Number.POSITIVE_INFINITY;
-  // The turn of a loop repeats earlier steps, but it is what the run is about.
+  // A livelock's loop also repeats earlier steps, but that repetition is the failure, so it doesn't count as idle.
   const idle = findIdleSteps(trace, inputs).map((isIdle, step) => isIdle && step < loopFrom);
 
   const marked = new Set(listMarkedSteps(trace));
@@ -79,14 +82,17 @@ export function findKeptRows(trace: Trace, rows: readonly Row[]): ReadonlySet<nu
   return new Set(rankedRows.filter(({ isKey, isRequired }) => isKey && !isRequired).map(({ row }) => row));
 }
 
-/** The violation, the rule's events, and the faults. A run may have hundreds of drops, so the kinds take turns. */
+/**
+ * The violation, the rule's events, and the faults. A run may have hundreds of drops, so the kinds of fault are
+ * interleaved, which keeps a rare kind near the front.
+ */
 function listMarkedSteps(trace: Trace): number[] {
   const faults = trace.steps.flatMap((step, index) => listFaults(step).map((kind) => ({ kind, index }))).reverse();
   const faultSteps = takeTurns(groupBy(faults, ({ kind }) => kind)).map(({ index }) => index);
   return [findViolatingStep(trace), ...(trace.violation?.citedSteps ?? []), ...faultSteps];
 }
 
-/** The steps that a fold keeps, and the other ones that aren't idle, each in the order in which they get room. */
+/** The steps that a fold keeps, and the other ones that aren't idle, each list by importance. */
 function orderSteps(trace: Trace, inputs: Inputs, idle: readonly boolean[]) {
   const { steps, violation } = trace;
   const changes = listChanges(trace);

@@ -29,7 +29,7 @@ export interface KeyedTable {
   readonly readBy?: readonly string[] | undefined;
 }
 
-/** What becomes a row. */
+/** The data for one table row: a log record, an entry of a collection, or the node's fields as a whole. */
 interface Item extends Scope {
   readonly isUnforced?: boolean;
 }
@@ -86,7 +86,7 @@ function listItems({ fields, log }: NodeState, path: string | undefined): Item[]
   return Object.entries(source).map(([$key, value]) => ({ value, names: { $key } }));
 }
 
-/** An item that doesn't fit the template is left out. */
+/** Merges the items for which the template yields the same text. Items that lack its fields are left out. */
 function mergeItems(items: readonly Item[], template: string): Item[] {
   const merged = new Map<string, Item>();
   for (const item of items) {

@@ -83,8 +83,8 @@ function looksComplete({ choice, effects, log }: TraceStep): boolean {
 }
 
 /**
- * Whether a server has done all that it was asked to, so that what it lacks is another node's request. In a commit
- * protocol, every node must decide.
+ * Whether a stuck node has handled every request that it got, and is only stuck because another node never sent the
+ * next one. That's no excuse in a commit protocol, where every node must decide.
  */
 function isNeverAsked(trace: Trace, node: NodeId): boolean {
   const { steps } = trace;
@@ -98,8 +98,9 @@ function isNeverAsked(trace: Trace, node: NodeId): boolean {
 }
 
 /**
- * The indexes of the steps whose code to cite: the last handler of each suspect. A stuck node's isn't cited if it looks
- * complete, or if the node has lost a message since, because the node may just be waiting for the next one.
+ * The indexes of the steps whose code to cite: the last handler of each suspect. A stuck node's handler isn't cited if
+ * it looks complete, or if a message to the node was lost afterwards, because the node may just be waiting for a
+ * message.
  */
 export function findHandlersAtFault(trace: Trace): number[] {
   const { steps, messages, violation } = trace;

@@ -1,6 +1,6 @@
 /**
- * The player's window on its board. It fits the run into the room that the page gives it, and scrolls only if that
- * fails.
+ * The scrollable viewport in which the run player shows its board (the interactive diagram, see board.ts). It fits the
+ * run into the *room*, the height that the page allows, and scrolls only if that fails.
  */
 import { type BoardOptions, RunBoard } from "./board.ts";
 import { html } from "./drawings.ts";
@@ -15,7 +15,7 @@ export interface WindowOptions extends Pick<BoardOptions, "onTime" | "onMove" | 
 export class BoardWindow {
   private readonly stage: HTMLElement;
   private readonly viewport: HTMLElement;
-  /** It is as high as the room, which only the style sheet knows. */
+  /** An invisible element that CSS makes as tall as the room, so that the script can measure that height. */
   private readonly gauge: HTMLElement;
   private readonly board: RunBoard;
   private readonly share: number;

@@ -1,6 +1,9 @@
 /**
  * The board, an interactive space-time diagram. The past lies above the "now" line, and the possible next moves below
- * it.
+ * it. Each node is a vertical *lane*, and each event a *row*. A *move* is a choice that the reader can make, such as
+ * delivering a message. A message in flight is a small box (a *chip*) with a button for each of its moves; the buttons
+ * for timers and crashes are *anchors*; and moves that don't fit are listed in the *dock* below the board. `scene.ts`
+ * computes the positions, and this file draws them.
  */
 import type { Choice } from "@workbook/harness";
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
@@ -402,7 +405,7 @@ export class RunBoard {
       const element = html("div", { class: className, style: `--own:${colourOf(arrow.sender)}` }, this.board);
       this.buttons.renderMessageButtons(element, text, style === "buttons" ? moves : []);
       const [mainMove] = moves;
-      // The keyboard has this move in the list below the board.
+      // This chip is for the pointer only. Keyboard users find the same move in the list below the board.
       if (style === "label" && mainMove?.choice.kind === "deliver") {
         element.classList.add("tap");
         element.onclick = () => this.options.onMove?.(mainMove.choice);

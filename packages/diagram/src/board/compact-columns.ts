@@ -101,7 +101,7 @@ export function describeRow(row: RowOnBoard, sent: readonly ArrowOnBoard[]): Row
   const undelivered = sent.filter(({ end }) => end.kind !== "delivered");
   const sends = new Set(undelivered.map(({ label }) => `sends ${label}`));
   const storage = storesNothing ? [...records, "stores nothing"] : records;
-  // A third line only counts the others.
+  // `change` has up to two changes, and then a line such as "and 3 more", which is skipped here.
   const changes = change?.split("\n").slice(0, 2) ?? [];
 
   const notes = [

@@ -93,7 +93,7 @@ function drawFolds({ motion, board, position, scene, onUnfold }: Canvas, { folds
 
     motion.put(`fold ${label} ${height}`, { y: itemAt(scene.tops, from) }, {}, () => {
       const attributes = { class: "thing fold", title: label, style: `height:${height}px` };
-      // A thin fold is too small a target, and the arrow keys reach its events.
+      // A thin fold is too small to be a button. Keyboard users can still reach its events with the arrow keys.
       const element = height < foldHeight ? html("div", attributes, board) : html("button", attributes, board, label);
       element.onclick = (event) => {
         // The board would take it for a click on a row.

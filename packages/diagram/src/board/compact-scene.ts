@@ -83,7 +83,7 @@ function measureDock(groups: readonly MoveGroup[], { width, measure }: Stage): n
   return lines === 0 ? 0 : lines * 34 + 10;
 }
 
-/** The open rows, each with the notes that fit. */
+/** The rows that aren't folded, each with the notes that fit. */
 function fitTexts(texts: readonly RowText[], isOpen: (row: number) => boolean, columns: Columns, measure: Measure) {
   const entries = texts.flatMap((text, row) => {
     if (!isOpen(row)) return [];
@@ -101,7 +101,7 @@ function describeRows({ rows, arrows }: RunOnBoard): RowText[] {
 
 type Rows = Pick<Scene, "markAt" | "rowHeight" | "gap"> & { readonly compact: CompactParts };
 
-/** Empty for a message that only folded rows know of. */
+/** Routes a message's arrow. Returns none if both of its ends are in rows that are folded away. */
 function placeArrow(arrow: ArrowOnBoard, run: RunOnBoard, rows: Rows): PlacedArrow[] {
   const { sentIn, sender, end } = arrow;
   const { markAt, compact } = rows;

@@ -108,7 +108,7 @@ export function createLaneGap({ into }: LineLayer): Shape<"x" | "from" | "to"> {
   return fadingDrawing(gap, ({ x, from, to }) => gap.setAttribute("d", `M${x} ${from}V${to}`));
 }
 
-/** A bracket around one turn of a loop, with an arrowhead where the next turn would begin. */
+/** A bracket around one iteration of a livelock's loop, with an arrowhead that points back to its start. */
 export function createLoopBracket(into: SVGElement): Shape<"x" | "from" | "to"> {
   const bracket = svg("path", { class: "loop", fill: "none", stroke: "var(--ink)", "stroke-width": "2" }, into);
   return fadingDrawing(bracket, ({ x, from, to }) =>

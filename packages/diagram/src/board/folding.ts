@@ -1,6 +1,6 @@
 /**
- * Shares a height among the rows of a compact board. If they would get too low, it folds stretches of rows that matter
- * little.
+ * Divides the available height among the rows of a compact board. If they would get too small to read, stretches of
+ * unimportant rows are *folded*: replaced by one line, such as "Show events 4 to 9".
  */
 import type { MarkKind } from "../layout/rows.ts";
 import type { RunOnBoard } from "./run.ts";
@@ -8,7 +8,7 @@ import type { RunOnBoard } from "./run.ts";
 /** The height that a board may take. */
 export interface Room {
   readonly height: number;
-  /** It takes more than this only to keep its rows legible. */
+  /** The height to aim for. The board exceeds it only to keep its rows legible. */
   readonly preferred: number;
 }
 
@@ -29,9 +29,9 @@ export interface FittedRows {
 const usualRowHeight = 30;
 const comfortableRowHeight = 22;
 const minRowHeight = 17;
-/** A fold has room for a line of text. */
+/** The height of a fold with its line of text. */
 export const foldHeight = 16;
-/** Or else it is only a mark, and the events' numbers show what is missing. */
+/** If folds with text don't save enough, each is only a dashed line. The event numbers show what is missing. */
 const thinFoldHeight = 4;
 const faultKinds: readonly MarkKind[] = ["crash", "restart", "pause", "resume"];
 
@@ -61,7 +61,7 @@ export function fitRows(run: RunOnBoard, { height, preferred }: Room, selected?:
  */
 function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefined): Fold[] {
   const networkFaults = arrows.flatMap(({ end, copiedIn }) => {
-    // A message to a node that is down is lost as a matter of course, and a stuck run has many.
+    // A message to a node that is down is lost too, but that's no network fault, so its row may be folded.
     const isDropped = end.kind === "lost" && rows[end.row]!.marks.length === 0;
     return isDropped ? end.row : (copiedIn ?? []);
   });

@@ -1,4 +1,7 @@
-/** Lays out what lies below the "now" line: a chip for each message in flight, and the buttons of the other moves. */
+/**
+ * Lays out what lies below the board's "now" line, where the reader chooses the next move: a *chip* (a small box with
+ * buttons) for each message in flight, and an *anchor* (a lone button) for each other move, such as a crash.
+ */
 import type { Choice } from "@workbook/harness";
 import { isNonEmpty, type NonEmpty } from "@workbook/harness/internal";
 import { cheapest, clearance } from "../svg/routes.ts";
@@ -78,8 +81,8 @@ export function createChip(
     ...wrapTo(label, room - padding, (line) => frame.measure(line, fontSize)),
   });
 
-  // It is best between its sender and its receiver. It can also reach past the sender, or go on the receiver's other
-  // side.
+  // The best position for the chip is between its sender and its receiver. It can also reach past the sender, or go on
+  // the receiver's other side.
   const options = [
     wrapOn(ahead, Math.abs(x - frame.laneX(sender)) - 30),
     wrapOn(ahead, roomOn(ahead)),
@@ -101,7 +104,7 @@ function measureChip(style: ChipStyle, moves: readonly Move[], { captions }: Fra
   return { fontSize: 14, padding: labelPadding + sideButtonWidth * countSideButtons(moves), minHeight: 36 };
 }
 
-/** The gap between lanes that a chip needs in a game, where the reader's eye is on the chips. */
+/** The gap between lanes that a chip with buttons needs, on a board where the reader makes the moves. */
 export function minGapFor({ arrow, moves }: MessageChip): number {
   return 30 + Math.min(28 + arrow.label.length * 8, 100) + countSideButtons(moves) * sideButtonWidth;
 }

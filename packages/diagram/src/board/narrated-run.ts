@@ -51,9 +51,9 @@ export interface NarratedRun extends RunOnBoard {
   readonly tables?: readonly TableHistory[];
   /** Sentences about the inputs of the run, and the nodes that misbehave on purpose. */
   readonly remarks?: readonly string[];
-  /** The call of a function that the run is about. @internal */
+  /** The failed call, if the check called one of the learner's functions. @internal */
   readonly call?: FunctionCall;
-  /** The index of the row to select first, if the run has paths. @internal */
+  /** The index of the row to select first, if the run records which lines of code ran. @internal */
   readonly openingRow?: number;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Lays out the board's rows, once for the whole run, so that nothing moves with the "now" line. Every label has a slot
- * of its own in its row, which grows to hold it, so no two can overlap. Within its slot, a label goes where it is in
- * the way of the fewest arrows.
+ * Lays out the board's rows, once for the whole run, so that nothing moves with the "now" line. A row is divided into
+ * horizontal strips (*slots*), one per label, and grows to hold them, so no two labels can overlap. Within its slot, a
+ * label goes where it is in the way of the fewest arrows.
  */
 import { itemAt, lastOf, valueAt } from "@workbook/harness/internal";
 import { bendingCost, cheapest, clearance, type Segment } from "../svg/routes.ts";
@@ -11,7 +11,7 @@ import { type Measure, wrapTo } from "./measure.ts";
 import type { ArrowOnBoard, RowOnBoard, RunOnBoard } from "./run.ts";
 
 export const lineHeight = 15;
-/** Rows lower than this don't show the fields that a step changed. */
+/** Rows of less than this height, in pixels, don't show the fields that a step changed. */
 export const lowRow = 48;
 /** The right edge of the word "now" on its line. */
 export const nowWidth = 52;

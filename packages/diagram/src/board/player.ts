@@ -26,14 +26,14 @@ export interface PlayerOptions {
   /** Called with a move that the reader makes at the line. A page that offers moves must handle it. */
   readonly onMove?: (choice: Choice, rows: number) => void;
   /**
-   * For a page with controls of its own. The player starts as a bare board, on which a click or a key only selects a
-   * row.
+   * Embeds the player as a pane of a page that has controls of its own. The player starts as a bare board, on which a
+   * click or a key only selects a row.
    * @internal
    */
   readonly pane?: {
     /** The share of its room that the run takes, unless it needs more. */
     readonly share: number;
-    /** True while the reader plays on, so that the line follows the selection. */
+    /** True while the reader makes their own moves. Selecting a row then moves the "now" line there too. */
     isPlayingOn(): boolean;
     onPlayback(isPlaying: boolean): void;
   };
@@ -55,7 +55,7 @@ export class RunPlayer {
   private playbackTimer: ReturnType<typeof setInterval> | undefined;
   /** The number of rows up to and including the current one. */
   private rows = 0;
-  /** The number of rows above the line. It is more than `rows` while the reader only selects. */
+  /** The number of rows above the line. It exceeds `rows` if a row was selected without moving the line. */
   private line = 0;
 
   /** Starts at the end of the run. */
@@ -76,7 +76,7 @@ export class RunPlayer {
       onSelect: (rows) => this.select(rows),
       onMove: (choice) => onMove?.(choice, this.rows),
       height: options.height ?? (() => 0),
-      // A game keeps its form while the run grows.
+      // If the reader makes moves, the run keeps growing. An unlimited share stops it from turning compact midway.
       share: pane?.share ?? (onMove ? Infinity : 1),
     });
     // A pane's button lies over the board's lower right corner.
@@ -165,7 +165,7 @@ export class RunPlayer {
   private onKeyDown(event: KeyboardEvent): void {
     const { rows, run } = this;
     const targets = { ArrowLeft: rows - 1, ArrowRight: rows + 1, Home: 1, End: run.rows.length };
-    // Elsewhere, these two scroll the page or the tables.
+    // The up and down keys step through the run only on the board. Elsewhere, they scroll the page or the tables.
     const isOnBoard = event.composedPath().some((target) => (target as Element).classList?.contains("window"));
     const vertical = isOnBoard ? { ArrowUp: rows - 1, ArrowDown: rows + 1 } : {};
     const targetRow = ({ ...targets, ...vertical } as Record<string, number | undefined>)[event.key];

@@ -69,7 +69,7 @@ function renderChanges({ rows, told }: NarratedRun, row: number, into: HTMLEleme
   for (const line of lines) html("li", {}, list, printable(line));
 }
 
-/** The lines that the row ran. A run without paths may still know where its steps entered the code. */
+/** The lines that the row ran. If those weren't recorded, the lines at which its steps entered the code. */
 function renderCode({ path, code }: RowDetails, into: HTMLElement): void {
   if (path) {
     const frame = html("div", { class: "path", role: "group", "aria-label": "The lines that ran" }, into);

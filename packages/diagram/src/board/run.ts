@@ -27,7 +27,7 @@ export interface LaneOnBoard {
   readonly gaps: readonly { readonly from: number; readonly until?: number }[];
 }
 
-/** One row: a step, or the plain starts at the beginning. */
+/** One row: a step, or all the nodes' initial starts together. */
 export interface RowOnBoard {
   readonly number?: number;
   /** Its gist in a sentence or two: `p1 votes yes.` */
@@ -40,7 +40,7 @@ export interface RowOnBoard {
   readonly isBroken: boolean;
   /** True for a row in red: the one that violates a safety property, or a stuck node's last. */
   readonly isAtFault?: boolean;
-  /** True for the rows of one turn of a loop that can repeat forever. */
+  /** True for the rows of one iteration of a loop that can repeat forever. */
   readonly isInLoop?: boolean;
   /** True for the marked events of a failing run: its faults, those that the rule matched, and the violation. */
   readonly isKey?: boolean;

@@ -1,4 +1,8 @@
-/** What goes into the board's layout, and what comes out, in either of its forms. */
+/**
+ * What goes into the board's layout, and what comes out, in either form: roomy (a sentence per event, and labelled
+ * arrows) or compact (one short line per event). "The line" is the "now" line between the past and the possible next
+ * moves.
+ */
 import type { Point } from "../svg/sizes.ts";
 import type { Columns, RowText } from "./compact-columns.ts";
 import type { Fold, Room } from "./folding.ts";

@@ -58,7 +58,8 @@ function layOutRoomyScene(position: Position, stage: Stage): Scene {
   const { narrow, chipStyle, looseChips } = createChips(messages.filter(isInFlight), moves, isAutoHeight, frame);
   const chipsHeight = bottomOf(stack(looseChips, 0, chipGap), 0, chipGap);
 
-  // Only the captions mark the par, and its empty rows would push a narrow board's moves out of view.
+  // The board reserves rows up to the par (the length of a shortest solution), where a caption marks it. A narrow board
+  // without captions doesn't, because the empty rows would only push its moves out of view.
   const par = narrow && !frame.captions ? 0 : (position.par ?? 0);
   const rows = Math.max(run.rows.length, par + 1);
   const spareHeight = narrow ? 30 * rows : stage.height - headHeight - chipsHeight - 130;
@@ -152,7 +153,8 @@ function routeArrows(
   const nowText = { x: 0, y: now - 7, width: nowWidth - 12, height: 14 };
   const route = createRouter([...texts, nowText], left + 2, width - 2);
 
-  // Those that have ended come first, so that they keep their shapes while the line moves.
+  // Earlier routes affect later ones. Routing the delivered and lost messages first keeps their shapes stable while the
+  // "now" line moves.
   return [...messages.filter((arrow) => !isInFlight(arrow)), ...messages.filter(isInFlight)].map((arrow) => {
     const from = past.markAt(arrow.sentIn, arrow.sender);
     const chip = chips.find((each) => each.arrow === arrow);

@@ -1,4 +1,4 @@
-/** The text of a function's call as an SVG picture, and as an HTML page. */
+/** Draws a call of a learner's function (its input, and the expected and actual result) as SVG or as HTML. */
 import type { FunctionCall } from "@workbook/harness/internal";
 import { displayWidth, element, escaped } from "../printable.ts";
 import { palette, svgAttributes, type Theme } from "../svg/svg-shapes.ts";

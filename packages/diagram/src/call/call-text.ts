@@ -5,7 +5,7 @@ import type { Painter, TextStyle } from "../text/text-chart.ts";
 
 export interface CallOptions {
   readonly width: number;
-  /** The lines that it may take. What the call printed gives way first, then the figure, and the input last. */
+  /** The maximum number of lines. The printed output is shortened first, then the figure, then the input. */
   readonly height?: number | undefined;
   readonly paint?: Painter | undefined;
 }
@@ -50,7 +50,7 @@ export function drawCall(call: FunctionCall, { width, height = Infinity, paint }
   return { lines, isWhole };
 }
 
-/** A few lines of what a script printed, where its run needs the rest of the room. */
+/** Only the call's printed output, cut to a few lines, for a call whose run is drawn below it. */
 export function drawPrinted(call: FunctionCall, options: CallOptions): string[] {
   return drawCall({ ...call, source: [], expected: [], actual: [] }, { ...options, height: minLines }).lines;
 }

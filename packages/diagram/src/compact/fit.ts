@@ -1,7 +1,8 @@
 /**
  * Fits a run into a given number of lines, by greedy allocation: each event gets one line in the order of its
- * importance, and the lines that are left go round the events that have more to say. Of the lanes and the list, the
- * form that leaves out less is shown.
+ * importance, and the remaining lines are dealt out in rounds to the events that were cut short. Both forms in forms.ts
+ * are tried (a diagram with a lane per node, and a plain list), and the one that omits less is shown. analysis/slice.ts
+ * ranks the events, and defines "marked" and "kept".
  */
 
 import type { Trace } from "@workbook/harness";
@@ -45,7 +46,7 @@ export class CompactRun {
   private readonly loopFrom: number;
   /** The columns for a mark and a number. */
   private readonly numberColumns: number;
-  /** Those, and the columns for the sign of a loop and for a time. */
+  /** The width of the left margin: `numberColumns`, plus the columns for a loop's `↻` and for the time. */
   private readonly gutter: number;
   private readonly phrases = new Map<number, readonly Phrase[]>();
   private readonly changes: ReturnType<typeof listRowChanges>;
@@ -74,7 +75,7 @@ export class CompactRun {
     return this.ranked.filter(({ isKey }) => isKey).flatMap(({ row }) => itemAt(this.layout.rows, row).number ?? []);
   }
 
-  /** Points at a row in the drawings that follow, and keeps it in them. */
+  /** Selects a row. Later calls of `draw` always include it, and mark it with `▶`. */
   select(row: number | undefined): void {
     const selected = this.byImportance.find((ranked) => ranked.row === row);
     const others = this.byImportance.filter((ranked) => ranked !== selected);
@@ -178,7 +179,7 @@ export class CompactRun {
     return [...faults.slice(0, marked.length <= count ? count : Math.max(1, count / 3)), ...others];
   }
 
-  /** What an allocation leaves out, apart from timers. A marked event weighs most. */
+  /** A penalty for what an allocation leaves out, apart from timers. A marked event weighs most. */
   private measureLoss(events: Allocation): number {
     const lossOf = (row: RankedRow) => {
       const omitted = events.get(row)?.omitted.reduce((sum, { weight }) => sum + weight, 0);

@@ -69,7 +69,10 @@ export function createListForm({ layout, width, gutter, phrasesOf }: Canvas, isR
   };
 }
 
-/** The phrase whose sign stands for several: a crash or a decision, or else the first effect. */
+/**
+ * A line has one symbol, such as `■`. Picks the phrase that provides it: a crash or a decision, or else the first
+ * effect.
+ */
 function pickSignPhrase(phrases: PackedLine): Phrase {
   const marks = phrases.filter(({ kind, isContinued }) => !isContinued && kind !== "arrival" && kind !== "change");
   const isDecisive = ({ kind }: Phrase) => ["commit", "abort", "failure"].includes(kind) || isNodeEventName(kind);
@@ -95,8 +98,8 @@ export function createLanesForm(canvas: Canvas): Form | undefined {
 }
 
 /**
- * Each gap holds its lane's name. The gaps then grow for the labels, the shortest label first, for as long as there's
- * room.
+ * Returns each lane's column. The gap after a lane starts out wide enough for its name. The gaps then widen to fit the
+ * arrows' labels, shortest first, for as long as there's room.
  */
 function placeLanes({ layout, width, gutter, rows }: Canvas): number[] | undefined {
   const gaps = layout.lanes.slice(0, -1).map(({ title }) => Math.max(minGap, displayWidth(title) + 2));

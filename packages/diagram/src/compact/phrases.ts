@@ -1,5 +1,6 @@
 /**
- * What an event says in a compact diagram: short phrases, of which the least important give way when lines are scarce.
+ * The text of an event in a compact diagram, as short phrases: `gets prepare; forces prepared; sends yes`. Each phrase
+ * has a weight, and the lightest are dropped when the text doesn't fit.
  */
 import { itemAt, lastOf, type NonEmpty } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
@@ -17,9 +18,9 @@ export const Weight = {
   /** A field that gains a value, or the part of a label that an arrow has no room for. */
   detail: 1,
   send: 2,
-  /** A write, an observation, a change that destroys data, or that nothing is stored. */
+  /** A log write, an emitted observation, a change that removes or overwrites data, or the note "stores nothing". */
   record: 3,
-  /** It names something that the verdict names. */
+  /** The phrase contains an id or a number, such as `T1`, that is also in the violation's message. */
   evidence: 4,
   /** The event's trigger, a decision, or a crash. */
   essential: 6,
@@ -83,7 +84,7 @@ export interface PackedEvent {
 
 const separator = "; ";
 const ellipsis = " …";
-/** Less than this of a phrase says nothing. */
+/** A phrase that is truncated to fewer columns than this isn't worth showing. */
 const minCutColumns = 16;
 
 /**
@@ -98,6 +99,8 @@ export function packPhrases(
   startsLine: (phrase: Phrase, previous: Phrase) => boolean = () => false,
 ): PackedEvent {
   const byWeight = phrases.toSorted((left, right) => right.weight - left.weight);
+  // Lays out the `count` heaviest phrases in their original order. `lastText` is a truncated text for the lightest of
+  // them. That phrase then counts as omitted, and no ellipsis is added, because a truncated text has its own.
   const pack = (count: number, lastText?: string) => {
     const kept = byWeight.slice(0, count);
     const omitted = byWeight.slice(lastText === undefined ? count : count - 1);
@@ -111,7 +114,7 @@ export function packPhrases(
   };
   const fits = ({ lines }: PackedEvent) => lines.length <= maxLines;
 
-  // More phrases than the lines have columns for needn't be tried.
+  // Start from an upper bound, the number of phrases that would fit if line breaks wasted no space, and count down.
   let room = maxLines * (columns + separator.length);
   let count = byWeight.filter(({ text }) => {
     room -= text.length + separator.length;
@@ -124,7 +127,8 @@ export function packPhrases(
   const comesLast = next && byWeight.slice(0, count).every((kept) => phrases.indexOf(kept) < phrases.indexOf(next));
   if (!comesLast || next.weight === Weight.timer) return packed;
 
-  // The beginning of the next phrase fills the rest of the last line.
+  // Fill the rest of the last line with the beginning of the heaviest omitted phrase. That line has to be measured
+  // without its ellipsis, so `pack` gets the unchanged text as `lastText`, which only turns the ellipsis off.
   const usedColumns =
     count === 0
       ? 0

@@ -64,11 +64,14 @@ export interface Layout {
   readonly partitions: readonly Partition[];
   readonly waits: readonly WaitingNode[];
   readonly violation?: { readonly row: number; readonly property: string; readonly sentence: string };
-  /** The rows of the backward causal slice. Only `layOutForReader` computes them. */
+  /**
+   * The rows to highlight: the violation, the faults, and the events that match the broken rule. Only `layOutForReader`
+   * computes them.
+   */
   readonly keyRows?: ReadonlySet<number>;
 }
 
-/** Explains the mark on the steps of the causal slice. */
+/** Explains the bullet on the `keyRows`. */
 export const markLegend = "• marks faults and the rule's events";
 
 /** The violated property, the step, and the cluster: `AC1 agreement, violated at event 9 · two-phase-commit`. */
@@ -80,7 +83,7 @@ export function describeContext({ heading, violation, rows, keyRows }: Layout): 
   return `${violation.property}, violated ${when} · ${heading}${legend}`;
 }
 
-/** Lays out a trace for display, with its marks. */
+/** Lays out a trace for display, which adds the `keyRows`. */
 export function layOutForReader(trace: Trace): Layout {
   const layout = layOut(trace);
   return { ...layout, keyRows: findKeyRows(trace, layout.rows) };
@@ -105,7 +108,7 @@ function locateViolation({ step, property, sentence }: TraceViolation, rows: rea
   return { row: row < 0 ? rows.length - 1 : row, property: printable(property), sentence: printable(sentence) };
 }
 
-/** Readers assume a reliable network, so only a `forgetless` one is mentioned. */
+/** The heading. It mentions the network only if it's `forgetless`: able to redeliver any message ever sent. */
 function describeSetting({ cluster, network }: Trace): string {
   const description = describeCluster({ name: cluster.name, params: cluster.params as Plain });
   return network === "forgetless" ? `${description} · any message may arrive again, or never` : description;

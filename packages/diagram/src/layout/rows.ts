@@ -1,4 +1,7 @@
-/** Turns a trace into diagram rows: one per step, with that step's marks. */
+/**
+ * Turns a trace into diagram rows: one per step, with that step's marks. A *mark* is a symbol on the node's vertical
+ * line (its *lane*) for one thing that happens in the step, such as an arrival, a forced write or a crash.
+ */
 import {
   type Choice,
   type Effect,

@@ -127,8 +127,8 @@ function mentionsDecision(record: Plain | undefined, decision: Decision): boolea
 }
 
 /**
- * True for a timer that the adversary fired while a message was still in flight. A simulation sets the same flag, but
- * its timers fire when they're due.
+ * True for a timer that the model checker fired while a message was still in flight. A simulation sets the same flag,
+ * but its timers fire when they're due.
  */
 export function firesEarly(choice: TraceStep["choice"]): boolean {
   return "early" in choice && choice.early && choice.at === undefined;

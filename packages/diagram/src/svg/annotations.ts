@@ -1,6 +1,6 @@
 /**
- * What a static picture says about a run besides its events: the verdict, who is at fault, the loop, and what each step
- * stored.
+ * What a static picture says about a run besides its events: the verdict, who is at fault, a livelock's loop, and what
+ * each step stored.
  */
 import type { Trace } from "@workbook/harness";
 import { findNodesAtFault, findStepsAtFault, isStuck } from "../analysis/verdict.ts";
@@ -16,7 +16,7 @@ export interface Annotations {
   readonly fault: "stuck" | "wrong";
   readonly lanesAtFault: ReadonlySet<number>;
   readonly rowsAtFault: ReadonlySet<number>;
-  /** One turn of a loop, which lasts until the last row. */
+  /** In a livelock, the events that can repeat forever: from `fromRow` to the last row. */
   readonly loop: { readonly fromRow: number; readonly text: string } | undefined;
   /** What a step stored, by its index, unless its marks already say so. */
   readonly notes: ReadonlyMap<number, string>;

@@ -1,6 +1,7 @@
 /**
- * The pixel geometry of the SVG diagram. Rows are stacked from top to bottom, and so are the slots within a row. Each
- * slot's text is set so that it is in the way of as few arrows as possible, and the arrows are then routed around the
+ * The pixel geometry of the SVG diagram. Rows are stacked from top to bottom, and so are the *slots* within a row:
+ * strips that hold one text each. A text has several possible *settings*, as in typesetting: ways to wrap and position
+ * it (see slots.ts). It gets the one that is in the way of the fewest arrows, and the arrows are then routed around the
  * texts.
  */
 
@@ -206,7 +207,7 @@ function legsOf(arrow: Arrow, slotAt: Geometry["slotAt"]): Segment[] {
 }
 
 function routeArrows(layout: Layout, slotAt: Geometry["slotAt"], texts: readonly Box[], width: number): Point[][] {
-  // Some marks have a letter. And an arrow through an arrival would seem to end there.
+  // Arrows also avoid the marks with a letter in them (C, A, !), and arrivals, where they would seem to end.
   const marks = layout.rows
     .flatMap((row) => row.marks.filter(({ kind }) => ["commit", "abort", "failure", "arrival"].includes(kind)))
     .map((mark) => {

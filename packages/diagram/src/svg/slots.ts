@@ -1,7 +1,9 @@
 /**
- * What the rows of the SVG diagram consist of. Everything in a row has a slot of its own, below the previous one, so no
- * two texts can overlap. A slot offers several settings of its text: on either side of its point, and wrapped to
- * several widths.
+ * What the rows of the SVG diagram consist of. Each mark or text in a row gets a *slot*: a horizontal strip below the
+ * previous one, so no two texts can overlap. A slot lists the possible *settings* of its text, as in typesetting: left
+ * or right of the point that it labels, and wrapped to various widths. geometry.ts picks one.
+ *
+ * A *stub* is the short arrow of a message that is lost immediately, or is still in flight at the end.
  */
 
 import { itemAt, lastOf } from "@workbook/harness/internal";

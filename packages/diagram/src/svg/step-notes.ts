@@ -78,8 +78,8 @@ function describeRead(
 }
 
 /**
- * The changes to a node's undeclared fields, and those to its first table unless a log record's mark already shows
- * them.
+ * What a step changed in the generic table of changing fields, and in the first table that the exercise declares for
+ * the node. The latter is skipped if the step wrote a log record, which the diagram shows already.
  */
 function describeChanges({ effects }: TraceStep, before: TableVersion, after: TableVersion): string[] {
   const hasRecordMark = effects.some(({ kind }) => kind === "force" || kind === "write");

@@ -52,7 +52,7 @@ export function drawTables(trace: Trace, lanesAtFault: ReadonlySet<number>, top:
   return { markup: element("g", { class: "tables" }, heading, markup), bottom };
 }
 
-/** An empty table says something only if it is the main one of a node that took part. */
+/** Empty tables are left out, except for the first table of a node that is a message's sender or receiver. */
 function listFinalTables(trace: Trace, node: NodeId): StateTable[] {
   const takesPart = trace.messages.some(({ from, to }) => from === node || to === node);
   const tables = tablesAfter(trace, node, trace.steps.length - 1, maxCellWidth);

@@ -40,7 +40,10 @@ export function toSvg(trace: Trace, options: SvgOptions = {}): string {
   return drawSvg(trace, options).markup;
 }
 
-/** The picture, and its size in pixels. */
+/**
+ * The picture, and its size in pixels. Some checks call a learner's function directly. If such a call fails and has no
+ * run of nodes to show (`hasRun` is false), the picture shows the call's input and result instead.
+ */
 export function drawSvg(trace: Trace, options: SvgOptions): { markup: string; width: number; height: number } {
   const call = findFailedCall(trace);
   if (!call || call.hasRun) return drawRunSvg(trace, options);
@@ -115,7 +118,7 @@ function headingMarkup(geometry: Geometry): string {
   return [...lines, ...context].join("");
 }
 
-/** The notes, the verdict, and a bracket along one turn of the loop. */
+/** The notes on what steps stored, the verdict and, in a livelock, a bracket around the events that repeat forever. */
 function annotationsMarkup({ rows }: Layout, { notes, loop }: Annotations, geometry: Geometry): string {
   const texts = [
     ...[...notes.keys()].map((step) => textMarkup("note", geometry.slotAt(slotKeys.note(step)).lines)),
@@ -214,7 +217,7 @@ function nameMarkup(lane: number, isAtFault: boolean, geometry: Geometry, row: n
   const x = geometry.laneX(lane);
   const width = nameWidth(name);
 
-  // A long ending on the first or last lane would overflow the diagram.
+  // A long final state on the first or last lane would overflow the diagram.
   const clampX = (half: number) => Math.min(Math.max(x, half + 2), geometry.width - half - 2);
   const tone = isAtFault ? " faulty" : "";
   const box = (y: number) =>
@@ -302,6 +305,7 @@ function arrowMarkup(arrow: Arrow, route: readonly Point[], geometry: Geometry):
   const kind = end.kind === "in flight" ? "flying" : end.kind;
   const until = end.kind === "in flight" ? undefined : end.row;
   const tip = lastOf(route);
+  // A message that is lost immediately or stays in flight has only a short arrow (a stub), labelled at its sender.
   const { lines } = geometry.slotAt(isStub(arrow) ? slotKeys.mark(from) : slotKeys.tip(arrow));
 
   return element(
@@ -311,6 +315,7 @@ function arrowMarkup(arrow: Arrow, route: readonly Point[], geometry: Geometry):
     textMarkup("label", lines),
     element("path", { class: "line", d: pathData(route) }),
     end.kind === "lost" ? drawCross(tip, 5) : arrowHead(tip, itemAt(route, route.length - 2)),
+    // Only a duplicate gets the "×2" badge, and only on the arrow of its first delivery.
     copiedInRow === undefined || again ? "" : copyMarkup(arrow, geometry),
   );
 }

@@ -23,7 +23,7 @@ export class CodeFrames {
   private readonly trace: Trace;
   private readonly rows: readonly Row[];
 
-  /** @param trace a replay, which has paths */
+  /** @param trace a replayed run, whose steps record the lines of code that they ran */
   constructor(trace: Trace) {
     this.trace = trace;
     this.rows = buildRows(trace);

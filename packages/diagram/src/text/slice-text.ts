@@ -1,4 +1,8 @@
-/** Lists the steps of a run that is too long for a diagram. If the list is too long as well, it's folded. */
+/**
+ * Lists the steps of a run that is too long for a diagram. If the list is too long as well, the least important steps
+ * are left out (analysis/slice.ts ranks them). A *loss* in this file isn't a lost message, but a change that removes or
+ * overwrites data in a node. Losses get priority, because they often show the bug.
+ */
 import type { Trace } from "@workbook/harness";
 import { firstOf, itemAt, lastOf } from "@workbook/harness/internal";
 import type { ChangeLine } from "../analysis/changes.ts";
@@ -10,10 +14,10 @@ import { TextLine } from "./text-chart.ts";
 
 /** The shortest gaps that get an ellipsis line. Shorter ones are evident from the step numbers. */
 const minFoldedSteps = { idle: 5, busy: 30 };
-/** The lines for a step's effects: before any step is left out, and afterwards. */
+/** The maximum number of lines per step: `roomy` if the whole run fits that way, and otherwise `tight`. */
 const stepLines = { roomy: 6, tight: 4 };
 const maxChangeLines = 4;
-/** The share of a list's steps that may give way to the changes that remove or overwrite data. */
+/** The share of a list's steps that may be dropped to make room for the changes that remove or overwrite data. */
 const displacedShare = 1 / 4;
 
 /**
@@ -87,8 +91,8 @@ interface Selection {
   /** The lines that each step may take. */
   readonly height: number;
   /**
-   * If lines are scarce, the changes start behind a step's text, and may take this many more lines. Otherwise, all go
-   * below it.
+   * If lines are scarce, the changes start on the same line as the step's text, and may take this many more lines.
+   * Otherwise, all go below it.
    */
   readonly changeLines?: ReadonlyMap<RankedRow, number> | undefined;
 }

@@ -26,6 +26,6 @@ export function shortenListsIn(value: Plain | undefined): Plain | undefined {
 
   const entries = Object.entries(value).map(([name, field]) => [name, shortenListsIn(field)] as const);
   const shownEntries = isLongMap(value) ? shortenList(entries) : entries;
-  // A label shows only the name of a field that is `true`.
+  // The text "… 9 more" becomes a field with the value `true`, because a label prints only the name of such a field.
   return Object.fromEntries(shownEntries.map((entry) => (typeof entry === "string" ? [entry, true] : entry)));
 }

@@ -1,4 +1,4 @@
-/** The lines that an event ran, each with the note for its margin. Every view of a path draws these. */
+/** An event's *path*: the lines of the learner's code that it ran, each with a margin note on what it did. */
 import type { Trace } from "@workbook/harness";
 import { formatDuration, type PathLine } from "@workbook/harness/internal";
 import { labelRun, type RunLabels, type TracedEffect } from "./run-labels.ts";

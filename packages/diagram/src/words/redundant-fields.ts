@@ -14,8 +14,8 @@ export class FieldStatistics {
   private readonly notSender = new Set<string>();
   private readonly notReceiver = new Set<string>();
   /**
-   * Finds functional dependencies: the value of a fractional field for each value of a string field, keyed like
-   * `age tx=T1`.
+   * The non-integer value that a field had alongside a string field's value: the key `age tx=T1` holds the `age` seen
+   * with `tx: "T1"`. If each `tx` always comes with the same `age`, labels can omit the `age`.
    */
   private readonly fractionByField = new Map<string, number>();
   private readonly brokenDependencies = new Set<string>();

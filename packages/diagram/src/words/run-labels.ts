@@ -1,6 +1,7 @@
 /**
- * Words the messages and effects of one run: by the first rule of its label table that fits, and otherwise generically.
- * A label depends on the whole run, because it leaves out what never varies, and must tell the run's values apart.
+ * Chooses the text for the messages and effects of one run. An exercise's *label table* has templates for them, such as
+ * `ack {tx}`. The first one that fits is used; without one, a value gets a generic label (labels.ts). A label depends
+ * on the whole run, because it leaves out what never varies, and must tell the run's values apart.
  */
 import type { Effect, NodeId, Plain, Trace, TracedMessage, TraceStep } from "@workbook/harness";
 import { itemAt, type LabelRule } from "@workbook/harness/internal";
@@ -142,7 +143,7 @@ export class RunLabels {
     return (call && this.effect(call, node, step)) ?? { label: "call", noun: "its request" };
   }
 
-  /** What the violating step's node has found, if this is that step and the table says. */
+  /** The label table's text for the violation, if it has one and the violation happens in this step. */
   violation(step: number): Wording | undefined {
     const { violation, steps } = this.trace;
     const from = steps[step]?.node;

@@ -25,7 +25,7 @@ const minValueColumns = 40;
 
 /** The scenario's parameters, the data that the provided nodes send, and the scripted nodes. */
 export function describeSetup(trace: Trace): SetupLine[] {
-  // A call shows its whole input.
+  // The report of a failed function call already shows the whole input.
   if (findFailedCall(trace)?.hasRun === false) return [];
 
   return [
