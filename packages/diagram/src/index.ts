@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-// For the programs that run checks and report their results.
+// For engines: the programs that check.
 
 export { type NarratedRun, narrateRun } from "./board/narrated-run.ts";
 export { type RunOnBoard, runOnBoard } from "./board/run.ts";

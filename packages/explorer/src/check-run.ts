@@ -71,7 +71,7 @@ class RunChecker {
       const key = choiceKey(choice, replay);
       const moves = await search.movesFrom(vector);
       const matches = moves.filter(({ move }) => choiceKey(toChoice(move, system, replay), replay) === key);
-      // While messages are held, a timer can fire either early or on time.
+      // While messages to a crashed node are in flight, a timer has two moves: early (before they arrive) and on time.
       const next = matches.find(({ move }) => "early" in choice && move.early === choice.early) ?? matches[0];
       if (!next) return undefined;
 

@@ -24,8 +24,8 @@ export interface Bound {
   /** Distinct states. */
   readonly states?: number;
   /**
-   * Stops as soon as there are more states. By default, a search first finishes its current layer, which may add a
-   * third.
+   * Stops as soon as there are more states. By default, a search first finishes its current breadth-first layer, which
+   * may add a third more states.
    * @internal
    */
   readonly isStrict?: boolean;

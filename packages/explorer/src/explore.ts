@@ -42,7 +42,10 @@ import { eventsByStatus } from "./search/move.ts";
 import { type FinishedSearch, lengthenPauses } from "./search/pause-length.ts";
 import { progressReporter, Search } from "./search/search.ts";
 
-/** The number of states at which a search tries the spent-message reduction. */
+/**
+ * The number of states at which a search tries dropping *spent* messages: those that their receiver will never react to
+ * again (see reductions/spent-messages.ts).
+ */
 const spentReductionThreshold = 250_000;
 
 /** Outcomes of a search without a violation, by the reason why it stopped. */
@@ -65,7 +68,8 @@ export async function explore(cluster: Cluster, options: ExploreOptions): Promis
     exploreWith(checkLiveness, cluster, { ...options, maxTimeoutsPerPause });
   const { faults, network, maxTimeoutsPerPause } = options;
 
-  // On a forgetless network, no timer waits for a message, and duplicates don't pile up.
+  // Retries to a paused node can pile up forever, so pauses need a cutoff (see pause-length.ts). A forgetless network
+  // needs none: it stores each distinct message once, and its timers don't wait for messages.
   const hasUnboundedPauses = maxTimeoutsPerPause === undefined && network === "multiset" && mayPause(faults);
   if (hasUnboundedPauses) return lengthenPauses(options, searchWith);
 

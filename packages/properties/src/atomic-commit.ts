@@ -80,7 +80,10 @@ function withExplanation(goal: Goal, explain: (view: ClusterView) => Diagnosis |
   return { ...goal, missing: (state) => diagnose(state)?.sentence, diagnose };
 }
 
-/** Names the nodes that have not decided. A field may well hold a decision, so it also names the call that counts. */
+/**
+ * Names the nodes that have not decided. The message mentions `ctx.decide`, because a learner may have stored the
+ * decision in a field, which doesn't count.
+ */
 function describeUndecided(nodes: readonly NodeView[]): Diagnosis | undefined {
   const ids = nodes.filter(({ decision }) => decision === undefined).map(({ id }) => id);
   if (ids.length === 0) return undefined;

@@ -2,6 +2,9 @@
  * Analyses of the global state graph: blocking (by backward reachability), concurrency sets, and Skeen's theorem.
  * [BHG87 ch. 7, Skeen81]
  *
+ * The *concurrency set* of a node's local state holds the states that other nodes can be in at the same time ("beside"
+ * it). A local state is *committable* if it occurs only after everyone has voted Yes.
+ *
  * The theorem: a protocol is non-blocking for site failures if and only if no local state has both a commit and an
  * abort in its concurrency set, and no noncommittable state has a commit in it. It is about failure-free runs, and
  * assumes that a transition and all its sends are atomic.
@@ -112,7 +115,8 @@ export function isNonBlocking(graph: StateGraph<Votes>, voters: readonly NodeId[
 }
 
 /**
- * Checks the first condition. The message names both runs, and the counterexample is the one with the commit.
+ * Checks the first condition of Skeen's theorem: no local state is concurrent with both a commit and an abort. The
+ * message names both runs, and the counterexample is the one with the commit.
  *
  * @param graph the reachable states, from a survey
  */

@@ -1,6 +1,7 @@
 /**
- * Properties of the continuations of a given run, and the position at which a node crashed in it. The model checker
- * sees every continuation, and ignores all other runs.
+ * Properties about what can happen after a given run, such as "nobody can decide any more", and a way to tell where a
+ * node crashed in it. The model checker explores all runs, and the monitor ignores those that don't begin with the
+ * given one.
  */
 import {
   type Always,

@@ -208,7 +208,7 @@ export function followEffects(effectOf: EffectOf): Monitor<HadEffects> {
   };
 }
 
-/** A compacted log may keep one record of each earlier effect. */
+/** Compaction rewrites old records, so one record of a known effect isn't a repeat. A second one in the log is. */
 function addNewEffects(before: HadEffects, { node, records }: Compaction, effectOf: EffectOf): HadEffects {
   const namesInLog = new Set<string>();
   let after = before;

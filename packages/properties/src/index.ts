@@ -1,5 +1,18 @@
 /**
- * The safety and liveness properties of the protocols, each defined once, with its source.
+ * The safety and liveness properties of the protocols, each defined once, with its source. The exports are grouped by
+ * topic, one file each. A `follow…` function builds a monitor, which that file's properties take as an argument. These
+ * names need a word of explanation:
+ *
+ * - Skeen's theorem: "beside" means "at the same time as, on another node". `besideBothOutcomes` finds the local states
+ *   that can coexist with both a commit and an abort. `noncommittableBesideCommit` finds those that can coexist with a
+ *   commit, although they don't imply that everyone voted Yes.
+ * - Commit protocols: `tellsOneStory` (a node never sends two different decisions), `endsItsDuty` (the coordinator logs
+ *   its `end` record), `forcesBeforeItTells` (a Paxos node forces a promise, acceptance or proposal before sending it),
+ *   and `mixtures` (one list of votes for each number of No votes).
+ * - Sagas: "said" and "claim" refer to the status that a saga reports, as opposed to its real effects. `untouched` is a
+ *   saga's progress before any effect, and `advanced` applies one effect to it.
+ * - Helpers: `is(message, { type: "ack" })` matches fields, `HeldIn` looks up a balance, `HadEffects` lists the effects
+ *   so far, and a `DirectName` is an isolation anomaly that isn't a dependency cycle.
  *
  * @packageDocumentation
  */

@@ -45,8 +45,8 @@ export type MakeGoal<S> = (
 ) => Goal;
 
 /**
- * Makes a goal that explains a miss with a diagnosis. A caller's own `kind` may understand only messages, so it gets
- * just those.
+ * Makes a goal that explains a miss with a diagnosis. `kind` may be a custom constructor that expects a string, so it
+ * gets only the diagnosis's sentence, and the full diagnosis is attached afterwards.
  */
 export function makeDiagnosedGoal<S>(
   kind: MakeGoal<S>,
@@ -56,6 +56,6 @@ export function makeDiagnosedGoal<S>(
   diagnose: (state: S) => Diagnosis,
 ): Goal {
   const goal = kind(name, monitor, reached, (state) => diagnose(state).sentence);
-  // A `kind` that wraps the monitor has other states.
+  // If `kind` has wrapped the monitor, the goal's states are no longer of the type that `diagnose` takes.
   return goal.monitor === monitor ? { ...goal, diagnose: (state) => diagnose(state as S) } : goal;
 }

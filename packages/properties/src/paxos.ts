@@ -1,6 +1,7 @@
 /**
- * Paxos Commit: one Paxos instance per resource manager, and what its nodes must not forget. [GL06] These properties
- * refer to message types, so they apply only where an exercise fixes those types.
+ * The safety properties of Paxos Commit. [GL06] Each resource manager (a participant, such as `rm1`) has its vote
+ * decided by a separate run of Paxos, called an *instance* and identified by that node's id. These properties refer to
+ * message types, so they apply only where an exercise fixes those types.
  */
 import { type Always, always, type Decision, lasting, type Monitor, type NodeId, type Plain } from "@workbook/harness";
 import { is, withMember, withoutMember } from "./monitor-parts.ts";

@@ -58,10 +58,11 @@ export function everyRequestAnswered({ node, request, answer, key }: Exchange): 
 }
 
 /**
- * A node never gives up: after every such reply, it sends another request. Some run must contain that reply.
+ * A node never gives up: after every reply of the type `answer`, it sends another request. Some run must contain that
+ * reply.
  *
  * @param node the client that must keep asking
- * @param answer the `type` of the reply that puts it off
+ * @param answer the `type` of the reply that tells it to try again later
  */
 export function asksAgain(
   node: NodeId,

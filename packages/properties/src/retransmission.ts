@@ -111,8 +111,8 @@ export function tellsOneStory(sender: NodeId): Always {
   });
 }
 
-// A coordinator's `end` record: after it, the coordinator may forget the transaction, and answers by presumption.
-// [MLO86]
+// A coordinator's `end` record: after it, the coordinator may forget the transaction, and answers inquiries with the
+// presumed outcome. [MLO86]
 
 interface EndRecordState {
   /** The state of the `end` record: missing, written but not yet stable, or stable. */

@@ -1,5 +1,6 @@
 /**
- * The saga guarantee: either T1 … Tn, or T1 … Tj Cj … C1 for some j < n. [GMS87] Only the effects are checked,
+ * The saga guarantee: either T1 … Tn, or T1 … Tj Cj … C1 for some j < n. [GMS87] Ti is the action of step i, and Ci its
+ * compensation: a saga either completes, or compensates what it did in reverse order. Only the effects are checked,
  * regardless of which node triggers them and with which messages.
  */
 import { type Always, always, type Diagnosis, type Goal, type Monitor, type Observed } from "@workbook/harness";
@@ -182,7 +183,7 @@ export function sagaGuarantee(sagas: Monitor<Sagas>): Always {
   });
 }
 
-/** A monitor of an exercise's own may set a message without a code. */
+/** The default code is for an exercise's custom monitor, which may set only a message. */
 function withCode(sentence: string | undefined, code = "invariant-violated"): Diagnosis | undefined {
   return sentence ? { code, sentence, subjects: [] } : undefined;
 }

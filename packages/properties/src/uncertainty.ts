@@ -66,9 +66,7 @@ interface Knowledge {
   /** Nodes that have a record on stable storage. */
   readonly remembering: readonly NodeId[];
   readonly votedYes: readonly NodeId[];
-  /**
-   * Nodes that would forget the decision in a crash: they may have voted Yes, and have received it but not forced it.
-   */
+  /** Nodes that may have voted Yes, and have received the decision but not forced it, so a crash would erase it. */
   readonly forgetful: readonly NodeId[];
   /** Nodes that have decided, and have not forgotten it. */
   readonly decided: readonly NodeId[];

@@ -9,7 +9,7 @@ import { shrinkRecording } from "./shrink-recording.ts";
 import { completeConfig, type SampledViolation, type SimulateOptions } from "./simulation.ts";
 import { placeAtEnd, showStuckRun } from "./stuck-run.ts";
 
-/** The number of moves to show from a long healing phase. */
+/** The number of moves to show from a long healing phase (the fault-free part at the end of a run). */
 const maxShownMoves = 60;
 /** Of a longer run, only the end is kept. */
 const maxMoves = 2000;
@@ -131,7 +131,7 @@ export async function judgeSimulatedRun(
   const { result } = await new SeedRunner(cluster, options).replay(seed, moves, judgesEnd);
   if (result.violation) return placeAtEnd(result.violation, run.trace());
 
-  // Tokens up to 0.3.0 hold only this many moves of a very long run.
+  // Versions up to 0.3.0 cut a very long run to this many moves in its replay token, so this may be only a prefix.
   const mayBeTruncated = choices.length === maxShownMoves;
   return mayBeTruncated ? undefined : "holds";
 }

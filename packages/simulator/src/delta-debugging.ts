@@ -1,5 +1,6 @@
 /**
  * Delta debugging (Zeller and Hildebrandt's ddmin): removes moves for as long as the rest still fails in the same way.
+ * A "sleep" in this file isn't `ctx.sleep`, but an injected jump of the whole cluster's clock (`Swarm.sleepMs`).
  */
 import { faultKinds } from "@workbook/harness/internal";
 import type { FaultKind } from "./fault-injector.ts";
@@ -110,7 +111,7 @@ class Shrinker {
     }
   }
 
-  /** Lets the messages that outlast a crash get lost in it. */
+  /** For each message that arrives after its receiver's restart, tries losing it in the crash instead. */
   async removeLateMessages(): Promise<void> {
     for (let index = this.moves.length - 1; index >= 0; index--) {
       const lateCount = this.moves[index]?.late?.length ?? 0;

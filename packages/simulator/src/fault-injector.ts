@@ -20,12 +20,16 @@ import { describeLatency, exponential, type Latency, type RandomNumbers, sampler
  */
 export type Chance = number | Readonly<Record<string, number>>;
 
-/** The probabilities of the other node faults (`pause`), each of which may happen after a step. Default: 0. */
+/**
+ * The probabilities of the node faults other than a crash (so far only `pause`), each of which may happen after a step.
+ * Default: 0.
+ */
 export type NodeFaultChances = { readonly [Fault in NodeFault]?: Chance };
 
 /**
- * A fault profile: the maximum probability of each fault. The common ones are required, so that a profile states what
- * can't happen.
+ * A fault profile: the maximum probability of each fault. It's named after swarm testing, in which each run uses its
+ * own random fraction of each maximum. The common faults are required fields, so that a profile states what can't
+ * happen. "When named" means that a probability is given as an object, such as `{ p1: 0.01 }`.
  */
 export interface Swarm extends NodeFaultChances {
   /**

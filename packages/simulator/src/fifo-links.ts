@@ -23,7 +23,7 @@ export class FifoLinks {
     return arrivalMs;
   }
 
-  /** Queues a duplicate that a script makes after later messages have been queued. */
+  /** Queues a duplicate right behind its original. In a replay, later messages may be in the queue already. */
   addCopy(original: MessageInFlight, copy: MessageInFlight): void {
     const queue = this.queueOf(original);
     const index = queue.findIndex(({ message }) => message === original);

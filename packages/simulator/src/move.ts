@@ -1,4 +1,8 @@
-/** Moves are choices that can be replayed in a different run, where messages have different numbers. */
+/**
+ * A *choice* is one decision of the scheduler, such as "deliver message 7". A *move* is a choice plus the content of
+ * its message, so that it can be replayed in a shortened run, where messages have other numbers. A list of moves is a
+ * *script*.
+ */
 import {
   type CallId,
   type Choice,
@@ -15,7 +19,7 @@ import type { SimulatedCluster } from "./simulated-cluster.ts";
 export interface ScriptedMove {
   readonly choice: Choice;
   readonly envelope?: Envelope | undefined;
-  /** The late messages of a restart. */
+  /** For a restart: the messages to the node that are still in flight, and so weren't lost while it was down. */
   readonly late?: readonly Envelope[] | undefined;
   /** The total of the clock's jumps so far, which the time of the choice includes. */
   readonly sleptMs?: number;
@@ -62,7 +66,10 @@ export function perform(
   }
 }
 
-/** Restarts a node. A held message stays in flight if it matches a late one and isn't overdue. */
+/**
+ * Restarts a node. Messages to it were held back while it was down. Those that the script lists as `late` go back in
+ * flight, unless they're older than the maximum latency. The others are lost.
+ */
 function restart(cluster: SimulatedCluster, node: ModelNode, late: readonly Envelope[], bounds: LatencyBounds) {
   if (node.status !== "down") return;
 

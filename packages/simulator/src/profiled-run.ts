@@ -1,4 +1,7 @@
-/** A simulated run that notes how long its workload lasts, and where its faults happen. */
+/**
+ * A simulated run that notes how long its workload lasts, and where its faults happen. `workload-runner.ts` uses that
+ * to decide whether to rerun the seed for longer. An *action* is a send, a log write, a decision or an emit.
+ */
 import { type Choice, type Effect, isCrashPoint, type PendingTimer, type Plain } from "@workbook/harness";
 import {
   type BudgetName,
@@ -31,7 +34,10 @@ export class ProfiledRun extends SimulatedRun {
     this.faults = faults;
   }
 
-  /** The time by which the nodes have done everything once, and a timer like each of the pending ones has been due. */
+  /**
+   * The time after which nothing new is expected: each kind of action has happened once, and for each kind of timer
+   * that is still pending, the first one has come due.
+   */
   get noveltyEndMs(): number {
     const firstTimes = [...this.actions.values()].map(({ firstMs }) => firstMs);
     const dueTimes = this.cluster.nodes.flatMap((node) =>

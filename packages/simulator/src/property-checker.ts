@@ -70,7 +70,7 @@ export class PropertyChecker {
   /** Names of the `sometimes` goals that were reached. */
   readonly reached = new Set<string>();
   readonly witness: Witness | undefined;
-  /** How often the witness has been seen. */
+  /** How often the event that the run waits for (see witness.ts) has happened. */
   sightings = 0;
   private readonly monitorRuns: readonly MonitorRun[];
   private readonly runsByEventKind: Partial<Record<Observed["kind"], MonitorRun[]>> = {};

@@ -40,25 +40,30 @@ export class RandomNumbers {
 }
 
 /**
- * The fuzzer's generator for one cluster. Early clusters are small, so that a bug is found in a small one if possible.
+ * The random numbers from which the fuzzer builds one cluster. It builds its clusters in this order:
+ *
+ * 1. *Ordinary* clusters. The first third of them are small, so that a bug is found in a small one if possible.
+ * 2. A few extremes, in which *large* clusters (the largest size that the exercise tests) alternate with small ones.
+ * 3. *Stress* clusters, if a number in the graded code may be a size limit. For example, code that handles only the
+ *    first 500 orders fails only in a cluster with more than 500.
  */
 export class Rng extends RandomNumbers {
-  /** True for a cluster of the largest size that the exercise tests. */
+  /** True for a large cluster, and for a stress cluster. */
   readonly isLargeCluster: boolean;
-  /** The minimum size of a stress cluster, chosen to exceed a constant in the graded code; 0 for all other clusters. */
+  /** In a stress cluster, a size that exceeds the suspected limit in the graded code; 0 in all other clusters. */
   readonly stressSize: number;
   /** @deprecated Use `isLargeCluster`. @hidden */
   readonly isCrowd: boolean;
   /** @deprecated Use `stressSize`. @hidden */
   readonly oversize: number;
   private readonly usesUpperHalf: boolean;
-  /** The number of earlier clusters of this kind. */
+  /** The round-robin position for `inTurn`. Among the extremes, large and small clusters are counted separately. */
   private readonly turn: number;
 
   /**
-   * @param number this cluster's number, from 1. Beyond `clusters`, large and small clusters alternate.
+   * @param number this cluster's number, from 1. Above `clusters`, even numbers are large and odd ones small.
    * @param clusters how many ordinary clusters come first
-   * @param stressSize the minimum size, if this cluster is to exceed a constant in the graded code
+   * @param stressSize the minimum size, if this is a stress cluster
    */
   constructor(number: number, clusters: number, stressSize = 0) {
     super(number);
@@ -77,7 +82,9 @@ export class Rng extends RandomNumbers {
   }
 
   /**
-   * A size from 1 to `max`: from the lower half in the first third of the clusters, and from the upper half afterwards.
+   * Picks a size, such as a number of orders. The two arguments aren't a range: `size(30, 100)` is 1 to 15 in a small
+   * cluster, 16 to 30 in any other ordinary one, and exactly 100 in a large one. In a stress cluster, it's 100 or
+   * `stressSize`, whichever is more, so wrap the call in `Math.min` if the size needs a cap.
    *
    * @param max the largest size in an ordinary cluster
    * @param large the size in a large cluster. It should exceed typical hard-coded limits, such as the 32 bits of a mask

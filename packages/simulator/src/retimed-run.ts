@@ -1,7 +1,7 @@
 /**
- * Runs a script from which the shrinker has removed moves. The script gives the order of the moves, and each gets a
- * time at which the simulator could have made it. Whatever falls due in between happens too, even if the script lacks
- * it: a timer fires, a message on a reliable link arrives, an outage ends.
+ * Runs a script (a list of recorded moves, see move.ts) from which the shrinker has removed moves. The script gives the
+ * order of the moves, and each gets a time at which the simulator could have made it. Whatever falls due in between
+ * happens too, even if the script lacks it: a timer fires, a message on a reliable link arrives, an outage ends.
  */
 import { type Envelope, type PendingTimer, timerKey } from "@workbook/harness";
 import { canHappen, isNodeEvent, type MessageInFlight, type ModelNode, recoveryFrom } from "@workbook/harness/internal";
@@ -46,7 +46,7 @@ export interface RetimingPlan {
   readonly maxMoves: number;
   /** If set, a healing phase follows. After this many of its events, the run ends if it has reached its goals. */
   readonly healingEvents: number | undefined;
-  /** True to end then in any case, and presume that a missing goal stays missing. */
+  /** True to end after `healingEvents` even if a goal is missing, on the assumption that it would stay missing. */
   readonly presumesStuck: boolean;
 }
 
@@ -326,7 +326,8 @@ export class RetimedRun extends SimulatedRun {
     const action = { fromMs, toMs, node: message.to, isPending: () => !message.gone, perform };
     this.deliveries.set(message, action);
 
-    // A loss needs a move of its own where losses are counted, or where the message would block its link.
+    // A message that the script never delivers normally just counts as lost. That won't do if drops are limited, or on
+    // a FIFO link, which it would block. There, it arrives by its deadline unless the script drops it.
     const needsDropMove = config.fifo || config.faults.atMost?.drops !== undefined;
     if (!needsDropMove && mayBeLost(config, message, this.awakeMs)) this.losable.add(message);
     else this.addDeadline(action);
@@ -409,7 +410,10 @@ export class RetimedRun extends SimulatedRun {
     return this.cluster.applyNodeEvent(node, recoveryFrom(node.status)!);
   }
 
-  /** A message outlasts the outage if the script says so, or if it can't have arrived yet. */
+  /**
+   * Restarts a node. A message to it is still in flight, rather than lost, if the script says so, or if it can't have
+   * arrived yet.
+   */
   private restart(node: ModelNode): void | Promise<void> {
     const { cluster, currentMove } = this;
     const held = cluster.model.flight.heldFor(node).filter((message) => this.mayStillArrive(message));

@@ -6,8 +6,9 @@ import type { ClusterModel, ModelNode } from "@workbook/harness/internal";
 const roundingMs = 0.01;
 
 /**
- * Tells the time, and when each node was last held up. A jump of the clock isn't among a run's recorded choices, so
- * it's recognized by the timers that it makes late. That gives a replay the same readings as the original run.
+ * Tells the time, and when each node was last unable to act on time: down, paused, or with a late timer. A jump of the
+ * clock isn't among a run's recorded choices, so it's recognized by the timers that it makes late. That gives a replay
+ * the same readings as the original run.
  */
 export class RunClock {
   private readonly model: ClusterModel;

@@ -1,4 +1,4 @@
-/** Shows the end of a failing run that is too long to keep whole. A trace has a node's state after every step. */
+/** Shows the end of a failing run that is too long to keep whole, since a trace stores a state for every step. */
 import {
   type Choice,
   type Executor,
@@ -45,7 +45,10 @@ export async function showEnding(
   return { property: violation.property, sentence: violation.sentence, choices, steps, trace: { ...trace, violation } };
 }
 
-/** An executor for the steps of one run, in order, which takes linear time. */
+/**
+ * An executor that feeds one run's steps, in order, to nodes that stay alive. That takes linear time, whereas replaying
+ * a node's history for every step would be quadratic.
+ */
 export function followLiveRun(executor: Executor, liveRun: LiveRun): Executor {
   const step = async (request: StepRequest): Promise<StepResult> => {
     const liveStep = await liveRun.step(request.node, request.input);
@@ -56,7 +59,10 @@ export function followLiveRun(executor: Executor, liveRun: LiveRun): Executor {
   return { execute: (requests) => Promise.all(requests.map(step)) };
 }
 
-/** An earlier message stays only if the last steps use it, and then counts as sent in its sender's start. */
+/**
+ * Keeps the starts and the last steps. A message from the omitted part is kept only if those steps use it, and is then
+ * shown as if its sender had sent it while starting.
+ */
 function dropBeginning(trace: Trace, startCount: number): Trace {
   const starts = trace.steps
     .slice(0, startCount)

@@ -27,7 +27,7 @@ export interface SeedResult {
    */
   readonly wasFoundLate: boolean;
   readonly reachedGoals: ReadonlySet<string>;
-  /** How often the run saw its witness. */
+  /** How often the event that the run waits for (see witness.ts) happened. */
   readonly sightings: number;
   readonly todo: string | undefined;
   readonly events: number;
@@ -139,8 +139,8 @@ export class SeedRunner {
   }
 
   /**
-   * Checks `lasting` invariants only at the end of the run. If one fails, repeats the run and checks them after every
-   * change, so that it ends with the violating step.
+   * A `lasting` invariant stays violated once it's violated, so this checks those only at the end of the run. If one
+   * fails, repeats the run and checks them after every change, so that it ends with the violating step.
    */
   private async runChecked(
     seed: number,

@@ -1,9 +1,9 @@
 /**
  * Shrinks a failing run to one that keeps the simulation's timing and violates the same property.
  *
- * Delta debugging makes slow progress if every timer that it removes comes back. So it first works on drafts, in which
- * timers may be late. The shortest draft that still fails with correct timing is then shrunk again, with correct timing
- * throughout.
+ * With correct timing, removing a timer's move achieves nothing: the timer still comes due and fires, and delta
+ * debugging makes slow progress. So it first works on drafts, in which timers may be late. The shortest draft that
+ * still fails with correct timing is then shrunk again, with correct timing throughout.
  */
 import { shrink, sizeOf } from "./delta-debugging.ts";
 import type { ScriptedMove } from "./move.ts";
@@ -19,12 +19,12 @@ const defaultShrinkingEvents = 3_000_000;
 const draftShare = 0.75;
 /** A long run that needs all of its moves would otherwise use the whole budget, and gain nothing. */
 const maxFruitlessEvents = 200_000;
-/** After the drafts, most of the remaining moves are ones that fall due, so a larger budget gains little. */
+/** After the drafts, most remaining moves are forced by the timing (a timer is due), so more budget gains little. */
 const maxEventsAfterDrafts = 50_000;
 
 /**
- * A run is presumed stuck if a goal is still missing after this many events without faults, plus as many as the
- * original had with them.
+ * A run is presumed stuck if a goal is still missing after this many events without faults, plus the length of the
+ * original run's fault phase.
  */
 const minHealingEvents = 200;
 
@@ -119,7 +119,9 @@ class RecordingShrinker {
   }
 
   /**
-   * Goes back to the best run that still misses its goal after a whole healing phase. Returns whether that's a new one.
+   * To save time, candidates get only a short healing phase, so one may look stuck when it's just slow. This reruns
+   * them with the whole phase, and falls back to the best that still fails. Returns true if that beats the last
+   * confirmed run.
    */
   private async confirmBest(): Promise<boolean> {
     const before = this.confirmed;
@@ -168,7 +170,7 @@ function* sampleBackwards<T>(items: readonly T[]): Generator<T> {
   for (let distance = 1; distance <= items.length; distance *= 2) yield items.at(-distance)!;
 }
 
-/** The moves to shrink. If a run misses a goal, the simulator makes those of its healing phase. */
+/** The moves to shrink. For a missed goal, that excludes the healing phase, which each rerun generates anew. */
 function scriptOf({ moves, healingStart, result }: Recording): Script {
   return result.failedAtEnd ? moves.slice(0, healingStart) : moves;
 }

@@ -1,6 +1,7 @@
 /**
- * A cluster whose nodes stay alive. The harness's model defines the semantics; this file steps the nodes, tells the
- * driver which events to schedule, and records the choices. It keeps no trace and re-executes nothing.
+ * The cluster in a simulated run. Its node objects live on between steps, whereas the model checker rebuilds a node by
+ * replaying its inputs. The harness's model defines the semantics; this file steps the nodes, tells the driver which
+ * events to schedule, and records the choices. It keeps no trace and re-executes nothing.
  */
 import {
   type CallId,
@@ -75,7 +76,7 @@ export class SimulatedCluster {
   private readonly options: SimulatedClusterOptions;
   /** The node whose effects are being applied. */
   private actingNode: ModelNode | undefined;
-  /** The late messages of the last start. */
+  /** The messages that were still in flight to the node that restarted last. */
   private lateMessages: readonly MessageInFlight[] = [];
 
   constructor(options: SimulatedClusterOptions) {
@@ -115,7 +116,7 @@ export class SimulatedCluster {
   /**
    * Starts a node, for the first time or after a crash.
    *
-   * @param late the held messages that are still in flight; by default, all that the driver hasn't let arrive
+   * @param late the messages to it that are still in flight; by default, all that didn't arrive while it was down
    */
   start(node: ModelNode, late = this.model.flight.heldFor(node)): StepCompletion {
     const numbers = late.map(({ number }) => number);

@@ -2,6 +2,9 @@
  * The event loop of the discrete-event simulation: pop the earliest event, advance virtual time to it, and apply it. A
  * run has a fault phase, followed by a healing phase without faults in which every liveness goal must be reached. A run
  * is a function of its seed.
+ *
+ * To "sleep" here means that the whole cluster's clock jumps ahead (`Swarm.sleepMs`), and "awake" time excludes those
+ * jumps. A "held" message is one whose receiver is down: it's lost unless the node restarts before it arrives.
  */
 import { type Cluster, type Effect, isCrashPoint, type LiveRun, type PendingTimer } from "@workbook/harness";
 import {
@@ -66,7 +69,8 @@ export class SimulatedRun implements Driver {
   protected readonly config: CompleteConfig;
   protected readonly random: RandomNumbers;
   /**
-   * For the latencies of messages to nodes that are down. Most are lost, and so shouldn't shift the rest of the run.
+   * A separate generator for the latencies of messages to nodes that are down. Most of those are lost, so they
+   * shouldn't change the random numbers that the rest of the run gets.
    */
   private readonly outageRandom: RandomNumbers;
   protected readonly checker: PropertyChecker;
@@ -297,7 +301,7 @@ export class SimulatedRun implements Driver {
     this.eventsAtThisTime = at > this.cluster.now ? 0 : this.eventsAtThisTime + 1;
     if (this.eventsAtThisTime > maxEventsAtOnce) this.checker.violation ??= timeStandsStill(at);
 
-    // Events that were due during a script come after it.
+    // Time never goes back, although a replayed script can leave overdue events in the queue.
     this.cluster.now = Math.max(at, this.cluster.now);
   }
 
@@ -315,7 +319,7 @@ export class SimulatedRun implements Driver {
 
     switch (entry.kind) {
       case "message":
-        // The end of a pause shuffles the events that have waited.
+        // The end of a pause shuffles the waiting events, so on a FIFO link this message may have to wait its turn.
         if (cluster.links?.isNext(entry.subject) === false) return this.schedule("message", entry.subject, 0.001);
         this.countEvent(eventCodes.deliver, entry.subject.number);
         return cluster.deliver(entry.subject);

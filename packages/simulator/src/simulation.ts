@@ -59,7 +59,10 @@ export interface SimulateOptions extends SimulationConfig {
   readonly sometimes?: readonly Goal[];
   /** Liveness goals that must hold at the end of every run, once all faults have healed. */
   readonly eventually?: readonly Goal[];
-  /** Ends the faults once this has happened, or else at `faultsMs`. If no run gets there, it's "not checked". */
+  /**
+   * An event to wait for. Faults end once it has happened, or else at `faultsMs`. If it happens in no run, the result
+   * reports it as "not checked".
+   */
   readonly witness?: Witness | undefined;
   /**
    * Lets a run go on past `healingMs` while a goal is missing, for several times as many events, so that slow code

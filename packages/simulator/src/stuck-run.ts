@@ -1,6 +1,7 @@
 /**
  * Chooses how much to show of a random run that missed a goal. After its last fault, such a run may go on for thousands
- * of steps, of which a reader needs one turn of the part that repeats.
+ * of steps, of which a reader needs only one iteration (a *turn*) of the part that repeats. The steps after the last
+ * fault are the *calm* phase.
  */
 import {
   type Choice,
@@ -156,8 +157,8 @@ function describeMemory(result: StepResult): string | undefined {
 }
 
 /**
- * The first stretch of steps that returns to its state and is fair: it leaves no message or timer waiting, and the rest
- * of the run does nothing that it doesn't.
+ * The first stretch of steps that returns to its state and is fair: it leaves no message or timer waiting, and it
+ * contains every action that occurs later in the run.
  */
 function findLoop({ actions, snapshots }: CalmPhase): { start: number; end: number } | undefined {
   const comesToRest = snapshots.at(-1)?.pending.size === 0;

@@ -1,4 +1,7 @@
-/** Directed runs. Each has a witness: an event which shows that the run got to the situation that it was made for. */
+/**
+ * Some simulations exist to test one situation, such as a cutover, and prove nothing if they never get there. Such a
+ * *directed run* names a *witness*: an event which shows that the situation occurred.
+ */
 import type { Observed } from "@workbook/harness";
 
 /** What a directed run has to get to. */
@@ -9,7 +12,10 @@ export interface Witness {
   readonly matches: (event: Observed) => boolean;
   /** How often it has to happen. Default: 1. */
   readonly times?: number;
-  /** Makes the grader raise `times` above every count in the code, as a repeated refusal needs. Default: false. */
+  /**
+   * Makes the grader raise `times` above every number in the graded code that may be a retry limit, for example to
+   * check that a client keeps retrying however often it's rejected. Default: false.
+   */
   readonly exceedsCounts?: boolean;
 }
 

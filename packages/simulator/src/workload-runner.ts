@@ -1,6 +1,7 @@
 /**
- * Iterative deepening on virtual time. Each seed first runs with the configured times. If the workload outlasts them,
- * the seed runs again with longer ones, as far as a budget of events allows.
+ * Iterative deepening on virtual time. Each seed first runs with the configured times. If the nodes' work takes longer
+ * than that (say, a nightly job in a one-minute run), the seed runs again with longer times, as far as a budget of
+ * events allows.
  */
 import type { Cluster } from "@workbook/harness";
 import { allowsFaults, allowsOutages, calm } from "./fault-injector.ts";
@@ -40,7 +41,7 @@ const probeEvents = 10_000;
 const shrinkingEvents = 10_000;
 /** A run with fewer events is cheap to continue. */
 const sparseEvents = 200;
-/** An uncapped backoff always has a longer timer pending. */
+/** How often the healing phase may be extended. With an uncapped backoff, there's always a longer timer to wait for. */
 const maxExtensions = 4;
 /** Long enough for a yearly job, while timestamps keep their microsecond precision. */
 const maxWorkMs = 400 * 86_400_000;
@@ -49,7 +50,7 @@ export class WorkloadRunner extends SeedRunner {
   readonly coverage: SeedCoverage[] = [];
   private readonly adjustable: AdjustableTimes;
   private budget: number;
-  /** True if the probe has come to an end by itself. */
+  /** True if the fault-free trial run (see `probe`) ended because the nodes had nothing left to do. */
   private isWorkloadFinite = false;
   private probedMs: Promise<number> | undefined;
 
@@ -76,7 +77,9 @@ export class WorkloadRunner extends SeedRunner {
     return { ...result, options, reachedGoals: new Set([...first.result.reachedGoals, ...result.reachedGoals]) };
   }
 
-  /** Lets faults reach all of the work. In every other run, an outage may also outlast the longest timer. */
+  /**
+   * Extends the fault phase to cover the whole workload. For even seeds, an outage may also outlast the longest timer.
+   */
   private async extendFaults(previous: Attempt, seedOptions: SeedOptions): Promise<Attempt> {
     if (!this.adjustable.faults) return previous;
 
@@ -87,7 +90,7 @@ export class WorkloadRunner extends SeedRunner {
     const hasLongOutages = this.adjustable.outage && timerMs >= toMs && previous.result.seed % 2 === 0;
     if (workMs < faultsMs && !hasLongOutages) return previous;
 
-    // A lease is usually renewed after a third of its length, and its expiry may have no timer.
+    // The outage should let a lease expire. The longest timer may be only its renewal, usually a third of its length.
     const outageMs = hasLongOutages ? 5 * timerMs : toMs;
     const times = {
       faultsMs: Math.ceil(faultsMs + Math.max(2 * workMs, workMs + outageMs)),
@@ -117,11 +120,11 @@ export class WorkloadRunner extends SeedRunner {
     const workMs = await this.measureWork(attempt);
     if (result.failedAtEnd && 2 * workMs > completeConfig(options).healingMs) return workMs;
 
-    // A periodic job should run twice, which any longer run has already allowed for.
+    // A periodic job should get to run twice. A run that has been extended already includes that factor of 2.
     const periods = options === this.options ? 2 : 1;
     if (periods * workMs > lengthOf(options)) return workMs;
 
-    // The work ends without faults, so this is probably a series of slow retries.
+    // The fault-free run finished, so a run that is still going, with few events, is probably just retrying slowly.
     const mayEndSoon = this.isWorkloadFinite && result.events < sparseEvents;
     return mayEndSoon ? lengthOf(options) : undefined;
   }

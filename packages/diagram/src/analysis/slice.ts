@@ -2,7 +2,7 @@
  * Ranks the events of a failing run by importance, so that a run that is too long to show can be *folded*: drawn
  * without its least important events.
  *
- * *Marked* events rank first, and get a `•` or `✗`: the violation, the injected faults, and the events that match the
+ * *Marked* events rank first, and are highlighted: the violation, the injected faults, and the events that match the
  * pattern of the lesson's rule that was broken. *Kept* events come next: the last changes to the nodes and values
  * involved in the verdict (the violation's message). The ranking is a heuristic that doesn't say where the bug is, and
  * a reader can always open the whole run.

@@ -61,7 +61,7 @@ export function fitRows(run: RunOnBoard, { height, preferred }: Room, selected?:
  */
 function listStretches({ rows, arrows }: RunOnBoard, selected: number | undefined): Fold[] {
   const networkFaults = arrows.flatMap(({ end, copiedIn }) => {
-    // A message to a node that is down is lost too, but that's no network fault, so its row may be folded.
+    // A message to a node that is down is lost too, but that's no network fault, and a stuck run has many.
     const isDropped = end.kind === "lost" && rows[end.row]!.marks.length === 0;
     return isDropped ? end.row : (copiedIn ?? []);
   });

@@ -1,8 +1,9 @@
 /**
- * Determinism audits, which make it safe to memoize transitions and to merge local states. Each new transition is
- * executed a second time in freshly evaluated modules. If two histories lead to the same local state, the node must
- * also respond to every input the same way after both. A node that disagrees with itself after the same history is
- * nondeterministic; one that disagrees only after the other history has state outside its fields.
+ * Determinism audits, which make it safe to memoize transitions and to merge local states. A node's *history* is the
+ * list of its inputs since it started. Each new transition is executed a second time in freshly evaluated modules. If
+ * two histories lead to the same local state, the node must also respond to every input the same way after both. A node
+ * that disagrees with itself after the same history is nondeterministic; one that disagrees only after the other
+ * history has state outside its fields.
  */
 import type { Cluster, Executor, Input, NodeId, StepRequest, StepResult } from "@workbook/harness";
 import { mayHoldOpaqueFunction, resultsEqual } from "@workbook/harness/internal";
@@ -26,7 +27,10 @@ export class UnsoundMerge extends Error {
   }
 }
 
-/** Thrown when a node first reads the clock in a state that stands for several times. */
+/**
+ * Thrown when a node first reads the clock, in a state that merges histories whose clocks differ. The search restarts
+ * with the time as part of that node's state.
+ */
 export class MergedTimes extends UnsoundMerge {}
 
 /**

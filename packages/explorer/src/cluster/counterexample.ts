@@ -97,7 +97,10 @@ function locateContinuation(
   return { stuckAt: Math.max(0, stemLength - 1), ...(loopFrom !== undefined && { loopFrom: stemLength + loopFrom }) };
 }
 
-/** Finds the numbers that these held messages have in a run. Among equal messages, the newest ones count as late. */
+/**
+ * Translates the search's ids of the messages that survive a node's outage into their numbers in the run. Of several
+ * equal messages, it picks the newest.
+ */
 function findLateMessages(messages: readonly number[], system: ClusterSystem, { flight }: Run): number[] {
   const candidates = [...flight.held].filter(({ number, to }) => number < to.sentBeforeCrash);
   const numbers: number[] = [];

@@ -1,7 +1,7 @@
 /**
  * What is known about the deadlines of one node's timers: a zone of a timed automaton, stored as a difference-bound
  * matrix. Timers fire on time unless their node pauses, so two sleeps of 10 ms end before a deadline of 30 s that was
- * set with the first.
+ * set when the first sleep began.
  */
 import { type Input, type LocalState, type PendingTimer, timerKey } from "@workbook/harness";
 

@@ -1,6 +1,7 @@
 /**
- * What follows the stem of a liveness counterexample. The stem ends as soon as the goal is lost, but the faulty step
- * often comes later, so the run goes on without faults until it ends, or until it has made one fair turn of a loop.
+ * Completes a liveness counterexample, which is a *lasso*: a path (the *stem*) followed by a loop. The stem ends as
+ * soon as the run can miss its goal forever, but the buggy step often comes later. So the run goes on without faults
+ * until it ends, or has gone around a loop once (a *turn*). The turn is fair: it takes every action enabled along it.
  */
 import type { Continuation } from "../search/findings.ts";
 import { actionOf, classifyMove, Kind, type Move, MoveClass } from "../search/move.ts";
@@ -44,7 +45,8 @@ export async function turnOnce(search: Search, from: StateVector, component: Fai
 
 /**
  * The actions of a closed walk that takes every action which is enabled somewhere on it. The shortest such walk is hard
- * to find, so this one greedily heads for the nearest action that it still owes.
+ * to find, so this one greedily heads for the nearest action that has been enabled but not yet taken (an *owed*
+ * action).
  */
 function planTurn(component: FairComponent): number[] {
   const { outgoing, entry } = component;

@@ -28,7 +28,8 @@ import { continueFairly, turnOnce } from "./lasso.ts";
 import { findFairComponents } from "./scc.ts";
 
 /**
- * The closest state that violates a liveness property, and the closest one in which nodes are blocked with permission.
+ * The closest state that violates a liveness property, and the closest one in which nodes are blocked but `mayBlock`
+ * allows it.
  */
 export interface LivenessResult {
   readonly site?: (ViolationSite & Partial<BlockedState>) | undefined;

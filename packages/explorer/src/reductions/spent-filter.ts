@@ -1,4 +1,7 @@
-/** Applies the spent-message reduction to state vectors. `spent-messages.ts` works out which messages are spent. */
+/**
+ * Removes *spent* messages, which their receiver will never react to again, from state vectors, so that states that
+ * differ only in those are merged. `spent-messages.ts` works out which messages are spent.
+ */
 
 import { NoOpDeliveries } from "../search/compiled-reactions.ts";
 import { SuccessorWriter, type WriterOptions } from "../search/successors.ts";

@@ -1,6 +1,7 @@
 /**
- * A state-space reduction for forgetless networks, similar to dead-variable elimination. A message is spent if its
- * receiver will never react to it again, whatever else happens.
+ * A state-space reduction for `forgetless` networks, which keep every message forever so that it can be delivered
+ * again. It's similar to dead-variable elimination. A message is spent if its receiver will never react to it again,
+ * whatever else happens.
  *
  * Dropping spent messages is sound: every run with one is also possible without it, with the same faults or fewer. The
  * analysis assumes nothing about the nodes' code. It's a dataflow analysis on each receiver's graph of local states,

@@ -33,7 +33,10 @@ interface AnsweredQuery extends Query {
 
 type ProcessPredicate = (process: number) => boolean;
 
-/** Wraps a system, and returns each reaction only once its whole orbit has been verified. */
+/**
+ * Wraps a system, and returns each reaction only once its whole orbit (the same step under every permutation of the
+ * names) has been verified.
+ */
 class Symmetry implements ReactionSource {
   readonly permutations: Permutations;
   readonly locals: Images;

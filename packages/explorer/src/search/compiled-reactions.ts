@@ -1,7 +1,8 @@
 /**
- * The memo table of transitions, compiled to integers. Each outcome is a short program in one typed array: the next
- * local state, the messages sent, the calls ended, and the events that monitors see. The search's inner loop interprets
- * these programs without allocating.
+ * The memo table of transitions, compiled to integers. A *reaction* is the set of possible outcomes of one input in one
+ * local state (see system.ts). Each outcome is a short program in one typed array: the next local state, the messages
+ * sent, the calls ended, and the events that monitors see. The search's inner loop interprets these programs without
+ * allocating.
  */
 import type { NodeStatus } from "@workbook/harness";
 import { nodeStatuses } from "@workbook/harness/internal";

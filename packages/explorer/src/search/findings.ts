@@ -7,7 +7,7 @@ import type { PropertyFailure } from "@workbook/harness/internal";
 import type { StateVector } from "../state/state-vector.ts";
 import type { Move } from "./move.ts";
 
-/** The moves that follow the stem of a liveness counterexample. */
+/** The moves that a liveness counterexample shows after its stem, the path to the stuck state (see lasso.ts). */
 export interface Continuation {
   readonly moves: readonly Move[];
   /** The index of the move from which the rest can repeat forever. */

@@ -1,4 +1,12 @@
-/** The next-state relation: enumerates every move that the network, timers and fault budgets allow in a state. */
+/**
+ * The next-state relation: enumerates every move that the network, timers and fault budgets allow in a state.
+ *
+ * - A state is *quiet* if no message can be delivered. A timer that fires in any other state is *early*, which counts
+ *   as a fault, unless a pause has made it overdue.
+ * - A *slot* is the counter in the state vector that a fault is charged to. See state/layout.ts, also for *refunds*.
+ * - A message is *held* while its receiver is down. At the restart, it's either lost or *late*: still in flight.
+ * - A `forgetless` network keeps every message forever, and may deliver it any number of times.
+ */
 
 import { listLateSets } from "@workbook/harness/internal";
 import { FilteringWriter, type SpentFilter } from "../reductions/spent-filter.ts";
@@ -348,8 +356,8 @@ export class MoveGenerator {
   }
 
   /**
-   * A pause makes the next timers of its process overdue. Between pauses, the slot of their timeouts is full, so that
-   * equal states merge.
+   * A pause makes the next timers of its process overdue. When the last pause ends, the `pauseTimeouts` counter is
+   * reset, so that its leftover value doesn't distinguish states that are otherwise equal.
    */
   private pauseOrResume(kind: number, process: number, slot: number, isPause: boolean): void {
     const { writer, budgets, layout } = this;

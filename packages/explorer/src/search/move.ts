@@ -1,4 +1,4 @@
-/** The adversary's moves, encoded as integers. */
+/** The moves that the search can make in a state (a delivery, a timeout, a fault), encoded as integers. */
 import {
   budgetOfChoice,
   canHappen,

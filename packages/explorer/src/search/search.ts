@@ -36,7 +36,7 @@ interface SearchOptions {
   readonly keepsGraph: boolean;
   /** The symmetry reduction: states that differ only by a permutation of processes count as one. */
   readonly symmetry?: SymmetryReduction | undefined;
-  /** Removes spent messages from each state. */
+  /** Removes from each state the messages that their receivers will never react to again. */
   readonly spentFilter?: SpentFilter | undefined;
   readonly onMove?: ((move: Move) => void) | undefined;
   /** Awaited periodically. The search stops if it returns false. */

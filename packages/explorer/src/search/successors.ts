@@ -1,7 +1,8 @@
 /**
  * Successor generation. Each move is applied in place to a scratch copy of the state vector, recorded as a delta, and
  * then undone, so a transition allocates nothing. Applying a move means interpreting its memoized outcome: set the
- * local state, send messages, end calls and step the monitors.
+ * local state, send messages, end calls and step the monitors. move-generator.ts chooses the moves, and defines "slot",
+ * "held" and "early".
  */
 
 import { type Conditions, neverStopsSending } from "@workbook/harness";
@@ -46,11 +47,11 @@ export class SuccessorWriter {
   isComplete = true;
   /** Whether to record self-loops, which the liveness checks need. */
   recordsSelfLoops = false;
-  /** The held messages that the moves being written lose, because they arrived while their receiver was down. */
+  /** Set by the caller: messages that the next moves remove, because they arrived while their receiver was down. */
   lostMessages: readonly number[] = [];
   /** True if the messages in flight to a crashed process stay in the vector for as long as it may restart. */
   readonly holdsMessages: boolean;
-  /** What the moves being written leave in their process's refund slot. */
+  /** Set by the caller: the `Refund` that the next moves give their process. */
   refund = Refund.none;
   from!: StateVector;
   into!: Successors;
@@ -152,7 +153,7 @@ export class SuccessorWriter {
     if (this.holdsMessages) this.loseHeld();
 
     const failure = this.applyOutcome(vector, process, outcome);
-    // This restart may have been the last one of a shared budget.
+    // If this restart used up a shared budget, the other crashed nodes stay down, so the messages to them are lost.
     if (this.holdsMessages && kind === Kind.restart) this.loseUnreachable(vector);
     return this.emit(kind, process, operand, early, slot, failure, crashSlot, number);
   }

@@ -27,7 +27,10 @@ export interface ReactionOutcome {
 
 /** All possible outcomes of one input in one local state. */
 export interface Reaction {
-  /** Outcomes without a crash: several when an action has several witnesses, none when the input is rejected. */
+  /**
+   * Outcomes without a crash: several if a specification allows the step in several ways, and none when the input is
+   * rejected.
+   */
   readonly outcomes: readonly ReactionOutcome[];
   /** Outcomes with a crash between two effects. */
   readonly crashOutcomes: readonly ReactionOutcome[];
@@ -69,7 +72,10 @@ export interface System {
   guard?(timer: number): Guard | undefined;
   /** The pending calls that the harness retransmits, each with its request. */
   retries(local: number): readonly Retry[];
-  /** The id of a list of late messages, which is the operand of a restart. The empty list has 0. */
+  /**
+   * The id of a list of messages that survive their receiver's outage, which is the operand of a restart. The empty
+   * list has 0.
+   */
   internLate?(messages: readonly number[]): number;
   /** The reaction to an input. It is `undefined` while it is not known; {@link resolve} then finds it. */
   start(local: number): Reaction | undefined;

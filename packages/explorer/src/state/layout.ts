@@ -11,7 +11,7 @@ import type { VectorShape } from "./packing.ts";
 export interface Layout {
   readonly processes: number;
   readonly budgets: number;
-  /** The end of the fault budgets. If processes may pause, one leeway counter per process follows. */
+  /** The end of the fault budgets. If processes may pause, a count of overdue timers follows for each. */
   readonly leeway: number;
   readonly partition: number;
   readonly monitors: number;
@@ -56,7 +56,9 @@ function slotLookup(table: readonly number[], nodes: number, defaultSlot: number
 }
 
 /**
- * What a stale timer has paid for: an early timeout, or one that a pause allows. It lasts until the node's next step.
+ * A *stale* timer does nothing, like the timeout of a finished request, but has to fire before a later timer can. So
+ * that the two cost only one timeout, firing the stale one gives its node a refund, which makes the next timer free.
+ * The value says what was charged: an early timeout, or one that a pause allows. It lasts until the node's next step.
  */
 export const Refund = { none: 0, early: 1, overdue: 2 };
 
@@ -76,7 +78,7 @@ export class Budgets {
   readonly pauseTimeouts: number;
   /** One slot per node, which counts the timers that its pause has made overdue. */
   readonly leeway: SlotOf;
-  /** One slot per node, which says whether a stale timer has paid for the next one. */
+  /** One slot per node, which holds its `Refund`. */
   readonly refunds: readonly number[] | undefined;
   private readonly faults: Faults;
   private readonly slots: ReadonlyMap<BudgetName, SlotOf>;

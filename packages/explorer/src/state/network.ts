@@ -1,6 +1,6 @@
 /**
  * The in-flight messages at the end of a state vector: a sorted list, a queue for each FIFO link, or a bitset on a
- * forgetless network.
+ * `forgetless` network, which keeps every message forever so that it can be delivered again.
  */
 
 import type { System } from "../search/system.ts";

@@ -81,7 +81,10 @@ export function noteCaptures<T extends object>(
   return value;
 }
 
-/** Registers a function of the checker's own, whose behavior depends only on its label and on one value. */
+/**
+ * Registers a function that the checker itself creates, so that a node can hold it and still be compared. Its behavior
+ * depends only on its label and on one value.
+ */
 export function labelFunction<T extends object>(fn: T, label: string, value?: unknown): T {
   return noteCaptures(fn, `:${label}`, "of", () => value);
 }

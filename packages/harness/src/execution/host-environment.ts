@@ -64,7 +64,7 @@ export function whenSettled(
   then.call(promise, onFulfilled, onRejected);
 }
 
-/** A promise watch that is based on that flag. */
+/** A promise watch that reads the flag which `notePromise` sets. */
 export const notedPromises: PromiseWatch = {
   touched() {
     const hadActivity = hasPromiseActivity;

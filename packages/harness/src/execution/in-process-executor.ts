@@ -32,7 +32,8 @@ export function inProcessExecutor(source: Source, host: HostEnvironment): LiveEx
   const promises = new SharedPromiseWatch(host);
   const { check = restoreIntrinsics } = source;
   let modules = new Modules(source, true);
-  // A live run can't be rerun, so its nodes never share modules optimistically.
+  // A live run (one whose nodes stay alive between steps, as in a simulation) can't be rerun, so its nodes never share
+  // modules optimistically.
   const liveModules = new Modules(source, false, check);
   const startedNodes = new Set<NodeId>();
 

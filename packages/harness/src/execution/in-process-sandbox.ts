@@ -58,7 +58,7 @@ export class Sandbox {
   broken: Failure | undefined;
   /** The maximum number of loop iterations and function calls that the running step may take. */
   limit = stepLimit;
-  /** Present in a replay. @internal */
+  /** Records which lines a step runs. Present only in a replay. @internal */
   path: PathRecorder | undefined;
   private ticks = 0;
   private printed: string[] = [];

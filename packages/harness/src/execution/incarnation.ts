@@ -81,7 +81,7 @@ export class Incarnation {
    * @param compares compares the fields with those before the step
    */
   step(input: Input, watch?: PromiseWatch, compares = false): StepResult | Promise<StepResult> {
-    // Instrumented code is merged by its identity alone.
+    // Instrumented nodes are compared by their whole heap (see state-identity.ts), so they skip this comparison.
     const before = compares && !this.evaluation.inspect ? this.readFields() : undefined;
     const wasSuspended = this.suspended.size > 0;
     const asyncHandlersBefore = this.asyncHandlerCount;

@@ -175,8 +175,9 @@ export type IntrinsicsCheck = () => string | undefined;
 
 /**
  * Makes a cheaper check for code that never refers to a built-in object by name. Such code can still reach
- * `Object.prototype` and `Object` through a key in its data, such as `"__proto__"`, so every check covers those two. A
- * name can also be computed, so one check in 64 covers everything, and every check does once a change has been found.
+ * `Object.prototype` and `Object` through a key in its data, such as `"__proto__"`, so every check covers those two.
+ * The code could also reach other built-ins through a computed name, so every 64th call checks them all. Once a change
+ * has been found, every call does.
  */
 export function rareCheck(): IntrinsicsCheck {
   let isTrusted = true;

@@ -1,4 +1,7 @@
-/** Records which probes a step passes, and where its effects come from. Only a replay has a recorder. */
+/**
+ * Records a step's *path*: which lines of the learner's code it ran, and which line caused each effect. For that, the
+ * compiler inserts numbered hook calls (*probes*) into a debug build of the code. Only a replay has a recorder.
+ */
 import type { PathEntry } from "../model/executor.ts";
 
 /** The hooks that the probes of a debug bundle call. Each returns its last argument. */

@@ -1,7 +1,7 @@
 /**
- * A shadow of the engine's promise graph. JavaScript shows neither a promise's result nor who waits for it, so in a
- * search, each promise gets a record of both. Callbacks run in the same order as without it, and a rejection that
- * nobody handles stays unhandled.
+ * A copy of the JavaScript engine's promise graph, so that what a node is waiting for can be part of its state.
+ * JavaScript shows neither a promise's result nor who waits for it, so in a search, each promise gets a record of both.
+ * Callbacks run in the same order as without it, and a rejection that nobody handles stays unhandled.
  */
 import { type Captures, capturesOf, createStamp, labelFunction, noteCaptures } from "./captures.ts";
 import { notePromise } from "./host-environment.ts";

@@ -14,7 +14,7 @@ import { Refusal } from "./rules.ts";
 export interface Evaluation {
   /** All nodes of the cluster, to which a node may send. */
   readonly nodes: readonly NodeId[];
-  /** See `ClusterShape`. */
+  /** True if every callee replies within the same step, so that call ids can be reused. See `ClusterShape`. */
   readonly answersAtOnce?: boolean | undefined;
   /** True to reject the arguments that a context would otherwise ignore. */
   readonly strict?: boolean;
@@ -28,7 +28,7 @@ export interface Evaluation {
   /** Makes one incarnation of the node. */
   create(node: NodeId, ctx: Context): object;
   readonly sandbox: Sandbox;
-  /** Saturation limits for fields. Omitted if there are none. */
+  /** Limits above which a field's exact value no longer matters. Omitted if there are none. */
   readonly limits?: FieldLimits | undefined;
   /** Lets this evaluation be reused. Omitted if the modules have state that can't be inspected. */
   readonly renewal?: Renewal | undefined;

@@ -4,7 +4,7 @@
  * promises and suspended functions. This file lists the kinds of values that it understands. A state that holds any
  * other has no identity, and is never merged.
  *
- * The text is in the format of `print-state.ts`. Keys in angle brackets are no fields of the node's.
+ * The text is in the format of `print-state.ts`. Keys in angle brackets, such as `<class>`, are metadata, not fields.
  */
 import type { Context } from "../nodes/context.ts";
 import { type Plain, quote } from "../nodes/plain.ts";
@@ -29,7 +29,7 @@ export interface IdentityOptions {
 export interface Identity {
   readonly text: string;
   readonly hasPromises: boolean;
-  /** True if the text leaves out a dead field, a counter's excess, or the depth of a tail recursion. */
+  /** True if the text omits a field without effect, caps a counter at its limit, or collapses a tail recursion. */
   readonly isReduced: boolean;
 }
 
@@ -59,8 +59,8 @@ const knownClasses = new Map<unknown, string>(
 );
 
 /**
- * While a state is printed, this takes the place of a variable's value. A second function that reads it must share the
- * variable with the first, whereas an equal value could come from a variable of its own.
+ * A marker that temporarily replaces the value of a captured variable once it's printed. If another closure then reads
+ * the marker, the two share that variable. Comparing values couldn't tell that from two equal variables.
  */
 class VisitedVariable {
   readonly id: number;
@@ -117,7 +117,7 @@ class HeapPrinter {
     return `builtIn.${value.name}`;
   }
 
-  /** A node can compare what it holds with the records of its log, by reference. */
+  /** Names an object that is part of the log by its position there, since `===` can tell it from an equal copy. */
   private findInLog(value: object): string | undefined {
     if (!this.logIds) {
       const log = this.options.readLog();

@@ -1,6 +1,6 @@
 /**
- * Rejects the arguments that a context would ignore, for code that nothing type-checks. A misspelled timeout would hide
- * every retry.
+ * Rejects the arguments that a context would ignore, for code that nothing type-checks. If `timeoutMs` were misspelled,
+ * for example, the call would never time out, and the retry code would go untested.
  */
 
 import type { Context } from "../nodes/context.ts";

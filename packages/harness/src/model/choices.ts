@@ -1,6 +1,7 @@
 /**
- * The adversary's choices: which ones are enabled in a state under given fault budgets, and how each is applied to the
- * model.
+ * A *choice* says what happens next in a run: a delivery, a timeout or a fault. Whoever picks it, such as the model
+ * checker, is the *adversary*. This file lists the choices that are enabled in a state under given fault budgets, and
+ * applies them to the model. A choice gives a node a *turn* if it runs the node's code, and is *silent* otherwise.
  */
 
 import type { NodeId } from "../nodes/plain.ts";
@@ -28,7 +29,10 @@ export function choicesOf(model: ClusterModel, budgets: FaultBudgets, isQuiet = 
   return listEnabledEvents(model, budgets, isQuiet);
 }
 
-/** The enabled choices in a timed run, where any timer may be due next and a node may start late. */
+/**
+ * The enabled choices in a run with a virtual clock (a *timed* run), where any timer may be due next and a node may
+ * start late.
+ */
 export function timedChoicesOf(model: ClusterModel, budgets: FaultBudgets): Choice[] {
   const unstartedNodes = model.nodes.filter(({ status }) => status === "waiting");
   const starts = unstartedNodes.map(({ id }): Choice => ({ kind: "start", node: id }));

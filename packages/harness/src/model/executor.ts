@@ -1,6 +1,9 @@
 /**
  * The interface between the trusted side, which owns the network, clock, disk and score, and the side that runs learner
  * code. Every request asks the same thing: after this history, what are the node's effects on this input?
+ *
+ * The model checker *merges* histories that leave a node in the same state, and *audits* that by running steps a second
+ * time. Code is *instrumented* if the compiler has added hooks that expose its closures and suspended functions.
  */
 
 import type { Failure } from "../execution/rules.ts";
@@ -65,7 +68,10 @@ export interface StepResult {
   readonly path?: readonly PathEntry[] | undefined;
 }
 
-/** One point on a step's path: a probe that it passed, an effect, or the end of the node's constructor. @internal */
+/**
+ * One point on a step's path: a probe (a hook that the compiler inserted) that it passed, an effect, or the end of the
+ * node's constructor. @internal
+ */
 export interface PathEntry {
   readonly kind: "visit" | "true" | "false" | "resume" | "effect" | "onStart";
   /** An index into the bundle's probes. */
@@ -76,7 +82,8 @@ export interface PathEntry {
 
 /** A text that is equal for two results only if they leave the same node; `undefined` if some state is hidden. */
 export function stateKeyOf({ mergeable, fields, identity = "", waiting }: StepResult): string | undefined {
-  // With the fields, the key also has what static analysis has dropped, unless they've been replaced by `effective`.
+  // `identity` omits what static analysis found irrelevant. Adding `fields` puts that back, unless the caller has opted
+  // into the reduction by replacing `fields` with `effective.fields`.
   return mergeable ? fields + identity : waiting;
 }
 

@@ -8,7 +8,7 @@ import { type CallId, type Envelope, envelopeKey, retire } from "./effect.ts";
 import { LocalState } from "./local-state.ts";
 import type { NodeStatus } from "./node-events.ts";
 
-/** A node of a cluster, as the trusted side sees it. */
+/** A node of a cluster, as the harness sees it: everything but the node's own fields. */
 export class ModelNode {
   readonly id: NodeId;
   /** Its index in the cluster. */
@@ -18,7 +18,7 @@ export class ModelNode {
   local = new LocalState(0, []);
   /** Its side of a partition. */
   side = false;
-  /** The number of its timers that a pause has made overdue, so that they aren't early. */
+  /** The number of its timers that a pause has made overdue, so that firing them isn't an early timeout. */
   leeway = 0;
   /** The number of messages that the run had sent when this node last crashed. */
   sentBeforeCrash = 0;
@@ -54,7 +54,7 @@ export interface MessageInFlight {
   readonly sentAt: number;
   /** True if it has arrived. A forgetless network may still deliver it again. */
   arrived: boolean;
-  /** True if it is no longer in flight. Only a held message can come back. */
+  /** True if it is no longer in flight. A message in `InFlight.held` may return when its receiver restarts. */
   gone: boolean;
 }
 

@@ -114,7 +114,7 @@ export class Run {
     };
   }
 
-  /** Earlier steps list held messages as lost, because only the restart tells otherwise. */
+  /** A message to a crashed node is recorded as lost. If the restart puts it back in flight, this corrects that. */
   private retractLosses(late: readonly number[]): void {
     for (const [index, step] of this.steps.entries()) {
       const lost = step.lost.filter((number) => !late.includes(number));

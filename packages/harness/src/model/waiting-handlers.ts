@@ -1,6 +1,6 @@
 /**
- * A handler that still waits at the end of a run is only state, like an entry in a Map. But it may explain why a goal
- * was missed.
+ * An async handler that is still suspended at the end of a run isn't an error in itself. But it may explain why a goal
+ * was missed, so the failure's message mentions it.
  */
 import type { PropertyFailure } from "../spec/property-failure.ts";
 import type { ClusterModel } from "./cluster-model.ts";

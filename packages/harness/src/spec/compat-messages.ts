@@ -1,6 +1,6 @@
 /**
- * Compatibility with text that has no code: the violations in stored traces and tokens, and goals whose `missing`
- * returns a bare string. The patterns are frozen, and don't follow today's messages.
+ * Compatibility with messages that have no error code: the violations in stored traces and tokens, and goals whose
+ * `missing` returns a bare string. The patterns are frozen, and don't follow today's messages.
  */
 import type { Diagnosis } from "./property.ts";
 import type { TraceViolation } from "./trace.ts";
@@ -8,7 +8,7 @@ import type { TraceViolation } from "./trace.ts";
 const stuckEnding =
   /: (no message is in flight|the messages and timers that remain|after [^,]+, (the same \w+ can|no schedule changes)|the checker waited)[^:]*$/;
 
-/** Tells a missed goal by its wording. */
+/** Recognizes a missed goal by the wording of its message. */
 export function classifyStoredMiss(property: string, sentence: string): TraceViolation["kind"] {
   const startsWith = (start: string) => sentence.startsWith(start);
   if (startsWith(`no schedule within the bounds leads to "${property}"`)) return "unreached";

@@ -1,4 +1,7 @@
-/** Fault budgets: how many crashes, lost messages and early timeouts the adversary may cause, and where. */
+/**
+ * Fault budgets: how many crashes, lost messages and early timeouts the model checker (the "adversary") may cause in
+ * one run, and where.
+ */
 import { nodeEvents, type PlainEventName, plainEventNames } from "../model/node-events.ts";
 import { inflect } from "./plural.ts";
 import type { Choice, CrashCuts, Network } from "./trace.ts";
@@ -9,7 +12,10 @@ import type { Choice, CrashCuts, Network } from "./trace.ts";
  */
 export type Budget = number | Readonly<Record<string, number>>;
 
-/** The adversary's fault budgets. All but `pauses` are required, so that each search states what can't happen. */
+/**
+ * The adversary's fault budgets. All but `pauses` are required, so that each search states what can't happen. "When
+ * named" means that a budget is given as an object, such as `crashes: { coordinator: 1 }`.
+ */
 export interface Faults {
   /** Crashes, per node when named. */
   readonly crashes: Budget;
@@ -35,7 +41,7 @@ export const none: Faults = { crashes: 0, restarts: 0, drops: 0, duplicates: 0, 
 
 /** The assumptions under which a protocol is checked. */
 export interface Conditions {
-  /** How messages are delivered: each of them once, or any number of times. */
+  /** `multiset` delivers each message once, in any order. `forgetless` may deliver it any number of times, or never. */
   readonly network: Network;
   /**
    * Makes each link of a `multiset` network deliver in the order of sending. Only a search without symmetry reduction
@@ -44,8 +50,9 @@ export interface Conditions {
    */
   readonly fifo?: boolean;
   /**
-   * Charges a timer without effects, such as the timeout of a finished request, and the timer that had to wait for it,
-   * as one early timeout. Only a search without symmetry reduction supports it. @internal
+   * A leftover timer that does nothing, such as the timeout of a finished request, may have to fire before a later
+   * timer can. With this option, the two together cost only one early timeout. Only a search without symmetry reduction
+   * supports it. @internal
    */
   readonly refundsStaleTimers?: boolean;
   /** How many faults of each kind the adversary may cause in one run. */
@@ -151,8 +158,8 @@ export function describeConditions({ network, faults, crashCuts }: Conditions): 
 }
 
 /**
- * The condition to add to that line for a search that has restarts, but loses every message in flight to a crashed
- * node.
+ * The text to append to {@link describeConditions} for a search that has restarts, but loses every message in flight to
+ * a crashed node.
  */
 export function describeCrashLoss({ network, faults, deliverAfterRestart }: Conditions): string {
   const hasRestarts = isAllowed(faults.crashes) && isAllowed(faults.restarts);

@@ -1,4 +1,7 @@
-/** A call of a learner's function, as a report shows it. A failing one travels in the `data` of its violation. */
+/**
+ * Some checks call a learner's function directly, as a unit test does. This is such a call as a report shows it. A
+ * failing one is stored as JSON in the `data` of its violation.
+ */
 import * as z from "zod";
 import type { Trace } from "./trace.ts";
 
@@ -13,7 +16,10 @@ const functionCallSchema = z.object({
   printed: lines,
   /** Explains the expected value, in a fixed-width font. */
   figure: lines,
-  /** True if the function returns a script, whose run is drawn too. Otherwise the run is only the call. */
+  /**
+   * True if the function returns a script (a schedule of events for a cluster), whose run is drawn too. Otherwise there
+   * is only the call to show.
+   */
   hasRun: z.boolean(),
 });
 

@@ -64,8 +64,8 @@ function diagnoseGoal(goal: Goal, state: unknown, heldEarlier: boolean): Diagnos
 }
 
 /**
- * Returns whether a goal was true at some point of a run. A claim about the nodes that are up doesn't count before one
- * has started.
+ * Returns whether a goal was true at some point of a run. If the monitor watches starts, its initial state is skipped:
+ * "every node that is up has decided" is vacuously true before any node has started.
  */
 export function hasHeld({ monitor, reached }: Goal, nodes: readonly NodeId[], events: readonly Observed[]): boolean {
   const holds = (state: unknown) => {

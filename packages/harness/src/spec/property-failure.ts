@@ -1,4 +1,4 @@
-/** A violation as a code with data. Logic looks only at those, and the message is for the reader. */
+/** A violation has an error code and data, which programs use, and a message, which is only for people. */
 import type { Failure } from "../execution/rules.ts";
 import type { Always, Diagnosis } from "./property.ts";
 import type { TraceViolation } from "./trace.ts";
@@ -19,8 +19,8 @@ export function checkInvariant({ name, check, diagnose }: Always, state: unknown
 }
 
 /**
- * The diagnosis that belongs to a message. A copy of a property may have replaced `check` or `missing`, and kept
- * `diagnose`.
+ * Returns the diagnosis only if it has this message. They can differ if someone copied a property and overrode `check`
+ * or `missing`, as in `{ ...agreement, check }`, which leaves the old `diagnose` in place.
  */
 export function matchDiagnosis(
   result: Diagnosis | string | false | undefined,

@@ -124,8 +124,8 @@ export interface Monitor<S> {
 }
 
 /**
- * What a property can return instead of a bare message. Citations and diagrams use its other fields, so the message can
- * be reworded freely.
+ * What a property can return instead of a bare message. Reports use its other fields to cite the lesson's rule and to
+ * mark nodes in diagrams, so the message can be reworded freely.
  */
 export interface Diagnosis {
   /** A stable name for this way of failing, in kebab case, such as `action-twice`. */

@@ -22,8 +22,8 @@ export interface Violation {
   /** The adversary's choices, starts included. */
   readonly choices: readonly Choice[];
   /**
-   * The number of choices after the plain starts at the beginning. Of a liveness failure, only the stem counts, and not
-   * what follows it.
+   * The number of choices, not counting the nodes' initial starts. For a liveness failure, it counts only up to the
+   * point where the run is stuck, and not the steps that show what follows.
    */
   readonly steps: number;
   /** The run, step by step, with each step's effects and the resulting state. Diagrams are drawn from it. */

@@ -25,8 +25,8 @@ const tableSchema = z.strictObject({
   /** Makes one row of those with the same first cell, by adding up their other cells. */
   sum: z.boolean().optional(),
   /**
-   * The types of the requests that only read the table. A picture notes the row that they find, and not that they store
-   * nothing.
+   * The types of the requests that only read the table. For such a request, a diagram shows the row that was read
+   * instead of the note "stores nothing".
    */
   readBy: z.array(z.string()).optional(),
   /** The templates of the cells, by the column's heading. The first one that fits wins. */
@@ -45,7 +45,7 @@ export type TablesByClass = z.infer<typeof tablesByClassSchema>;
 const tablesFileSchema = z.strictObject({
   /** The classes whose state has the same shape in every run. */
   provided: tablesByClassSchema.optional(),
-  /** The classes whose state a solution shapes. These tables fit only the reference and its mutants. */
+  /** The classes that the learner writes. These tables fit only the reference solution and its buggy variants. */
   reference: tablesByClassSchema.optional(),
 });
 /** The contents of `given/tables.json`. */
@@ -59,7 +59,10 @@ export function parseTablesFile(text: string, file: string): TablesFile {
   return parseJsonFile(text, file, tablesFileSchema);
 }
 
-/** The `tables` section of a target's label table. A learner's classes have the reference's names, but other fields. */
+/**
+ * Picks the tables for the code under test. A learner's classes have the same names as the reference solution's, but
+ * other fields, so the `reference` tables don't apply to them.
+ */
 export function selectTables({ provided, reference }: TablesFile, isReference: boolean): TablesByClass {
   return { ...provided, ...(isReference && reference) };
 }

@@ -1,6 +1,8 @@
 /**
  * A trace lists the steps of a run, each with its effects and the resulting local state. That's enough to draw, replay
- * and check the run. Only the harness creates traces, and node code never sees one.
+ * and check the run. Only the harness creates traces, and node code never sees one. The *adversary* is whatever picks
+ * the next event, such as the model checker or the simulator. A *token* is a run encoded as a string, from which it can
+ * be replayed.
  */
 import * as z from "zod";
 import { plainEventNames } from "../model/node-events.ts";
@@ -178,11 +180,11 @@ export const violationSchema = z.object({
    */
   kind: z.enum(["stuck", "unreached"]).optional(),
   /**
-   * The index of the step that loses a goal, if the run goes on to show what follows. The steps up to it are the run's
-   * stem.
+   * The index of the step after which the run is stuck, if the trace goes on to show what follows. The steps up to it
+   * are called the run's *stem*.
    */
   stuckAt: z.number().int().nonnegative().optional(),
-  /** The index of the first step of one turn of a loop that can repeat forever. The turn runs to the last step. */
+  /** In a livelock, the steps from this index to the last one can repeat forever. */
   loopFrom: z.number().int().nonnegative().optional(),
 });
 /** A violated property, as recorded in a trace. */

@@ -1,4 +1,7 @@
-/** Reads the suspended functions in a node's identity, such as `{ <at>: "a.ts:12 340", "attempt =": 3 }`. */
+/**
+ * Reads the local variables of suspended async functions from a node's printed state (see `state-identity.ts`), where
+ * such a function looks like `{ <at>: "a.ts:12 340", "attempt =": 3 }`.
+ */
 import { listMembers, listSubtrees, nameOfField, readPrimitive, type StateTree } from "./state-tree.ts";
 
 interface LiveVariable {

@@ -40,8 +40,9 @@ export interface FaultPlan {
   /** True if each round outlasts every duration in the code. Otherwise it ends with the last of its timers. */
   readonly isSlow: boolean;
   /**
-   * The numbers of the messages that arrive after the fault: those that a burst delays, or duplicates of those before
-   * an outage's end.
+   * The stale messages to deliver once the fault is over, by number. A burst delays them instead of losing them; for a
+   * crash or a pause, they're duplicates of messages sent before it ended. `"any"` picks the first copy of each
+   * distinct message, up to a limit.
    */
   readonly oldMessages: readonly number[] | "any";
 }

@@ -1,10 +1,12 @@
 /**
- * Systematic fault injection, for protocols that must survive any number of losses and any delay. A run without faults
- * shows the cluster's messages and steps, and each kind of them becomes the start of a fault (see `planned-run.ts`). So
- * does each message after a crash.
+ * Systematic fault injection, for protocols that must survive any number of losses and any delay. It catches code that
+ * gives up, say after 10 retries or 30 seconds, by making a fault *outlast* that limit.
  *
- * These runs are short. Those in which some node is still retrying at the end are then stretched past each number in
- * the code.
+ * 1. A run without faults, the *baseline*, shows which kinds of messages and steps the cluster has.
+ * 2. For each kind, a short run starts a fault there: a link loses messages, or a node crashes or pauses. Losses are
+ *    also tried after each crash. A fault lasts some *rounds*, in each of which every timer fires (`planned-run.ts`).
+ * 3. A short run in which a node is still retrying when the fault ends is a *stall*. Each stall is *stretched*: run
+ *    again with enough rounds to exceed each *count*, a number in the graded code that may be a retry limit.
  */
 import type { Cluster, NodeId } from "@workbook/harness";
 import { buildCounterexample } from "../counterexample.ts";
@@ -26,7 +28,7 @@ export interface OutlastSpec {
   mayDuplicate(link: Link): boolean;
   /** The types of the replies that tell a node to try again later. */
   readonly refusals: readonly string[];
-  /** True if some fault has to keep each of them coming. */
+  /** True to report a type in `refusals` as "not checked" if no fault makes a node get that reply repeatedly. */
   readonly expectsRefusals: boolean;
   /** The numbers in the code that may limit retries. */
   readonly counts: readonly number[];
@@ -53,23 +55,20 @@ export function outlastConfig(staysDown: readonly NodeId[] = []): SimulationConf
 
 /** One timer may start another, so even a short run outlasts every duration several times. */
 const shortRounds = 4;
-/** The counts of a spec start here, because all code has smaller numbers. */
+/** Every stall is stretched past this count. All code contains smaller numbers, so `spec.counts` omits them. */
 const smallCount = 8;
-/** For limits that the code doesn't spell out as a number. */
+/** One more count to exceed, in case the code has a retry limit that doesn't appear in it as a number. */
 const unspelledCount = 32;
 const minDurationMs = 120_000;
-/** A retry may take two rounds, and a limit should be passed by more than one. */
+/** A retry may take two rounds (a timeout and a backoff). The rest is a margin, to get well past the limit. */
 const roundsPerCount = 2.3;
 /** A longer duration is meant as "never", and a few rounds of it would use up the clock's precision. */
 const maxDurationMs = 10 * 365 * 86_400_000;
-/**
- * The budgets of the short runs, of the long runs for the code's counts and for those that it doesn't spell out, and of
- * shrinking.
- */
+/** Event budgets for the short runs, the stretched runs, the runs for `unspelledCount`, and shrinking. */
 const maxEvents = { short: 100_000, long: 250_000, unspelled: 4_000, shrinking: 100_000 };
-/** A longer fault isn't even begun. */
+/** A count that would need more rounds than this is skipped, and reported as not checked. */
 const maxRounds = 50_000;
-/** The run without faults is the measure of the others, so it can't be measured itself. */
+/** The events that the baseline gets to reach its goals. Other runs get an allowance based on its actual length. */
 const baselineEvents = 5_000;
 const minCalmEvents = 200;
 
@@ -151,7 +150,7 @@ class Search {
     return this.failed;
   }
 
-  /** Finds the same failure with fewer old messages, without jumps that it doesn't need, and in the fewest rounds. */
+  /** Finds the same failure with fewer old messages, with shorter jumps of the clock, and in the fewest rounds. */
   async shrink(original: Trial): Promise<Trial> {
     const isOverBudget = this.startBudget(maxEvents.shrinking, () => this.options.signal?.aborted === true);
     let best = original;
@@ -192,8 +191,9 @@ class Search {
   }
 
   /**
-   * A restarted node's retries are new code, and so is whatever only a crash causes. After a death, any message may be
-   * indispensable.
+   * Plans losses after a crash, for the messages that the earlier runs haven't tested: those to or from the restarted
+   * node, and kinds that the baseline never sends. If the node stays down forever, all messages are tried, because the
+   * others may now depend on any of them.
    */
   private *planLossesAfter(crash: Outage, run: PlannedRun, baseline: PlannedRun): Generator<FaultPlan> {
     const usualKeys = new Set(baseline.sends.map(({ key }) => key));
@@ -233,7 +233,7 @@ class Search {
     const shortfall = tallies.find(({ skipped }) => skipped > 0);
     if (shortfall) this.unchecked.push({ code: "count-not-exceeded", ...shortfall });
 
-    // Nothing in the code points to such a limit, so this is only a sample, and what it leaves out isn't reported.
+    // `unspelledCount` is a guess, so it's tried only on a sample of the stalls, and what it leaves out isn't reported.
     const byBlocked = stalls.map((stall) => ({ ...stall, key: [...stall.run.blocked].sort().join() }));
     await this.exceedCount(listDistinct(byBlocked), unspelledCount, this.startBudget(maxEvents.unspelled));
   }
@@ -286,7 +286,8 @@ class Search {
     const isExcused = !isShort && this.options.excuses?.includes(result.violation?.property ?? "");
     if (result.violation && !isExcused) this.failed = trial;
 
-    // A paused node gets its messages in the end, so a pause is only worth stretching if it gets somebody refused.
+    // A paused node gets its messages in the end, so a pause is only worth stretching if it makes some node keep
+    // getting a "try again later" reply.
     const keepsRetrying = run.refusals.size > 0 || (run.blocked.size > 0 && plan.fault?.kind !== "pause");
     const isStall = isShort && keepsRetrying && plan.oldMessages !== "any";
     const signature = JSON.stringify([plan.crash?.node, [...run.blocked].sort(), [...run.recurring].sort()]);
@@ -342,7 +343,7 @@ function stretch(stalls: readonly Trial[], count: number): FaultPlan[] {
   return stalls.map(({ plan }) => ({ ...plan, rounds: countRounds(count) }));
 }
 
-/** Sorts counts, and leaves one out if the next is within reach and not much larger. */
+/** Sorts counts, and drops one if the next is testable and at most 3 times as large: exceeding that covers both. */
 function thinOut(counts: readonly number[]): number[] {
   const sorted = counts.toSorted((left, right) => left - right);
   return sorted.filter((count, index) => {
@@ -361,7 +362,7 @@ function coverRetryLoops(stalls: readonly Trial[]): Trial[] {
   return cover;
 }
 
-/** The first opening of each kind. */
+/** Keeps the first item with each key. */
 function listDistinct<T extends Pick<Opening<unknown>, "key">>(openings: readonly T[]): T[] {
   const firstByKey = new Map<string, T>();
   for (const opening of openings) if (!firstByKey.has(opening.key)) firstByKey.set(opening.key, opening);

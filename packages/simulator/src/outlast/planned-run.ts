@@ -1,10 +1,11 @@
 /**
- * A simulated run with one long fault. The fault lasts for a number of rounds. A round begins when nothing is left to
- * do but wait: the clock then jumps until every running timer is due. So a retry takes a few events, whatever its
- * backoff, and however often other nodes poll.
+ * A simulated run with one long fault, as planned by `outlast.ts`. The fault lasts for a number of rounds. A round
+ * begins when nothing is left to do but wait: the clock then jumps until every running timer is due. So a retry takes a
+ * few events, whatever its backoff, and however often other nodes poll.
  *
- * Before and after the fault, timers are punctual, and the run ends as soon as the cluster is at rest with its goals
- * reached.
+ * Before and after the fault, timers fire on time, and the run ends as soon as the cluster has reached its goals and is
+ * *at rest*: nothing will happen until a timer fires. An *old message* is one that is kept back and delivered after the
+ * fault, when it's stale. The *kind* of a message is its link and its content, ignoring numbers.
  */
 import { type Effect, type Envelope, isCrashPoint } from "@workbook/harness";
 import { type MessageInFlight, type ModelNode, nameWaitingHandler } from "@workbook/harness/internal";
@@ -27,7 +28,7 @@ export interface RunLimits {
   mayDuplicate(link: Link): boolean;
 }
 
-/** A place at which a fault can begin. Places with equal keys are alike. */
+/** A send or a step at which a fault can begin. Of several with the same key, only the first is tried. */
 export interface Opening<Fault> {
   readonly key: string;
   readonly fault: Fault;
@@ -42,7 +43,10 @@ const meanEventsPerRound = 40;
 const maxFaultEvents = 60_000;
 /** Beyond this time, the clock would lose the precision that latencies need. */
 const maxClockMs = 1e13;
-/** While a goal is missing, the clock jumps to the last timer this often, each time after twice as many events. */
+/**
+ * How often a run that hasn't reached its goals gets another chance: the clock jumps ahead until every timer is due,
+ * and the run may take twice as many events as before.
+ */
 const maxCatchUps = 4;
 const maxOldMessages = 40;
 const restartMs = 50;
@@ -54,8 +58,8 @@ export class PlannedRun extends SimulatedRun {
   readonly sends: Opening<Omit<Losses, "kind">>[] = [];
   readonly steps: Opening<Omit<Outage, "kind">>[] = [];
   /**
-   * The kinds of messages that were still sent in the fault's last rounds: those that it kept from arriving, and all of
-   * them.
+   * The kinds of messages that nodes were still sending in the fault's last rounds. `recurring` has all of them, and
+   * `blocked` those that the fault kept from arriving.
    */
   readonly blocked = new Set<string>();
   readonly recurring = new Set<string>();
@@ -77,7 +81,7 @@ export class PlannedRun extends SimulatedRun {
   private stepCount = 0;
   private hasCrashed = false;
   private dueOutages: Outage[] = [];
-  /** The kinds of messages that are among the old ones, or whose latest one was lost. */
+  /** In `scatter`, the kinds whose latest message was lost. In `claimAsOld`, the contents already kept back. */
   private readonly markedKinds = new Set<string>();
 
   private faultStart = { events: 0, ms: 0 };
@@ -215,7 +219,7 @@ export class PlannedRun extends SimulatedRun {
     this.onHealing?.();
   }
 
-  /** Returns whether a message becomes one of the old ones. Its retransmissions then don't. */
+  /** Decides whether to deliver this message after the fault. With `"any"`, only the first of equal ones is picked. */
   private claimAsOld({ envelope }: MessageInFlight, number: number): boolean {
     const { oldMessages } = this.plan;
     if (oldMessages !== "any") return oldMessages.includes(number);
