@@ -1,4 +1,7 @@
-/** The games, easiest first. A game is a protocol, the faults that the adversary may use, and the adversary's aim. */
+/**
+ * The games of the site's "Be the adversary" page, easiest first. The reader plays the adversary, who decides which
+ * message arrives next and which faults happen. A game is a protocol, the faults that are allowed, and an aim.
+ */
 import { type Always, type Faults, type LabelTable, type NodeId, none, type Plain } from "@workbook/harness";
 import {
   agreement,
@@ -40,7 +43,7 @@ export interface GameTable {
   readonly nodes: readonly NodeId[];
   readonly inFlightCap: number;
   readonly table: TransitionTable;
-  /** The label table of the game's exercise. */
+  /** How diagrams word the messages and log records of the game's exercise. */
   readonly labels?: LabelTable | undefined;
   /** The length of a shortest solution, not counting the nodes' starts, and the number of states explored. */
   readonly shortest: { readonly steps: number; readonly states: number };

@@ -9,12 +9,15 @@ import { type KeptHunt, type Par, parOf } from "./hunts.ts";
 export function describeGuarantee(hunt: KeptHunt): string {
   if (hunt.guarantee) return hunt.guarantee;
   const { property = "", sentence = "" } = decodeToken(hunt.run).violation ?? {};
-  // Only a hunt of an earlier release has this opening.
+  // Only tokens stored by an earlier release begin their message with `the goal "…" is never reached`.
   if (sentence.startsWith(neverReached(property))) return `The nodes eventually reach this goal: ${property}.`;
   return `This must never happen: ${parOf(hunt).promise}.`;
 }
 
-/** Whether two choices are the same move. A move's time, and whether it is early, depend on the moves before it. */
+/**
+ * Whether two choices are the same move. Their times, seeds and `early` flags are ignored, because the same move can
+ * get different ones after different earlier moves.
+ */
 export function isSameMove(left: Choice, right: Choice): boolean {
   const identify = (choice: Choice) => canonical({ ...choice, at: 0, early: false, seed: 0 } as Plain);
   return identify(left) === identify(right);

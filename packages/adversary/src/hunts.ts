@@ -9,7 +9,7 @@ import { decodeToken } from "@workbook/token";
 
 /** A hunt as it is stored next to an exercise's mutants. */
 export interface KeptHunt {
-  /** Its position in the exercise. Links and stored progress name it, so it stays when easier hunts are added. */
+  /** Its number within the exercise. Links and stored progress use it, so adding easier hunts doesn't change it. */
   readonly number?: number | undefined;
   /** The token of a shortest counterexample. */
   readonly run: string;
@@ -17,10 +17,16 @@ export interface KeptHunt {
   readonly faults: Partial<Faults>;
   /** The guarantee at stake, in plain words. */
   readonly guarantee?: string | undefined;
-  /** What playing it is like. A hunt whose shortest run already rules it out isn't measured. */
+  /**
+   * Results of automated play, which decide whether the hunt is listed for readers. Absent if it can't be listed
+   * anyway, for example because its shortest solution is too long.
+   */
   readonly measured?:
     | {
-        /** The most choices at any move that was tried. Counting stops once it exceeds the limit for offered hunts. */
+        /**
+         * The largest number of options that a player had at once. Counting stops when there are too many to list the
+         * hunt.
+         */
         readonly choices: number;
         /** True if always taking the first choice violates a guarantee. */
         readonly firstChoicesWin: boolean;
@@ -32,7 +38,7 @@ export interface KeptHunt {
 export interface Par {
   /** The number of moves. */
   readonly moves: number;
-  /** The names of the faults that it needs, by their budgets. */
+  /** The kinds of faults that it needs, such as `drops`. */
   readonly faults: readonly (keyof Faults)[];
   /** The message of its violation. */
   readonly promise: string;
@@ -44,7 +50,7 @@ export interface Par {
 
 /** The result of a finished hunt. */
 export interface EndedHunt {
-  /** Undefined if the run was shown rather than played, as it is for a function. */
+  /** The number of moves made. Undefined if the bug is in a pure function, where the reader only watches the run. */
   readonly moves?: number | undefined;
   /** The number of wrong guesses at the faulty line; undefined if there was no code to read. */
   readonly misses?: number | undefined;
@@ -126,7 +132,7 @@ export function simplifyViolation<V extends Pick<TraceViolation, "sentence">>(vi
 
 /** All budgets of a hunt. */
 export function faultsOf({ faults }: KeptHunt): Faults {
-  // JSON has no `Infinity`.
+  // JSON has no `Infinity`, so an unlimited budget is stored as the largest safe integer.
   const budgets = Object.entries(faults).map(([name, budget]) => [name, budget === unlimited ? Infinity : budget]);
   return { ...none, ...Object.fromEntries(budgets) };
 }

@@ -1,6 +1,9 @@
 /**
- * Internal: interactive runs of arbitrary code. A run is replayed, checked against its exercise's requirements, and
- * returned with the moves that can follow.
+ * Internal: lets a reader step through a run of any code, such as a learner's, and continue it with other moves. Each
+ * request replays the run, checks it against the exercise's requirements, and lists the possible next moves.
+ *
+ * A run is a list of choices, such as "deliver message 3", and a token is a recorded run encoded as a string. A request
+ * with `faults` belongs to a bug hunt, in which the reader has to find a violation.
  *
  * @packageDocumentation
  */
@@ -24,12 +27,12 @@ import { simplifyViolation } from "./hunts.ts";
 import { type Board, fingerprint, Position } from "./position.ts";
 import { listOffers, type Offer } from "./view.ts";
 
-/** The run that a token holds, or another run of the same nodes. */
+/** Which run to play: the one recorded in `token`, or the reader's own `choices` on the same cluster. */
 export interface RunRequest {
   readonly token: string;
-  /** The choices of the other run. */
+  /** The reader's choices, which replace the token's. */
   readonly choices?: readonly Choice[] | undefined;
-  /** The number of rows after which the reader wants to continue. Default: all. */
+  /** The number of diagram rows after which the reader wants to continue. Default: all. */
   readonly rows?: number | undefined;
   /** Set for a hunt: the fault budgets of a reader who is looking for the token's violation. */
   readonly faults?: Faults | undefined;
@@ -63,7 +66,7 @@ export interface PlayedCode {
   judge(run: RecordedRun): Promise<JudgedRun>;
   /** The nodes that crash and restart in the exercise's searches. Default: all. */
   readonly crashBudgets?: Pick<Faults, "crashes" | "restarts">;
-  /** Marks the events that the broken rule's pattern matches. */
+  /** Highlights the events that show which rule of the lesson the run breaks. */
   mark?(run: Trace): Trace;
 }
 
@@ -93,7 +96,7 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
     : { ...(await code.judge(runToCheck)), isLost: false };
   const isComplete = choices.length === runToReplay.choices.length;
   const choicesAboveLine = choices.slice(0, choicesInRows(choices, request.rows ?? choices.length));
-  // A single call of a function can't be rechecked, so its recorded violation is used.
+  // A hunt without choices shows one call of a buggy function. That can't be rechecked, so use the token's violation.
   const recordedViolation = request.faults && !request.choices ? violation : undefined;
   const rawViolation =
     typeof verdict === "object" ? keepLoop(verdict, isSame ? violation : undefined) : recordedViolation;
@@ -123,8 +126,8 @@ export async function makeRun(code: PlayedCode, request: RunRequest): Promise<Pl
 }
 
 /**
- * A reader may crash only what the exercise crashes. A run from a script or a simulation can show that this is more
- * than its searches do.
+ * The faults that a reader may use outside a hunt. A node may crash or restart if the exercise's searches allow that,
+ * or if it does so in the recorded run: a script or a simulation may crash nodes that no search does.
  */
 function offerFaults({ crashBudgets }: PlayedCode, { choices }: Pick<Token, "choices">): Faults {
   const { crashes, restarts } = crashBudgets ?? anyFault;
@@ -138,23 +141,27 @@ function offerFaults({ crashBudgets }: PlayedCode, { choices }: Pick<Token, "cho
   return { ...anyFault, crashes: extend(crashes, "crashes"), restarts: extend(restarts, "restarts") };
 }
 
-/** Adds the loop that was recorded for the same run and property. A verdict may know of none, or of a longer one. */
+/**
+ * A liveness counterexample can end in steps that repeat forever, starting at `loopFrom`. Rechecking the run may find
+ * no loop, or a longer one, so if the failure is the same, keep the loop that the token recorded.
+ */
 function keepLoop(verdict: TraceViolation, recorded: TraceViolation | undefined): TraceViolation {
   const isSameFailure = recorded?.property === verdict.property && recorded.step === verdict.step;
   return isSameFailure && recorded.loopFrom !== undefined ? { ...verdict, loopFrom: recorded.loopFrom } : verdict;
 }
 
 /**
- * The nodes that never enter the code under test. A provided node may call it only later, so a hunt passes its whole
- * counterexample.
+ * The nodes that never enter the code under test. A node may not have reached that code yet in the reader's moves, so
+ * in a hunt the caller passes the whole recorded counterexample.
  */
 function listProvidedNodes({ nodes, steps }: Trace): string[] {
   return nodes.filter((id) => !steps.some(({ node, code }) => node === id && code));
 }
 
 /**
- * Checks the run of a hunt. A goal is "lost" as soon as no fault-free continuation reaches it, even if moves remain. A
- * goal that is lost before the first move leaves nothing to find, so the reader then plays until the run is quiescent.
+ * Checks the run of a hunt. A liveness goal, such as "every node decides", is "lost" as soon as no fault-free
+ * continuation reaches it. The reader wins at that point, even if moves remain. The exception is a goal that is lost
+ * from the start: that would be a win without a move, so the reader has to play until the run is quiescent.
  */
 export async function verdictInHunt({ judge }: Pick<PlayedCode, "judge">, run: RecordedRun) {
   const { verdict: earlyVerdict } = await judge({ ...run, tellsLostGoals: true });
@@ -271,7 +278,8 @@ export function boardWith(
     executor: inProcessExecutor(makeSource(), surroundings),
     network,
     isTimed: choices.some(({ at }) => at !== undefined),
-    // A run that needs no late message would only be harder to find among the extra moves.
+    // A late message is one that is still in flight when its receiver restarts. Offer such moves only if the recorded
+    // run uses one: otherwise they would only make it harder to find.
     addChoices: hasLateMessages(choices) ? addLateChoices : undefined,
   };
 }

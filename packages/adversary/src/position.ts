@@ -33,15 +33,15 @@ export interface Board {
   readonly game: Game;
   readonly cluster: Cluster;
   readonly executor: Executor;
-  /** `multiset` if left out. */
+  /** The default is `multiset`, on which a message arrives once unless a fault drops or duplicates it. */
   readonly network?: Network;
   /** True for a run with timestamps, such as one from the simulator. */
   readonly isTimed?: boolean;
-  /** Adds moves to those of the model, such as restarts that a message outlasts. @internal */
+  /** Adds moves to those of the model, such as restarting a node while a message to it is still in flight. @internal */
   readonly addChoices?: typeof addLateChoices | undefined;
 }
 
-/** A crash inside a step that has not been taken yet. */
+/** A way to cut a possible next step short: the node crashes after only some of the step's effects. */
 export interface Cut {
   readonly choice: Choice;
   /** The last effect before the crash; undefined if it comes before all effects. */

@@ -33,7 +33,7 @@ export interface TableState {
   readonly on: Readonly<Record<string, Arc>>;
 }
 
-/** The table of one node: its starts, by the content of its log, and its states after them. */
+/** The table of one node: what it does on startup, for each log that it may find, and the states that it can reach. */
 export interface NodeTable {
   readonly starts: Readonly<Record<string, Arc>>;
   readonly states: readonly TableState[];

@@ -32,7 +32,7 @@ export interface View {
   readonly won: boolean;
   /** The run so far, with its first violation. */
   readonly trace: Trace;
-  /** The space-time diagram, for a page that has no board; empty unless a theme is asked for. */
+  /** The space-time diagram, for a page without the interactive one; empty unless a theme is asked for. */
   readonly svg: string;
   /** The replay token, for `npm run replay` and the page's URL. */
   readonly token: string;
@@ -43,7 +43,10 @@ const nonBlockingProperty = "nobody waits for ever";
 /** The version of the code, as tokens record it. */
 export type PlayedCode = Pick<GameTable, "version">;
 
-/** A run split at the board's "now" line: the view at the line, and the whole run. */
+/**
+ * A run that the reader may have rewound. In the diagram, time runs downward, and a draggable "now" line marks the
+ * current position. `view` describes the position at that line.
+ */
 export interface Look {
   readonly choices: readonly Choice[];
   readonly view: View;
@@ -76,7 +79,7 @@ export async function viewOf(position: Position, code: PlayedCode, theme?: Theme
   return theme && position.choices.length > 0 ? { ...view, svg: toSvg(view.trace, { theme, width: 720 }) } : view;
 }
 
-/** The view without a picture, so that a page with a board doesn't load the code that draws one. */
+/** The view without a picture, so that a page with the interactive diagram doesn't load the SVG renderer. */
 async function describePosition(position: Position, code: PlayedCode): Promise<View> {
   const { aim } = position.board.game;
   const blockedNodes = aim.kind === "block" ? await waitingForEver(position) : [];

@@ -1,6 +1,7 @@
 /**
  * Hosts a learner's node outside the simulation: messages leave through a callback, and the log is a real file. The
- * host can crash the node right after any of its effects, by discarding its instance.
+ * host can crash the node right after any of its effects, by discarding its instance. Despite its name, it also hosts
+ * the relay and the consumer of exercise 17.
  */
 import {
   type CrashPoint,

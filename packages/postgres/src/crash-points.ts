@@ -81,7 +81,7 @@ type Attempt = (scenario: Scenario, plan: CrashPlan) => Promise<{ ending: FinalS
 async function tryCrashPoints(scenario: Scenario, attempt: Attempt): Promise<CrashPointResult[]> {
   const baseline = await attempt(scenario, { restart: "later" });
   const points: CrashPointResult[] = [{ effect: "no crash", runs: [baseline.result] }];
-  // A run that was cut off has hundreds of crash points, and each would only repeat its messages.
+  // A run that hit the message limit has hundreds of crash points, and each would only report the same problem.
   if (baseline.ending.isCutOff) return points;
   const labels = ["nothing yet", ...baseline.ending.effects.map(effectLabel)];
   for (const [crashAfter, effect] of labels.entries()) {

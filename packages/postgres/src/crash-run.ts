@@ -55,7 +55,7 @@ export interface FinalState {
 
 /** A run ends after this many timeouts and restarts, because a coordinator may retransmit forever. */
 const maxQuietRounds = 20;
-/** A coordinator that retransmits everything in every round needs fewer than half as many messages. */
+/** A run is cut off after this many messages. Even retransmitting everything in every round takes fewer than half. */
 const maxMessages = 500;
 /** How many of the last messages the report describes when a run is cut off. */
 const reportedMessageCount = 20;

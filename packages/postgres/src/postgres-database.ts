@@ -1,6 +1,6 @@
 /**
- * A `Database` on PostgreSQL. A transaction writes its own outcome as a row, so that the row exists exactly when the
- * change does.
+ * A `Database` on PostgreSQL. Each transfer also inserts a "commit" row into the `outcome` table, in the same
+ * transaction. So that row exists if and only if the change to the balance has committed.
  */
 import { createRequire } from "node:module";
 import type { Decision } from "@workbook/harness";
@@ -54,7 +54,7 @@ export async function openSession(address: Address): Promise<Client> {
     lock_timeout: timeoutMs,
     statement_timeout: timeoutMs,
   });
-  // A server that stops ends the session. The next statement then fails, which is enough.
+  // When the server stops, the client emits an error. It can be ignored here, because the next statement fails too.
   client.on("error", () => {});
   try {
     await client.connect();

@@ -1,4 +1,4 @@
-/** The trial of exercise 02: crashes a target's coordinator at every crash point. */
+/** `npm run postgres -- 02`: runs a coordinator against databases, and crashes it after each of its effects in turn. */
 import { inChild, type Target } from "@workbook/grading";
 import { LogFile } from "@workbook/runtime/internal";
 import { crashEverywhere, type ScenarioResult } from "./crash-points.ts";
@@ -7,7 +7,7 @@ import type { Database } from "./database.ts";
 /** The exercise whose coordinator is tried. */
 export const exerciseId = "02-coordinator-recovery";
 
-/** The coordinator's target, and the environment of the trial. */
+/** Whose coordinator to run (`target`), and the databases and the log file to run it with. */
 export interface Trial {
   /** The course's folder. */
   readonly root: string;

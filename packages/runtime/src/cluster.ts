@@ -48,7 +48,7 @@ export interface ClusterRun {
 export async function runCluster(options: ClusterOptions): Promise<ClusterRun> {
   const { root, target, clients, load, shards, patienceMs } = options;
   requireTarget(root, clusterExercise, target);
-  // No client runs more transactions than fit into the time.
+  // The cluster needs a number of transactions per client. For a timed load, use the most that could fit.
   const each = "each" in load ? load.each : Math.ceil(load.forMs / thinkTimeMs);
   const cluster = { name: "busy-store", params: { clients, each, shards, looksBack: true } };
   const spec: ClusterSpec = { root, exerciseId: clusterExercise, target, cluster };

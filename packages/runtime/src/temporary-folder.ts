@@ -30,7 +30,7 @@ export async function inTemporaryFolder<T>(prefix: string, use: (folder: string)
     detached: true,
     windowsHide: true,
   });
-  // Without a guard, only a killed process leaves its folder behind.
+  // If the guard can't start, carry on: it's needed only if this process gets killed.
   guard.on("error", () => {}).unref();
   try {
     return await use(folder);

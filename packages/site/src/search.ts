@@ -3,8 +3,9 @@
  * passing mention above the lesson on a topic, so a section can also be indexed under a whole query, such as "2PC"
  * or "ctx.send".
  *
- * A keyword is a hidden word in the section's text: `=2pc` in the best result for that query, and `~2pc` in those that
- * come next. The beginning of an API name has its marker twice, as in `==settim`, and ranks below every whole keyword.
+ * A keyword is a hidden word that we add to a section's indexed text. The section that should come first for "2PC" gets
+ * `=2pc`, and the runners-up get `~2pc`. A half-typed API name doubles the sign, as in `==settim` for `setTimer`, and
+ * ranks below every whole keyword.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +24,7 @@ export const searchOptions = {
     return keyword ? [...words, ...["==", "~~", "=", "~"].map((marker) => marker + keyword)] : words;
   },
   prefix: (term: string) => !/^[=~]/.test(term),
-  // Among short words and acronyms, one letter's difference is another word.
+  // Allow typos only from five letters on: "2PC" must not match "3PC".
   fuzzy: (term: string) => /^[^=~]{5}/.test(term) && 0.2,
   // The boosts are orders of magnitude apart, so that a keyword's marker outweighs the full-text score.
   boostTerm: (term: string) => ({ "=": 1e24, "~": 1e18, "==": 1e12, "~~": 1e6 })[term.replace(/[^=~].*/s, "")] ?? 1,
@@ -43,7 +44,7 @@ export const searchOptions = {
 };
 
 export function configureSearch(root: string): DefaultTheme.LocalSearchOptions {
-  // An exercise that ends several tracks comes after all of them.
+  // An exercise that is in several tracks keeps only its last position.
   const exercises = readTracks(root)
     .flatMap((track) => track.exercises)
     .filter((exercise, index, all) => all.lastIndexOf(exercise) === index);
@@ -95,7 +96,7 @@ function addKeywords(html: string, page: string, lessonsByTopic: Topics, terms: 
   // "Install" means the course's own "Install and start".
   if (name === "COURSE") return addHeadingKeywords(titled, "h2", (title) => title.split(" and ").map(primaryKeyword));
   if (name !== "GLOSSARY") return addHeadingKeywords(titled, "h2", (title) => [secondaryKeyword(title)]);
-  // A term's definition follows its lesson.
+  // A glossary entry ranks just below the lesson that teaches the term.
   return addHeadingKeywords(titled, "h3", (term) =>
     lessonsByTopic.has(toKeyword(term)) ? [secondaryKeyword(term)] : [],
   );
@@ -225,7 +226,7 @@ function addApiKeywords(html: string, terms: readonly string[]): string {
     const prefix = prefixes[owner];
     const keywords = [primaryKeyword(`${owner}.${name}`)];
     if (prefix) keywords.push(...listNameKeywords(prefix + name, primaryKeyword));
-    // A member such as `timeout` is an ordinary word, and `setTimer` isn't.
+    // Index a bare member name only if it's camel case, like `setTimer`. One like `timeout` is also an ordinary word.
     if (/[A-Z]/.test(name)) keywords.push(...listNameKeywords(name, prefix ? primaryKeyword : secondaryKeyword));
     const purposes = (queriesByMember[`${owner}.${name}`] ?? []).map(secondaryKeyword);
     return `${markup} ${[...keywords, ...purposes].join(" ")} `;
@@ -246,6 +247,6 @@ function listNameKeywords(name: string, keywordFor: (query: string) => string): 
  */
 function isDistinctivePrefix(beginning: string, name: string): boolean {
   if (/^[a-z]+$/.test(name)) return beginning.length >= 5 && 2 * beginning.length > name.length;
-  // A keyword has no plural, so `commitS` would stand for "commit".
+  // Keywords drop a final "s", so `commitS` would stand for "commit".
   return /.[A-Z]|\.\w/.test(beginning.replace(/s$/i, ""));
 }

@@ -116,7 +116,7 @@ class ScheduleRunner {
   }
 }
 
-/** Runs an audit across two servers, and returns the total that the auditor reads. */
+/** Interleaves a two-phase transfer between two servers with an auditor who reads both balances. Returns their sum. */
 export function auditOnServers(
   addresses: readonly Address[],
   level: Level,

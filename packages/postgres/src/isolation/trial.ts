@@ -1,6 +1,6 @@
 /**
- * The trial of exercise 16: runs a target's schedules at each isolation level, on the course's model and, if available,
- * on real servers.
+ * `npm run postgres -- 16`: runs the schedules of a target (the learner's code, or one of the course's solutions) at
+ * each isolation level. They run on the course's in-memory model of a database and, if available, on real servers.
  */
 import { type Level, levels } from "@workbook/16-isolation-levels/given/history.ts";
 import { type Anomaly, anomalies, evidenceOf } from "@workbook/16-isolation-levels/given/model.ts";

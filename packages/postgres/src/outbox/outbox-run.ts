@@ -1,7 +1,7 @@
 /**
- * One run of a relay and a consumer against a real outbox. The schedule is fixed and adversarial: the shop continues
- * right after each of the relay's reads, and the newest message arrives first. Timers fire, and a crashed node
- * restarts, only when no message is in flight.
+ * One run of a relay and a consumer against a real outbox. The schedule is fixed and adversarial: the shop (the
+ * application that writes to the outbox) runs its next burst of statements right after each of the relay's reads, and
+ * the newest message arrives first. Timers fire, and a crashed node restarts, only when no message is in flight.
  */
 import { join } from "node:path";
 import type { Statement } from "@workbook/17-outbox/given/messages.ts";

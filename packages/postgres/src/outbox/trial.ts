@@ -1,5 +1,5 @@
 /**
- * The trial of exercise 17: the relay and the consumer work on a real outbox, and each is crashed after each of its
+ * `npm run postgres -- 17`: the relay and the consumer work on a real outbox, and each is crashed after each of its
  * effects.
  */
 import type { Scenario } from "@workbook/17-outbox/given/scripts.ts";

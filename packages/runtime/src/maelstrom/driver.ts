@@ -1,7 +1,8 @@
 /**
- * A stand-in for Maelstrom. It starts the nodes, acts as the network between them and the clients, injects kills and
- * partitions, and records the clients' history. Faults are scheduled by transaction count rather than by time, so a
- * slow machine sees just as many. [Maelstrom, Elle20]
+ * A stand-in for Maelstrom, Jepsen's test harness for nodes that exchange JSON over stdin and stdout. It starts the
+ * nodes, acts as the network between them and the clients, injects kills and partitions, and records the clients'
+ * history. Faults are scheduled by transaction count rather than by time, so a slow machine sees just as many.
+ * [Maelstrom, Elle20]
  */
 import { requireTarget, type Target } from "@workbook/grading";
 import { fraction } from "@workbook/harness";
@@ -16,8 +17,8 @@ import { MaelstromClient, Network, NodeChild } from "./network.ts";
 const partitionMs = 1_000;
 const keysPerRead = 8;
 /**
- * The maximum number of consecutive attempts at a final read. A read that aborts more often than this will never
- * commit.
+ * The maximum number of consecutive attempts at a final read. A read that aborts more often than this is assumed never
+ * to commit.
  */
 const maxReadAttempts = 50;
 

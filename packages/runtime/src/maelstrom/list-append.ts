@@ -37,8 +37,8 @@ export function parseTransaction(txn: unknown): MicroOperation[] {
 }
 
 /**
- * The store's steps for a transaction. An append becomes a read and a write, which has only the new element: the list
- * is known after the read.
+ * The store's steps for a transaction. An append becomes a read and a write. For now, the write's value is only the new
+ * element: `ListClient` replaces it with the whole list once the read has returned.
  */
 export function toSteps(txn: readonly MicroOperation[]): Step[] {
   return txn.flatMap((operation): Step[] => {
@@ -52,7 +52,10 @@ export function appendToList(list: Value, element: string): string {
   return JSON.stringify([...(parseList(list) ?? []), JSON.parse(element) as unknown]);
 }
 
-/** Adds the results of the reads to a transaction. Each operation has one value, since each begins with a read. */
+/**
+ * Adds the results of the reads to a transaction. `readValues` has an entry for each append too, because an append
+ * starts with a read.
+ */
 export function withReadResults(txn: readonly MicroOperation[], readValues: readonly Value[]): CompletedOperation[] {
   return txn.map((operation, index) => {
     return operation[0] === "r" ? ["r", operation[1], parseList(readValues[index] ?? null)] : operation;
@@ -67,7 +70,7 @@ function parseList(value: Value): unknown[] | null {
 
 const activeKeyCount = 6;
 const maxOperations = 4;
-/** The maximum length of a list. After that, a new key replaces its key, so that lists stay short. */
+/** The maximum length of a list. A key whose list is full is retired, and a fresh key takes its place. */
 const maxAppends = 16;
 
 /** Generates transactions. No element is appended to the same key twice. */
@@ -111,8 +114,8 @@ export class ListWorkload {
 export class ListHistory {
   private readonly transactions: Transaction[] = [];
   /**
-   * The number of unknown outcomes of each client. Each begins a new session, since the transaction may yet take
-   * effect.
+   * Each client's session number. After a transaction with an unknown outcome, the client starts a new session, because
+   * that transaction may still take effect after its later ones.
    */
   private readonly sessions = new Map<string, number>();
 

@@ -1,6 +1,6 @@
 /**
- * The part of the store that lives on one of Maelstrom's nodes: a shard, perhaps the manager, and clients, each with
- * its log in a folder.
+ * The part of exercise 05's store that runs in one Maelstrom process: a shard, some clients and, in the first process,
+ * the transaction manager. So one Maelstrom node (the "home") hosts several store nodes, each with its own log file.
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";

@@ -26,7 +26,7 @@ const shortestAttack = [
 ];
 /** The number of moves in `shortestAttack`. */
 export const par = 4;
-/** If a run takes this long in two workers, the reader's line counts as an infinite loop. */
+/** If a run takes this long, and does so again in a fresh worker, the reader's line counts as an infinite loop. */
 const lookOptions = { limitSeconds: 3 };
 
 export const steps = ["Watch it work", "Break it", "Fix it", "Check every schedule"] as const;
@@ -198,7 +198,7 @@ export class FirstMinute {
     const response = await this.run(async (connection) => {
       if (generation !== this.generation) return undefined;
       this.drawings.value = [];
-      // A search may be silent for a while, so one run reveals an infinite loop much sooner.
+      // Try a single run first: its timeout is short, so it detects an infinite loop much sooner than the search would.
       const query = { kind: "look", line, votes: ["yes", "yes"], choices: happyPath, above: undefined } as const;
       await connection.request(query, lookOptions);
       return connection.request({ kind: "search", line }, { onProgress });

@@ -1,4 +1,4 @@
-/** The course's hunts together with the player's progress: what the entrance lists, and which hunt comes next. */
+/** The course's hunts together with the player's progress: what the overview page lists, and which hunt comes next. */
 import { formatHuntName, type HuntId } from "@workbook/adversary/internal";
 import { readAttempts, readFinishedHunts, readUnlockedExercises } from "./hunt-progress.ts";
 import type { ExerciseHunts, ListedHunt } from "./hunts.ts";

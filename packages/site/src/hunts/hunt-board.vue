@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A hunt's board, with a line that says which move is being computed. The board takes further clicks meanwhile. */
+/**
+ * A hunt's board: the interactive diagram on which the player makes moves, or drags the "now" line to rewind. A status
+ * message says which move is being computed, and further clicks are queued meanwhile.
+ */
 import type { PlayedRun } from "@workbook/adversary/play";
 import { type NarratedRun, type RowDetails, RunPlayer } from "@workbook/diagram/board";
 import type { Choice } from "@workbook/harness";
@@ -16,7 +19,7 @@ let player: RunPlayer | undefined;
 /** The run on the board as JSON, and the number of rows above its line. */
 let drawnRun = "";
 let cursor = 0;
-/** False while the line moves only because a result is being shown. */
+/** False while `draw` moves the "now" line, so that this isn't mistaken for the player dragging it. */
 let isSeeking = false;
 
 const status = computed(() => {
@@ -26,7 +29,7 @@ const status = computed(() => {
   return labels.length > 0 ? `Computing: ${labels.join("; then ")}…` : "Computing…";
 });
 
-/** The signs that the offered moves have on the board. */
+/** A legend for the diagram's symbols, limited to the moves that are possible now. */
 const legend = computed(() => {
   const moves = shown.value?.played.moves ?? [];
   const offers = (kind: Choice["kind"]) => moves.some(({ choice }) => choice.kind === kind);

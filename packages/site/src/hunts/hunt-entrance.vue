@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The entrance: the hunt of the day, and the offered hunts by exercise with the player's progress. */
+/**
+ * The overview page of the bug hunts: the hunt of the day, and the offered hunts by exercise with the player's
+ * progress.
+ */
 import { computed } from "vue";
 import type { CatalogExercise, CatalogHunt } from "./catalog.ts";
 import { nameHunt } from "./catalog.ts";

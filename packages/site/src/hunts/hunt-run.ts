@@ -28,7 +28,7 @@ export class HuntRun {
   readonly pending = shallowRef<readonly Action[]>([]);
   /** Why the oldest pending action couldn't be computed. */
   readonly problem = shallowRef("");
-  /** The label of a move that was clicked ahead, and turned out to be impossible. */
+  /** The label of a queued move that was no longer possible when its turn came. */
   readonly skippedMove = shallowRef("");
   readonly isComputing = shallowRef(false);
   /** Everything that is needed to resume the run. */
@@ -100,14 +100,14 @@ export class HuntRun {
   /** @returns `undefined` if the action changes nothing */
   private findPositionAfter(action: Action, { choices, moves, broken }: PlayedRun): RunPosition | undefined {
     if (action.kind === "restart") return this.start;
-    // Whatever was clicked ahead mustn't take a win away.
+    // The player has won. Ignore the actions that are still queued, since they could undo the win.
     if (broken !== undefined) return undefined;
 
     if (action.kind === "seek") return { choices, rows: action.rows };
     if (action.kind === "hint") return { choices: addHintedMove(this.par, choices) };
     if (action.kind !== "move") return { choices: choices.slice(0, Math.max(this.par.starts, choices.length - 1)) };
 
-    // The move may have been clicked on an earlier board.
+    // The move may have been queued in an earlier position, so check that it's still possible.
     const move = moves.flatMap((one) => [one, ...one.cuts]).find(({ choice }) => isSameMove(choice, action.choice));
     const earlierChoices = choices.slice(0, choicesInRows(choices, this.position.value.rows ?? choices.length));
     if (move) return { choices: [...earlierChoices, move.choice] };

@@ -32,7 +32,7 @@ export class HuntSession {
    * messages.
    */
   readonly revealsCounterexample: boolean;
-  /** `undefined` if the protocol is a black box. */
+  /** The buggy source code; `undefined` if this edition of the course ships the protocol only in compiled form. */
   readonly protocol: PackedHunt["protocol"];
   readonly files: Files;
   readonly referenceFiles: Files;

@@ -29,7 +29,7 @@ export interface PackedHunt extends KeptHunt {
    * messages.
    */
   readonly isShown?: boolean;
-  /** The protocol as a black box, in a class's edition. */
+  /** The compiled protocol, in an edition for students, which must not include its source. */
   readonly bundle?: Bundle;
 }
 

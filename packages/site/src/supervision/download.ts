@@ -6,7 +6,10 @@ import { Watchdog } from "./watchdog.ts";
 const silenceLimitSeconds = 30;
 const retryDelayMs = 1_000;
 
-/** Downloads share one connection, where one may have to wait for another. So a byte of any download feeds them all. */
+/**
+ * Downloads share one connection, where one may have to wait for another. So progress in any download resets the
+ * watchdogs of all.
+ */
 const watchdogs = new Set<Watchdog>();
 
 /** Gets the number of bytes so far. A retry starts again from 0. */

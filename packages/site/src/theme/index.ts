@@ -21,7 +21,7 @@ import "./collapsible.css";
 
 // This click listener must be added before the router's, which would navigate away. The theme is loaded first.
 if (!import.meta.env.SSR) openTermsInPlace();
-// The router would put the key back into the URL that it has read.
+// Remove the dashboard's access key from the URL before the router reads it, or the router would put it back.
 if (!import.meta.env.SSR) claimKey();
 
 function lazyComponent(name: string, load: () => Promise<{ default: Component }>): Component {

@@ -1,4 +1,7 @@
-/** The learner's progress, from the grades stored in this browser and from the dashboard, if it serves the site. */
+/**
+ * The learner's progress, from the grades stored in this browser and from the dashboard (the local program that
+ * `npm start` runs), if it serves the site.
+ */
 import { isSolved } from "@workbook/grading/internal/work-state";
 import { type DefaultTheme, useData, useRoute, withBase } from "vitepress";
 import { type ComputedRef, computed, defineComponent, h, onMounted, shallowRef, watch } from "vue";

@@ -28,7 +28,10 @@ for (const name of readdirSync(packages))
     pages.set(page, [...(pages.get(page) ?? []), ...names]);
   }
 
-/** These packages' folders, except `board/`, aren't part of their pages' URLs, which lessons and bookmarks link to. */
+/**
+ * Drops the subfolder from the paths of four packages: `harness/nodes/context` becomes `harness/context`, the URL that
+ * lessons and bookmarks link to. Only `board/` is kept.
+ */
 export function toPagePath(path) {
   return path.replace(/(^|\/)(harness|diagram|explorer|grading-core)\/(?!board\/)\w+\//, "$1$2/");
 }

@@ -177,8 +177,8 @@ function moveInternalsLast(page) {
     }
   page.groups = [...page.groups, internals].filter(({ children }) => children.length > 0);
 
-  // TypeDoc numbers equal anchors, such as those of `always` and `Always`, in this order. VitePress does in the order
-  // of the page.
+  // Clashing anchors, such as those of `always` and `Always`, get numeric suffixes. TypeDoc assigns them in the order
+  // of `children`, and VitePress in page order, so the two orders must match.
   page.children = page.groups.flatMap(({ children }) => children);
   page.childrenIncludingDocuments = [...page.children];
 }

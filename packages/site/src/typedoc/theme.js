@@ -69,8 +69,8 @@ class ReferenceContext extends MarkdownThemeContext {
   }
 
   /**
-   * TypeDoc counts the overloads of `always` when it numbers the anchor of `Always`, but VitePress counts only
-   * headings.
+   * Adds an explicit anchor where TypeDoc's links would miss the heading. `Always` clashes with `always`, so its anchor
+   * gets a number: TypeDoc counts each overload of `always` for that, but VitePress counts only headings.
    */
   renderOwnAnchor(model) {
     const isNamesake = ({ name, signatures = [] }) =>

@@ -1,4 +1,8 @@
-/** The model behind a lesson's workbench: the learner's files, the grader, and the results of the last grade. */
+/**
+ * The model behind the workbench, the in-browser editor beside a lesson: the learner's files, the grader, and the
+ * results of the last grade. The "board" is the interactive diagram that shows a run. An "experiment" is a workbench on
+ * scratch code, such as a buggy protocol from the lesson, instead of the learner's own files.
+ */
 
 import type { PlayedRun, RunRequest } from "@workbook/adversary/play";
 import { computed, shallowRef } from "vue";

@@ -29,7 +29,7 @@ export async function timeClasses(sizes: readonly string[]): Promise<void> {
 }
 
 async function timeCommands(dir: string, count: number): Promise<string[]> {
-  // An attack can take minutes to time out.
+  // Leave out the sample submissions that attack the grader, because they can take minutes to time out.
   const isWanted = ({ expected }: KnownSubmission) => expected.kind !== "full-or-refused";
   const submissions = writeClass(root, dir, { students: count, numbers: ["00"], isWanted });
   const measureStep = async (step: "collect" | "report" | "export") => {

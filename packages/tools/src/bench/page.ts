@@ -15,7 +15,7 @@ import { timeCommand } from "./timed-command.ts";
 
 /** The fastest round counts, because other programs can only slow a grade down. */
 const rounds = 3;
-/** One round of this many seconds is enough: noise at startup no longer matters. */
+/** A grade that takes this many seconds is measured only once, because noise at startup no longer matters. */
 const longSeconds = 20;
 
 /**

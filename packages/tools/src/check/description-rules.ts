@@ -102,8 +102,8 @@ function checkSteps(project: Project, { id, steps }: Exercise): Problem[] {
 }
 
 /**
- * The rules, hints, steps and requirements that the citation table names exist, and a row's hints belong to each of its
- * rules.
+ * Checks `citations` in `exercise.json`, which says what rule and hint to show for a failing run. Everything that a row
+ * names must exist, and each of its hints must apply to all of its rules.
  */
 function checkCitations(root: string, { id, citations = [], steps = [] }: Exercise): Problem[] {
   const allHints = tryRead(() => readHints(root, id));

@@ -1,6 +1,6 @@
 /**
- * House rules on exercises: their requirements, hints, mutants and questions agree, and a strict exercise has all of
- * them.
+ * House rules on exercises: the names by which requirements, hints, mutants (known bugs) and questions refer to each
+ * other must exist. A strict exercise, which is one of the course's own, must also have every optional part.
  */
 import { exerciseIds, type RequirementRecord, readExercise, readHints, readMutants } from "@workbook/grading";
 import { readQuestions } from "@workbook/grading/course";
@@ -97,7 +97,8 @@ export const mutantReferences: Rule = {
 function findUnknownMutantReferences(project: Project, id: string): Finding[] {
   const path = `solutions/${id}/mutants.diff`;
   const ids = ["test", "grading"].flatMap((folder) => findRequirementIds(project, `exercises/${id}/${folder}/`));
-  // Where an id is computed, only the self-test can tell.
+  // If there are more `requirement` calls than literal ids, some ids are computed. An unknown id may then be valid, so
+  // it's left to the grader's self-test.
   const callCount = project
     .matching(new RegExp(`^exercises/${id}/(test|grading)/.*\\.ts$`))
     .flatMap((file) => project.text(file).match(/\brequirement\(/g) ?? []).length;

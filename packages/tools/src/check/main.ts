@@ -77,7 +77,8 @@ async function checkGeneratedParts(exercises: Exercises, tally: Tally): Promise<
 }
 
 /**
- * `npm test` tests the graders of the course's own exercises, which takes long. An instructor needs only this command.
+ * Runs the grader's self-test for an exercise that an instructor has added, so that `npm run check` is all they need.
+ * The course's own graders take long to test, and are left to `npm test`.
  */
 async function testGrader(id: string, tally: Tally): Promise<void> {
   print(`\nThe grader of ${id}`);

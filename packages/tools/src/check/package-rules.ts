@@ -56,7 +56,10 @@ const notForLearners = ["classroom", "intake", "site", "tools"].map((name) => `p
 /** Packages that only a git clone needs, because an installed course comes with its site prebuilt. */
 const notInstalled = ["vitepress"];
 
-/** npm installs only the dependencies in the root's package.json, not those of the workspaces. */
+/**
+ * When the course is installed as a package instead of cloned, npm installs only the dependencies in the root's
+ * package.json, not those of the workspaces.
+ */
 export const installedCourse: Rule = {
   title: "package.json lists every runtime dependency of an installed course, at the same version",
   findings(project) {
@@ -154,7 +157,10 @@ function requiredScripts(root: string, { folder }: Workspace): string[] {
   return scripts;
 }
 
-/** The script of a run's page as a string, because both Node.js and browsers generate such pages. */
+/**
+ * A generated module that holds the script for a run's HTML page. The script is stored as a string, because both
+ * Node.js and browsers generate such pages.
+ */
 export const pageScript = "packages/diagram/src/page-script.ts";
 
 export function buildPageScript(root: string): string {

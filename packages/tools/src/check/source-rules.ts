@@ -28,8 +28,8 @@ export const firstComment: Rule = {
 const maxColumns = 120;
 
 /**
- * Biome wraps only code. Starters are exempt, because learners are told of each change to one, and so are the
- * references, which share their comments. A directive has to stay on one line.
+ * Biome doesn't wrap comments. Starters are exempt, because even rewrapping one would notify learners of a change.
+ * Reference solutions are exempt because they share those comments, and directives because they must stay on one line.
  */
 export const commentWidth: Rule = {
   title: `a comment fits ${maxColumns} columns`,
@@ -46,7 +46,10 @@ export const commentWidth: Rule = {
       ),
 };
 
-/** grading-core runs in browsers, and these two need Node.js. Biome's restricted imports can't exempt types. */
+/**
+ * grading-core runs in browsers, but the compiler and the sandbox need Node.js. Biome's restricted imports can't exempt
+ * types.
+ */
 export const typeOnlyImports: Rule = {
   title: "grading-core imports only types from the compiler and the sandbox",
   findings: (project) =>

@@ -58,7 +58,7 @@ export async function checkTypes(
   );
 }
 
-/** Where the patched references of a solution are written, because the compiler reads only files. */
+/** Mutants, variants and checkpoints are stored as patches. They're written out here, so that `tsc` can read them. */
 const patchedFolder = join(".workbook", "mutants");
 
 /**

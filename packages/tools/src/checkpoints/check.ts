@@ -1,4 +1,7 @@
-/** The checkpoint test: a learner who does what a step says moves forward by exactly one step. */
+/**
+ * A checkpoint is the code as it stands after one step of a lesson. This test grades each one, to check that a learner
+ * who does what a step says moves forward by exactly one step.
+ */
 import { type RequirementRecord, readExercise } from "@workbook/grading";
 import { type Files, readCheckpoints, writeFiles } from "@workbook/grading/checkpoints";
 import { versionOf } from "@workbook/grading/course";
@@ -83,7 +86,7 @@ function gradeCheckpoint(root: string, id: string, files: Files): Promise<Checkp
     const targets = { [id]: [{ target }] };
     const run = await runRequirements({ root, version: versionOf(root), executor: "in-process", targets });
     if (run.errors.length > 0) throw new Error(run.errors.join("\n"));
-    // A maintainer's own tests are worth no points.
+    // Ignore any personal tests that the maintainer has added to the exercise. They're the ones worth no points.
     const records = inReportOrder(run.records.filter(({ outOf }) => outOf > 0));
     const stepOnPage = findStepOnPage(readExercise(root, id).steps ?? [], records);
     return { records, shownSteps: { ...findShownSteps(id, records, target), "the page": stepOnPage } };

@@ -1,4 +1,6 @@
-/** The grades that pages need, batched into one run. */
+/**
+ * Lessons show results of real grades, such as a counterexample. This collects those grades and runs them in a batch.
+ */
 
 import { describeTarget, type RequirementRecord } from "@workbook/grading";
 import { describeUnknownRequirement } from "@workbook/grading/mutant-problems";
@@ -29,8 +31,8 @@ export class Grades {
   }
 
   /**
-   * Adds existing grades. Mutants must have been graded in their declared settings, and other targets in full. Partial
-   * grades are ignored.
+   * Adds existing grades. A mutant must have been graded with the search (`setting`) that it declares, and any other
+   * code with all requirements. Partial grades are ignored.
    */
   add(records: readonly RequirementRecord[]): void {
     const completeGroups = [...groupByTarget(records)].filter(([, group]) => group.every(({ partial }) => !partial));

@@ -1,4 +1,7 @@
-/** Checks and writes `hunts.json`: a shortest counterexample for each mutant, which a reader can play move by move. */
+/**
+ * Checks and writes `hunts.json`. In a bug hunt, the reader gets a mutant (the solution with one bug), and chooses
+ * deliveries and faults until a property breaks. The file stores a shortest such run for each mutant.
+ */
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,7 +36,7 @@ import { toResult } from "../cli/tally.ts";
 import { Grades } from "./grades.ts";
 import { findStaleMeasurement, measureHunt } from "./measure-hunt.ts";
 
-/** A longer simulated run has no token. */
+/** A simulated run with more steps than this gets no replay token, so it can't become a hunt. */
 const maxHuntSteps = 2_000;
 
 type Hunts = Readonly<Record<string, KeptHunt>>;
@@ -164,7 +167,10 @@ class HuntPlayer {
   private readonly code: PlayedCode;
   /** False if the bug is in a pure function rather than a node, in which case the reader only watches the run. */
   private readonly isPlayable: boolean;
-  /** A hunt that isn't measured isn't offered, and so can't give away a design that learners are to find. */
+  /**
+   * Only measured hunts are offered to readers. Where learners invent the protocol (`openDesign`), only the mutants
+   * listed there are measured, so that the others can't give the design away.
+   */
   private readonly isMeasured: boolean;
 
   constructor(exercise: Exercise, mutant: string, code: PlayedCode, isPlayable: boolean) {
@@ -200,8 +206,8 @@ class HuntPlayer {
   }
 
   /**
-   * Truncates the run at the move that makes its goal unreachable. The board reports the loss there, and plays the
-   * rest.
+   * Truncates the run at the move that makes its goal unreachable. The player wins at that move, and the remaining
+   * steps are played automatically.
    */
   async truncateAtLoss(hunt: KeptHunt): Promise<KeptHunt> {
     const token = decodeToken(hunt.run);
@@ -216,7 +222,10 @@ class HuntPlayer {
     return { ...hunt, run };
   }
 
-  /** The hunt for the violation in a run's stem. If the run violates another property earlier, it ends there. */
+  /**
+   * Turns a counterexample into a hunt, without the steps after the run got stuck (`cutToStem`). If the run violates
+   * another property earlier, the hunt ends there instead.
+   */
   async toHunt(run: string): Promise<KeptHunt> {
     const token = cutToStem(decodeToken(run));
     const { violation, ...bareToken } = token;

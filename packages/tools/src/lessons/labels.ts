@@ -1,6 +1,6 @@
 /**
- * Checks an exercise's label table against the runs of its self-test: it must cover them, and name only fields that
- * exist.
+ * Checks an exercise's `labels.json`, whose rules say how diagrams word each message, log record and timer. The runs
+ * from the grader's self-test serve as samples: their values need a rule, and rules may name only fields that exist.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -81,7 +81,7 @@ export function findLabelProblems(
       if (section === "messages") seenTypes.add(String(Object(value).type ?? value));
       // A mutant may invent log records, as a learner may.
       const needsRule = needsCover && (section !== "records" || target.startsWith("solution"));
-      // A reply's rule may depend on its request, which the end of a very long run can lack.
+      // A reply's label may depend on its request. A very long run keeps only its end, so the request may be missing.
       const lacksRequest = run.omittedEvents !== undefined && occurrence.kind === "reply" && !occurrence.request;
       if (!needsRule || lacksRequest || !labels.word(occurrence).isGeneric) continue;
       const kind = `${section} ${Object(value).type}`;
@@ -98,7 +98,7 @@ export function findLabelProblems(
   });
   return [
     ...gaps.values(),
-    // A misspelled type leaves a gap, if those are reported.
+    // With `needsCover`, a misspelled message type is already reported above, as a message that no rule fits.
     ...(needsCover ? [] : findUnknownTypes(table, know(seenTypes))),
     ...findUnknownFields(table, know(seenFields)),
     ...findUnknownNames(table, know([...classes, ...nodes]), know([...seenTypes, ...seenFields])),

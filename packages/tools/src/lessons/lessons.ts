@@ -71,7 +71,7 @@ async function generate(root: string, { exercises, grade, onProgress }: LessonOp
   const coursePages = [...topPages, ...findMarkdownFiles(root, "docs", { isRecursive: true })].map(read);
   const folders = (exercises ?? exerciseIds(root)).flatMap((id) => [`exercises/${id}`, `solutions/${id}`]);
   const exercisePages = folders.flatMap((folder) => findMarkdownFiles(root, folder)).map(read);
-  // An instructor's exercise can't change a measurement.
+  // The slow measurements cover only the course's own exercises, so skip them if none of those is selected.
   if (exercises?.every((id) => !isStrict(root, id))) for (const page of coursePages) page.skipMeasurements();
 
   const grades = new Grades(root);

@@ -1,6 +1,6 @@
 /**
- * Measures what a hunt is like to play, by replaying its shortest run, every wrong move from it, and seeded random
- * games.
+ * Measures whether a bug hunt makes a good puzzle: how many options a player faces at once, and whether always picking
+ * the first one wins. It plays the shortest solution, every one-move deviation from it, and seeded random games.
  */
 import { faultsOf, type KeptHunt, Position, parOf } from "@workbook/adversary";
 import { huntLimits, isCandidate } from "@workbook/adversary/internal";
@@ -42,8 +42,9 @@ export async function findStaleMeasurement(code: PlayedCode, hunt: KeptHunt): Pr
 }
 
 /**
- * Whether a player would have won during a game. A check takes a search, so it is made only after the moves at which an
- * offered hunt could end, before each fault or repair, which could undo a win, and at the end.
+ * Whether a player would have won during a game. Each check runs a search, so only some positions are checked: those
+ * from the shortest solution's length up to `maxMoves`, those just before a fault or a repair (which could undo a win),
+ * and the last.
  */
 async function isWon(code: PlayedCode, hunt: KeptHunt, choices: Choices): Promise<boolean> {
   const token = decodeToken(hunt.run);

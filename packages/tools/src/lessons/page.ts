@@ -1,4 +1,4 @@
-/** One page: the grades that its markers need, and the text that it should have. */
+/** Regenerates one Markdown page: the text between each pair of marker comments (see `marker.ts`). */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Grades } from "./grades.ts";

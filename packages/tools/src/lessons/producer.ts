@@ -1,4 +1,4 @@
-/** A producer generates the text of one kind of marker. */
+/** A producer generates the text for one kind of marker in a Markdown page, such as `<!-- snippet: PATH -->`. */
 import type { RequirementRecord, Target } from "@workbook/grading";
 import type { Marker } from "./marker.ts";
 

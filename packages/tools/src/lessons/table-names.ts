@@ -1,5 +1,6 @@
 /**
- * Checks an exercise's table declarations against the runs of its self-test: every name in them must occur in a run.
+ * Checks an exercise's `tables.json`, which says how diagrams show a node's state as tables. Every class, node, field
+ * and request that it names must occur in some run of the grader's self-test.
  */
 
 import { findClassName, parseFields } from "@workbook/diagram/internal";

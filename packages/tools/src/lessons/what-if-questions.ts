@@ -1,6 +1,6 @@
 /**
- * Reads `what-if.json` beside a reference solution: questions on one change each, whose verdicts come from mutants and
- * variants.
+ * Reads `what-if.json`: multiple-choice questions on whether the solution still works after one change. Each change
+ * exists as code that gets graded: a mutant if it breaks the protocol, or a variant if it works.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -16,17 +16,19 @@ const text = z.string().min(1);
 
 const questionSchema = z.strictObject({
   question: text,
-  /** The change, if it breaks the protocol. */
+  /** The name of the mutant that makes the change, if it breaks the protocol. */
   mutant: text.optional(),
-  /** The requirement whose failing run the answer shows, if the mutant's own stops short of the harm. */
+  /**
+   * Shows this requirement's failing run, for a mutant whose usual counterexample ends before the damage is visible.
+   */
   requirement: text.optional(),
-  /** The demonstration that the answer plays on the mutant, if every requirement stops short of the harm. */
+  /** Plays this demonstration on the mutant, if no requirement's counterexample shows the damage. */
   demonstration: text.optional(),
-  /** The change, if it works. */
+  /** The name of the variant that makes the change, if it works. */
   variant: text.optional(),
   /** For a change that works, the visible requirement that a learner might expect it to fail. */
   holds: text.optional(),
-  /** The true reason. Its outcome isn't stated, so it can't disagree with the grader. */
+  /** The correct option's reason. "It works" or "It breaks" is derived from `variant`, so it matches the grader. */
   right: text,
   /** The false reasons, by the outcome that they argue for. Those under `safe` follow "It works:". */
   wrong: z.strictObject({ breaks: z.array(text).default([]), safe: z.array(text).default([]) }),

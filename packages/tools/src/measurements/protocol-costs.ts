@@ -111,7 +111,7 @@ function isEndRecord(event: Observed): boolean {
   return event.kind === "compact" && event.records.some((record) => Object(record).type === "end");
 }
 
-/** Uses the explorer. */
+/** Uses the model checker to count the points at which a coordinator crash blocks each protocol. */
 async function measureBlockingWindows(): Promise<Windows[]> {
   const searches = new OwnSearches();
   const rows: Windows[] = [];
@@ -159,7 +159,7 @@ function fitLine(values: ReadonlyMap<number, number>): string {
   return intercept === 0 ? factor : `${factor}${intercept > 0 ? "+" : "−"}${Math.abs(intercept)}`;
 }
 
-/** Blocking windows with their denominators. */
+/** How many of the coordinator's crash points block each protocol, out of how many. */
 function windowTable(rows: readonly Windows[]): string {
   const sizes = rows[0]!.windows.map(({ participants }) => `N = ${participants}`);
   const body = rows.map(({ protocol, windows }) => {

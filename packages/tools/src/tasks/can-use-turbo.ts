@@ -6,8 +6,8 @@ import { findTsProjects, readWorkspaces } from "./workspaces.ts";
 export type RootTask = "build" | "lint" | "typecheck";
 
 /**
- * If the `--` is missing, as it can be in PowerShell, npm turns these into variables. The site's build then recovers
- * them.
+ * The options of the site's build. In `npm run build -- --dev`, PowerShell can drop the `--`. npm then passes the
+ * option as the environment variable `npm_config_dev`, where the build still finds it.
  */
 const buildOptions = ["base", "dev", "instructor", "repository", "serve", "url"];
 

@@ -45,8 +45,8 @@ function prepareBuild(): void {
 }
 
 /**
- * Runs a script in this process, so that it receives the signals. The query loads it anew, because `runSource` is
- * running already.
+ * Runs a script in this process, so that it receives the signals. The `?task` suffix bypasses the module cache: the
+ * script may be `runSource`, which has already been loaded to run this file.
  */
 async function runScript(script: string, ...args: string[]): Promise<void> {
   process.argv = [process.execPath, script, ...args];

@@ -1,6 +1,6 @@
 /**
- * Checks that the course's own runs need no `compat` file, which guess from a message's wording what a violation
- * doesn't say as data.
+ * A violation should carry its details as data, such as a code and the nodes involved. If it doesn't, the `compat-*`
+ * modules guess them from its message. This checks that the course's own exercises never rely on that fallback.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import type { Trace } from "@workbook/harness";

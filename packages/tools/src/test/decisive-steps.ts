@@ -1,6 +1,7 @@
 /**
- * Checks that a mutant's report shows its decisive step: the first one at which its effects differ from the
- * reference's.
+ * A failure report folds long runs, and could hide the very step in which the bug happens. This replays each mutant's
+ * failing run on the reference solution, and checks that the report shows the decisive step: the first one whose
+ * effects differ.
  */
 
 import { type Bundle, replayRun } from "@workbook/compiler";
@@ -23,13 +24,13 @@ export interface MutantReport {
   readonly blamesAnotherNode: boolean;
 }
 
-/** The columns that `grade` has for a run in a terminal of 80, where the most steps wrap. */
+/** The width at which `grade` prints a run in an 80-column terminal, the case with the most wrapped lines. */
 const width = 78;
 
 /**
  * Surveys the reports of the mutants among these records. Two kinds of runs need not have a decisive step, and don't
- * count if they lack one: a run of the course's own nodes, where an exercise asks for an answer or a schedule, and the
- * sample run for a goal that no run reaches.
+ * count if they lack one: a run in which only provided nodes act (the learner writes an answer or a schedule), and a
+ * run that is shown only as an example, because the failure is that no run at all reaches some goal.
  */
 export async function surveyReports(root: string, records: readonly RequirementRecord[]): Promise<MutantReport[]> {
   const references = new Map<string, Bundle>();

@@ -1,6 +1,6 @@
 /**
- * The graders' self-tests in full, and the lessons, which reuse their grades. Grading happens in child processes, so
- * concurrent tests run in parallel.
+ * Runs each grader's full self-test (see `self-test.ts`), and then checks the lessons against the same grades. Grading
+ * happens in child processes, so concurrent tests run in parallel.
  */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -25,7 +25,7 @@ const root = findRoot(import.meta.dirname);
 const hasSolutions = existsSync(join(root, "solutions"));
 const exercises = inject("selectedExercises");
 const records: RequirementRecord[] = [];
-/** The exercises whose checkpoints are cheap enough for the gate. */
+/** The exercises whose checkpoints are cheap enough to test on every push (`.ci/run`, "the gate"). */
 const checkpointsInGate = ["00-warm-up", "01-two-phase-commit"];
 
 // Fills turbo's cache beside the self-tests, so that the lessons don't have to wait for it.

@@ -28,7 +28,7 @@ import createTemporaryFolder from "./temporary-folder.ts";
 
 interface Options {
   readonly full?: boolean;
-  /** The halves into which CI splits a full run. */
+  /** CI splits a full run in two: `gate` runs on every push, and `release` has the slowest tests. */
   readonly part?: "gate" | "release";
 }
 
@@ -94,7 +94,7 @@ function planFullRuns(exercises: readonly string[] | undefined, part: Options["p
   const tag = part && (part === "release" ? "release" : "!release");
   if (exercises) return [{ projects: [gradersProject(root, exercises)], tag }];
 
-  // The gate's longest path is the browser's tests, which run one at a time. So the graders leave them a processor.
+  // The browser tests run one at a time and take longest, so on a push the graders leave a processor free for them.
   const graderJobs = part === "gate" ? Math.max(1, maxJobs - 1) : maxJobs;
   const graders = { projects: [gradersProject(root, undefined, graderJobs)], tag };
 

@@ -67,8 +67,8 @@ export function quickProject(root: string): Project {
 }
 
 /**
- * The packages that have tests with the tag `release`, each with only those files. `npm run first-use` runs the packed
- * checker.
+ * The packages that have tests with the tag `release`, each with only those files. `packed.test.ts` is left out,
+ * because `npm run first-use` runs it.
  */
 export function releaseProjects(root: string): Project[] {
   return findTestedFolders(root).flatMap((folder) => {

@@ -1,6 +1,10 @@
 /**
- * The stages of a grader's self-test. A stage that passed is cached under turbo's hash of its inputs, so that
- * `npm test`, `npm run check` and the review pages share their grades.
+ * A grader's self-test checks that known code gets the right grade. It has three stages. `prove` grades the reference,
+ * the starter and the mutants (known bugs). `prove-rest` checks that the bug hunts can be won, and that diagrams have
+ * their labels. `prove-variants` grades the other correct solutions in full.
+ *
+ * A stage that passed is cached under turbo's hash of its inputs, so that `npm test`, `npm run check` and the review
+ * pages share their grades.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";

@@ -16,8 +16,8 @@ export default function setup(): () => void {
   // Each project calls this. Nested folders would make paths too long for a Unix socket.
   if (/tests-\w{6}$/.test(process.env[variable] ?? "")) return () => {};
   const previousValue = process.env[variable];
-  // Tests compare paths, and the system's own is a link on macOS, and may have a short name such as `RUNNER~1` on
-  // Windows.
+  // Tests compare paths, and the system's temporary folder is a symlink on macOS, and may have a short name such as
+  // `RUNNER~1` on Windows.
   const folder = mkdtempSync(join(realpathSync.native(tmpdir()), "tests-"));
   // When root starts PostgreSQL, it runs under another account.
   chmodSync(folder, 0o711);

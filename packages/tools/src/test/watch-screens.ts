@@ -1,4 +1,7 @@
-/** Draws each mutant's failure as a watch does, and reads from the screen whether the learner sees what matters. */
+/**
+ * Draws each mutant's failure as `grade --watch` does, and checks that the verdict, the rule and the highlighted events
+ * fit on the screen.
+ */
 import { stripVTControlCharacters } from "node:util";
 import type { RequirementRecord } from "@workbook/grading";
 import { readLesson } from "@workbook/grading/course";
@@ -47,7 +50,7 @@ function readScreens(root: string, record: RequirementRecord, sizes: readonly Si
   const screen = new FailureScreen({ feedback, records: [record] });
 
   return sizes.map(({ columns, rows }) => {
-    // The keys take the last row.
+    // The last row is reserved for the list of keyboard shortcuts.
     const room = { columns, rows: rows - 1 };
     const text = stripVTControlCharacters(screen.draw(room));
     const shownEvents = [...text.matchAll(/^ {0,4}[•✗]?(\d+) /gm)].map(([, number]) => Number(number));

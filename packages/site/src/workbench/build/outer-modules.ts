@@ -1,6 +1,6 @@
 /**
  * Finds the modules that an exercise's given files import from elsewhere in the course: other exercises' files, and
- * black boxes.
+ * black boxes (protocols that ship without their source).
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

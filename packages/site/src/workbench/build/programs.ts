@@ -18,7 +18,7 @@ export async function buildWorkerScript(name: WorkerName): Promise<string> {
     bundle: true,
     write: false,
     minify: true,
-    // Messages show class names, but never TypeScript's own.
+    // Error messages show class names, so keep those. The language worker's classes, TypeScript's own, never appear.
     keepNames: name !== "language",
     format: "iife",
     platform: "browser",

@@ -31,8 +31,9 @@ export async function buildTestsKit(root: string, id: string): Promise<TestsKit 
 }
 
 /**
- * A class's edition has black boxes. Otherwise the browser bundles the protocols, because hundreds of bundles would
- * slow down the site's build.
+ * The correct and buggy protocols to run the tests against. An edition without solutions ships them precompiled ("black
+ * boxes"). Otherwise they ship as source and the browser bundles them, because hundreds of bundles would slow down the
+ * site's build.
  */
 function readProtocols(root: string, id: string): Promise<KitProtocol[]> {
   const reference = readReference(root, id);

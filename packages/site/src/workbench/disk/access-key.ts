@@ -1,6 +1,6 @@
 /**
- * The key from the dashboard's link, with which this browser may use the learner's files. It isn't a cookie, because
- * every other server on this machine would get that too.
+ * The secret key in the link that `npm start` shows. It lets this browser read and write the learner's files on disk.
+ * It isn't a cookie, because every other server on this machine would get that too.
  */
 import { keyParameter, workPath } from "@workbook/workbook/internal/site/protocol";
 import { findDashboard, readStored, writeStored } from "../page/storage.ts";

@@ -1,4 +1,7 @@
-/** The drafts that this browser holds from before it worked on the disk. They're offered for import, never deleted. */
+/**
+ * Code that the learner wrote in this browser before connecting it to their folder on disk. Such drafts are offered for
+ * import, and never deleted.
+ */
 import { type Files, fingerprint, readDraft, readOtherCoursesDrafts } from "../files/drafts.ts";
 import { readStored, writeStored } from "../page/storage.ts";
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * What stands between the page and a folder on disk: a failed save, a conflict, or a draft that's only in the browser.
+ * Notices about work that hasn't reached the folder on disk: a failed save, a conflict, or a draft that's only in the
+ * browser.
  */
 import { computed, shallowRef, watchEffect } from "vue";
 import { areFilesEqual, type Files } from "../files/drafts.ts";
@@ -11,7 +12,7 @@ import { describeDiskProblem } from "./disk-problems.ts";
 import type { DiskStore } from "./disk-store.ts";
 import VersionChoice from "./version-choice.vue";
 
-/** `isShown` is true if the editor is at these files. */
+/** `isShown` is true if the editor currently shows these files. */
 const { store, files } = defineProps<{ store: DiskStore; files: LearnerFiles; isShown: boolean }>();
 const emit = defineEmits<{ chosen: [] }>();
 const { name, folder, texts, onDisk, snapshot, conflicts, problem, isSaved, lastBackup, hasCourseChanged } = store;

@@ -1,6 +1,7 @@
 /**
  * The learner's files in a folder on disk, with optimistic concurrency control. The page shows the folder's latest
- * snapshot with the outbox's edits on top. An edit whose file no longer has the version that it replaces is a conflict.
+ * snapshot with the unsaved edits (the outbox) on top. Each edit records the version of the file that it's based on. If
+ * the disk has another version by now, that's a conflict.
  *
  * It polls, so there's no watcher that could lose a replaced folder, and no connection to restore after a restart.
  */
@@ -13,7 +14,7 @@ import { progressEvent } from "../page/storage.ts";
 import type { FolderClient } from "./folder-client.ts";
 import { type Edit, Outbox } from "./outbox.ts";
 
-/** Also the pause in typing after which an edit is written. */
+/** How often the folder is polled, and also how long typing must pause before an edit is written. */
 const pollMs = 600;
 /** Editors and Git write in several steps, so a change is read again after this long. */
 const settleMs = 80;
@@ -72,7 +73,7 @@ export class DiskStore implements FileStore {
     this.schedule();
   }
 
-  /** Ends all conflicts in favor of one side. The caller keeps the other. */
+  /** Ends all conflicts in favor of one side. The caller must back up the losing version. */
   resolve(winner: "page" | "disk"): void {
     const conflicts = this.conflicts.value;
     if (winner === "disk") this.setEdits(this.edits.filter(({ path }) => !conflicts.includes(path)));
@@ -135,7 +136,7 @@ export class DiskStore implements FileStore {
   }
 
   private async exchange(): Promise<void> {
-    // Otherwise a write goes first, because a page that is closing has time for only one request.
+    // Skip the read if there are edits and nothing is wrong: a page that is closing has time for only one request.
     const needsSnapshot = this.edits.length === 0 || this.conflicts.value.length > 0 || this.problem.value;
     if (needsSnapshot) await this.read();
 
@@ -207,7 +208,10 @@ export class DiskStore implements FileStore {
     dispatchEvent(new Event(progressEvent));
   }
 
-  /** Drops the edits that the disk has, and rebases those that continue a write which has arrived. */
+  /**
+   * Takes in a new snapshot, and drops the edits that are now on disk. If our write arrived but the learner has typed
+   * more since, the remaining edit is rebased on the new version, so that it doesn't count as a conflict.
+   */
   private receive(snapshot: Snapshot): void {
     const shown = this.texts.value;
     if (snapshot.version !== this.snapshot.value.version) dispatchEvent(new Event(progressEvent));
@@ -233,7 +237,7 @@ export class DiskStore implements FileStore {
       else texts.set(path, text);
     }
 
-    // Bundles and replays recognize their files by identity.
+    // Keep the same Map if nothing has changed, because the workbench compares these with `===`.
     if (!areFilesEqual(texts, this.texts.value)) this.texts.value = texts;
     this.schedule();
   }

@@ -1,4 +1,4 @@
-/** Keeps a workbench's grade true of the code on disk, and in agreement with the dashboard and `status`. */
+/** Grades again when the files change on disk, and records each grade there for the dashboard and `npm run status`. */
 import { watch } from "vue";
 import type { Workbench } from "../workbench.ts";
 import { DiskStore } from "./disk-store.ts";

@@ -7,7 +7,7 @@ import { computed, shallowRef } from "vue";
 import { listStoredNames, readStored, removeStored, writeStored } from "../page/storage.ts";
 
 export interface Edit extends FileWrite {
-  /** The text of a write that is in doubt. If the disk turns out to have it, that's no conflict. */
+  /** The text that was last sent, but not yet confirmed. If the disk has it, that's our own write, not a conflict. */
   readonly sent?: FileWrite["text"] | undefined;
 }
 
@@ -51,7 +51,10 @@ export class Outbox {
     else addEventListener("beforeunload", this.confirmUnload);
   }
 
-  /** Takes over one earlier outbox at a time, so that two edits of the same file meet as a conflict. */
+  /**
+   * Takes over an outbox that another tab or an earlier visit left in storage, once this one is empty. That way, two
+   * edits of the same file show up as a conflict instead of overwriting each other.
+   */
   adoptLeftover(): void {
     const name = this.isEmpty.value ? this.leftovers.shift() : undefined;
     if (name === undefined) return;

@@ -68,8 +68,8 @@ const multilineInput = EditorView.domEventHandlers({
 });
 
 /**
- * Indents the rest of a wrapped line one level deeper than its start. Lines with tabs are left alone, since it would
- * move their stops.
+ * Indents the rest of a wrapped line one level deeper than its start. Lines with tabs are left alone, since the indent
+ * would shift their tab stops.
  */
 const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
   const lines = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1));
@@ -106,8 +106,8 @@ const cursorKeeper = ViewPlugin.define((view) => {
 });
 
 /**
- * Takes over the requests to scroll to the `start`. It shows the line with some of what follows, and scrolls only the
- * editor. By now, CodeMirror has measured the lines around it, whose heights it otherwise only estimates.
+ * Handles `scrollIntoView` with `y: "start"`: it scrolls only the editor, never the page, and shows the line with some
+ * code below it. A scroll handler runs after CodeMirror has measured the lines, so their heights aren't estimates.
  */
 const editorOnlyScrolling = EditorView.scrollHandler.of((view, { head }, { y }) => {
   if (y !== "start") return false;

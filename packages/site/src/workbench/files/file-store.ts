@@ -3,9 +3,9 @@ import type { Ref } from "vue";
 import type { Files } from "./drafts.ts";
 
 export interface FileStore {
-  /** What the browser stores about these files has this name, such as their earlier versions. */
+  /** The prefix of the browser's storage keys for these files, as in `NAME:earlier` for their earlier versions. */
   readonly name: string;
-  /** The name for their grade. A folder and a draft each have their own. */
+  /** The prefix of the storage key for their grade. Files on disk and a draft in the browser are graded separately. */
   readonly gradeName: string;
   /** The path below the course's folder; absent for the browser's storage. */
   readonly folder?: string;

@@ -1,4 +1,7 @@
-/** Chooses where the learner's files live: on disk if this browser has opened the dashboard's link, or else in it. */
+/**
+ * Chooses where the learner's files live: on disk if this browser has opened the link that `npm start` shows, or else
+ * in the browser's storage.
+ */
 import { type Part, Refusal } from "@workbook/workbook/internal/site/protocol";
 import { watch } from "vue";
 import { findKey } from "../disk/access-key.ts";

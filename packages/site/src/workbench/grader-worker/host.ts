@@ -5,7 +5,7 @@ import type { BundleResult } from "../messages.ts";
 
 const { scheduler } = globalThis as { readonly scheduler?: { readonly yield?: () => Promise<void> } };
 
-/** Each gets a task of its own, so that the microtasks of one have run before the next resumes. */
+/** The callers waiting in `turn`. Each resumes in its own task, so that its microtasks finish before the next one. */
 const waiters: (() => void)[] = [];
 const queueTask = (scheduler?.yield ? createMessageTask : createObserverTask)(() => {
   waiters.shift()?.();
@@ -20,8 +20,8 @@ function createMessageTask(task: () => void): () => void {
 }
 
 /**
- * The same for WebKit, in which even a worker's message to itself leaves its thread, and takes many times as long as a
- * step.
+ * Like `createMessageTask`, but for WebKit. There, even a worker's message to itself goes through another thread, which
+ * takes far longer than a node's step. A `PerformanceObserver` queues a task without that detour.
  */
 function createObserverTask(task: () => void): () => void {
   new PerformanceObserver(task).observe({ entryTypes: ["mark"] });

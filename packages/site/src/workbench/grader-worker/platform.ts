@@ -26,7 +26,7 @@ export function installPlatform(submission: BundleResult, onProgress: (progress:
     deliversAfterRestart: () => searchDefaults.deliverAfterRestart,
     surroundings: () => workerHost,
     turn() {
-      // A search can go on for a long time with cached steps alone.
+      // Reading the clock sends the heartbeat. Steps normally do that, but a search may use only cached ones for long.
       readClock();
       return turn();
     },

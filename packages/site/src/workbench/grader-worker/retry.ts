@@ -16,7 +16,8 @@ const maxAddedSteps = 12;
 const repairs: Faults = { ...none, restarts: Number.POSITIVE_INFINITY };
 
 export async function retrySchedule(code: PlayedCode, original: ReplayRequest & Schedule): Promise<ReplayedRun> {
-  // Correct code leaves the loop that follows the stem, which is no departure from the schedule.
+  // Replay only up to where the old code got stuck. Fixed code won't repeat the endless loop that followed, and that
+  // shouldn't be reported as departing from the schedule.
   const token = cutToStem(decodeToken(original.token));
   const request = { ...original, token: encodeToken(token) };
 

@@ -40,7 +40,7 @@ export interface StoredGrade {
   readonly schedules?: Readonly<Record<string, FailingSchedule>>;
   /** The number of the furthest step that the learner has reached. Earlier versions of the site didn't store it. */
   readonly reached?: number;
-  /** The step of the failure that the grade showed, if that's a later one. */
+  /** The lesson step whose failure the grade showed, if that step comes after `reached`. */
   readonly horizon?: number | undefined;
 }
 
@@ -89,8 +89,8 @@ export class GradeState {
     }),
   );
   /**
-   * The index of the step to continue at: the reached one if earlier ones have broken, or else the first that doesn't
-   * pass; -1 if all do.
+   * The index of the step to continue at: the first that doesn't pass, or -1 if all do. If an edit breaks an earlier
+   * step, the learner still stays at the furthest one that they have reached.
    */
   readonly openIndex = computed(() => {
     const firstUnpassed = this.steps.value.findIndex(({ isPassed }) => !isPassed);
@@ -116,8 +116,8 @@ export class GradeState {
   /** The id of the failed requirement that the reader has chosen. */
   readonly selectedId = shallowRef<string>();
   /**
-   * The requirements that don't pass, as on the command line: the visible ones by step, then the hidden ones, and the
-   * plainest first.
+   * The requirements that don't pass, as on the command line: the visible ones by step, then the hidden ones, and
+   * within each group the easiest to understand first.
    */
   readonly failures = computed(() => {
     const { steps } = this.exercise;
@@ -137,8 +137,8 @@ export class GradeState {
     return subject && this.byId.get(subject.id);
   });
   /**
-   * The one failure or `todo` that the page shows: the chosen one, the grade's own, or else one of the step that the
-   * reader has open.
+   * The one failure or `todo` that the page shows: the one that the reader clicked, the one that the feedback picks
+   * (`subject`), or else one of the step that the reader has open.
    */
   readonly failure = computed(() => {
     const selectedFailure = this.failures.value.find(({ record }) => record.id === this.selectedId.value);
@@ -147,9 +147,11 @@ export class GradeState {
     const isAtOwnStep = [-1, this.currentStep.value, this.openIndex.value].includes(this.viewedIndex.value);
     return this.feedback.value && isAtOwnStep ? this.subject.value : this.findInViewedStep();
   });
-  /** The rule, the hint and the slips for that failure. */
+  /** The rule, the hint and the likely oversights (such as a missing `await`) for that failure. */
   readonly explanation = computed(() => this.failure.value && explain(this.exercise, toGraded(this.failure.value)));
-  /** The numbers of the shown failure's step and of the learner's, if the failure belongs to a later one. */
+  /**
+   * Set if the shown failure belongs to a later lesson step (`own`) than the one that the learner is at (`current`).
+   */
   readonly stepsAhead = computed(() => {
     const id = this.failure.value?.record.id ?? "";
     const own = this.exercise.steps.findIndex(({ requirements }) => Object.hasOwn(requirements, id)) + 1;
@@ -201,7 +203,7 @@ export class GradeState {
     if (stored) writeStored(this.storageName, { ...stored, reached: 1, horizon: undefined });
   }
 
-  /** Takes over how far the learner has come from their progress on disk, which a terminal's grades move too. */
+  /** Sets the reached step from the progress on disk, which grading in a terminal also updates. */
   setHistory(history: History | undefined): void {
     this.history.value = history;
   }
@@ -212,7 +214,8 @@ export class GradeState {
   }
 
   /**
-   * The schedules that last broke those of a step's requirements that now pass: from searches first, then from fuzzing.
+   * For each requirement of a step that now passes, the schedule on which it last failed. Those from the model checker
+   * come before those from fuzzing.
    */
   listFailingSchedules({ requirements }: StepResult): Schedule[] {
     const passed = requirements.filter(({ id }) => this.byId.get(id)?.record.status === "passed");
@@ -265,7 +268,7 @@ export class GradeState {
     this.showLastGrade();
   }
 
-  /** In the order of their files, which breaks ties. */
+  /** The results in the order of the test files, which breaks ties when a failure is picked to show. */
   listRecords(): Graded[] {
     return this.requirements.value.flatMap(({ id }) => this.byId.get(id) ?? []).map(toGraded);
   }
@@ -282,7 +285,7 @@ export class GradeState {
     if (!first || this.stage.value !== "grading") return first;
 
     const isVisibleKnown = standings.every(({ status, visibility }) => status || visibility === "hidden");
-    // The shared rule passes over a `todo`, which the page shows too.
+    // `findFailureToShow` skips a requirement that stopped at a `todo`, but the page shows those too.
     if (first.record.status === "not-started") return isVisibleKnown ? first : undefined;
     const shown = this.byId.get(findFailureToShow(this.exercise.steps, standings)?.id ?? "");
     return shown && isFinal(this.exercise, toGraded(shown), this.listRecords(), this.history.value) ? shown : undefined;

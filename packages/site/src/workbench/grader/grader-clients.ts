@@ -8,7 +8,7 @@ import { startInSandbox } from "./sandbox.ts";
 
 /** Starting takes less than a second, and needs no download. */
 const startLimitSeconds = 30;
-/** A replay that takes this long in two workers counts as an infinite loop. */
+/** A replay that takes this long, and does so again in a fresh worker, counts as an infinite loop. */
 const replayLimitSeconds = 30;
 
 export type GradedMessage = Extract<FromGrader, { kind: "graded" }>;

@@ -1,4 +1,7 @@
-/** The learner's own tests for an exercise, and the last verdict on them. Their grader is loaded on first use. */
+/**
+ * The learner's own tests for an exercise, and the last verdict on them. Their grader and the "kit" (the course's test
+ * helpers, and the protocols to run the tests against) are loaded on first use.
+ */
 import kits from "virtual:workbench/tests";
 import { computed, shallowRef } from "vue";
 import { fetchCompressed } from "../../supervision/download.ts";

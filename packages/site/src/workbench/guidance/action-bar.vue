@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The bar below the editor: where the learner stands, and the one marigold button. */
+/** The bar below the editor: where the learner stands, and the primary button. */
 import { computed } from "vue";
 import { listTodos } from "../editor/todos.ts";
 import { downloadBackup } from "../files/backup.ts";
@@ -32,14 +32,14 @@ const offersHints = computed(() => {
   return hints.length > 0 && !atTests && (hasWorkToDo || showsHints.value);
 });
 /**
- * At the introduction and at the end, the marigold button leads elsewhere, but the learner may want to grade all the
- * same.
+ * Before the first grade and once the exercise is solved, the primary button may navigate instead of grading. A
+ * separate Grade button is shown then.
  */
 const offersGrade = computed(() => action.kind === "go" && (stage.value === "none" || results.isSolved.value));
 
 /**
- * Where the learner stands, in a few words. Without them, the bar shows the summary, which a screen reader gets in any
- * case.
+ * Where the learner stands, in a few words. If this is undefined, the bar shows `summary`, which a screen reader gets
+ * in any case.
  */
 const standing = computed((): { text: string; kind?: "passes" | "fails" } | undefined => {
   const step = results.steps.value.indexOf(viewedStep.value!) + 1;

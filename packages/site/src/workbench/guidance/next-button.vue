@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The page's one marigold button. In a lesson, Ctrl+Enter presses it wherever the focus is. */
+/** The page's primary (yellow) button. In a lesson, Ctrl+Enter presses it wherever the focus is. */
 import { onBeforeUnmount, onMounted } from "vue";
 import { isSplitView } from "../lesson/lesson-view.ts";
 import type { Action } from "./next-action.ts";

@@ -51,7 +51,7 @@ export class LanguageQueries implements Queries {
   }
 
   describeCall(project: Project, { path, offset }: Position): Description | undefined {
-    // With this reason, the body of a callback doesn't count as a part of the call.
+    // With `retrigger`, the body of a callback doesn't count as a part of the call.
     const options = { triggerReason: { kind: "retrigger" } } as const;
     const help = this.workspace.open(project).getSignatureHelpItems(toVirtualPath(project, path), offset, options);
     const item = help?.items[help.selectedItemIndex];
@@ -80,7 +80,7 @@ export class LanguageQueries implements Queries {
       .map(({ name, kind, sortText, source, hasAction }) => ({
         name,
         kind,
-        // A deprecated name's text starts with a letter.
+        // `sortText` is a number, except that a deprecated name's starts with a letter. Rank those last.
         rank: Number.parseInt(sortText, 10) || 99,
         importFrom: hasAction ? source : undefined,
       }));

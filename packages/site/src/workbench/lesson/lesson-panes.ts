@@ -56,7 +56,10 @@ export class LessonPanes {
     this.tab.value = tab;
   }
 
-  /** Moves on to the learner's step when the grade ends, like watch mode, since they may be in another window. */
+  /**
+   * Call this when a save in another editor starts a grade. When it ends, the page moves to the learner's current step
+   * by itself, as watch mode does, since they may be working in another window.
+   */
   followGrade(): void {
     this.stepAtSave = this.step.value;
   }
@@ -85,7 +88,7 @@ export class LessonPanes {
     this.stepAtSave = undefined;
     if (!results || !hasStayed || results.wasCancelled.value) return;
 
-    // A step that has just passed says so, and introduces the next.
+    // Stay at a step that has just passed, because its result already previews the next one.
     const isNextOpen = results.steps.value[results.openIndex.value - 1] === results.viewedStep.value;
     if (isNextOpen && results.feedback.value?.next !== "fix") return;
 

@@ -14,7 +14,7 @@ export interface LessonPart {
    * The anchors that lead to it: its heading's first, then those within it, and those that it had under earlier titles.
    */
   readonly anchors: readonly string[];
-  /** Its HTML before the picture below, and after it. */
+  /** `lead` is its HTML before `picture`, and `text` is the rest. */
   readonly lead: string;
   readonly text: string;
   /** The picture of the run that the opening or a step is about. The board shows it. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One part of a lesson, with its run where the text has its picture, and the way on to the next part. */
+/** One part of a lesson, with an interactive diagram in place of its picture, and a link to the next part. */
 import { computed, onBeforeUnmount, onMounted, provide, ref } from "vue";
 import { eventListener } from "../runs/selected-event.ts";
 import type { LessonPanes } from "./lesson-panes.ts";
@@ -16,7 +16,7 @@ const isAside = part.kind === "section" || part.kind === "rules";
 const furtherParts = computed(() =>
   parts.value.filter(({ title }) => /^(The rules|What if|Questions|What real)/.test(title)),
 );
-/** A run leaves some of the pane to the text below it, unless it needs all to be whole. */
+/** The diagram's share of the available height. In a step, it leaves room for the text, unless it wouldn't fit. */
 const share = part.kind === "step" ? 0.66 : 1;
 const observer = new ResizeObserver(measureRoom);
 
@@ -27,7 +27,8 @@ provide(eventListener, {
 });
 
 /**
- * The run gets the pane's height, less what stands above it. If that is much, the reader has to scroll to it anyway.
+ * Sets `--room`, the height available to the diagram: the pane's height minus the text above it. If that text is long,
+ * the reader has to scroll anyway, so the diagram gets the whole pane.
  */
 function measureRoom(): void {
   const pane = article.value?.parentElement;

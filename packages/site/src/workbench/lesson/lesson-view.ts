@@ -107,7 +107,7 @@ export function rememberTab(tab: string): void {
   writeSession(toTabKey(), tab);
 }
 
-/** The tab from before a reload. It's told only once, so that a later link to the step opens its lesson. */
+/** The tab from before a reload. Reading it clears it, so that a later link to the step opens its lesson. */
 export function recallTab(): string | null {
   const tab = readSession(toTabKey());
   if (tab) rememberTab("");

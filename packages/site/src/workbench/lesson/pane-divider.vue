@@ -13,7 +13,7 @@ const max = 70;
 const keyStep = 2;
 const divider = ref<HTMLElement>();
 const width = ref(min);
-/** Where in the divider the pointer holds it, as the difference from the pane's width. */
+/** During a drag, the offset from the pointer to the pane's edge, so that the divider doesn't jump when grabbed. */
 let grip: number | undefined;
 
 const toPercent = (x: number) => (100 * x) / innerWidth;

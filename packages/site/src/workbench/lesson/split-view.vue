@@ -94,7 +94,7 @@ watch(
 );
 watch([anchor, isSplitView], reveal, { flush: "post" });
 
-/** Work that the learner has saved in another editor opens this one. */
+/** Opens the page's editor as soon as the exercise's folder on disk has work in it, such as a save from an IDE. */
 async function followFolder(): Promise<void> {
   const { watchForWork } = await import("../files/open-store.ts");
   const onWork = () => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A failure in words: the verdict, the rule that it breaks, and a likely slip. */
+/** A failure in words: the verdict, the rule that it breaks, and a likely oversight, such as a missing `await`. */
 import { listCauseLines, todoAdvice } from "@workbook/grading/feedback";
 import { computed } from "vue";
 import type { SourceLocation } from "../editor/source-locations.ts";

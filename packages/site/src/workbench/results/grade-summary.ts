@@ -11,7 +11,7 @@ export function summarizeGrade(bench: Workbench): string {
   return isReady.value ? `Checking ${results.requirements.value.length} requirements…` : describeLoading(bench);
 }
 
-/** It names only the total, for the same reason. */
+/** Gives the download's size but not its progress, so that a screen reader announces it only once. */
 function describeLoading({ loading }: Workbench): string {
   if (!loading.value) return "Loading the checker…";
   return `Downloading the checker (${Math.ceil(loading.value.totalBytes / 1e6)} MB)…`;

@@ -8,13 +8,16 @@ import type { WorkbenchExercise } from "../messages.ts";
 
 interface Way {
   readonly text: string;
-  /** The text for the marigold button, if `text` is too long. */
+  /** The text for the primary button, if `text` is too long. */
   readonly brief?: string;
   readonly href: string;
   readonly title?: string;
 }
 
-/** The end of the track, if this exercise completes one, and the ways on. The first is the one to recommend. */
+/**
+ * The end of the track, if this exercise completes one, and links to what to do next. The first is the one to
+ * recommend.
+ */
 export function useWaysOn({ id, tracks = [] }: WorkbenchExercise) {
   const exercises = listExercises(useData<DefaultTheme.Config>().theme.value);
   const trackMates = tracks.flatMap((track) => (track.exercises.some((mate) => mate.id === id) ? track.exercises : []));

@@ -9,13 +9,13 @@ import CallView from "../widgets/call-view.vue";
 import type { LiveRun } from "./live-run.ts";
 import RunView from "./run-view.vue";
 
-/** The slot is the caption, as long as there is no news about the run. With `isReplay`, it has the news too. */
+/** The slot is the caption. A status such as "this run passes" replaces it, unless `isReplay` is set. */
 const { run: liveRun } = defineProps<{ run: LiveRun; isGrading?: boolean; isReplay?: boolean; isStatic?: boolean }>();
 const { playedRun, problem } = liveRun;
 const isPlayingOn = ref(false);
 /**
- * The moves belong to the row that was selected when they were asked for, so a later selection alone changes nothing
- * here.
+ * The run, with the row that its moves were computed for. This isn't a `computed`, because selecting another row must
+ * not change it until that row's moves have arrived.
  */
 const shown = shallowRef<PlayedRun & { readonly rows: number | undefined }>();
 watch(
@@ -26,7 +26,7 @@ watch(
   { immediate: true },
 );
 
-/** The signs that the offered moves have on the board. */
+/** A legend for the diagram's symbols, limited to the moves that are possible now. */
 const instructions = computed(() => {
   const moves = playedRun.value?.moves ?? [];
   const offers = (kind: string) => moves.some(({ choice }) => choice.kind === kind);

@@ -1,12 +1,14 @@
 <script setup lang="ts">
-/** A run on a board that fits its pane, below a line with the slot and the board's controls. */
+/**
+ * Shows a run as an interactive diagram (the "board") that fits its pane, below a caption and the playback controls.
+ */
 import { type Move, type NarratedRun, RunPlayer } from "@workbook/diagram/board";
 import type { Choice } from "@workbook/harness";
 import { useData } from "vitepress";
 import { inject, onBeforeUnmount, onMounted, ref, watch } from "vue";
 import { eventListener } from "./selected-event.ts";
 
-/** `moves` can follow the first `rows` rows. Without them, the reader can't play on. */
+/** `moves` are the possible moves after the first `rows` rows. Without them, the reader can only watch the run. */
 const props = defineProps<{
   shown: { readonly run: NarratedRun; readonly moves?: readonly Move[]; readonly rows?: number | undefined };
   /** The share of its room that the run takes, unless it needs more. */

@@ -17,7 +17,7 @@ export function toSchedule(token: string, run: NarratedRun): Schedule {
   return { token, messages: identifyMessages(run) };
 }
 
-/** True if two schedules break the same property with the same faults. A token that can't be read tells no story. */
+/** True if two schedules break the same property with the same faults. False if a token can't be decoded. */
 export function isSameStory(left: Schedule, right: Schedule): boolean {
   const summarize = ({ token, messages }: Schedule) => {
     const { choices, violation } = decodeToken(token);
@@ -32,8 +32,8 @@ export function isSameStory(left: Schedule, right: Schedule): boolean {
 }
 
 /**
- * True if a replayed run has every fault of a schedule. Other code may leave the schedule early, or give a fault
- * another victim.
+ * True if a replayed run has every fault of a schedule. With changed code, the replay may end early, or a fault may hit
+ * a different message.
  */
 export function showsFaultsOf(
   { choices, run }: Pick<PlayedRun, "choices" | "run">,

@@ -23,7 +23,10 @@ export const eventListener: InjectionKey<EventListener> = Symbol("event listener
 
 /** A line that a run marks in the editor. */
 export interface RunLine extends SourceLocation {
-  /** The selected event entered the code here, ran the line, or crashed before it; or other events entered here. */
+  /**
+   * `running`: the selected event entered the code here. `ran`: it ran this line. `cut`: the node crashed before this
+   * line. `handler`: only other events entered the code here.
+   */
   readonly kind: "running" | "ran" | "cut" | "handler";
   /** For the margin, such as `events 14, 17` or `sends ack to p1`. */
   readonly note: string;

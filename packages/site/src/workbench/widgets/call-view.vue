@@ -6,7 +6,7 @@ import { computed } from "vue";
 const { call } = defineProps<{ call: FunctionCall }>();
 const rows = computed(() => {
   const { expected, actual, figure, source, printed, hasRun } = call;
-  // A script's result is its run, which needs the room.
+  // If the function returned a schedule, its run is drawn below, so leave the space to that diagram.
   const all = hasRun
     ? { Printed: printed }
     : { Expected: expected, Actual: actual, Why: figure, Input: source, Printed: printed };

@@ -1,7 +1,4 @@
-/**
- * Brings what the learner has opened into view. The results scroll rather than take the editor's room, so it may be
- * hidden.
- */
+/** Scrolls a newly opened `<details>` into view. The results pane doesn't grow, so the content may be out of sight. */
 import { nextTick } from "vue";
 
 /**

@@ -1,4 +1,7 @@
-/** The `counterexample` marker: the failing run of a mutant or a demonstration, as a diagram and as text. */
+/**
+ * The `counterexample` marker: the failing run of a mutant or a demonstration, as a diagram and as text. A mutant is
+ * the solution with one bug. A demonstration shows what the solution does when its assumptions don't hold.
+ */
 
 import { relativeUrl } from "@workbook/course/internal/pages/markdown";
 import { conclusion, narrate, toSvg, toText } from "@workbook/diagram";
@@ -80,8 +83,8 @@ export function expectFailure(usage: string, marker: Marker): void {
 }
 
 /**
- * The grade that a marker needs. A mutant is graded in its declared setting, unless the marker names a different
- * requirement.
+ * The grade that a marker needs. A mutant gets only the search (`setting`) that it declares, unless the marker names a
+ * different requirement.
  */
 export function toGradeRequest({ args: [exercise = ""], options }: Marker, root: string): GradeRequest {
   const name = options["demonstration"];

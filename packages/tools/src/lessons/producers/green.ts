@@ -1,4 +1,4 @@
-/** The `green` marker: the visible requirements of the lesson's step that it's in, each with its title. */
+/** The `green` marker: lists the visible requirements that pass ("turn green") once the surrounding step is done. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { listNames } from "@workbook/compiler/internal/file-names";
