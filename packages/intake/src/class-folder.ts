@@ -11,7 +11,7 @@ export function classFolder(dir: string) {
     dir,
     /** The instructor's settings. */
     settings: join(dir, "class.json"),
-    /** The grader lock from the handout, if the class must be graded with that version. */
+    /** The grader lock: identifies the grader that the handout was made with, if the class must use that version. */
     grader: join(dir, "grader.json"),
     roster: join(dir, "roster.csv"),
     /** The collected submissions, with the files that were left out. */
@@ -24,14 +24,14 @@ export function classFolder(dir: string) {
     attempts: join(dir, "attempts"),
     /** The files of an earlier attempt, by the hash of the attempt. */
     attempt: (student: string, task: string, hash: string) => join(dir, "attempts", student, task, hash),
-    /** Copies of submissions and uploads that the instructor edited, where changes don't last. */
+    /** Backups of submissions and uploads that the instructor edited in place, so that the edits aren't lost. */
     edited: join(dir, "edited"),
-    /** Results, one file per result key. */
+    /** Cached grading results, one file each. */
     results: join(dir, "results"),
     gradebook: join(dir, "gradebook.json"),
     /** Manual overrides, as an append-only log. */
     overrides: join(dir, "overrides.jsonl"),
-    /** The instructor's comments on clusters of failures. */
+    /** The instructor's comments on clusters, which are groups of submissions that fail in the same way. */
     comments: join(dir, "comments.json"),
     /** Notes on individual grades: comments, submission times and changes. */
     notes: join(dir, "notes.json"),

@@ -1,4 +1,9 @@
-/** The schema and parser of `class.json`: tasks, their point values, deadlines and late penalties. */
+/**
+ * The schema and parser of `class.json`: tasks, their point values, deadlines and late penalties.
+ *
+ * A task is one graded assignment: the code for an exercise (`01-two-phase-commit`), or the tests that students write
+ * for it (`01-two-phase-commit-tests`, a "tests task").
+ */
 
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
@@ -154,8 +159,8 @@ export function readClassSettings(file: string, log: Log = logOnce): ClassSettin
 }
 
 /**
- * Finds the task that a key of `class.json` names. If a later exercise has taken the same number or title, the class's
- * submissions decide.
+ * Finds the task that a key of `class.json` names, such as `25`. A course update can add an exercise with the same
+ * number or title as the instructor's own. The key then means the one that students have submitted work for.
  */
 export function findClassTask({ submissions }: ClassFolder, name: string): string | undefined {
   const listSubmittedTasks = () => filesBelow(submissions).map((path) => path.split("/")[1] ?? "");

@@ -22,7 +22,8 @@ export const attemptSchema = z.strictObject({
    */
   markedLate: z.literal(true).optional(),
   /**
-   * For work that is marked as late: the times of the last download without this upload, and of the first one with it.
+   * For work marked as late, bounds on the upload time: `after` the last download that lacked it, and `before` the
+   * first one that had it.
    */
   uploaded: z.strictObject({ after: z.iso.datetime().optional(), before: z.iso.datetime() }).optional(),
   /** The time of the first download with this attempt, in milliseconds since 1970. */

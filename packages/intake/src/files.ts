@@ -112,7 +112,7 @@ export function contentsOf(folder: string): Map<string, Buffer> {
   return new Map(filesBelow(folder).map((path) => [path, readFileSync(join(folder, path))]));
 }
 
-/** Hashes the name and the contents of a file, or of a folder's files. A download may not fit in memory. */
+/** Hashes a file or folder as `CONTENTS-NAME`. It reads in chunks, because a download may not fit in memory. */
 export function hashFile(path: string): string {
   const hash = createHash("sha256");
   const chunk = Buffer.allocUnsafe(2 ** 16);

@@ -1,6 +1,7 @@
 /**
- * The facts that a class records once, in `history.json`, because its other files can't tell them later: when each
- * download arrived, whom it covered, and the names that students have had. So a copy of a class needs no file dates.
+ * Reads and writes `history.json`, which holds facts that can't be recomputed from a class's other files: when each
+ * download arrived, which tasks and students it was for, and the names that students have had. Times are stored here
+ * because file dates don't survive copying the class directory.
  */
 import { existsSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -19,7 +20,7 @@ const arrivalSchema = z.strictObject({
   task: z.string().optional(),
   /** The student who sent this work to the instructor. */
   student: z.string().optional(),
-  /** Whose work it would contain, had they submitted any. Without `students`, that's everyone's. */
+  /** The tasks and students that the download is for, even those who submitted nothing. No `students` means all. */
   covers: z.strictObject({ tasks: z.array(z.string()), students: z.array(z.string()).optional() }).optional(),
   /** `forget` has deleted the file, and passing it again mustn't bring it back. */
   isForgotten: z.literal(true).optional(),
@@ -35,9 +36,9 @@ const historySchema = z.strictObject({
   /** By their folder in `downloads`, such as `works/3512163b6cd1_01`. */
   downloads: z.record(z.string(), arrivalSchema),
   aliases: z.array(aliasSchema),
-  /** When work was last collected from a place that the class doesn't keep. */
+  /** When work was last collected directly from a path, without storing a copy in `downloads`. */
   collectedAt: z.number().optional(),
-  /** When the files that the instructor may edit got their contents, by name. */
+  /** The hash and last edit time of the roster, the settings and the grader lock, by file name. */
   edits: z.record(z.string(), z.strictObject({ hash: z.string(), at: z.number() })),
   /** The settings of removed tasks as `class.json` had them, by id. */
   removedTasks: z.record(z.string(), z.looseObject({ extensions: z.record(z.string(), z.unknown()).optional() })),
@@ -51,7 +52,10 @@ export function readHistory({ history, collected }: ClassFolder): History {
   return { schema: "workbook.history/1", downloads: {}, aliases: [], collectedAt, edits: {}, removedTasks: {} };
 }
 
-/** Applies a change. It also records what only file dates say so far, which migrates an earlier version's class. */
+/**
+ * Applies a change to `history.json`. Downloads and edits that it doesn't list yet are added first, with their file
+ * dates, which also migrates a class from a version without this file.
+ */
 export function updateHistory(folder: ClassFolder, change?: (history: History) => void): void {
   const history = readHistory(folder);
   for (const { key, kind, path, ...arrival } of listArrivals(folder)) history.downloads[key] = arrival;

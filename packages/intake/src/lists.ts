@@ -13,7 +13,7 @@ export function grouped<Item, Key>(items: readonly Item[], keyOf: (item: Item) =
   return groups;
 }
 
-/** A lookup that must succeed, as in the harness, which this package doesn't depend on. */
+/** Returns `items[index]`, or throws. Duplicated from the harness package, which this one doesn't depend on. */
 export function itemAt<Item>(items: readonly Item[], index: number): Item {
   const item = items[index];
   if (item === undefined) throw new RangeError(`no item at index ${index} in a list of ${items.length}`);

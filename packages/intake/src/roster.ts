@@ -127,7 +127,8 @@ export function knownStudents(file: string): KnownStudent[] {
   const isRoster = resolve(file) === resolve(roster) && existsSync(settings);
 
   const students = listed.map(({ id, name: shownName, isNameless, family, email, logins, handles, groups, cells }) => {
-    // In another table, an id in place of the name would contradict the roster's name.
+    // The id stands in for a missing name only in the roster. In any other table, such a name would conflict with the
+    // real one in the roster, and the student wouldn't match.
     const name = isNameless && !isRoster ? "" : shownName;
     const numbers = isCanvas(list)
       ? [{ platform: "Canvas", number: cells[list.columns.get("id")?.[0] ?? -1] ?? "" }]
@@ -177,7 +178,10 @@ function parseRoster(file: string, text: string, log?: Log) {
   return { list, all, used, listed: keepExistingIds(enrolledRows, used).map(nameById) };
 }
 
-/** A student keeps their id even if it came from an address that has changed. */
+/**
+ * Gives rows that match a recorded alias the student's original id. An id that was derived from an email address would
+ * otherwise change with the address.
+ */
 export function resolveAliases<Row extends Pick<Student, "id" | "name">>(
   rows: readonly Row[],
   aliases: readonly Alias[],
@@ -218,8 +222,8 @@ export function readIdsInUse(file: string): ReadonlyMap<string, string> {
 }
 
 /**
- * Keeps a student's existing id even if a spreadsheet changed it or the platform now has another: students get a number
- * later, or a login when they join.
+ * Keeps the id under which the class already stores a student's work, even if the list now suggests another. For
+ * example, a student who was first listed by email address may have been given a student number since.
  */
 function keepExistingIds(students: readonly ListedStudent[], usedIds: ReadonlyMap<string, string>): ListedStudent[] {
   const currentIds = new Set(students.map(({ id }) => normalizeId(id)));

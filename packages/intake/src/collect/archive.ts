@@ -46,7 +46,7 @@ function readHeader(file: string): Buffer {
   }
 }
 
-/** Archive libraries and Git give their errors no codes, so this is where they get one. */
+/** Errors from archive libraries and Git have no codes, so we recognize them by their messages. */
 const foreignErrors: readonly (readonly [pattern: RegExp, problem: Problem])[] = [
   [/multi-disk/i, { code: "split-archive" }],
   [/encryption/i, { code: "encrypted-archive" }],

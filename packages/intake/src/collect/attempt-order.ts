@@ -1,15 +1,18 @@
 /**
- * Merges the attempts in a download into those that a class has. An attempt is known by its content, and takes its
- * place from the first download that had it. So downloads can be read in any order, and any number of times.
+ * Merges the attempts in a new download into the list of a student's earlier attempts at a task.
+ *
+ * Successive downloads from a platform contain many of the same attempts. So an attempt is identified by the hash of
+ * its files, and sorted by its arrival: the time of the first download that contained it. That way, downloads can be
+ * read in any order, and any number of times.
  */
 import type { Attempt } from "../collection.ts";
 import { findUpload } from "./platforms.ts";
 
-/** How work has reached the class. */
+/** The download that the incoming attempts come from. */
 export interface Delivery {
   /** The time of the download, in milliseconds since 1970. */
   readonly at: number;
-  /** A folder can change after that time. */
+  /** True for a folder. Unlike an archive, it may have gained new work since `at`. */
   readonly isFolder?: boolean;
 }
 
@@ -48,7 +51,10 @@ function findArrival(work: Attempt, known: readonly Attempt[], delivery: Deliver
   return isResubmitted ? at : arrivalOf(twin);
 }
 
-/** Whether the student has really gone back to the files of `twin`, after submitting others in between. */
+/**
+ * Whether the student submitted A (`twin`), then B (`between`), and then A again (`work`). If not, `work` is just the
+ * first upload of A, seen again in another download.
+ */
 function isReturnTo(twin: Attempt, between: Attempt, work: Attempt): boolean {
   const upload = findUpload(work.source);
   if (!upload) return between.source === work.source || (twin.source !== work.source && timeOf(work) > timeOf(twin));
@@ -56,21 +62,29 @@ function isReturnTo(twin: Attempt, between: Attempt, work: Attempt): boolean {
   const stamp = upload.number ?? upload.clock;
   const original = findUpload(twin.source);
   if (stamp !== undefined) return stamp !== (original?.number ?? original?.clock);
-  // Moodle's names don't tell uploads apart, but a download always has the current one.
+  // Moodle's file names have no upload number or time. But its downloads hold only a student's current upload, so if B
+  // came from Moodle too, A must have replaced it.
   return findUpload(between.source)?.platform === upload.platform;
 }
 
-/** A folder or a repository can hold different attempts over time, so the source alone doesn't identify one. */
+/**
+ * Whether `current` is the stored attempt `old`, read a second time. Comparing their paths isn't enough, because a
+ * folder or a repository can hold different attempts over time.
+ */
 function isReadAgain(old: Attempt, current: Attempt, { isFolder }: Delivery): boolean {
   if (old.source !== current.source) return false;
   if (!isFolder && old.hash === current.hash && old.arrived === current.arrived) return true;
 
-  // Such a time is a guess that depends on the deadline, which may have changed.
+  // Whether `handedIn` is unknown, and its value for work marked late, can depend on the deadline. The instructor may
+  // have moved the deadline since, so compare the files instead.
   const hasGuessedTime = [old, current].some(({ handedIn, markedLate }) => handedIn === undefined || markedLate);
   return hasGuessedTime ? old.hash === current.hash : old.handedIn === current.handedIn;
 }
 
-/** The same files with an earlier time keep their own entry, because they may have been on time. */
+/**
+ * Whether `current` makes `old` redundant: it has the same files and the same arrival. If `old` was submitted earlier,
+ * it's kept anyway, because it may have been on time.
+ */
 function repeats(current: Attempt, old: Attempt): boolean {
   return old.hash === current.hash && arrivalOf(old) === arrivalOf(current) && !isEarlier(old, current);
 }

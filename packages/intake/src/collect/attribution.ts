@@ -1,4 +1,9 @@
-/** Attributes a submission to its students and its task, from its name or the platform's metadata. */
+/**
+ * Attributes a submission to its students and its task, from its name or the platform's metadata.
+ *
+ * The platform is the site that students upload to, such as Canvas or Moodle. A file or folder that has been matched to
+ * a student is a `Source`.
+ */
 
 import { basename, dirname, isAbsolute } from "node:path";
 import { reasonOf } from "../compat/stored-sentences.ts";
@@ -147,7 +152,7 @@ export function findOwners(path: string, { people, numbers, known, files }: Matc
   return toOwners(identify(stripTitles(stripAssignmentPrefix(path, stem), titles)));
 }
 
-/** Of several students with one name, picks the one to whom the platform's table gives the upload's number. */
+/** Of several students with one name, picks the one whose user number on the platform is in the upload's name. */
 function chooseNamesake(owners: Owners, holders: readonly PlatformNumber[]): Owners {
   if (owners.reason?.code !== "ambiguous") return owners;
   const students = owners.reason.ids.filter((id) => holders.some(({ student }) => student === id));
@@ -203,13 +208,14 @@ export function rejectNameCollisions(items: readonly Attribution[], context: Mat
   const numbers = grouped(context.numbers, ({ student, platform }) => `${student} ${platform}`);
   const knownNumbers = ({ student, person }: Source) =>
     numbers.get(`${student} ${person?.platform}`)?.map(({ number }) => number) ?? [];
-  // The student's own id next to the name wins over any platform number.
+  // If the number in the upload's name is in the roster (`isKnown`), it needn't match the platform's table.
   const hasUnknownNumber = (source: Source) =>
     !source.person?.isKnown &&
     knownNumbers(source).length > 0 &&
     !knownNumbers(source).includes(source.person?.number ?? "");
 
-  // Moodle renumbers participants for each assignment, so its table counts only if nearly all numbers agree.
+  // Moodle renumbers participants for each assignment, and the stored table may be another assignment's. Trust it only
+  // if some uploads agree with it, and no more than one, or a fifth of them, disagree.
   const moodleSources = sources.filter(
     (source) => source.person?.platform === "Moodle" && knownNumbers(source).length > 0,
   );

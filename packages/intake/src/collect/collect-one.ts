@@ -1,6 +1,10 @@
 /**
  * Collects one student's submission for one task: ranks the candidates in all sources, and takes the newest complete
  * attempt.
+ *
+ * A source is a file or folder that was matched to the student. It contains one or more locations, such as nested
+ * archives (see `source.ts`), and the task's files in one location are a candidate. A candidate is complete if it has
+ * every file of the starter, the code that students begin with.
  */
 
 import { isInside } from "@workbook/launcher/internal/files";
@@ -123,8 +127,8 @@ function toAttempt({ location, hash, files, lacks, leftOut, time, problems, edit
 }
 
 /**
- * Handles sources without work. Earlier work is kept, because each assignment has its own download, and this may be
- * another's.
+ * Builds the result when the sources hold no work for this task. Work that was collected earlier is kept, because this
+ * download may simply be for another assignment.
  */
 function emptySubmission(
   request: CollectRequest & { source: string },
@@ -232,7 +236,7 @@ async function readCandidate(
   if (rivals.length > 0) selection.problems.push({ code: "several-folders", folders, taken: escapePath(folder) });
   else if (!isTests(task)) selection.problems.push(...(await findCopies(entries, folder, selection, task, tasks)));
 
-  // If there's only the starter, all other branches are named anyway.
+  // Without work of the student's own, skip this: `collectOne` then reports all other branches, newer or not.
   const hasOwnWork = selection.contents.size > 0 && !selection.isStarter;
   if (location.history && hasOwnWork && !location.isEarlierCommit)
     selection.problems.push(...(await location.history.newerBranches(folder)));
@@ -308,7 +312,7 @@ function dropNamesakes(student: string, candidates: Candidate[], problems: Probl
   return candidates.filter((one) => !others.includes(one));
 }
 
-/** Sorts candidates best first. Separately uploaded parts are merged, but never across attempts. */
+/** Sorts candidates best first. Files uploaded separately are merged if they belong to the same attempt. */
 function rankCandidates(candidates: readonly Candidate[], starter: Starter): Candidate[] {
   const attempts = [...grouped(candidates, ({ location }) => location.source.attempt).values()];
   const mergedCandidates = attempts.flatMap((parts) => mergeParts(parts.sort(bestFirst), starter) ?? parts);
@@ -353,8 +357,8 @@ function newestFirst(a: Candidate, b: Candidate): number {
 }
 
 /**
- * Adds missing files to the best part, where the other parts agree on their contents. Returns `undefined` if nothing is
- * added.
+ * Completes the best candidate of an attempt with files from the others. A missing file is added only if all candidates
+ * that have it agree on its contents. Returns `undefined` if nothing is added.
  */
 function mergeParts([work, ...others]: readonly Candidate[], starter: Starter): Candidate | undefined {
   if (!work?.contents.size) return undefined;

@@ -1,5 +1,7 @@
 /**
- * Collects a class: copies the source files of each submission and reports all other files. It never runs student code.
+ * Collects submissions: takes a download from a platform such as Canvas, matches its files to the students in the
+ * roster, and copies each student's source files into the class directory. All other files are only reported. It never
+ * runs student code.
  */
 
 import { existsSync, statSync } from "node:fs";
@@ -51,7 +53,7 @@ export async function collectClass(
 ): Promise<Collection> {
   const folder = classFolder(dir);
   const known = existsSync(folder.collected) ? readData(folder.collected, collectionSchema).submissions : [];
-  // Whatever its date, what is collected last is the newest.
+  // Treat this download as the newest, even if its file date is older than that of a download collected before.
   const at = known.reduce((latest, { arrived = 0 }) => Math.max(latest, arrived), statSync(from).mtimeMs);
   const collection = await collectDelivery(folder, { from, at, task: defaultTask, isAssignment }, onStudent);
 
@@ -156,8 +158,9 @@ function omitDropped(unmatched: readonly Unmatched[], context: CollectContext, p
 }
 
 /**
- * Reads the students with their groups for a task. Groups change during a course, so a list for a later task is the
- * last resort.
+ * Reads the students, each with the groups that they were in for a task. Groups change during a course, so this uses
+ * the newest class list that was given for this task or an earlier one, or else the oldest list. The default, "99",
+ * stands for the last task.
  */
 function readGroups(folder: ClassFolder, task = "99"): KnownStudent[] {
   const hasGroups = (students: KnownStudent[]) => students.some(({ groups }) => groups?.some(Boolean));
@@ -218,7 +221,7 @@ async function scanDownload(
 
   const stored = existsSync(folder.collected) ? readData(folder.collected, collectionSchema) : undefined;
   const { submissions: previous = [], inactive = [] } = stored ?? {};
-  // A rejection based on a source's name expires when the source is read again, possibly under a new name.
+  // Forget earlier rejections of files that we're about to read again: the instructor may have renamed them since.
   const isReadAgain = (source: string, task: string) =>
     source.startsWith(join(top.path, "/")) && (tasks.told ?? task) === task;
   const keptSubmissions = unpacker

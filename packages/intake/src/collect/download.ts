@@ -40,7 +40,8 @@ export class Unpacker {
   }
 
   /**
-   * Unpacks an archive. Folders are numbered in order, because ties between attempts go to the last by name.
+   * Unpacks an archive into the next numbered folder. Ties between attempts go to the last path by name, so the numbers
+   * preserve the order in which the archives were opened.
    * @throws Error when the disk isn't writable
    */
   async open(archive: string): Promise<UnpackResult> {

@@ -11,7 +11,7 @@ import { readData } from "../read/json.ts";
 import { isIgnored, isModuleName } from "./file-names.ts";
 import { summarizeFiles } from "./select-files.ts";
 
-/** Lists the folders whose sources are those of no attempt, each with its files and their hash. */
+/** Lists the submission folders whose code matches none of the student's attempts, with their files and hash. */
 export function findEditedSubmissions(folder: ClassFolder) {
   if (!existsSync(folder.collected)) return [];
 

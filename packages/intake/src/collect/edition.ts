@@ -1,4 +1,7 @@
-/** Finds out which edition of the course a submission was written against. */
+/**
+ * Finds out which edition of the course a submission was written against. An edition is the copy of the course that
+ * students receive, and each exercise in it has an `edition.json` that records its requirements.
+ */
 import { type Edition, editionFile, editionFormat, editionSchema } from "@workbook/grading/edition";
 import { logOnce } from "../read/text.ts";
 import type { Entry } from "./entries.ts";
@@ -7,8 +10,9 @@ import { fileNameOf } from "./file-names.ts";
 const maxBytes = 64 * 1024;
 
 /**
- * Reads the record next to the work's folder. It's empty for work that is laid out as version 0.1.0 left it, which
- * wrote no record, and `undefined` if nothing can be said, as for loose files and for a format of a later version.
+ * Reads the `edition.json` next to the submission's `src` folder. Returns `{}` if the file is damaged, or if the work
+ * seems to come from version 0.1.0, which didn't write it. Returns `undefined` if we can't tell, because the student
+ * uploaded single files, for example, or because the file has a newer format.
  */
 export async function readEdition(
   entries: readonly Entry[],
@@ -17,7 +21,7 @@ export async function readEdition(
 ): Promise<Edition | undefined> {
   const record = entries.find(({ path, what }) => !what && path === folder.replace(/src\/$/i, "") + editionFile);
   if (!record) {
-    // A full clone has no record either, but only later versions have a changelog.
+    // A clone of the full course has no `edition.json` either. If it has a changelog, it's newer than 0.1.0.
     const isLaterClone = entries.some(({ path }) => fileNameOf(path) === "CHANGELOG.md");
     return folder.endsWith(`${task}/src/`) && !isLaterClone ? {} : undefined;
   }

@@ -47,12 +47,12 @@ export interface GitHistory {
   newerBranches(folder: string): Promise<readonly Problem[]>;
 }
 
-/** The limit per source. */
+/** The most files that one folder, archive or repository may have. */
 export const maxEntries = 5_000;
 
 /**
- * Limits for an archived submission: bytes per file, bytes kept in memory, bytes unpacked, and names including
- * `node_modules`.
+ * Limits for an archived submission, in order: the size of one file, the total kept in memory, the total decompressed,
+ * and the number of entries, counting ignored ones such as those in `node_modules`.
  */
 const maxFileBytes = 32 * 2 ** 20;
 const maxKeptBytes = 64 * 2 ** 20;

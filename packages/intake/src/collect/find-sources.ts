@@ -1,6 +1,8 @@
 /**
- * Finds the sources of a class by walking a folder, its containers and nested downloads. A container is a folder or
- * archive that isn't a submission itself, but holds the work of several students under their own names.
+ * Walks a download to find the sources in it: the files, folders and archives that each hold one student's work.
+ *
+ * The hard part is telling a source from a container, such as `Section A/`. A container is a folder or archive that
+ * isn't a submission itself, but holds the work of several students under their own names.
  */
 
 import { basename, join, relative } from "node:path";
@@ -43,8 +45,8 @@ export async function findSources(top: string, inputPath: string, search: Search
   const items = await scanRecursively(top, [basename(inputPath)], search);
   if (items.some(isSource)) return [...flagSharedDates(items.filter(isSource)), ...items.filter(isUnmatched)];
 
-  // The path may itself be one student's resubmission. A bare number doesn't count, because it could be an
-  // assignment's.
+  // Nothing inside matches a student, so the path itself may be one student's work, such as `Ann Lee.zip`. A number
+  // among other words isn't enough to match: the 3 in `Homework 3.zip` needn't be a student's id.
   const namesStudent = ["name", "whole", "group"].includes(findOwners(inputPath, search).by);
   const ownSources = namesStudent ? attributeByName(inputPath, [], search).filter((match) => "student" in match) : [];
   return ownSources.length > 0 ? ownSources.map((source) => ({ ...source, isEmailed: !source.isDownload })) : items;
@@ -92,7 +94,8 @@ async function scanArchive(
 
   const attributions = await scanRecursively(download.path, [basename(archive), ...ancestors], search);
   const sources = attributions.filter(isSource);
-  // Among students' archives, one that names a single student may be from an outsider who worked with that student.
+  // If this archive lies among submissions, one student's name inside doesn't make it a download. It may be the
+  // submission of that student's partner, who isn't in the roster.
   const hasSeveralStudents = unique(sources.map(({ student }) => student)).length > (hasStudents ? 1 : 0);
   const hasPlatformUploads = sources.some(({ isDownload }) => isDownload);
   if (!hasSeveralStudents && !hasPlatformUploads) {
@@ -153,12 +156,14 @@ function isContainer(path: string, context: MatchContext, siblings: Siblings, de
 
   const submissions = children.filter((child) => statKind(child) !== "file" || isUpload(child));
   const others = findNamedStudents(submissions, context).filter((id) => by === "group" || !students.includes(id));
-  // Among students' folders, one that names a single student may be from an outsider who worked with that student.
+  // If this folder lies among submissions, one student's name inside doesn't make it a container. It may be the
+  // submission of that student's partner, who isn't in the roster.
   const minOthers = siblings.hasStudents && by === "nobody" ? 2 : minStudents[by];
   if (others.length >= minOthers) return true;
   if (by !== "nobody" || siblings.hasStudents) return false;
 
-  // Loose files may contain people's names for other reasons.
+  // Now count plain files too. A file's name can match a student by chance, so require two students, unless this folder
+  // has no siblings.
   const maxChanceNames = siblings.isOnly ? 0 : 1;
   if (findNamedStudents(children, context).length > maxChanceNames) return true;
 

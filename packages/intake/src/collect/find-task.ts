@@ -90,7 +90,7 @@ export function findTests(location: WorkLocation, task: string, tasks: TaskCatal
   const declaredId = exerciseOf(findDeclaredTask(location, tasks) ?? "");
   const taskOf = createTaskFinder(tasks.known, tasks.ofClass);
 
-  // In an upload of the whole course, the packages have tests too.
+  // If folders are named after exercises, look only there: an upload of the whole course also has our own tests.
   const hasFolders = location.entries.some(({ path }) => taskOf(path) !== undefined);
   const isForExercise = declaredId === "" ? hasFolders || tasks.ofClass.length === 1 : declaredId === exercise;
 

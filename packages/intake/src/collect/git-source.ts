@@ -122,8 +122,8 @@ const maxPaths = 100;
 const maxDateMs = 8.64e15;
 
 /**
- * Finds the branches whose sources in a folder differ from the commit's, and were changed no earlier. A squashed branch
- * doesn't differ.
+ * Finds unmerged branches with newer work: their code in `folder` differs from that of `commit`, and was changed at the
+ * same time or later. A branch that was squash-merged has the same code, so it isn't reported.
  */
 async function findNewerBranches(dir: string, commit: string, folder: string): Promise<Problem[]> {
   const branches = await listUnmerged(dir, commit);

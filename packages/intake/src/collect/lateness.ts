@@ -82,7 +82,7 @@ function findNewestFile(files: readonly Entry[], source: Source): LastChange {
   if (!newest) return { doubt: { code: "no-dates" } };
 
   const { changed, isCopy } = newest;
-  // Files in an archive keep their own dates.
+  // Only files on disk have `isCopy`. This one is in an archive, which preserves dates, so its date can be trusted.
   if (isCopy === undefined) return { changed };
   // Platforms date files when they build the download, not when the student submits.
   if (source.isDownload) return { changed, doubt: { code: "download-dates" } };
@@ -91,7 +91,10 @@ function findNewestFile(files: readonly Entry[], source: Source): LastChange {
   return { changed, doubt: { code: "copy-dates" } };
 }
 
-/** A platform packs a whole class within minutes, whereas several students don't all submit that close together. */
+/**
+ * If the files of at least `minStudents` students are all dated within this time, the dates show when the platform
+ * built the download, and not when the students submitted.
+ */
 const packingMs = 5 * 60_000;
 const minStudents = 3;
 

@@ -15,7 +15,7 @@ import { starterFolder, type TaskCatalog } from "./starter.ts";
 
 const root = findRoot(import.meta.dirname);
 
-/** Lists the files of a task's folder that date the work. If the student wrote none of them, they all do. */
+/** Lists the files whose dates determine the submission time: those that the student wrote, or else all files. */
 export function listOwnFiles(
   { all, history }: WorkLocation,
   folder: string,
@@ -28,11 +28,13 @@ export function listOwnFiles(
   const ownFiles = files.filter((entry) => {
     const path = entry.path.slice(folder.length);
     const content = contents.get(path);
-    // A starter that has something left to do may be there because the student went back to it.
+    // An unchanged starter file counts as the course's only if it has no `todo()`. One that does may be there because
+    // the student reverted their work.
     const isFinishedStarter =
       content?.includes("todo(") === false && isSameText(content, tasks.starterOf(task).get(path));
     const isCourseFile = leftOut.some((one) => one.path === path && one.reason.code === "course-file");
-    // Any file in an upload shows how late it was packed. A later commit of notes says nothing about the code.
+    // In a repository, only code counts, so committing notes after the deadline doesn't make the work late. In an
+    // upload, other files count too, because it can't have been packed before its newest file was written.
     const isIrrelevant = history !== undefined && !isWorkName(path);
     return !isFinishedStarter && !isCourseTest(task, path) && !isCourseFile && !isIrrelevant;
   });

@@ -13,8 +13,11 @@ import { isParticipant, normalizeId } from "../read/student-id.ts";
 import type { KnownStudent, Student } from "../roster.ts";
 
 /**
- * How a student was matched: by `name`, by a mark that is the `whole` text, or by a `mark` among other words. In the
- * last case, a short `number` could also be a task or section number.
+ * How a text matched a student:
+ * - `name`: it contains the full name.
+ * - `whole`: the whole text is a mark, as in `alee`.
+ * - `mark`: it contains a mark among other words, as in `alee final`.
+ * - `number`: like `mark`, but the student's id has at most three digits, so it could be a task or section number.
  */
 export type MatchKind = "name" | "whole" | "mark" | "number";
 
@@ -70,8 +73,8 @@ export class People {
   readonly #byName: Index;
   readonly #byMark: Index;
   /**
-   * By the local part of the email address. That is often a login but also often a common word, so it counts only on
-   * its own.
+   * By mailbox, the part of the email address before the `@`. That is often a login but also often a common word, so it
+   * must match a whole text, and not just one word of it.
    */
   readonly #byMailbox: Index;
   readonly #byWord: Index;
@@ -197,7 +200,7 @@ export class People {
 
   #matchText(rawText: string, by: LoginKind | undefined): Identified {
     const text = normalizeWords(rawText);
-    // A first name may be one student's mailbox, but others can share the name.
+    // `ann` doesn't identify ann@example.org if Ann is also part of a student's name, unless we know it's a login.
     const byMailbox = by || !this.#byWord.has(text) ? this.#byMailbox.get(text) : undefined;
     const wholeHits = this.#findByMark(text) ?? byMailbox ?? [];
     if (wholeHits.length > 1) return rejectAmbiguous(wholeHits);
@@ -219,8 +222,9 @@ export class People {
 
     const isInRun = (at: number) => runs.some(({ from, to }) => from <= at && at < to);
     const rest = words.filter((word, at) => !isInRun(at) && (!fillerWord.test(word) || hasConflictingId(only, [word])));
-    // A login can contain dashes but no other punctuation. Extra words don't contradict an email address, or a login if
-    // the roster has no name.
+    // Leftover words (`rest`) suggest that this is someone else. They're tolerated if the text has the student's email
+    // address, or has the login of a student whose name we don't know. To find those, split the raw text again, this
+    // time keeping `.`, `@` and `-`.
     const tokens = rawText.split(/[^\p{L}\p{M}\p{N}.@-]+/u);
     rest.push(...tokens.filter((part) => part.includes("@") && hasConflictingId(only, [part])));
     const parts = tokens.filter((part) => only.marks.includes(normalizeWords(part)));
@@ -258,7 +262,7 @@ export class People {
     const words = unique(listDecodings(text).flatMap((decoding) => normalizeWords(decoding).split(" ")));
     const markHits = words.flatMap((word) => this.#findByMark(word) ?? this.#byMailbox.get(word) ?? []);
 
-    // Canvas writes `leeann`.
+    // Match prefixes and suffixes too, because Canvas writes Ann Lee as `leeann`.
     const isPart = (word: string) =>
       words.some((token) => token === word || (word.length > 2 && (token.startsWith(word) || token.endsWith(word))));
     const nameHits = [...this.#byWord].flatMap(([word, students]) => (isPart(word) ? students : []));

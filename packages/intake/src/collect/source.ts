@@ -1,6 +1,8 @@
 /**
- * A source is a folder, archive or repository attributed to a student. Opening it yields a location for it and for each
- * nested archive.
+ * Opens a source: a file, folder, archive or repository that has been matched to a student.
+ *
+ * The result is a list of locations, which are the file listings to search for work. For example, a folder `ann/` with
+ * a `work.zip` in it has two locations: the folder and the archive.
  */
 
 import { basename, join } from "node:path";
@@ -31,7 +33,7 @@ export interface Source extends DownloadItem, Partial<Pick<UploadName, "isDownlo
   readonly isDatedTogether?: boolean;
   /** Orders the attempts that the platform distinguishes. Later attempts have higher numbers. */
   readonly attempt?: number | undefined;
-  /** Whether the instructor passed this work on its own. */
+  /** Whether the instructor passed this student's work separately from any download, as with an emailed fix. */
   readonly isEmailed?: boolean;
   readonly person?: PlatformUser | undefined;
   /** The reason why nothing can be collected from this source. */

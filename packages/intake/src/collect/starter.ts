@@ -1,4 +1,4 @@
-/** Starter files, and matching submitted files to them despite renaming. */
+/** Reads a task's starter, the files that students begin with, and matches renamed submitted files to them. */
 
 import { join } from "node:path";
 import { readSourceBytes } from "@workbook/grading/course";

@@ -28,7 +28,7 @@ export function storeAttempts(
   const { student, task, hash: latest, attempts = [] } = submission;
   const olderHashes = new Set(attempts.map(({ hash }) => hash).filter((hash) => hash !== latest));
 
-  // The latest comes last, because it replaces files that may have to be moved first.
+  // Write the latest attempt last: it overwrites the one in `submissions/`, which must be copied to `attempts/` first.
   for (const hash of [...olderHashes, latest]) {
     const target = filesOf(folder, submission, hash);
     const origin = filesOf(folder, earlier ?? submission, hash);

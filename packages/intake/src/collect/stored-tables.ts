@@ -1,4 +1,7 @@
-/** What a class's stored tables add to the roster: the platforms' numbers, other names, and who has left. */
+/**
+ * Reads the tables that the instructor has passed so far (class lists, gradebooks and Moodle's grading worksheets) for
+ * what the roster lacks: students' user numbers on the platform, their other names, and who has left the class.
+ */
 
 import { readFileSync } from "node:fs";
 import type { ClassFolder } from "../class-folder.ts";
@@ -37,7 +40,10 @@ export function readEveryone(folder: ClassFolder): KnownStudent[] {
   return [...students, ...readDroppedStudents(folder, new People(students))];
 }
 
-/** Records each new name or address under which a table lists a student. The platform's number links the two. */
+/**
+ * Records an alias whenever a table lists a student under a new name or email address. If nothing else matches, the
+ * student is recognized by their user number on the platform.
+ */
 export function recordAliases(folder: ClassFolder): void {
   const everyone = new Map(readEveryone(folder).map((one) => [one.id, one]));
   const people = new People([...everyone.values()]);

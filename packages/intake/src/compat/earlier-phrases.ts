@@ -1,6 +1,6 @@
 /**
- * The phrases in which the earliest releases stored problems, each with the one in `stored-sentences.ts`. The list is
- * closed.
+ * The earliest releases stored problems in different words. This table maps their phrases to the wording that
+ * `stored-sentences.ts` parses. It describes past releases only, so don't add to it.
  */
 
 /** A longer phrase comes before any phrase that it contains. */

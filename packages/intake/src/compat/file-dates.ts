@@ -23,7 +23,7 @@ export function recoverDownloads({ collected }: ClassFolder, files: readonly { k
     return { key, holds, record };
   });
 
-  // A copy has lost its dates, but the attempts still say which download came later.
+  // Copying a class directory resets its file dates. The order of attempts still shows which download came later.
   for (const submission of submissions) {
     const latest = downloads.find(({ holds }) => holds(submission))?.record;
     for (const { holds, record } of downloads)

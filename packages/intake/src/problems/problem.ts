@@ -1,4 +1,7 @@
-/** A problem is a code with data. Logic looks only at those, and this file makes the sentences from them. */
+/**
+ * A problem is something that the collector reports about a submission, as a code with data:
+ * `{ code: "too-large", max: 1024 }`. Programs look only at the code and the data. This file formats them as messages.
+ */
 import * as z from "zod";
 import { type Message, messages, studentMessages } from "./messages.ts";
 
@@ -67,7 +70,7 @@ export function describeForStudent(problem: Problem): string {
   return toMessage(redacted, studentMessages)[0];
 }
 
-/** The two fields in which a problem is stored: its sentence for whoever reads the file, and itself for programs. */
+/** Prepares a problem for a JSON file: `why` is the message, for people, and `reason` the data, for programs. */
 export function storeReason(reason: Problem): { why: string; reason: Problem } {
   return { why: describeProblem(reason), reason };
 }

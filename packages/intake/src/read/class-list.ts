@@ -13,7 +13,7 @@ import type { Log } from "./text.ts";
 /** A student in the list, before validation. */
 export type ListedStudent = ReturnType<typeof parseStudent>;
 
-/** A row with the cell of each role. The cell is empty if the list has no such column. */
+/** A row, with its cells also keyed by the column's role, such as `email`. A missing column gives "". */
 type Fields = Row & Readonly<Record<Role, string>>;
 
 /** Whether a list is from Canvas, whose ids are sequential over all of its users. */
@@ -23,7 +23,7 @@ export function isCanvas({ header: { cells } }: ClassList): boolean {
   return isExport || (cells.some((cell) => /^id$/i.test(cell)) && cells.some((cell) => /\bSIS\b/i.test(cell)));
 }
 
-/** Whether a list has a column for names. GitHub Classroom has them, if at all, among its identifiers. */
+/** Whether a list may have names. One from GitHub Classroom has no name column, but its identifiers can be names. */
 export function hasNameColumn({ columns }: ClassList): boolean {
   return columns.has("handle") || nameRoles.some((role) => columns.has(role));
 }
@@ -165,7 +165,7 @@ function isStudent(row: Fields, line: number, list: ClassList, log: Log): boolea
   const isSynthetic = idCells.every((cell) => cell === "") || testStudent.test(name) || testLogin.test(row.login);
   if ((isSynthetic && isCanvas(list)) || previewLogin.test(row.login)) return false;
 
-  // A login such as `soma` is also a word for a total.
+  // A row with only a login is a student, even if the login looks like a label: `soma` is Portuguese for "sum".
   const isLoginAlone = isBlank(parts) && /^[a-z]+$/.test(row.login || row.handle);
   if (pointsRowLabel.test(name) || (!isLoginAlone && isTotal(idCells, parts, list.rows.slice(0, line)))) return false;
   const isStaff = [row.duty, row.standing].some((role) => staffRole.test(role) && !/stud/i.test(role));

@@ -3,9 +3,9 @@ import { memoize } from "../lists.ts";
 import { normalizeKey } from "./normalize.ts";
 
 /**
- * What a column holds. `name` is the full name, or the half that no other column has. `infix` precedes the family name,
- * as in _van der_, and `second` is a second family name. `standing` is the enrollment status, and `duty` the course
- * role.
+ * What a column holds. `name` is the full name, or just the first or last name if another column has the rest. `infix`
+ * precedes the family name, as in _van der_, and `second` is a second family name. `standing` is the enrollment status,
+ * and `duty` the course role.
  */
 export type Role = keyof typeof headersByRole;
 

@@ -70,7 +70,7 @@ function resolveZoneSuffix(dateTime: string, zone: string, text: string): string
   const offsetPairs = meanings.map(({ offset, zone }) => [offset, offsetIn(zone)]);
   const consistentPairs = offsetPairs.filter(([offset, actualOffset]) => offset === actualOffset);
 
-  // People also write the standard-time abbreviation in summer.
+  // If the abbreviation doesn't fit the date, such as CET in July, the writer may mean either offset, so keep both.
   const offsets = unique((consistentPairs.length > 0 ? consistentPairs : offsetPairs).flat());
   const forms = offsets.map((offset) => `${dateTime}${offset}`);
   const [form, alternative] = forms;

@@ -44,8 +44,8 @@ export function shortNameOf(task: string): string {
 }
 
 /**
- * Whether two exercises have the same number or the same title, as an instructor's own and a later one of the course
- * can.
+ * Whether two exercises have the same number or title. That happens when an instructor has added an exercise, and a
+ * course update then brings another.
  */
 function areNamesakes(left: string, right: string): boolean {
   return left.slice(0, 2) === right.slice(0, 2) || loadTitles().get(left) === loadTitles().get(right);
@@ -127,7 +127,7 @@ export function findTaskById(name: string, tasks: readonly string[]): string | u
   return tasks.find((id) => containsPhrase(normalizeWords(id), text));
 }
 
-/** Finds the task whose title or number appears in a name without the other: `DS-Two-phase commit-77.zip`, `Task 1`. */
+/** Finds the task whose title or number alone appears in a name: `DS-Two-phase commit-77.zip`, `Task 1`. */
 export function findTaskByTitle(name: string, tasks: readonly string[]): string | undefined {
   const titleMatch = taskWithin(name, tasks.map(exerciseOf))?.task;
   return tasks.find((task) => task === titleMatch) ?? findTaskByNumber(name, tasks);
