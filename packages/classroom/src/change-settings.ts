@@ -183,7 +183,10 @@ function listExtensionKeys(task: WrittenTasks[string] | undefined, students: rea
   return Object.keys(task?.extensions ?? {}).filter((name) => isSameId(name, id) || people.named(name).includes(id));
 }
 
-/** The file may hold an extension that the deadline has overtaken, but a new one like that is a typo. */
+/**
+ * Rejects a new extension that isn't later than the class's deadline, because it's probably a typo. An existing one
+ * only causes a warning, since the deadline may have been moved past it.
+ */
 function requireLaterDeadline(folder: ClassFolder, task: string, ownDue: string): void {
   if (!existsSync(folder.settings)) return;
 

@@ -76,12 +76,20 @@ function matchPattern(path: string): string[] {
 
 type StoredDownload = ReturnType<typeof listArrivals>[number];
 
-/** The names of the uploads in earlier downloads. */
+/** The names of the uploads in earlier downloads, by task. */
 type PastUploads = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Finds the task of a platform's download. Students upload the wrong archive, and instructors pass old downloads again
  * with a new `--task`, so neither the upload names nor that option can decide alone.
+ *
+ * Each upload votes for the task in its name. The evidence, strongest first:
+ * 1. The task is in the download's own name.
+ * 2. The vote's winner has a majority and no download yet, or an earlier download for it had some of these uploads.
+ * 3. The instructor passed `--task`.
+ * 4. An earlier download for the task had some of these uploads.
+ * 5. The task's deadline had passed, and it has no download yet.
+ * 6. The task won the vote.
  */
 function findAssignment(
   { path, at, task: defaultTask }: StoredDownload,
@@ -125,7 +133,7 @@ function listSubmissionDownloads(folder: ClassFolder, tasks: readonly string[]):
   return downloads.flatMap((download) => {
     const { task: name, student, hash } = download;
     const wasClaimed = student === undefined && downloads.some((one) => one.student && one.hash === hash);
-    // A number that two tasks share dates from when the class had only the first.
+    // If two tasks now share the stored number, take the first: the class had only that one when it was stored.
     const task = name && tasks.find((one) => taskCalled(name, [one]) === one);
     return !wasClaimed && (name === undefined || task) ? { ...download, task } : [];
   });
@@ -165,7 +173,11 @@ export async function collectDownloads(folder: ClassFolder, onStudent: (id: stri
 
 type Coverage = NonNullable<Arrival["covers"]>;
 
-/** If a class submits on a platform, only that platform's download can show that a student has submitted nothing. */
+/**
+ * Finds the tasks and students that a download speaks for: if it lacks their work, they have submitted nothing.
+ * Normally that's all students. Emailed work, or a folder in a class that otherwise uses a platform, speaks only for
+ * the students in it.
+ */
 function findCoverage(
   { path, from, student }: StoredDownload & { from: string },
   submissions: readonly CollectedSubmission[],
@@ -180,7 +192,10 @@ function findCoverage(
   return isPersonal || bypassesPlatform ? { tasks, students: unique(own.map((one) => one.student)) } : { tasks };
 }
 
-/** Points the attempts at their downloads, in case the class has moved, and dates those of earlier versions. */
+/**
+ * Repairs `collected.json`: updates the attempts' paths in case the class directory has moved, and fills in `arrived`,
+ * which earlier versions didn't record.
+ */
 function relinkCollection(folder: ClassFolder): CollectedSubmission[] {
   if (!existsSync(folder.collected) || !existsSync(folder.downloads)) return [];
 
@@ -241,7 +256,7 @@ async function assignDownloads(
   return { assigned, unused };
 }
 
-/** Forgetting a student empties the archives, and leaves what was collected from them. */
+/** Whether `forget` has truncated this archive to delete a student's data. The others' collected work remains. */
 function isEmptied(path: string): boolean {
   const stats = statSync(path);
   return stats.isFile() && stats.size === 0;

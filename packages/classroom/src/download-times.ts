@@ -1,4 +1,7 @@
-/** Answers from a class's history when work was downloaded, and how recently a student's work was looked for. */
+/**
+ * Looks up when submissions were downloaded. Missing work gets a 0 only if a download from after the deadline lacks it,
+ * so this matters for students who submitted nothing, too.
+ */
 import {
   type ClassFolder,
   type Collection,
@@ -15,7 +18,7 @@ export function readDownloadTimes(folder: ClassFolder, { submissions }: Collecti
     .map((one) => ({ ...one, holds: createSourceTest(one.path) }));
   const findDownload = (source: string) => downloads.findLast(({ holds }) => holds({ source }));
 
-  // The command `collect` doesn't keep what it reads.
+  // The `collect` command stores no download, so for a task that it collected, `collectedAt` is the download time.
   const wasCollectedDirectly = memoize(
     (task: string) =>
       downloads.every(({ covers }) => covers?.students) ||

@@ -283,7 +283,10 @@ export async function importSubmissions(folder: ClassFolder, files: readonly str
   return { kept, unused };
 }
 
-/** A known file with a new date is usually a copy, but a platform can also send the same bytes twice. */
+/**
+ * Tells the instructor that a file was skipped because it's identical to a stored download, apart from its date. It's
+ * usually a copy, but it could be a fresh download in which nothing has changed.
+ */
 function explainCopy(folder: ClassFolder, file: string): Unused[] {
   const known = findArrival(folder, file);
   if (!known?.hasNewDate || known.student !== undefined || known.isForgotten) return [];

@@ -1,6 +1,6 @@
 /**
- * An instructor may repair a collected submission in place. That changes no grade, so the repair is saved and pointed
- * out.
+ * Backs up submissions that the instructor has edited inside the class directory. Such an edit changes no grade, and
+ * the next collection would overwrite it, so we save a copy and tell the instructor.
  */
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";

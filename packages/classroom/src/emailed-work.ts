@@ -1,4 +1,7 @@
-/** Takes work that a student has sent to the instructor. It says nothing about anybody else's. */
+/**
+ * Imports work that one student has sent directly to the instructor. Unlike a download for the whole class, it's no
+ * evidence that the other students have submitted nothing.
+ */
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -57,7 +60,10 @@ export async function storeEmailedWork(folder: ClassFolder, files: readonly stri
   return { path, isNew: true };
 }
 
-/** The date of an attachment says only when it was saved. The collector ignores dates from 1980. */
+/**
+ * Zips the files with a date in 1980, which the collector treats as unknown. An attachment's own date only shows when
+ * the instructor saved it.
+ */
 function packWithoutDates(files: readonly string[]): Promise<Buffer> {
   const zip = new ZipFile();
   for (const file of files) zip.addBuffer(readFileSync(file), basename(file), { mtime: new Date(1980, 5) });

@@ -92,7 +92,10 @@ export function forgetStudent(root: string, dir: string, student: string): Forge
   ].flat();
 }
 
-/** A class remembers its formats only by their files, so they're written again. */
+/**
+ * Deletes the exports and writes them again without the student. Deleting alone would lose the instructor's choice of
+ * formats, which is recorded only by which files exist.
+ */
 function replaceExports({ dir, exports, gradebook, roster }: ClassFolder): void {
   const formats = listExported(dir);
   rmSync(exports, { recursive: true });
@@ -113,13 +116,13 @@ function removeFromHistory(folder: ClassFolder, student: string): void {
   });
 }
 
-/** The settings name the students with extensions. The next command records them again. */
+/** Also drops the saved copy of the settings, whose extensions name students. The next command saves a new one. */
 function removeFromPublished(folder: ClassFolder, student: string): void {
   const grades = readPublished(folder).grades?.filter((one) => one.student !== student);
   updatePublished(folder, { grades, settings: undefined });
 }
 
-/** The roster keeps its age, which decides whether its groups or those of a later list count. */
+/** Rewrites the roster but keeps its file date, which decides whether its groups override those of another list. */
 function rewriteRoster(folder: ClassFolder, contents: string | Buffer): void {
   const date = new Date(findEditTime(folder, folder.roster));
   saveFile(folder.roster, contents);
@@ -128,7 +131,10 @@ function rewriteRoster(folder: ClassFolder, contents: string | Buffer): void {
 
 type StoredDownload = ReturnType<typeof listArrivals>[number];
 
-/** The rows are found now, because the ids in a table depend on the files that are about to be deleted. */
+/**
+ * Plans to remove a student's rows. It finds them right away, because the ids that a table's rows get depend on files
+ * that are about to be deleted.
+ */
 function planRows(table: string, what: string, id: string, save = saveFile): Forgetting[] {
   if (!isInRoster(table, id)) return [];
 
@@ -136,7 +142,10 @@ function planRows(table: string, what: string, id: string, save = saveFile): For
   return plan(table, what, () => save(table, contents));
 }
 
-/** A table holds the other students' times, extensions and groups, and their upload is made from it. */
+/**
+ * Plans to remove a student from a stored table. The table itself stays if possible: it has the other students' times,
+ * extensions and groups, and we fill it in to upload their grades.
+ */
 function planTable({ path, kind }: StoredDownload, student: string, everyone: readonly KnownStudent[]): Forgetting[] {
   if (listedIn(path).length === 0) {
     // The worksheet of an anonymous assignment names nobody.
@@ -149,7 +158,10 @@ function planTable({ path, kind }: StoredDownload, student: string, everyone: re
   return planRows(path, "the student's row", row?.id ?? student);
 }
 
-/** The others' work has been collected, so an empty file can stand in for an archive. */
+/**
+ * Plans to remove a student's work from a stored download. An archive for the whole class is replaced by an empty file,
+ * which is safe because the other students' work has already been copied out of it.
+ */
 function planWorks(
   folder: ClassFolder,
   download: StoredDownload,

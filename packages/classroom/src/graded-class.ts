@@ -1,4 +1,7 @@
-/** The read model of a graded class. Reports and exports get a student's standing in a task from `getStanding`. */
+/**
+ * Loads a graded class for reports and exports. They mostly use `getStanding`: a standing is everything about one
+ * student and task, namely the submission, the grader's result, the grade, and the reason if the grade is empty.
+ */
 import {
   type ClassSettings,
   type CollectedSubmission,
@@ -72,7 +75,10 @@ export function readClass(dir: string, unpublished?: Gradebook) {
   };
 }
 
-/** All of a class's results stay in memory, and a submission's runs take the same few paths again and again. */
+/**
+ * Saves memory by interning the lists of lines that each step executed. All of a class's results stay loaded, and most
+ * steps of a submission's runs execute the same lines.
+ */
 function shareEqualPaths({ records }: Result): void {
   const intern = memoize((json: string) => JSON.parse(json));
   for (const step of records.flatMap(({ run }) => run?.steps ?? []))
@@ -132,7 +138,7 @@ function findGap(data: ClassData, student: string, task: string): Gap | undefine
   const grade = data.gradeOf(student, task);
   const records = (grade && data.resultOf(grade)?.records) ?? [];
 
-  // A repository contains every task's starter from day one.
+  // Treat the untouched starter like missing work, because a repository contains every task's starter from day one.
   const isStarter = records.length > 0 && records.every(({ status }) => status === "not-started");
   if (grade?.override || (grade?.status === "graded" && !isStarter)) return undefined;
   if (grade?.status === "fault") return "no verdict";
@@ -160,6 +166,6 @@ export function listGradeStandings(data: ClassData): (Standing & { readonly grad
  */
 export function exportedPoints({ grade, gap }: Standing, outOf = grade?.worth ?? 0): number | undefined {
   if (!grade || gap) return undefined;
-  // Students compare the platform's points with those of the report.
+  // On the class's own scale, reuse `final`, so that rounding can't make the platform and the report disagree.
   return outOf === grade.worth ? roundPoints(grade.final) : Math.round(countedPoints(grade) * outOf) / 100;
 }

@@ -1,7 +1,10 @@
 /**
- * What a change of the grader does to published grades. A class remembers the result that each submission had before
- * the change, so that it can explain a lower grade, or go on using that result. Deadlines, weights and new submissions
- * apply to a kept grade as to any other.
+ * Handles published grades when the grader changes, as it can in a course update. A "fall" is a grade that the new
+ * grader has lowered.
+ *
+ * The class remembers each submission's result from before the change, so that it can explain a fall, or keep using the
+ * old result if the instructor passes `--keep-grades`. Deadlines, weights and new submissions apply to a kept grade as
+ * to any other.
  */
 import { settingsFor } from "@workbook/intake";
 import type { Grade, Gradebook } from "./grade/gradebook.ts";
@@ -14,7 +17,7 @@ import type { Reason } from "./reasons.ts";
 /** A grade that is lower than the earlier grader's. */
 export type Fall = Extract<Reason, { code: "changed" }> & { readonly requirements: readonly string[] };
 
-/** The notes that remember the published results which another grader has now replaced. */
+/** Builds a note for each published grade whose grader has been replaced, which records the old result. */
 export function rememberEarlierResults(published: Gradebook, current: ClassData): Note[] {
   return published.grades.flatMap((old) => {
     const { student, task } = old;
@@ -25,7 +28,8 @@ export function rememberEarlierResults(published: Gradebook, current: ClassData)
     const remembered = earlierResult?.hash === origin.hash ? earlierResult : undefined;
     if (remembered?.grader === origin.grader) return [];
 
-    // A second update mustn't hide a fall on which the instructor has yet to decide.
+    // If the previous update lowered this grade and the instructor hasn't accepted that, keep the result from before
+    // that update. Overwriting it would hide the fall.
     const hadFallen = remembered && scoreResult(readEarlierResult(old, current)) > scoreResult(current.resultOf(old));
     const wasAccepted = acceptedReasons.some((reason) => reason.code === "changed" && reason.to === old.final);
     if (hadFallen && !wasAccepted) return [];
@@ -36,7 +40,7 @@ export function rememberEarlierResults(published: Gradebook, current: ClassData)
   });
 }
 
-/** Finds the work and the grader whose hashes give a grade's key. */
+/** Finds which attempt and grader produced a grade. Its key is a hash of both, so this tries every pair. */
 export function findOrigin({ student, task, status, key }: Grade, published: Gradebook, current: ClassData) {
   const submission = current.submissionOf(student, task);
   if (status !== "graded" || !submission) return undefined;

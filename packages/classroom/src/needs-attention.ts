@@ -135,7 +135,10 @@ function* checkGrade(
   if (points.length > 1) yield { code: "group-differs", points };
 }
 
-/** @param fall already explains the requirements that it names */
+/**
+ * Reports points lost on visible requirements that may have been easier in the edition that the student received.
+ * @param fall the drop caused by a changed grader, if any; its requirements aren't reported again
+ */
 function* checkEdition(standing: GradeStanding, data: ClassData, fall: Fall | undefined): Reasons {
   const { student, task, grade, submission, records, isOld } = standing;
   const current = data.gradebook.graders?.[task]?.requirements;
@@ -153,14 +156,16 @@ function* checkEdition(standing: GradeStanding, data: ClassData, fall: Fall | un
   if (theirs) {
     const lostIds = standing.gap ? [] : losses.map(({ id }) => id);
     const differing = lostIds.filter((id) => differsIn(id, theirs, current));
-    // The hashes don't cover the model checker, which can become stricter too.
+    // A requirement can have passed for the student and fail here with the same hash, because the hash doesn't cover
+    // the model checker, which can become stricter too.
     const disputed = lostIds.filter((id) => passed.includes(id) && !differing.includes(id));
     if (differing.length > 0) yield { code: "edition-differs", requirements: differing, detail };
     if (disputed.length > 0) yield { code: "passed-in-edition", requirements: disputed, detail };
     return;
   }
 
-  // If that version has graded the work too, any difference shows as a fall, and there's no need to guess.
+  // The work records no requirements, so it's probably from version 0.1.0. If this class also graded it with that
+  // version, `findFall` reports the actual difference, and there's no need to guess.
   const earlier = data.noteFor(student, task)?.earlierResult;
   const wasCompared = earlier?.predatesEditions && earlier.hash === countedAttempt(submission, grade).hash;
   const requirements = losses.flatMap(({ id, status }) => (status === "not-started" ? [] : id));
@@ -176,7 +181,8 @@ function* checkUpload(
   const matches = columns.filter((one) => one.task === task);
   for (const { replaced, capped = [], scale } of matches) {
     const outOf = scale?.to ?? grade.worth;
-    // The points were rounded to hundredths on both scales.
+    // Whether the platform's cell holds a grade that we published earlier, which is safe to replace. The tolerance
+    // allows for rounding to hundredths on both scales.
     const isPublished = (cell: string) =>
       published.some(
         ({ points, worth }) =>
@@ -197,7 +203,7 @@ function* checkRefusal({ task, grade, isOld, refusals }: GradeStanding): Reasons
   else if (grade.status === "refused") yield { code: "refused", task, problems: refusals };
 }
 
-/** The collector's remarks that a mark of lateness had to be interpreted. */
+/** The collector's remarks for work that the platform flags as late, but for which it can't tell how late. */
 const lateMarks: readonly ProblemCode[] = ["late-without-deadline", "late-with-extension", "late-without-time"];
 
 /** The collector's remarks that leave no doubt about which files were meant. Any other remark is listed. */
@@ -239,7 +245,7 @@ function* checkMissing({ student, task, grade, gap }: GradeStanding, data: Class
   if (grade.status !== "missing" || gap) return;
   const row = data.rowFor(student, task);
   if (row?.mayNotBeMissing) yield { code: "missing-disputed", status: row.status };
-  // A platform puts a member's number next to the name of a group.
+  // A group's upload has the group's name with one member's number, so it's left unmatched as `name-differs`.
   const problems = data.collection.strangers.map(reasonOf);
   if (problems.some((problem) => (problem.cause ?? problem).code === "name-differs")) yield { code: "maybe-in-group" };
 }
@@ -296,7 +302,10 @@ function* checkLateness(attempt: Attempt, grade: Grade, data: ClassData): Reason
     yield { code: "lateness-unconfirmed", platform };
 }
 
-/** The other policies prefer an attempt that was on time, or compare the two. */
+/**
+ * Reports a late attempt that counts although an earlier one was on time. That matters only under the policy "latest":
+ * the others prefer the attempt that was on time, or take the better one.
+ */
 function* checkAttempts({ student, task, grade, submission }: GradeStanding, data: ClassData): Reasons {
   const settings = settingsFor(data.settings, student);
   const lostPointsLate = grade.lateDays > 0 && grade.final < grade.worth;
@@ -308,9 +317,11 @@ function* checkAttempts({ student, task, grade, submission }: GradeStanding, dat
 }
 
 /**
- * Canvas's late work is dated by its files, but can have been uploaded at any time until it was first downloaded.
- * Returns nothing if the penalty would be the same. An earlier download is only mentioned, because copying a file can
- * change its date.
+ * Reports work whose late penalty may be too low. Canvas only flags an upload as late, so we use its file dates, but it
+ * may have been uploaded at any time until we first downloaded it. Returns nothing if the penalty would be the same.
+ *
+ * An earlier download that lacks the upload suggests a later time. That's reported but doesn't change the grade,
+ * because the download's own date is unreliable: copying the file can change it.
  */
 function findLowerBound({ source, uploaded }: Attempt, grade: Grade, data: ClassData) {
   const { student, task, points, penalty, lateDays: days } = grade;

@@ -29,13 +29,13 @@ const noteSchema = z.strictObject({
       release: z.string().optional(),
       /** The work was first graded by a version whose editions didn't record their requirements. */
       predatesEditions: z.boolean().optional(),
-      /** The instructor chose to let it count for as long as it's the better one. */
+      /** The instructor passed `--keep-grades`, so this result counts as long as it beats the current grader's. */
       isKept: z.boolean().optional(),
     })
     .optional(),
   /** Reasons to look at the grade that the instructor has accepted. */
   acceptedReasons: z.array(reasonSchema).optional(),
-  /** Those that were accepted with a released version, which stored sentences. */
+  /** Like `acceptedReasons`, but from earlier versions, which stored each reason as a sentence. */
   accepted: z.array(z.string()).optional(),
 });
 const notesSchema = z.strictObject({
@@ -60,7 +60,7 @@ export function readAcceptedUnmatched(folder: ClassFolder): string[] {
   return readNotesFile(folder).acceptedUnmatched ?? [];
 }
 
-/** Takes work that matches no student off the list. */
+/** Removes work that matches no student from the list of things that need the instructor's attention. */
 export function acceptUnmatched(folder: ClassFolder, sources: readonly string[]): void {
   const acceptedUnmatched = [...readAcceptedUnmatched(folder), ...sources];
   if (sources.length > 0) writeData(folder.notes, { ...readNotesFile(folder), acceptedUnmatched });

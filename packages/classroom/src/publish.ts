@@ -1,4 +1,7 @@
-/** Where every change to a class ends: the gradebook is saved, and everything that shows a grade is derived from it. */
+/**
+ * Publishing is the last step of every change to a class: it saves the gradebook, and regenerates every file that shows
+ * a grade. It only writes local files, which the instructor then uploads.
+ */
 
 import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
@@ -24,9 +27,9 @@ import { writeReport } from "./report/write-report.ts";
 
 /** What a command has changed. */
 export interface Revision {
-  /** The new grades. Without them, the published ones get the current deadlines and times. */
+  /** The new grades. If absent, the published ones are reused, with lateness recomputed. */
   readonly gradebook?: Gradebook | undefined;
-  /** The grade on which the instructor has just decided, whose change is listed only this once. */
+  /** The grade that the instructor has just changed. Its change is shown now, but not flagged in later runs. */
   readonly decided?: Pick<Grade, "student" | "task"> | undefined;
 }
 
@@ -102,7 +105,7 @@ function noteChanges(record: readonly PublishedGrade[], published: Gradebook | u
   });
 }
 
-/** The last guard. It compares only the numbers, so a loss is listed even if nothing explains it. */
+/** A safety net for `explainChange`: reports a grade that went down, or from empty to 0, whatever the cause. */
 function findLoss(from: number | undefined, grade: Grade, current: ClassData): Reason | undefined {
   const standing = getStanding(current, grade.student, grade.task);
   const to = exportedPoints(standing);
@@ -137,12 +140,15 @@ function explainChange(old: Grade, published: Gradebook, current: ClassData): Re
   const hasOtherGrader = oldGrader !== findOrigin(grade, current.gradebook, current)?.grader;
   if (!hasOtherGrader || old.points === grade.points) return { ...change, by: "settings" };
 
-  // A fall is listed for as long as it lasts, and keeping a grade was the instructor's own decision.
+  // No note is needed: `lookAt` reports a grade that a new grader lowered, and a kept grade is the instructor's choice.
   if (findFall(grade, current) || isKept(grade, current)) return undefined;
   return { ...change, by: "regrade", ...(old.key !== grade.key && { detail: "" }) };
 }
 
-/** Whether the final points don't follow from the rest. Released versions rounded differently, by up to a hundredth. */
+/**
+ * Whether someone edited `final` in `gradebook.json`, so that it no longer follows from the grade's other fields. The
+ * tolerance is for earlier versions, which rounded differently by up to a hundredth.
+ */
 function wasEdited(grade: Grade): boolean {
   return Math.abs(withFinalPoints(grade, grade.override).final - grade.final) > 0.015;
 }

@@ -1,6 +1,7 @@
 /**
- * The reasons to look at a student: each is a code with data, from which this file makes the sentence and the next
- * step. Codes and the names of their data are stored in `notes.json`, so they never change. The wording may.
+ * The reasons why a grade needs the instructor's attention: each is a code with data, from which this file makes the
+ * sentence and the next step. Codes and the names of their data are stored in `notes.json`, so they never change. The
+ * wording may.
  */
 import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
@@ -21,7 +22,7 @@ type Change = {
   isRemoved?: boolean;
   /** Present if the grader has changed. It names the two versions, if they differ. */
   detail?: string;
-  /** Present if the earlier grade can be kept. These now cost more points. */
+  /** The requirements that cost more points under the new grader. Present only if `--keep-grades` applies. */
   requirements?: readonly string[];
 };
 
@@ -32,8 +33,8 @@ type Change = {
 type EditionLoss = { requirements: readonly string[]; detail: string };
 
 /**
- * `days` is what counts. A download from the date `absent.on` lacks the upload, which is then at least `absent.days`
- * late.
+ * Lateness that may be understated. The grade uses `days`. If the download made on `absent.on` didn't have the upload
+ * yet, the work was really at least `absent.days` late.
  */
 type LowerBound = { days: number; absent?: { on: string; days: number } };
 
@@ -210,7 +211,7 @@ function describeLowerBound({ days, absent }: LowerBound): Text {
 
 function describeRefusal({ task, problems }: { task: string; problems: readonly Problem[] }): Text {
   const last = problems.at(-1);
-  // A new upload doesn't help if only the instructor can say whose the work is, or can install what reads it.
+  // Don't ask for a new upload if only the instructor can fix it, by identifying the student or installing Git.
   const ownAdvice = last?.code === "maybe-theirs" || last?.code === "no-git" ? toMessage(last)[1] : undefined;
   const advice = ownAdvice ?? `ask the student to run npm run pack -- ${shortNameOf(task)} and upload the archive`;
   return [problems.map(describeProblem).join("; ") || "nothing could be collected", `${advice}; or grade it manually`];

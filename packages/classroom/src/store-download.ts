@@ -59,10 +59,13 @@ export function abbreviateTask(task: string): string {
 }
 
 interface StoreOptions {
-  /** The default task. The first one sticks, because later commands pass all files again for other tasks. */
+  /**
+   * The default task. A stored download keeps the task that it was first given, unless `replacesTask` is set, because
+   * instructors pass their old downloads again along with the next `--task`.
+   */
   readonly task?: string | undefined;
   readonly replacesTask?: boolean;
-  /** A folder that students or Git keep changing is up to date whenever it's passed. */
+  /** True for a folder that students or Git keep changing. It counts as a fresh download each time it's passed. */
   readonly isLive?: boolean;
 }
 
@@ -95,7 +98,7 @@ export function storeDownload(
   return [{ kind, path: join(folder.downloads, key, basename(file)), at, task }];
 }
 
-/** A folder can be large, and its contents can change, so it's linked instead. */
+/** Copies a download into the class directory. A folder is symlinked instead, because it can be large and change. */
 export function copyDownload({ downloads }: ClassFolder, key: string, file: string): void {
   const path = join(downloads, key, basename(file));
   mkdirSync(dirname(path), { recursive: true });

@@ -112,7 +112,8 @@ function boundUploadTime(work: Attempt, afterMs: number, beforeMs: number): void
   const toIso = (ms: number) => new Date(ms).toISOString();
   work.uploaded ??= { ...(afterMs > 0 && { after: toIso(afterMs) }), before: toIso(beforeMs) };
 
-  // The mark dates work to just after the deadline. If that has moved, the work may have been downloaded before it.
+  // Work flagged as late is assumed to be from just after the deadline. If the deadline has been postponed since, that
+  // can be later than the download that contained the work, so cap it.
   if (Date.parse(work.uploaded.before) < Date.parse(work.handedIn ?? "")) work.handedIn = work.uploaded.before;
 }
 

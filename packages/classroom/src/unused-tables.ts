@@ -28,9 +28,10 @@ export function describeRejection(file: string, { code, message }: NodeJS.ErrnoE
 }
 
 /**
- * Decides what depends on the other files. An instructor may pass a whole folder of downloads, so an unrelated file
- * needs a reason only if it's a CSV file and no other table is used. And a table of logins could be anything, so it's
- * the class list only if there is no better one.
+ * Revises each file's classification in light of the other files:
+ * - An instructor may pass a whole Downloads folder, so an unrelated file is skipped silently, unless it's a CSV file
+ *   and no other table is usable.
+ * - A table with logins but no names could be anything, so it's rejected if there is a class list with names.
  */
 export function explainTables<Classified extends Table>(folder: ClassFolder, tables: readonly Classified[]) {
   const usable = tables.filter(({ kind }) => kind).map(({ file }) => file);

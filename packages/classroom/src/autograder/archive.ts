@@ -49,7 +49,7 @@ const ownPackage = "packages/classroom";
  * sooner.
  */
 const runtimeLibraries = ["zod"];
-/** The platform runs the second through the first. */
+/** The platform starts `run-source.js`, the loader for TypeScript, which runs the autograder's `main.ts`. */
 const programs = ["packages/launcher/src/run-source.js", `${ownPackage}/src/autograder/run/main.ts`];
 /** The container's Node.js: the long-term support release that `.ci/lib.sh` tests. It's maintained until April 2029. */
 const nodeMajor = "26";
@@ -106,7 +106,7 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
   ];
   const paths = parts.flatMap((part) => filesBelow(root, part)).filter((path) => !/\.(md|d\.ts)$/.test(path));
 
-  // A grade builds the main module of every package that an exercise in the archive depends on.
+  // Grading compiles the main module of every package that these exercises depend on, so include those modules.
   const exercises = exerciseIds(root).filter((id) => folders.includes(`exercises/${id}`));
   const entries = [
     ...programs,
@@ -120,7 +120,10 @@ function readSources(root: string, task: string, folders: readonly string[]): Ma
   return new Map([...modules, ...paths.map((path) => [path, readCourseFile(root, path, task)] as const)]);
 }
 
-/** Reads a file for the archive. Most of another exercise's description only words that exercise's failures. */
+/**
+ * Reads a file for the archive. From other exercises' `exercise.json`, it drops the large parts that are only needed to
+ * give feedback on those exercises.
+ */
 function readCourseFile(root: string, path: string, task: string): string | Buffer {
   const [, describedId] = /^exercises\/([^/]+)\/exercise\.json$/.exec(path) ?? [];
   if (describedId === undefined || describedId === task) return readFileSync(join(root, path));

@@ -1,4 +1,4 @@
-/** Up to version 0.3.0, a class didn't record what it had published. Its other files say what they can. */
+/** Up to version 0.3.0, a class had no `published.json`. This file reconstructs what it can from the other files. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { type ClassFolder, classFolder } from "@workbook/intake";
@@ -9,7 +9,7 @@ import { findFall } from "../grader-changes.ts";
 import { changeOf } from "../notes.ts";
 import type { PublishedGrade } from "../published.ts";
 
-/** The gradebook can't tell a 0 from an empty grade, but the exported table can. */
+/** Recovers the published grades. The gradebook stores an empty grade as 0, so `grades.csv` tells the two apart. */
 export function recoverGrades({ grades }: Gradebook, data: ClassData): PublishedGrade[] {
   const [header = [], ...rows] = readGradeTable(classFolder(data.dir));
   const cellOf = (row: readonly string[], column: string) => row[header.indexOf(column)]?.replace(/^'/, "");

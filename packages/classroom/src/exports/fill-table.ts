@@ -237,8 +237,8 @@ function fillColumn(
 
 /** The new text of a grade's cell. */
 function formatGradeCell(before: string, points: number | undefined, { decimal, skipsEmpty }: Column): string {
-  // With no points yet, clear a zero, because nothing has been missed. Any other grade may have been entered on the
-  // platform.
+  // The student has no grade yet, so clear a 0, which would suggest missed work. Keep any other value, because the
+  // instructor may have entered it on the platform.
   if (points === undefined) return parseNumber(before) === 0 && !skipsEmpty ? "" : before;
 
   // Keep the same number in another format, such as `17.00`.

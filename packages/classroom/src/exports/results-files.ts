@@ -1,6 +1,7 @@
 /**
- * Renders one submission's results, as its student may see them, for Gradescope, PrairieLearn and GitHub. Class exports
- * write the bare formats. An autograder adds explanations, and withholds more before the deadline.
+ * Renders one submission's results, as its student may see them, for Gradescope, PrairieLearn and GitHub. The
+ * `…Results` functions build the plain formats for a class's exports. The `…File` functions are for autograders: they
+ * add explanations, and hide more before the deadline.
  */
 import type { RequirementRecord } from "@workbook/grading";
 import {
@@ -146,8 +147,8 @@ const maxPrairieLearnChars = 10_000;
 /** Builds `results.json` for PrairieLearn, which shows students everything in it. */
 export function prairieLearnFile(graded: GradedSubmission | undefined, settings: ClassSettings, now: number): object {
   const shorten = (text: string) => truncate(text, maxPrairieLearnChars);
-  // This costs neither points nor an attempt. As a format error, PrairieLearn would repeat the reason without its line
-  // breaks.
+  // `gradable: false` costs the student neither points nor an attempt. We don't report the reason as a format error,
+  // because PrairieLearn would show it again without its line breaks.
   if (graded?.grade.status !== "graded")
     return { gradable: false, message: graded ? shorten(explainOutcome(graded)) : noVerdict };
 

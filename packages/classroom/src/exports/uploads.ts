@@ -254,7 +254,10 @@ function nameForCanvas({ submission }: Standing, user: string): string | false {
   return platform === "Canvas" && `${who.replace(/[^_]+$/, user)}_${number}_${upload.replace(/(?<!\.zip)$/i, ".html")}`;
 }
 
-/** Moodle notifies the student of each feedback file, so only pages with news are sent. */
+/**
+ * Whether a student's page is worth sending, since Moodle notifies the student of each feedback file. It is if the work
+ * was graded or rejected, or the grade was set manually.
+ */
 function hasNews({ grade, gap }: Standing): boolean {
   return gap ? gap === "refused" : grade?.status !== "missing" || grade.override !== undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Reads Moodle's grading worksheet: its assignment, its students, and each submission's status. Each assignment has its
- * own participant numbers [mod/assign/gradingtable.php of github.com/moodle/moodle].
+ * Reads Moodle's grading worksheet: a CSV file for one assignment, with each student's submission status and grade.
+ * Each assignment has its own participant numbers [mod/assign/gradingtable.php of github.com/moodle/moodle].
  */
 
 import { basename } from "node:path";
@@ -36,7 +36,8 @@ export function findWorksheetTask({ file, rows }: DownloadedTable, context: Work
 
   const namedTask = findNamedTask(file, context.settings);
   if (namedTask === undefined) return tasks.find(fits);
-  // In a single group's worksheet, it's possible that nobody has submitted.
+  // If no participant number matches an upload, the worksheet is another assignment's, despite its name. That holds
+  // only if it lists the whole class: in a single group's worksheet, it's possible that nobody has submitted.
   const isOtherAssignment =
     !fits(namedTask) && context.students.length <= numbers.size && participants(namedTask).length > 0;
   return tasks.includes(namedTask) && !isOtherAssignment ? namedTask : undefined;
@@ -52,8 +53,8 @@ export function findNamedTask(file: string, { tasks }: ClassSettings): string | 
 }
 
 /**
- * Matches rows to students by the cells before column `end`. The numbers in upload names match the rest: namesakes, and
- * everyone in an anonymous assignment.
+ * Matches rows to students by the names and ids in the columns before `end`. That fails for students with the same name
+ * and in anonymous assignments, so the remaining rows are matched by the participant numbers in upload names.
  */
 export function matchRows(table: DownloadedTable, task: string, context: WorksheetContext, end: number) {
   const byName = matchStudents(table, context.students, (row) => ({ name: row[1] ?? "", marks: row.slice(1, end) }));

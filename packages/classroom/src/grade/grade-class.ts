@@ -32,7 +32,7 @@ import { QueueConsumer, QueueProducer, type SentJob } from "./queue.ts";
 import { type Result, Results, resultKey } from "./results.ts";
 import { applyWeights } from "./weights.ts";
 
-/** By the hash of their grader, because parsing the requirements takes a while. */
+/** Caches the hashes of a task's visible requirements by the grader's hash, because parsing them is slow. */
 const requirementsByGrader = new Map<string, RequirementHashes>();
 
 /** A class that is ready to be graded. */
@@ -186,7 +186,8 @@ function createQueuePool(graders: Graders) {
     grade(job: Job): Promise<Result> {
       const { key, task, dir } = job;
       const files = Object.fromEntries([...contentsOf(dir)].map(([path, contents]) => [path, contents.toString()]));
-      // A job that has lost several graders gets no verdict, and the rest of the class continues.
+      // If the queue gives up on a job, because several machines died while grading it, record it as having no verdict
+      // and carry on with the rest of the class.
       const toFaultResult = ({ message }: Error) =>
         createResult(job, { kind: "broken", sentence: message }, { level, attempts: 1, elapsedMs: 0 });
       return producer.ask({ key, task, grader: graderHash(root, task), files }).catch(toFaultResult);

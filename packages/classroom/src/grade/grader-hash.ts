@@ -6,10 +6,10 @@ import { readExercise } from "@workbook/grading";
 import { exerciseOf, filesBelow, isTests } from "@workbook/intake/internal";
 import { listDependencyEntries, readLoadedModules } from "./loaded-modules.ts";
 
-/** The process that grades a job. It names the scripts of the workers and of the sandbox. */
+/** The root of the search for imports. The workers' and the sandbox's scripts are reachable from it, too. */
 const jobProcess = "packages/classroom/src/grade/job-process.ts";
 
-/** What the engine loads only to draw a finished run, to read a submission's folder, and to set up a course. */
+/** Imports that are left out of the hash: they only draw diagrams, read a submission's folder or set up a course. */
 const nonGradingImports = /^@workbook\/(diagram|intake)(\/|$)|^\.\.\/setup\//;
 
 /** What only lessons and diagrams use. */
@@ -50,7 +50,10 @@ function listTaskFiles(root: string, task: string): string[] {
   return parts.flatMap((part) => filesBelow(root, part)).filter((path) => !presentationFiles.test(path));
 }
 
-/** The rest of `exercise.json` belongs to the lesson. The steps' requirements decide which test files count. */
+/**
+ * Reads the parts of `exercise.json` that affect grading, so that editing the lesson doesn't change the hash. The
+ * steps' requirement ids are among them, because they decide which test files count.
+ */
 function readGradingSettings(root: string, exercise: string): string {
   const { deliverAfterRestart, steps } = readExercise(root, exercise);
   return JSON.stringify([deliverAfterRestart, steps?.flatMap(({ requirements }) => Object.keys(requirements)).sort()]);

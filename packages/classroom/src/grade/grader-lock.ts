@@ -1,4 +1,7 @@
-/** The grader lock, `grader.json`: a class that has one is graded by the handout's exact grader, or not at all. */
+/**
+ * The grader lock, `grader.json`, records a hash of each exercise's grading code at the time that the course was handed
+ * out to students. A class with this file refuses to grade with any other code.
+ */
 import { exerciseIds } from "@workbook/grading";
 import { formatRelease, readRelease } from "@workbook/grading/course";
 import { exerciseOf, readData } from "@workbook/intake/internal";
@@ -33,7 +36,7 @@ export async function lockGrader(
   ids: readonly string[] = exerciseIds(root),
 ): Promise<GraderBundle> {
   const { runRequirements } = await import("@workbook/grading/run");
-  // No search matches the empty setting, so each requirement reports its metadata without running.
+  // `setting` selects which searches to run, and "" selects none. So each requirement only reports its metadata.
   const dryRun = { target: { kind: "starter" }, setting: "" } as const;
   const targets = Object.fromEntries(ids.map((id) => [id, [dryRun]]));
   const { records, errors } = await runRequirements({ root, version, executor: "in-process", targets });

@@ -52,11 +52,14 @@ async function gradeCode(job: Job, options: JobOptions): Promise<JobOutcome> {
   return { kind: "graded", records: skipsPaths ? records : await recordPaths(records, job, options) };
 }
 
-/** Tests score the share of mutants that they catch. They run in bubblewrap at every isolation level, or not at all. */
+/**
+ * Grades a student's own tests by the share of mutants (buggy implementations) that they catch. The tests always run in
+ * the bubblewrap sandbox, whatever the job's isolation level, and aren't run if it's unavailable.
+ */
 async function gradeTests({ task, dir }: Job, { root, version }: JobOptions): Promise<JobOutcome> {
   const startMs = performance.now();
-  // Under the usual timeout, a slow machine would cost points. The job's timeout comes long before this one, and gives
-  // no verdict.
+  // Effectively disable the tests' own timeout, which would cost points on a slow machine. The job's timeout still
+  // applies, but it results in no verdict rather than a lower score.
   const request = { root, version, exercise: exerciseOf(task), files: contentsOf(dir), patienceMs: 24 * 3_600_000 };
   const grade = await judgeHandedInTests(request, new AbortController().signal);
 

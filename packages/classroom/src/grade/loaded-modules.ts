@@ -31,7 +31,10 @@ const typeStatement = /^(import|export) type \{[^}]*\} from "[^"]+";\n/gm;
 const namedImport = /^(?:import|export) \{([^}]*)\} from "([^"]+)";\n/gm;
 const namedExport = /^export \{([^}]*)\} from "([^"]+)";\n/gm;
 const starExport = /^export \* from "([^"]+)";\n/gm;
-/** Any other import, and the path of a script that runs in another process. In a message, a word follows the quote. */
+/**
+ * Matches any other import, and the path of a script that runs in another process. The lookahead skips prose such as
+ * `from "x" to "y"`, in which a word follows the closing quote.
+ */
 const otherReference = /\b(?:from|import|require|resolve|new URL)\s*\(?\s*["']([^"'\n]+)["'](?! (?!with|assert)\w)/g;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * A local process pool for grading jobs. A job without a verdict may have been starved by the others, so it is retried
- * once, alone, after they finish.
+ * A local process pool for grading jobs. A job that times out or crashes has no verdict, which says nothing about the
+ * student's code. The other jobs may have starved it, so it's retried once, alone, after they finish.
  */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -37,7 +37,7 @@ export interface JobOptions {
   readonly patienceMs: number;
   /** The timeout for a whole job, excluding time spent waiting for a CPU. */
   readonly jobMs: number;
-  /** True if no page will show the runs, so that they need no replay to find their lines. @internal */
+  /** Skips recording which lines each failing run executed. Only the HTML report shows them. @internal */
   readonly skipsPaths?: boolean;
 }
 

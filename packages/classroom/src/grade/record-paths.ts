@@ -1,4 +1,7 @@
-/** Adds the lines that each event ran to a job's failing runs, so that writing a report never runs students' code. */
+/**
+ * Adds paths to a job's failing runs. A path lists the lines of the student's code that one event executed. They're
+ * recorded during grading, so that writing the report never has to run students' code.
+ */
 import { bundleSubmission, type RequirementRecord } from "@workbook/grading";
 import { addPaths } from "@workbook/grading/internal/add-paths";
 import type { Job, JobOptions } from "./pool.ts";

@@ -14,13 +14,16 @@ const bundle = memoize((entry: string) => {
   return outputFiles.map(({ text }) => text).join("");
 });
 
-/** A script, and the hash by which a page's policy allows it. The run player is large, so only one of them has it. */
+/**
+ * Bundles a script, with its hash for the page's Content Security Policy. The player for failing runs is large, so only
+ * `page-with-runs.ts` includes it.
+ */
 export const bundleScript = memoize((entry: "page.ts" | "page-with-runs.ts") => {
   const text = bundle(entry);
   return { text, hash: `sha256-${createHash("sha256").update(text).digest("base64")}` };
 });
 
-/** The board's palette, and the pages' own rules. */
+/** Bundles the CSS: the colors of the run player, and the pages' own rules. */
 export function bundleStyle(): string {
   return runScript.style + bundle("style.css");
 }

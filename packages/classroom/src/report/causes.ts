@@ -1,4 +1,7 @@
-/** Groups a submission's failures by cause: the rule that their runs cite, or else the property that they violate. */
+/**
+ * Groups a submission's failed requirements by cause: the numbered rule of the lesson that the failing run breaks, or,
+ * if no rule is identified, the property that it violates.
+ */
 import type { RequirementRecord } from "@workbook/grading";
 import { createFeedback, explain, type Lesson } from "@workbook/grading/feedback";
 import { grouped } from "@workbook/intake";
@@ -19,7 +22,7 @@ export interface Cause {
   readonly records: readonly [RequirementRecord, ...RequirementRecord[]];
 }
 
-/** Lists the causes, starting with the one that the student's own grade shows. */
+/** Lists the causes, starting with the one that `npm run grade` would show the student. */
 export function listCauses(report: Report, records: readonly RequirementRecord[]): Cause[] {
   const unmet = records.filter(({ status }) => ["failed", "error", "not-started"].includes(status));
   const task = unmet[0]?.exercise;

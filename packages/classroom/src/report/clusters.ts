@@ -2,6 +2,9 @@
  * Clusters a class's failures by signature, so that an instructor can comment on a misconception once. A signature
  * leaves out node numbers, message contents and all wording, so one bug has the same signature for every student and
  * requirement, and in every release.
+ *
+ * A cluster's key is the hash of its signature, and comments are stored by key. Earlier releases hashed the message
+ * text of some failures instead. Those are the "legacy keys", and comments stored under them must still be found.
  */
 import { existsSync } from "node:fs";
 import type { RequirementRecord } from "@workbook/grading";
@@ -139,8 +142,9 @@ export function failureSignature(record: RequirementRecord, isLoadFailure = fals
 }
 
 /**
- * The run from which a failure's key is made. In place of a failing call, released versions showed a protocol's run or
- * one step of a node called `sheet`, and no run for a call that throws. Comments are stored under those keys.
+ * Returns the run to compute a failure's signature from. That's the failing run, unless the exercise asks for a plain
+ * function and a call of it failed. Earlier releases represented such a call as a protocol's run, as one step of a node
+ * called `sheet`, or as no run if it threw. We reproduce those forms, so that stored comments keep their keys.
  */
 function findKeyedRun(
   record: RequirementRecord & { illustration?: Pick<RequirementRecord, "run"> },
@@ -162,8 +166,8 @@ function findThrown(text: string): string[] {
 const breaksRule = ({ violation }: Trace) => rules.some((rule) => rule === violation?.property);
 
 /**
- * Describes a step by the adversary's choice, the roles involved and the message type. These strings are part of stored
- * keys.
+ * Describes a step by its kind of event, the roles involved and the message type. Stored keys are hashes of these
+ * strings, so don't reword them.
  */
 function stepShape({ choice, node, effects }: TraceStep, run: Trace): string {
   // A role is a node's name without its number.

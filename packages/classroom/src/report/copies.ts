@@ -1,6 +1,9 @@
 /**
  * Detects copies of the course's public solutions and checkpoints by containment: the share of a solution's k-grams,
  * apart from the starter's, that a submission has too. Adding code therefore doesn't hide a copy.
+ *
+ * A k-gram is a run of k consecutive syntax nodes (see `fingerprints.ts`). A checkpoint is the code after one step of
+ * the lesson, which the full course offers to learners who are stuck.
  */
 import { join } from "node:path";
 import { asSubmission, readVariants } from "@workbook/grading";
@@ -16,9 +19,9 @@ type Candidate = Omit<Original, "percent"> & { readonly grams: readonly number[]
 
 /** Independently written solutions stay well below this. */
 const minPercent = 80;
-/** A checkpoint follows the lesson's recipes, as honest work does. */
+/** Higher, because a checkpoint follows the lesson's instructions, so honest work resembles it more closely. */
 const minCheckpointPercent = 90;
-/** Honest work can match code that adds fewer k-grams to the starter, as the warm-up's reference does. */
+/** Solutions that add fewer k-grams to the starter, such as the warm-up's, are skipped: honest work can match them. */
 const minGrams = 80;
 
 /** Returns a function that finds what a submission was copied from. It finds nothing if the course has no solutions. */
@@ -73,7 +76,10 @@ function readSolutions(root: string, task: string): Candidate[] {
   ].filter(({ grams }) => grams.length >= minGrams);
 }
 
-/** A student may have begun with that release's starter or with today's, so neither counts. */
+/**
+ * Reads an earlier release's reference solution. It ignores the k-grams of both that release's starter and today's,
+ * because a student may have begun with either.
+ */
 function readEarlierReference(
   root: string,
   task: string,
@@ -100,8 +106,8 @@ function containsFiles(work: Files, files: Files): boolean {
 }
 
 /**
- * A patch stops applying when an instructor edits the reference or the starter. `npm run check` reports that, and it
- * mustn't hold up a class.
+ * Returns an empty list if `read` throws. Variants and checkpoints are stored as patches, which can stop applying when
+ * an instructor edits the reference or the starter. `npm run check` reports that, and it mustn't block grading.
  */
 function readIfValid<Item>(read: () => readonly Item[]): readonly Item[] {
   try {

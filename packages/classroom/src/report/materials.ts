@@ -1,4 +1,4 @@
-/** What the course has on a task. A report reads it once, since thousands of pages share it. */
+/** Loads a task's lesson, starter, reference solution and known bugs, once for all the pages of a report. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readMutants } from "@workbook/grading";
@@ -33,13 +33,16 @@ function readMaterials(root: string, task: string) {
   };
 }
 
-/** Diagnoses a copy of the run, because its labels are cached for as long as its steps are in memory. */
+/**
+ * Works out which rule of the lesson a failing run breaks. It uses a copy of the run to save memory: `diagnose` caches
+ * data for as long as the run's steps are alive, and the originals live until the report is done.
+ */
 function addDiagnosis(lesson: Lesson, record: Graded): Graded {
   const run = record.run && { ...record.run, steps: [...record.run.steps] };
   return { ...record, diagnosis: diagnose(lesson, { ...record, run }) };
 }
 
-/** The mutants that have a question for the student. */
+/** Reads the mutants (buggy versions of the reference) that come with a question to ask a student with that bug. */
 function readKnownBugs(root: string, task: string) {
   const questions = readQuestions(root, task);
   try {

@@ -44,7 +44,7 @@ const drawRun = memoize((json: string) => {
   return { source: drawPicture(JSON.stringify({ ...run, steps })), data: new Html(runData(run)) };
 }, maxCachedParts);
 
-/** Renders a counterexample: a picture, and the data from which the script draws a board in its place. */
+/** Renders a counterexample: a picture, and the data from which the script replaces it with an interactive diagram. */
 export function renderRun(run: Trace | undefined, message: string): Html | undefined {
   if (!run) return undefined;
   const call = findFailedCall(run);
@@ -73,7 +73,7 @@ export function formatClassCommand(report: Report, options: string): string {
   return `npm run class -- ${formatPath(report, report.data.dir)} ${options}`;
 }
 
-/** The shorter of a path's two forms, quoted for a POSIX shell if necessary. */
+/** The relative or the absolute path, whichever is shorter, quoted for a POSIX shell if necessary. */
 export function formatPath({ root }: Pick<Report, "root">, path: string): string {
   const relativePath = relative(root, path) || ".";
   const shorter = relativePath.length < resolve(path).length ? relativePath : resolve(path);

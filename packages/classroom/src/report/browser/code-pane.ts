@@ -30,7 +30,7 @@ export function markLines(panes: Element, marks: readonly LineMark[]): number {
   return lines.length;
 }
 
-/** An event can run lines in several files, and a closed file can't be scrolled in advance. */
+/** Scrolls a file to its marked lines when its tab opens. That can't be done earlier, while it's hidden. */
 export function scrollOnOpening(panel: Element): void {
   findTab(panel)?.addEventListener("click", () =>
     scrollToLines([...panel.querySelectorAll<HTMLElement>("[data-mark]")]),

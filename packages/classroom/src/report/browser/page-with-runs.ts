@@ -1,4 +1,7 @@
-/** The script of a page with runs. It draws a run when its tab first opens, and shows the selected event's lines. */
+/**
+ * The script of a page that shows failing runs. When a run's tab first opens, it draws the board, the run's interactive
+ * diagram. Selecting an event there marks the lines of the student's code that the event executed.
+ */
 import "./page.ts";
 import { type NarratedRun, type RowDetails, RunPlayer } from "@workbook/diagram/board";
 import { createElement, type LineMark, markLines } from "./code-pane.ts";
@@ -18,7 +21,7 @@ for (const frame of document.querySelectorAll<HTMLElement>(".run")) {
     showSelection();
   };
 
-  // The board has observers of its own, which would loop if it were drawn from within this one.
+  // Draw in the next frame. The board has its own resize observers, which would loop if it were drawn in this one.
   new ResizeObserver(() => requestAnimationFrame(update)).observe(frame);
   frame.closest("details")?.addEventListener("toggle", update);
   update();
@@ -33,13 +36,16 @@ function readRun(element: Element): NarratedRun {
   return JSON.parse(element.querySelector("template")?.content.textContent ?? "");
 }
 
-/** Returns a function that shows the selected event in the code, which all runs of a submission share. */
+/**
+ * Draws a run, and returns a function that marks its selected event in the code pane. All runs of a submission share
+ * that pane, so call the function whenever this run becomes visible.
+ */
 function drawBoard(frame: HTMLElement): () => void {
   const run = readRun(frame);
   const panes = frame.closest(".panes");
   const host = frame.appendChild(createElement("div"));
   host.setAttribute("theme", "outer");
-  // A player in a pane leaves it to the page to say which nodes misbehave on purpose.
+  // The run's remarks say which nodes misbehave on purpose. An embedded player doesn't show them, so we do.
   frame.parentElement?.querySelector(".remarks")?.append(run.remarks?.join(" ") ?? "");
 
   let selected = 0;

@@ -14,7 +14,7 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>("a[rel]"))
 for (const panel of document.querySelectorAll(".files > .panel")) scrollOnOpening(panel);
 for (const failure of document.querySelectorAll(".failure")) linkLocations(failure);
 
-/** A key presses the visible link or button that shows it. */
+/** Handles a keyboard shortcut by clicking the visible link or button whose `<kbd>` label shows that key. */
 function pressShortcut({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): void {
   if (altKey || ctrlKey || metaKey) return;
   const labels = [...document.querySelectorAll(":is(a, button) > kbd")].filter(isShown);

@@ -6,7 +6,7 @@ export function startTabs(): void {
     tab.addEventListener("click", (event) => {
       event.preventDefault();
       select(tab);
-      // Files and commands stand beside the findings, whose tab is the one to return to.
+      // The URL can name only one tab. Skip those in the code pane, so that a reload returns to the open failure.
       if (!tab.closest(".files")) history.replaceState(null, "", tab.hash);
     });
   }

@@ -59,7 +59,10 @@ function renderLines(texts: readonly string[]): Html {
 
 const maxUnfoldedStudents = 3;
 
-/** Many copies would each get a row for their percentage, which the page of similar submissions has anyway. */
+/**
+ * If many students match a public solution, gives them all the same text, so that they share one row. Their percentages
+ * are still on the page of similar submissions.
+ */
 function summarizeCopies(issues: readonly Look[]): readonly Look[] {
   const isCopy = ({ reason }: Look) => reason?.code === "copy";
   if (issues.filter(isCopy).length <= maxUnfoldedStudents) return issues;

@@ -1,4 +1,7 @@
-/** Renders a task's misconceptions. Each has its students, and a tab for each cluster of runs that shows it. */
+/**
+ * Renders a task's misconceptions. A misconception is one cause of failure, such as a broken rule of the lesson, with
+ * the students who have it. It gets a tab for each cluster of similar failing runs (see `../clusters.ts`).
+ */
 import { isDeepStrictEqual } from "node:util";
 import { plural } from "@workbook/harness/internal";
 import type { Cluster } from "../clusters.ts";

@@ -49,7 +49,7 @@ export function summarizeTask(report: Report, task: string) {
     scores,
     late: { id: `${task}-late`, label: "Late", students: listIds(grades.filter(({ lateDays }) => lateDays > 0)) },
     steps: groupByStep(task, standings, getMaterials(report, task).lesson),
-    // Tests that miss a bug break no rule.
+    // A task that grades students' tests has none, because the lesson's rules are about implementations.
     misconceptions: isTests(task) ? [] : findMisconceptions(report, standings),
   };
 }

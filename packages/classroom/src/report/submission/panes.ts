@@ -98,7 +98,10 @@ ${notes || html`<p>This exercise has no notes.</p>`}`;
   ];
 }
 
-/** The questions for the known bugs that fail as this code does. Which one it has, if any, is for the reader to see. */
+/**
+ * Renders the questions to ask a student, from the known bugs that fail in the same way as the student's code. The
+ * instructor has to judge which of these bugs the code really has, if any.
+ */
 function renderQuestions(task: string, { label, rules, records }: Cause, report: Report): Html | false {
   const failedInRuns = records.filter(({ run }) => run).map(({ id }) => id);
   const bugs = getMaterials(report, task).knownBugs.filter(({ fails, breaks = 0 }) =>

@@ -9,7 +9,7 @@ export type View =
   | { readonly report: Report; readonly reader: "student"; readonly inClass?: undefined }
   | { readonly report: Report; readonly reader: "instructor"; readonly inClass?: PlaceInClass };
 
-/** A submission that `npm run review` opens has none. */
+/** What the instructor's page needs to know about the rest of the class. `npm run review` has no class. */
 export interface PlaceInClass {
   readonly student: string;
   readonly previous: Student | undefined;
