@@ -22,7 +22,7 @@ export interface ExerciseStatus {
   readonly subtrack: string;
   /** The estimated time to read the lesson and write the code. */
   readonly minutes: number;
-  /** What the exercise adds, if its track can skip it. */
+  /** Present if the exercise is optional in its track. The text says what doing it adds. */
   readonly optional?: string | undefined;
   /** `seen` means that all requirements in this edition pass, but there are hidden ones with unknown results. */
   readonly state: "untouched" | "begun" | "seen" | "solved";
@@ -42,7 +42,7 @@ export interface ExerciseStatus {
   readonly again: boolean;
   /** True if the files differ from the graded ones, so the points and the failure may no longer hold. */
   readonly changed: boolean;
-  /** True if only some requirements were graded on that version. */
+  /** True if only some requirements were graded on the version of the code that was graded last. */
   readonly partial: boolean;
 }
 

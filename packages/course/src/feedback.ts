@@ -1,4 +1,4 @@
-/** The feedback on a grade in this course, with what the learner's progress knows about earlier grades. */
+/** Builds the feedback on a grade, taking into account which step of the lesson the learner has reached before. */
 import type { RequirementRecord, Target } from "@workbook/grading";
 import { readLesson } from "@workbook/grading/course";
 import { createFeedback, type Feedback, type History } from "@workbook/grading/feedback";
@@ -12,7 +12,7 @@ export function readFeedback(records: readonly RequirementRecord[], target: Targ
   return createFeedback(readLesson(root, exercise), records, recallHistory(exercise, target));
 }
 
-/** Only the learner's own work has a history. */
+/** Reads how far earlier grades got in the lesson. That's only saved for the learner's own code. */
 export function recallHistory(exercise: string, target: Target): History | undefined {
   return isOwnWork(target) ? readHistory(root, exercise, progressOf(readProgress(root), exercise)) : undefined;
 }

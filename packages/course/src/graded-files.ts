@@ -25,7 +25,7 @@ export function readVersions(root: string, exercises: readonly string[]): Versio
   return new Map(exercises.map((exercise) => [exercise, readVersion(root, exercise)]));
 }
 
-/** The folders whose files a grade of the exercise depends on. `starter/` is one, because an edit gets a warning. */
+/** The folders that a grade of the exercise depends on. They include `starter/`, since a grade warns of edits there. */
 export function listGradedFolders({ root, targets }: GradeSettings, exercise: string): string[] {
   const submissions = (targets[exercise] ?? []).flatMap(({ target: { dir } }) => dir ?? []);
   const parts = ["test", "given", "grading", "starter"];

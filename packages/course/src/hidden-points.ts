@@ -1,4 +1,4 @@
-/** What a learner's edition says about the requirements that it lacks. */
+/** The note on hidden requirements in a learner's edition, the copy of the course that leaves them out. */
 import type { RequirementRecord } from "@workbook/grading";
 import { countHiddenPoints } from "@workbook/grading/course";
 import { indented } from "./indented.ts";

@@ -1,4 +1,10 @@
-/** Where the course is, and what kind of installation it is. */
+/**
+ * Where the course is, and what kind of installation it is.
+ *
+ * The course runs either from a folder with all of its sources, such as a Git clone, or as an npm package that `init`
+ * has installed in a learner's folder. Either can be a learner's edition (also called a handout): the copy that an
+ * instructor gives to students, without solutions and hidden requirements.
+ */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";

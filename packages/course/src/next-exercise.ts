@@ -7,7 +7,7 @@ import { findPractice, readExperiments } from "./practice.ts";
 import { hasPassed, type Progress, progressOf, readProgress } from "./progress.ts";
 import { findTrackEnding } from "./track-ending.ts";
 
-/** Names the next exercise in track order and its lesson, followed by the solved one's ending. */
+/** Names the next exercise in track order and its lesson, followed by {@link describeEnding} for the solved one. */
 export function describeNext(solved: string): string {
   const next = findNext(readCourseStatus(root).tracks, [solved]);
   const nextText = next
@@ -16,7 +16,7 @@ export function describeNext(solved: string): string {
   return [nextText, ...describeEnding(solved)].join("\n\n");
 }
 
-/** Paragraphs on a solved exercise's experiments, on what else it offers, and on its track if that is finished. */
+/** What to show once an exercise is solved: its experiments, further practice, and a recap if it ends a track. */
 export function describeEnding(id: string, progress: Progress = readProgress(root)): string[] {
   const paragraphs = [offerExperiments(id), describePractice(id), describeTrackEnding(id, progress)];
   return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));

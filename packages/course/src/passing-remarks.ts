@@ -1,4 +1,4 @@
-/** What a grade without a failure would leave unsaid: the code's type errors, and why its logs didn't appear. */
+/** Extra notes for a grade with no failures: the code's type errors, and why its `console.log` printed nothing. */
 import { join } from "node:path";
 import { readSource, sourcesIn, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord, Target } from "@workbook/grading";

@@ -28,7 +28,10 @@ export function readExperiments(root: string, id: string): ExperimentText[] {
   return existsSync(lesson) ? parseExperiments(readFileSync(lesson, "utf8")) : [];
 }
 
-/** A mutant that no longer fits its reference mustn't spoil a passing grade. `npm run check` reports it. */
+/**
+ * Lists the exercise's correct and buggy implementations. The buggy ones are patches to the reference solution, and one
+ * that no longer applies mustn't spoil a passing grade, so errors are left to `npm run check`.
+ */
 function readProtocols(root: string, id: string): ReturnType<typeof readBlackBoxes> {
   try {
     return readBlackBoxes(root, id);

@@ -1,6 +1,8 @@
 /**
  * The learner's saved progress, including which hints and references they have seen. It lives in one local file: there
  * is no account, and deleting the file starts over.
+ *
+ * A verdict is the result of one requirement. A "whole" grade is one that ran all of an exercise's requirements.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -38,7 +40,7 @@ const requirementSchema = z.looseObject({
   visibility: z.string().optional(),
   /** The version of the code that got this verdict; see `readVersion`. */
   version: z.string().optional(),
-  /** A failure's place in the order of showing; see `Diagnosis`. */
+  /** Ranks failures for display: the one with the lower number is easier to understand. See `Diagnosis`. */
   plainness: z.number().optional(),
   /** Equal for failures with the same verdict. */
   verdictKey: z.string().optional(),
@@ -49,13 +51,13 @@ const exerciseSchema = z.looseObject({
   requirements: z.record(z.string(), requirementSchema),
   /** The version of the code that was graded last. Only the verdicts on this version count. */
   version: z.string().optional(),
-  /** True if these are all requirements of the exercise. */
+  /** True if `requirements` has a verdict for every requirement of the exercise. */
   whole: z.boolean(),
   /** True once all requirements have passed. It is never reset, so that the learner can break the code on purpose. */
   solved: z.boolean().optional(),
   /** The number of the furthest step that the learner has reached; see `readHistory`. */
   reached: z.number().optional(),
-  /** The step of the failure that the last whole grade showed, if that's a later one. */
+  /** The step whose failure the last whole grade showed, if it's beyond `reached`, so that regrading shows it again. */
   horizon: z.number().optional(),
   /** The highest level shown so far, by hint name. */
   hints: z.record(z.string(), z.number().int().min(1).max(3)),
@@ -138,8 +140,8 @@ export function recordGrade(
 }
 
 /**
- * How far the learner has come, if a whole grade has said so. Earlier versions didn't store it, but their last grade
- * tells.
+ * Reads which step the learner has reached; `undefined` before the first whole grade. Earlier versions didn't store the
+ * step, so for their files it's computed from the saved verdicts.
  */
 export function readHistory(root: string, exercise: string, progress: ExerciseProgress): History | undefined {
   const { reached, horizon, whole } = progress;
@@ -159,7 +161,7 @@ export function listVerdicts({ requirements }: ExerciseProgress): (StoredVerdict
   return Object.entries(requirements).map(([id, verdict]) => ({ ...verdict, id }));
 }
 
-/** The progress outlives an exercise that was removed from the course. */
+/** Reads the lesson, or returns an empty one if the exercise has been removed from the course. */
 function findLesson(root: string, exercise: string): Lesson {
   const exists = existsSync(join(root, "exercises", exercise, "exercise.json"));
   return exists ? readLesson(root, exercise) : { steps: [], rules: {}, hints: [] };

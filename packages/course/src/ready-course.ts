@@ -32,7 +32,8 @@ export function readyCourse(root: string, isUpdating = false): void {
     }
 
     const record = readCurrentRecord(home);
-    // A pull replaces the files in which earlier versions kept the starters' hashes.
+    // If we have no record of the starters' hashes, get them from Git's history. Earlier versions kept them in files
+    // that `git pull` overwrites.
     const pastStarters = existsSync(starterRecordsFolder(root)) ? undefined : listPastStarters(home);
     const addedFiles = syncStarters(
       root,

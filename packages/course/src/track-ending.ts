@@ -20,9 +20,7 @@ export interface TrackEnding {
 
 type IsSolved = (id: string) => boolean;
 
-/**
- * What the course's milestones enable a learner to build. They go by exercise, because an edition may leave some out.
- */
+/** What a learner can build after each key exercise. Not listed by track, since an edition may omit exercises. */
 const milestones: Readonly<Record<string, string>> = {
   "02-coordinator-recovery": "an atomic commit that survives crashes",
   "05-transactional-kv": "a sharded store with serializable transactions",

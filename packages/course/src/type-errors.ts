@@ -43,7 +43,8 @@ export async function findTypeErrorsInBackground(exercise: string): Promise<read
  */
 function prepareCheck(exercise: string): string[] | undefined {
   const program = compilerPaths.find((path) => existsSync(path));
-  // The exercise's `#submission/…` would lead the compiler from a test of the workbook to the learner's code.
+  // Skip the check in the workbook's own tests. They use a temporary `src/`, but the compiler would resolve
+  // `#submission/…` to the learner's real one.
   if (!program || findTestHome(learnerFolder) !== undefined) return undefined;
   const folder = `../../exercises/${exercise}`;
   const project = {

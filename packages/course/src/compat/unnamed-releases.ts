@@ -7,7 +7,7 @@ import { findUpstream, tryGit } from "../update/git.ts";
 import { saveOriginal } from "../update/original-starter.ts";
 import { isStarted } from "../update/starters.ts";
 
-/** Takes the starters of the started exercises from the last such commit that this clone had checked out. */
+/** Recovers the starters that the learner began with, from the last 0.1.0 commit that this clone had checked out. */
 export function recoverOriginalStarters(root: string): void {
   const startedIds = exerciseIds(root).filter((id) => isStarted(root, id));
   if (startedIds.length === 0) return;
@@ -24,7 +24,7 @@ export function recoverOriginalStarters(root: string): void {
   }
 }
 
-/** Advice for a clone into which such a release has fetched this one; `undefined` in any other. */
+/** Advice for a clone that 0.1.0's `update` brought to this version without committing; otherwise `undefined`. */
 export function explainUncommittedUpdate(root: string): string | undefined {
   if (!hasVersion(root, "HEAD", "0.1.0") || versionOf(root) === "0.1.0") return undefined;
   if (!hasVersion(root, findUpstream(root) ?? "HEAD", versionOf(root))) return undefined;

@@ -47,7 +47,7 @@ const exerciseFile = /^exercises\/[^/]+\/((README\.md|tsconfig\.json)$|(pictures
 /** The pages that lessons link to. The rest are for instructors and maintainers. */
 const pagePattern = /^docs\/(?!(ARCHITECTURE|DEPENDENCIES|HACKING|README|TEACHING|index|instructors)\.md$)[^/]+\.md$/;
 
-/** The pictures that those pages have from exercises that an edition leaves out. */
+/** Pictures that those pages use, copied to `docs/` because the edition leaves out their exercise. */
 const borrowedPicture = /^docs\/pictures\/\d\d-/;
 
 /** The remaining files, each with the function that adapts it. */
@@ -108,7 +108,7 @@ For a command's options, run \`npm run help COMMAND\`. Your progress is stored o
 function rewriteTsconfig(text: string): string {
   const settings = JSON.parse(text) as { compilerOptions: object };
   const sources = `./node_modules/${packageName}/packages/*/src/index`;
-  // A learner's edition has only the declarations of one package.
+  // In a learner's edition, the `protocols` package is minified, so it has an `index.d.ts` but no `index.ts`.
   const paths = { "@workbook/*": [`${sources}.ts`, `${sources}.d.ts`] };
   return formatJson({ compilerOptions: { ...settings.compilerOptions, paths } });
 }

@@ -110,5 +110,5 @@ const mistakes = (root: string, page: string, ids: readonly string[], listMutant
   return sections.join("\n\n");
 };
 
-/** The tables by the names that markers use. */
+/** The tables by the name in their marker on a page, such as `<!-- table: tracks -->`. */
 export const courseTables = { concepts, exercises, figures, mistakes, parts, tracks };

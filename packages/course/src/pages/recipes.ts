@@ -1,4 +1,4 @@
-/** Reads a lesson's steps, its experiments, and its recipes: the instructions that a step folds away below its goal. */
+/** Parses a lesson's steps and experiments. A step's recipe is its instructions, collapsed under "Show me how". */
 import { maskCode } from "./markdown.ts";
 
 const stepSection = /^## Step (?<number>\d+): (?<title>[^\n]*).*?(?=^## |$(?!.))/gms;

@@ -30,7 +30,8 @@ export function findBaseline(
     if (isReceived(hash) || listHashes(readFileSync(join(root, path))).some(isReceived)) files.set(path, hash);
   }
 
-  // A file that only the learner has changed mustn't look like a conflict.
+  // The base's hash may differ from the new version's only because of line endings. Make them equal, or a file that
+  // only the learner has changed would look like a conflict.
   for (const [path, hash] of files) {
     const next = hash === currentTree.get(path) ? undefined : nextFiles.get(path)?.();
     if (next && listHashes(next).includes(hash)) files.set(path, contentHash(next));

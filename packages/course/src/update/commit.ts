@@ -39,7 +39,8 @@ export function commitUpdate(root: string): boolean {
   const base = tryGit(root, "merge-base", head, upstream)?.trim();
   if (base === undefined) throw new Error("your branch shares no history with the course");
 
-  // An update never writes work, so a merge would seem to undo what the learner has pushed from another clone.
+  // Upstream has changes in `src/` if the learner pushed work from another clone. An update doesn't write those files,
+  // so after a merge, Git would show that work as reverted here.
   const changes = listChanges(root, base, upstream);
   if (changes.some(({ path, isDeleted }) => isWork(path) && !isDeleted))
     throw new Error("the remote branch has changes in src/, which only git pull can merge");
@@ -74,7 +75,7 @@ function listChanges(root: string, from: string, to: string): Change[] {
   });
 }
 
-/** In a conflict the course wins, as it did in the folder. */
+/** Builds the commit's tree in a temporary index. In a conflict, upstream's file wins, as it did on disk. */
 function writeTree(root: string, changes: readonly Change[], generatedPaths: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), "workbook-index-"));
   const env = { GIT_INDEX_FILE: join(folder, "index") };
@@ -115,7 +116,7 @@ function listUntouchedFolders(root: string): string[] {
     .filter((folder) => !foldersWithWork.includes(folder));
 }
 
-/** Returns the only parent instead, if that already has this tree. */
+/** Creates the commit. If there is only one parent and it already has this tree, returns that parent instead. */
 function createCommit(root: string, tree: string, parents: readonly string[]): string {
   const [parent = ""] = parents;
   if (parents.length === 1 && git(root, ["rev-parse", `${parent}^{tree}`]) === tree) return parent;
@@ -126,7 +127,7 @@ function createCommit(root: string, tree: string, parents: readonly string[]): s
   return git(root, [...identity, "commit-tree", ...parents.flatMap((hash) => ["-p", hash]), "-m", message, tree]);
 }
 
-/** Applies what an update of the files leaves out: their modes, and the placeholders in `src/`. */
+/** Has Git apply what copying the files missed: file modes, and placeholders such as `src/.gitkeep`. */
 function checkOutUnmodified(root: string, changes: readonly Change[]): void {
   const isUnmodified = ({ path, oldHash, newHash }: Change) => {
     const stats = lstatSync(join(root, path), { throwIfNoEntry: false });

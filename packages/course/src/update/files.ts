@@ -45,8 +45,8 @@ export function hashFiles(files: Files): Tree {
 }
 
 /**
- * The hashes under which Git or a record may know a file: as it is, and with LF line endings. Git keeps the CRLF of a
- * text that was committed with it, and the records of version 0.2.0 and earlier have normalized binary files too.
+ * Hashes a file twice: as it is, and with CRLF converted to LF. A stored hash can be either, because Git keeps the CRLF
+ * of a file that was committed with it, and versions up to 0.2.0 converted even binary files before hashing.
  */
 export function listHashes(contents: Buffer): string[] {
   const text = contents.toString("latin1");

@@ -90,8 +90,10 @@ export function findStarterEdits(root: string, id: string): StarterEdit[] {
 }
 
 /**
- * A download of the whole repository has neither git nor a record. There, the copy stands in for them until a new
- * version is unpacked, which rewrites `exercise.json` too. An exercise that isn't strict may be the user's own.
+ * Guesses which starter the learner received, in a download of the repository that has neither Git history nor a record
+ * of file hashes. It uses our saved copy of the starter, unless a new version may have been unpacked since, which the
+ * date of `exercise.json` reveals. It skips exercises that aren't marked `strict`, as all of the course's are, because
+ * the user may be their author.
  */
 function inferReceivedStarter(root: string, id: string): Tree[] {
   const file = originalFile(root, id);

@@ -1,4 +1,4 @@
-/** An exercise's starter as the course handed it out, which tells a learner's edit from an update. */
+/** Finds the hashes of a starter as the course shipped it, so that we can tell a learner's edit from an update. */
 import { homeOf, isPackage } from "@workbook/grading/course";
 import { isInConflict } from "../compat/pull-conflict.ts";
 import type { Tree } from "./files.ts";
@@ -6,9 +6,9 @@ import { findUpstream, isClone, listLocallyCommitted, readTree, tryGit } from ".
 import { hasInstalledVersion, readRecord, recordFile, settledFile } from "./record.ts";
 
 /**
- * The hashes of the starter's files according to git, and according to each record. These can differ, because a pull
- * leaves the records behind, and an update may be uncommitted. There are none for an exercise that its author is
- * writing here, or while a new version is arriving.
+ * Lists the starter's hashes according to Git and to each record (see `record.ts`). These can differ, because
+ * `git pull` doesn't update the records, and an update may be uncommitted. The list is empty for a new exercise that
+ * the user is writing, and in the middle of a merge or an installation.
  */
 export function listReceivedStarters(root: string, id: string): Tree[] {
   if (isPackage(root)) {
@@ -22,7 +22,7 @@ export function listReceivedStarters(root: string, id: string): Tree[] {
   return selectFolder([gitTree, readRecord(root, recordFile)?.files, readRecord(root, settledFile)?.files], folder);
 }
 
-/** Committing an edit doesn't make it the course's. */
+/** The commit that has the course's starter: HEAD, or the merge base if the learner has committed edits to it. */
 function findReceivedCommit(root: string, folder: string): string {
   const upstream = listLocallyCommitted(root, folder).length > 0 ? findUpstream(root) : undefined;
   return (upstream && tryGit(root, "merge-base", "HEAD", upstream)?.trim()) || "HEAD";

@@ -25,8 +25,8 @@ export interface CourseRecord {
 /** The record of the version that was unpacked here, by path from the root. */
 export const recordFile = ".workbook/course.json";
 /**
- * The record of the version that this folder was last updated to. It differs once a new archive is unpacked over the
- * folder.
+ * The record of the version that this folder was last updated to. Unpacking a new archive over the folder replaces
+ * `recordFile` but not this file, which is how we detect it. The folder is "settled" when the two are equal.
  */
 export const settledFile = ".workbook/course.settled.json";
 

@@ -34,7 +34,8 @@ export function moveStarterEdits(root: string, id: string): MovedEdits {
   const unmerged: string[] = [];
   const unrestored: string[] = [];
 
-  // Earlier versions recorded an edited starter as the course's, so a sync could take the moved code for a starter.
+  // Earlier versions recorded the hashes of an edited starter as the course's. With that record, `syncStarters` would
+  // mistake the code that we move to `src/` for an old starter, and overwrite it.
   if (edits.length > 0) rmSync(join(starterRecordsFolder(root), `${id}.txt`), { force: true });
 
   for (const { path, receivedHash } of edits.filter((edit) => existsSync(join(starter, edit.path)))) {

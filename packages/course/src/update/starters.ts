@@ -1,6 +1,6 @@
 /**
- * The course ships no `src/` folders. Each is created from the exercise's starter, and tracks it until the learner
- * starts the exercise.
+ * Creates each exercise's `src/`, which the course doesn't ship, as a copy of its `starter/`. Until the learner edits
+ * it, `src/` is kept in sync with new versions of the starter.
  */
 import { existsSync, lstatSync, readFileSync, rmSync } from "node:fs";
 import { join, sep } from "node:path";
@@ -56,14 +56,14 @@ export function syncStarters(root: string, wasHandedOut?: WasHandedOut): string[
 }
 
 /**
- * For each unstarted exercise, this folder has a record of the hashes in its `src/`, by which a later version
- * recognizes the starter.
+ * The folder with the hashes of each untouched `src/`. After an update, they show that a `src/` which differs from the
+ * new starter is just the old starter, and safe to replace.
  */
 export function starterRecordsFolder(root: string): string {
   return join(findTestHome(root) ?? homeOf(root), ".workbook", "starters");
 }
 
-/** The files in a `src/` that are nobody's work: they keep the folder in git, and ignore nothing. */
+/** Lists the files that only keep `src/` in Git: a `.gitkeep` or `.gitignore` that has nothing but comments. */
 export function listPlaceholders(folder: string): string[] {
   return [".gitkeep", ".gitignore"].filter((name) => {
     const text = readIfThere(join(folder, name));
@@ -112,7 +112,7 @@ function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => f
   const files = new Map<string, string | Buffer | undefined>(
     pathsToSync.map((path) => [join(folder, path), starter.get(path)?.()]),
   );
-  // These come last: until then, the old hashes say which files are the course's.
+  // Update the hashes last. If the sync is interrupted, the old ones still identify the old starter's files.
   const nextRecord = isStarted ? undefined : [...starterTree].map(([path, hash]) => recordLine(path, hash)).join("");
   if (marker !== undefined) files.set(join(folder, ".gitignore"), undefined);
   if (record !== nextRecord) files.set(recordFile, nextRecord);
@@ -120,7 +120,7 @@ function planSync(root: string, id: string, wasHandedOut: WasHandedOut = () => f
   return { isStarted, files, addedPaths: isStarted ? pathsToSync : [] };
 }
 
-/** The copy of the starter follows it until the learner starts the exercise. */
+/** Keeps the saved copy of the starter (see `original-starter.ts`) current, until the learner starts the exercise. */
 function planOriginal(root: string, id: string, isStarted: boolean): [file: string, text: string][] {
   const file = originalFile(root, id);
   if (isStarted && existsSync(file)) return [];

@@ -109,8 +109,8 @@ function applyUpdate(root: string, request: UpdateRequest): string | undefined {
   const starters = changedStarters(before.files, next);
   const started = listStarted(now, before.files, next);
   const text = describe({ steps, exercises, newExercises, starters, toRegrade, started });
-  // Without a record, the previous starters are unknown. If no old files are left either, there was no previous
-  // version.
+  // Without a previous record, we don't know the old starters, so they don't count as changed. If nothing else has
+  // changed either, this is a first installation and not an update.
   const isUpToDate = steps.length + toRegrade.length + (previousRecord === undefined ? 0 : starters.length) === 0;
   if (dryRun) return isUpToDate ? undefined : text;
   // Saved first, because the command that finishes an interrupted update doesn't touch the progress.

@@ -8,15 +8,15 @@ import { wrapAnsi } from "fast-wrap-ansi";
 
 /** For output to a file or a pipe, and for a terminal that doesn't know its size. */
 const defaultSize = { columns: 100, rows: 35 };
-/** In a smaller space, a run says nothing, so the top of the summary scrolls away instead. */
+/** A run is unreadable in fewer rows. It always gets this many, even if the top of the summary scrolls away. */
 const minRunRows = 6;
 /**
- * What follows the summary: Vitest's two lines in watch mode, or npm's error about a workspace's script. Both end with
- * the cursor's row.
+ * The rows to reserve below the summary: one for the cursor, plus Vitest's two lines in watch mode, or npm's error
+ * message when a workspace's script fails.
  */
 const trailingRows = { watch: 3, workspaceScript: 8, other: 1 };
 
-/** Returns the summary's lines, with those of a run in their place. */
+/** Builds the summary's lines, with the given diagram of a run inserted. */
 type Summary = (run: readonly string[]) => readonly string[];
 
 interface Options {

@@ -21,7 +21,7 @@ export function identifyRun({ trace, exercise, id, steps }: RequirementRecord): 
   return trace || encodeURIComponent(`${exercise}-${id}-${steps}`);
 }
 
-/** Serves a run in two forms at one URL: a browser asks for a picture to draw it, and for a page to open it. */
+/** Serves a failing run: as an SVG picture for an `<img>`, or as an HTML page if the browser opens the same URL. */
 export async function serveRunPage(vitest: Vitest, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const [token = "", query] = request.url!.slice(runPagesPath.length).split("?");
   const test = await findTest(vitest, token);
@@ -35,7 +35,7 @@ export async function serveRunPage(vitest: Vitest, request: IncomingMessage, res
   response.end(text);
 }
 
-/** How long to wait for a record after the annotation that names its token. */
+/** How long to wait for a test's result. The UI can get the annotation with the run's URL before we have the run. */
 const recordTimeoutMs = 5_000;
 
 /**

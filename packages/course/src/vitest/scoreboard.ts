@@ -65,7 +65,7 @@ export class Scoreboard implements Reporter {
   }
 
   onTestModuleQueued(module: TestModule): void {
-    // Vitest drops these listeners after it has announced a run.
+    // Register here, because Vitest clears its cancel listeners after it has reported the start of a run.
     this.vitest.onCancel(this.onCancel);
     const exercise = findExercise(module);
     if (exercise !== undefined) this.versions.set(module.moduleId, readVersion(root, exercise));
@@ -122,7 +122,7 @@ export class Scoreboard implements Reporter {
     const lines = [
       ...(hasOneScreen ? abridgeSkipped(skipped) : skipped.map(describeSkipped).sort()),
       ...summary,
-      // Vitest's own line has scrolled away by now.
+      // Repeat the UI's URL, because the line on which Vitest printed it has scrolled away.
       ...(origin ? [`Vitest UI: ${origin}${config.uiBase}`] : []),
     ];
     logger[printsData ? "error" : "log"](indented(lines.join("\n"), 0));
@@ -134,7 +134,7 @@ function describeSkipped(module: TestModule): string {
   return `${findExercise(module)}: not started. To do: ${module.meta().firstTodo}`;
 }
 
-/** A line for each would push the first one off the screen, so only the first in track order gets one. */
+/** Describes the skipped exercises. If there are many, it names only the first in track order, to fit the screen. */
 function abridgeSkipped(modules: readonly TestModule[]): string[] {
   if (modules.length <= maxSkippedLines) return modules.map(describeSkipped).sort();
 
@@ -144,7 +144,7 @@ function abridgeSkipped(modules: readonly TestModule[]): string[] {
   return [...first.map(describeSkipped), `${modules.length - 1} more exercises aren't started either.`];
 }
 
-/** A broken `exercise.json` has failed its own exercise, and mustn't take the others' scores with it. */
+/** Falls back to numerical order, so that one broken `exercise.json` doesn't hide the other exercises' scores. */
 function listInTrackOrder(): string[] {
   try {
     return readTracks(root).flatMap(({ exercises }) => exercises.map(({ id }) => id));

@@ -1,7 +1,7 @@
 /**
  * Skips an untouched exercise without starting a process for it, when Vitest runs several exercises. Loading the model
- * checker and searching up to a `todo` takes seconds per exercise, and the self-test of a strict exercise already shows
- * that every requirement of its starter ends there.
+ * checker and searching up to a `todo` takes seconds per exercise, and we know the result: for an exercise marked
+ * `strict`, the grader's self-test checks that the starter stops at a `todo` in every requirement.
  */
 import { EventEmitter } from "node:events";
 import { relative, sep } from "node:path";
@@ -37,7 +37,7 @@ export function untouchedPlugin(exercise: string): Plugin {
     const [file, ...otherFiles] = currentRun.filter(({ project }) => project === options.project);
     const hasOwnTests = otherFiles.length > 0 || !file?.moduleId.endsWith("/test/visible.test.ts");
     const isOneOfSeveral = currentRun.some(({ project }) => project !== options.project);
-    // Once the UI shows an exercise's requirements, they stay.
+    // Never skip an exercise that has been graded in this session, or its requirements would vanish from the UI.
     const maySkip = options.method === "run" && isOneOfSeveral && !hasOwnTests && !wasGraded;
     const todo = maySkip ? describeUntouched(exercise) : undefined;
     const testRun = findTestRun(options);
@@ -60,7 +60,7 @@ export function untouchedPlugin(exercise: string): Plugin {
   };
 }
 
-/** What Vitest's own in-process worker, the type checker, reports to. Vitest has no public API for that. */
+/** The private Vitest object that receives results. Its own type checker uses it too; there is no public API. */
 interface TestRun {
   collected(project: TestSpecification["project"], files: RunnerTestFile[]): Promise<void>;
   updated(results: unknown[], events: unknown[]): Promise<void>;
@@ -130,6 +130,7 @@ function createSkippedFile({ project, moduleId, taskId }: TestSpecification, tod
   const title = `Not started: ${todo}`;
   const names = { id: `${taskId}_0`, name: title, fullName: `${name} > ${title}`, fullTestName: title };
   const test = { ...skipped, ...names, type: "test", file, annotations: [], artifacts: [] };
-  // The UI grades a skipped file without tests as soon as the learner opens it. Other reporters count only tests.
+  // In the UI, leave the file empty, which makes `serveBanner` grade it when the learner opens it. Other reporters need
+  // a placeholder test, because they count only tests.
   return Object.assign(file, { file, tasks: project.vitest.config.ui ? [] : [test] });
 }

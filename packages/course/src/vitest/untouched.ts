@@ -22,7 +22,7 @@ export function describeUntouched(exercise: string): string | undefined {
 }
 
 function findFirstTodo(exercise: string): string | undefined {
-  // Any other starter may be buggy code for the learner to fix.
+  // Only a `strict` exercise's starter is known to stop at a `todo`. Another may be buggy code to fix.
   if (!readExercise(root, exercise).strict) return undefined;
 
   // If the learner has gone back to the starter, a grade has to replace the saved points.

@@ -48,7 +48,7 @@ export function defineWatch(settings: GradeSettings, extraFolders: readonly stri
     return testFiles.includes(resolve(file)) ? undefined : testFiles;
   };
 
-  // Vite watches only what is left, because the system limits file watches.
+  // Keep Vite from watching unrelated folders and those that we poll, because the system limits file watches.
   const viteFolders = [join(learnerFolder, "exercises"), ...extraFolders];
   const ignored = (path: string) =>
     !viteFolders.some((folder) => isInside(folder, path) || isInside(path, folder)) ||
@@ -60,7 +60,7 @@ export function defineWatch(settings: GradeSettings, extraFolders: readonly stri
   };
 }
 
-/** Passes changes on as events of Vite's watcher. A restart replaces that one, so an old forwarder reaches nobody. */
+/** Emits our changes on Vite's watcher. A restart creates a new watcher, so an old forwarder has no effect. */
 function createForwarder({ vite: { watcher } }: Vitest) {
   return (changes: readonly SourceChange[]) => {
     for (const { kind, file } of changes) {
