@@ -15,7 +15,7 @@ export interface FinishedGrade {
 /** Shows a grade while it runs. */
 export interface GradeListener {
   record(record: RequirementRecord): void;
-  /** Receives what has become of a watch's last failing run. */
+  /** After a save, watch mode replays the last failing run. `departs` means that the new code no longer follows it. */
   retry(lastFailure: RequirementRecord, outcome: "fails" | "passes" | "departs"): void;
   /**
    * Receives the failure to show while other requirements are still running. In a watch, a later one may take its

@@ -28,7 +28,7 @@ import { indented, print, setStatusLine } from "./print.ts";
 
 /** The folders in which learners and the authors of exercises write their files. */
 const editedFolders = /^exercises[\\/][^\\/]+[\\/](test|src|grading|given)[\\/]/;
-/** The files without which some of an exercise's points are missing. The first group is the exercise. */
+/** Files with scored requirements or code that they need. If one doesn't load, the exercise (group 1) gets no score. */
 const scoredFiles = /^exercises[\\/]([^\\/]+)[\\/](test[\\/]visible\.test\.ts|grading|given)/;
 
 function explainError(error: string): string {

@@ -121,7 +121,8 @@ export function headingText({ heading, record }: Explanation): string {
 
 /**
  * The first part of a report: the failure to fix next, with its run. The verdict and the advice come after the run,
- * where a terminal leaves them in view. While the current step only has a `todo` left, a later step's failure is brief.
+ * where a terminal leaves them in view. If the learner's next job is a `todo`, the failure belongs to a later step, and
+ * is shown without its run.
  */
 export function failureText({ next, failure }: Feedback): string {
   if (!failure) return "";
@@ -182,7 +183,7 @@ function followUpLines(failure: ShownFailure, { records, target, typeErrors }: E
 
   const lines: string[] = [];
   if (location) lines.push(labelled("file", location));
-  // Repeat the likely slip, because a long run pushes its first mention off the screen.
+  // Repeat the likely oversight, such as a missing `await`: a long run pushes its first mention off the screen.
   if (run && slips[0]) lines.push(`${yellow("slip:")}     ${slips[0]}`);
   for (const error of typeErrors) lines.push(`${yellow("types:")}    ${error}`);
   if (trace) lines.push(labelled("replay", describeReplay(root, record, target)));

@@ -20,7 +20,10 @@ export interface ShownProtocol {
   readonly lines: readonly string[];
 }
 
-/** A hunt with its source. A learner's edition has only black boxes, so there the hunt ends with the failing run. */
+/**
+ * A hunt with its source code. A learner's edition has no `protocol` to show, so there the hunt ends when the learner
+ * finds a failing run, without the question about the buggy line.
+ */
 export type HuntInCourse = KeptHunt & {
   readonly target: Target;
   readonly protocol?: ShownProtocol;
@@ -80,7 +83,7 @@ function findChangedLines(correctText: string, buggyText: string): number[] {
   const { hunks } = structuredPatch("", "", correctText, buggyText, "", "", { context: 0 });
   return hunks.flatMap(({ oldLines, newStart, newLines }) => {
     const changedLines = Array.from({ length: newLines }, (_, index) => newStart + index);
-    // Lines are missing here. The lines next to the gap come first.
+    // If the bug is a deleted line, accept the two lines on each side of the gap, the nearest first.
     const adjacentLines = [newStart - 1, newStart, newStart - 2, newStart + 1];
     return [...new Set([...changedLines, ...(newLines < oldLines ? adjacentLines : [])])].filter((line) => line > 0);
   });

@@ -13,7 +13,10 @@ type LongOption = Option & { readonly long: string };
 /** Options that really are meant for npm. */
 const npmOptions = ["--yes"];
 
-/** The start of every printed command that has both arguments and options: an exercise, or a run's token or file. */
+/**
+ * Matches a command's subject: an exercise (`01`), a run's token (`wb1.…`) or a token's file. The commands that we
+ * print put it first, which helps to tell it from an option's value.
+ */
 const subject = /^\d\d(-|$)|^wb\d+\.|\.txt$/;
 
 /**

@@ -1,4 +1,4 @@
-/** When a learner may see a step's checkpoint, and how `hint` offers it. */
+/** Decides when a learner may see a checkpoint, which is the finished code for one step of a lesson. */
 import {
   hasPassed,
   listVerdicts,
@@ -27,7 +27,7 @@ export function parseStep(text: string): number {
 }
 
 /**
- * Opens a step's checkpoint for a learner who has read a hint to its end, has solved the exercise, or insists.
+ * Opens a step's checkpoint, if the learner has read a hint's last level, solved the exercise, or passed `--show-me`.
  * @throws Error for anyone else, and when there is no such checkpoint
  */
 export function openCheckpoint(id: string, step: number, showMe: boolean): StepChange {

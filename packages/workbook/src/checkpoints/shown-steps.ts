@@ -1,4 +1,7 @@
-/** Which step the front ends of the terminal show after a grade. The checkpoint test compares them with the lesson. */
+/**
+ * Finds which step of the lesson `grade`, `status` and Vitest each say the learner is at. The test of the checkpoints
+ * uses it to verify that they name the right one.
+ */
 import { stripVTControlCharacters } from "node:util";
 import { readCourseStatus } from "@workbook/course/internal/course-status";
 import { advise } from "@workbook/course/internal/vitest/scoreboard";
@@ -26,7 +29,7 @@ export function findShownSteps(
   };
 }
 
-/** Reads the text as a learner does, because what it says is what's being tested. */
+/** Parses "step 2 of 5" from the output, because the test is about what the learner actually sees. */
 function readStepNumber(text: string): number | undefined {
   const match = /step (\d+) of \d+/i.exec(stripVTControlCharacters(text));
   return match ? Number(match[1]) : undefined;

@@ -70,7 +70,10 @@ async function grade(names: string[], options: Options): Promise<void> {
   if (hasErrors || (options.strict && hasFailures)) process.exitCode = 1;
 }
 
-/** An exercise's own `grade` script names that exercise. Those that the learner adds take its place. */
+/**
+ * In an exercise's folder, the `grade` script passes that exercise as the first argument. Drop it if the learner names
+ * others, so that `npm run grade -- 02` in the folder of 01 grades only 02.
+ */
 function withoutScriptDefault(names: readonly string[]): readonly string[] {
   const isInExercise = dirname(process.cwd()) === join(learnerFolder, "exercises");
   const startsWithDefault = isInExercise && process.env["npm_lifecycle_script"]?.endsWith(` grade ${names[0]}`);

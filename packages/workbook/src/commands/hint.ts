@@ -1,4 +1,4 @@
-/** `hint`: shows a hint at one of three levels, or the recipe that a step folds away. */
+/** `hint`: shows a hint at one of three levels, or a step's recipe (the lesson's "Show me how" instructions). */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

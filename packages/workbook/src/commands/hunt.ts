@@ -1,6 +1,10 @@
 /**
  * `hunt`: a game with a buggy implementation. The learner plays the network until a property is violated, then names
  * the buggy line.
+ *
+ * Each move chooses what happens next, such as delivering or losing a message. As in golf, a hunt's "par" is the score
+ * to match: its shortest counterexample. Only hunts that are neither trivial nor too long are "offered", or
+ * recommended.
  */
 import { join, relative } from "node:path";
 import { createInterface } from "node:readline";
@@ -105,10 +109,7 @@ function isFinished({ exercise, number }: HuntId): boolean {
   return number in (progressOf(readProgress(root), exercise).hunts ?? {});
 }
 
-/**
- * The first unfinished hunt that an exercise offers. An exercise that offers none can still be named, and then all its
- * hunts count.
- */
+/** Picks an exercise's first unfinished hunt among the offered ones, or among all of them if none is offered. */
 function findNextHunt(hunts: readonly SelectedHunt[]): SelectedHunt {
   const offered = hunts.filter(({ hunt }) => isOffered(hunt));
   const candidates = offered.length > 0 ? offered : hunts;
@@ -298,7 +299,7 @@ class Hunt {
         printLine("Nothing more can happen, and every guarantee held. Type b to undo the last move.");
       else printLine(options.map(({ label }, index) => `${String(index + 1).padStart(3)}  ${label}`).join("\n"));
 
-      // Only a move or an undo replaces the array.
+      // Keep asking until the learner makes or undoes a move, which replaces `this.choices`.
       const drawnChoices = this.choices;
       while (this.choices === drawnChoices) {
         const answer = await ask();
@@ -319,7 +320,7 @@ class Hunt {
     else printLine(red(`"${answer}" isn't a move: type a move's number, b, h${this.hunt.protocol ? ", c" : ""} or q`));
   }
 
-  /** Once the written hints have run out, each further one makes a move. */
+  /** Shows the next written hint. Once those run out, it plays one more move of the shortest run instead. */
   private giveHint(): void {
     const hint = helpOn(this.par)[this.helps];
     this.helps += 1;

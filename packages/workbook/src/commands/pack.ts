@@ -87,7 +87,10 @@ function describeExtraFiles(paths: readonly string[]): string {
   return `; ${paths.join(", ")} ${paths.length === 1 ? "is" : "are"} not in the starter, but included`;
 }
 
-/** Lets the instructor see whether the class's grader asks for more than the learner's did. */
+/**
+ * Builds the archive's `edition.json`, which records the requirements that the learner had and which of them passed.
+ * With it, the instructor can tell if the class's grader is stricter than the learner's was.
+ */
 function describeEdition(course: string, id: string): Edition {
   const codeVersion = readVersion(course, id);
   const verdicts = Object.entries(progressOf(readProgress(course), id).requirements);
@@ -126,8 +129,9 @@ export async function writeArchive(
   tests: ReadonlyMap<string, Buffer> = new Map(),
   edition?: Edition,
 ): Promise<void> {
-  // The timestamp identifies late submissions and the latest attempt. It is the time of packing, since nothing was
-  // handed in before that. Archives of the same work therefore differ, and the grader compares their contents.
+  // Date every file with the time of packing, the earliest at which it can be handed in. The instructor's tools use
+  // that to detect late work and find the latest attempt. Two archives of the same code therefore differ, so those
+  // tools compare the files inside.
   const mtime = new Date();
   const zip = new ZipFile();
   for (const [folder, files] of Object.entries({ src: work, test: tests }))

@@ -39,7 +39,7 @@ interface Options {
   readonly svg?: string;
   readonly html?: string;
   readonly debug?: number;
-  /** True for the event that the other views open at. */
+  /** The event whose lines of code to show. `true` (no number given) picks the one that run viewers select first. */
   readonly event?: number | true;
   readonly json?: boolean;
   readonly submission?: string;
@@ -124,7 +124,7 @@ async function sampleRun(name: string, requirement: string | undefined, target: 
 const nothingPrinted =
   "your code printed nothing in the sampled runs; to reach a rare case, write its schedule as docs/OWN-SCHEDULES.md shows";
 
-/** An exercise that asks for functions has no run to draw. */
+/** Prints just the code's output, for an exercise in which the learner writes plain functions and there is no run. */
 function printCalls(printed: readonly string[], { json }: Options): void {
   if (json) printJson("replay", { printed });
   else process.stdout.write(printed.map((line) => `${line}\n`).join(""));
@@ -235,7 +235,7 @@ function* listNotes(
   { trace: { violation }, departure }: ReplayResult,
   verdict: RunVerdict | undefined,
 ): Generator<string> {
-  // Hunts keep their tokens from one version to the next, so the version matters only if the run has changed.
+  // Mention a different version only if the replay diverged. Old tokens are normal: bug hunts keep theirs.
   if (departure !== undefined && token.version !== version)
     yield `this token was recorded with version ${token.version} of the workbook, and this is version ${version}`;
   if (departure !== undefined) yield departure;

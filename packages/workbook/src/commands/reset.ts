@@ -88,7 +88,10 @@ export function resetToStarter(id: string): string | undefined {
   return backup;
 }
 
-/** An author edits `starter/` on purpose, and resets to try the new version. */
+/**
+ * Whether the user is probably this exercise's author, since the course's own exercises are all `strict`. An author
+ * edits `starter/` on purpose, and resets to try the new version.
+ */
 function isAuthorsOwn(id: string): boolean {
   return isFullClone && !readExercise(root, id).strict;
 }
@@ -146,7 +149,10 @@ function replaceWork(work: string, writeDraft: (folder: string) => void): string
 
 type Move = readonly [from: string, to: string];
 
-/** `src/` itself stays: a terminal that is in it would follow it into the backup, and Windows would refuse the move. */
+/**
+ * Moves the files of `src/` to the backup, and the draft's files into `src/`. It doesn't rename the folder itself: a
+ * shell inside it would end up in the backup, and Windows would refuse the move.
+ */
 function swapContents(work: string, draft: string, backup: string): void {
   const moves: Move[] = [
     [work, backup],

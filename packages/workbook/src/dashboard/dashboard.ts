@@ -65,7 +65,7 @@ export async function runDashboard(servers: Servers, signal: AbortSignal): Promi
   }
 }
 
-/** Grades on the screen of a watch, and returns the exercise that was on it last. */
+/** Grades on watch mode's screen. Returns the exercise that was shown last, since the learner can move on there. */
 async function grade(id: string, watch: boolean, servers: Servers, signal: AbortSignal): Promise<string> {
   const options = { watch, executor: "in-process" } as const;
   let session: WatchSession;

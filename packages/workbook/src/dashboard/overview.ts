@@ -80,7 +80,7 @@ function tallyText(exercises: readonly ExerciseStatus[]): string {
   return `${solvedCount} of ${exercises.length} solved`;
 }
 
-/** An exercise that shares its number goes by its full name instead. */
+/** The exercise's number and title. If two exercises share a number, `number` holds the full id. */
 function labelOf({ number, title }: ExerciseStatus): string {
   return `${number}  ${title}`;
 }

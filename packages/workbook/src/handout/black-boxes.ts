@@ -66,7 +66,10 @@ export async function buildBlackBoxFiles(root: string): Promise<Record<string, s
   };
 }
 
-/** The packed implementations that learners' tests run against, by path. Cached, because sealing them takes seconds. */
+/**
+ * Builds each exercise's `black-boxes.json`, by path: the implementations that learners' tests run against. Sealing
+ * (obfuscating) them takes seconds, so the result is cached.
+ */
 export async function sealProtocols(
   root: string,
   ids: readonly string[] = exerciseIds(root),
@@ -95,7 +98,7 @@ async function sealExercise(root: string, id: string): Promise<string> {
   });
 
   const [reference, ...others] = await Promise.all(pendingBoxes);
-  // Sort by hash: sorted by name, they would line up with the list of common bugs that learners have.
+  // Sort by hash. Sorted by name, they would line up with docs/MUTANTS.md, which would reveal each one's bug.
   const boxes = [reference!, ...others.sort((a, b) => (a.bundle.hash < b.bundle.hash ? -1 : 1))];
 
   const numberedBoxes = boxes.map(({ target: { kind }, run, ...box }, index) => {

@@ -13,8 +13,8 @@ export interface EditionContents {
   readonly root: string;
   readonly ids: readonly string[];
   /**
-   * The exercises whose bugs an edition may describe, if visible requirements catch them. The full course describes
-   * all.
+   * The exercises whose known bugs the edition may list, limited to the bugs that visible requirements catch. Absent
+   * for the full course, which lists all bugs.
    */
   readonly disclosedIds?: readonly string[];
   /** The edition's files, by path from its root. */
@@ -50,7 +50,7 @@ function redirectToInstructor(text: string): string {
   return text.replaceAll(/`solutions\/[^`\s]+\.md`/g, "your instructor's notes");
 }
 
-/** The tables that list exercises. A lesson's opening stays as it is, so that it still names a missing prerequisite. */
+/** The tables that list exercises. Those at the top of lessons are left alone, so they still name all prerequisites. */
 const listingTable =
   /<!-- table: (?<name>concepts|exercises|figures|mistakes|parts|tracks) -->[\s\S]*?<!-- \/table -->/g;
 
@@ -94,7 +94,7 @@ function repairLinks(page: string, text: string, { root, paths }: EditionContent
     const target = posix.join(posix.dirname(page), decodePath(url.split("#")[0]!)).replace(/\/$/, "");
     if (target === "." || exists(target)) return link;
 
-    // The masked label has spaces in place of its code.
+    // `label` has its inline code blanked out (see `replaceInProse`), so take the real text from the link.
     const realLabel = link.slice(bang.length + 1, bang.length + 1 + label.length);
     if (!exercisePicture.test(target)) return realLabel;
     if (!existsSync(join(root, target))) return "";

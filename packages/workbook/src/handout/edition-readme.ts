@@ -27,7 +27,10 @@ const topics = {
 /** The opening words of paragraphs that refer to files that learners don't have. */
 const droppedParagraphs = ["The reference solutions and the answers", "**For instructors:**"];
 
-/** What an edition replaces. An instructor may rewrite any of it, so only the course's own test insists on it. */
+/**
+ * The parts of the README that an edition replaces. A test checks that our README has them all. `handout` doesn't,
+ * because an instructor may have rewritten it.
+ */
 export const replacedParts = [
   pagesHeading,
   selfTestLine,

@@ -44,7 +44,7 @@ export function extendSelection(root: string, edition: string, addedIds: readonl
 /** The exercises that an edition has without black boxes; `true` for all, including those that it gets later. */
 export type Withheld = true | readonly string[];
 
-/** What a published edition withholds, it also withholds in its next version. */
+/** Adds to the exercises that a published edition has no black boxes for, so that earlier choices carry over. */
 export function extendWithheld(edition: string, added: Withheld = []): Withheld {
   const { withoutBlackBoxes = [] } = readSettings(edition) ?? {};
   return withoutBlackBoxes === true || added === true || [...new Set([...withoutBlackBoxes, ...added])].sort();

@@ -27,7 +27,7 @@ function createRewriters(
   const omittedNames = needsProtocols(root, ids) ? [] : ["@workbook/protocols"];
   const exercises = [...new Set(readTracks(root, ids).flatMap((track) => track.exercises))];
   return {
-    // Updates need the record, even in a repository that is created from the edition.
+    // Updates need the record of file hashes, so Git must track it if the edition becomes a repository.
     ".gitignore": (text) => text.replace(/^\.workbook\/$/m, `.workbook/*\n!${recordFile}`),
     "README.md": (text) => describeSelection(learnerReadme(text), exercises, selection !== undefined),
     "docs/README.md": learnerIndex,

@@ -1,8 +1,9 @@
 /**
- * Who may use the learner's files through the local site. They get executed, so writing them is running code.
+ * Access control for the local site's routes that read and write the learner's files. The grader executes those files,
+ * so whoever can write them can run code on this machine.
  *
- * Each start makes a new key for its link, and stores only the key's hash. So no route can serve a key, whatever Vite
- * can be made to read, and a browser's key from an earlier start stays valid.
+ * Each `npm start` puts a new secret key in the site's URL, and stores only the key's hash. So even if Vite is tricked
+ * into serving arbitrary files, it can't leak a key. Old hashes are kept, so a key from an earlier start stays valid.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -35,7 +36,7 @@ export function createKey(root: string): string {
 export function checkSameOrigin({ method, headers: { host = "", origin } }: IncomingMessage): void {
   if (!loopbackNames.has(host.replace(/:\d+$/, ""))) throw new Refusal("wrong-host");
 
-  // Browsers omit the origin when a page reads from its own.
+  // Browsers send no `Origin` header with a same-origin GET.
   const isPlainRead = method === "GET" && origin === undefined;
   if (!isPlainRead && origin !== `http://${host}`) throw new Refusal("wrong-origin");
 }

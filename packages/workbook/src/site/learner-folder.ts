@@ -30,7 +30,7 @@ export class LearnerFolder {
   private readonly id: string;
   private readonly part: Part;
   private readonly folder: string;
-  /** A helper stays the learner's while none of their tests imports it, as when it's new. */
+  /** The files in `test/` known to be the learner's. Remembered, so that a helper that no test imports yet counts. */
   private readonly ownTestFiles = new Set<string>();
 
   constructor(root: string, id: string, part: Part) {
@@ -62,9 +62,9 @@ export class LearnerFolder {
 
     const contents = text === null ? undefined : encodeLike(before, text);
     if (contents && contents.length > maxFileBytes) throw new Refusal("too-large", path);
-    // A rename would replace a read-only file too.
+    // Check the permission first, because `writeAtomic` renames, which would replace even a read-only file.
     if (before) accessSync(file, constants.W_OK);
-    // In another encoding, some characters may not have reached the page.
+    // Back up a file that isn't UTF-8, because decoding it for the page may have lost characters.
     if (before && !isUtf8(before)) this.writeBackup([[path, before]]);
 
     if (contents) writeAtomic(file, contents);
@@ -147,7 +147,7 @@ function isPlainName(name: string): boolean {
   return name !== "" && name.toLowerCase() !== "node_modules" && !hasSpecialCharacter && !windowsDevice.test(name);
 }
 
-/** The version is that of the text, so it's no conflict if Git converts the line endings. */
+/** The version is a hash of the decoded text, so it's no conflict if Git converts the line endings. */
 function toDiskFile(bytes: Buffer): DiskFile {
   const text = decodeSource(bytes);
   return { text, version: contentHash(Buffer.from(text)) };

@@ -24,7 +24,7 @@ function findCourseFiles(root: string, id: string): Set<string> {
 
   const entryPoints = [...sources].flatMap(([path, bytes]) => {
     const hasRequirements = /^\w+\/[^/]+\.test\.ts$/.test(path) && isCourseFile(root, join(folder, path));
-    // The course keeps a renamed helper under its old name too, which only learners import.
+    // A renamed helper leaves a deprecated alias behind. It's the course's file, although no course test imports it.
     const isAlias = bytes.includes("@deprecated");
     return hasRequirements || isAlias ? path : [];
   });

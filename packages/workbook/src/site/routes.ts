@@ -103,7 +103,7 @@ export class LocalRoutes {
     return { ...contents, ...this.compareWithStarter(id), history };
   }
 
-  /** Finding the received starter may take Git, which is too slow for every poll. */
+  /** Cached by the code's version, because finding the original starter may run Git, too slow for every poll. */
   private compareWithStarter(id: string): StarterComparison {
     const { root } = this;
     const version = readVersion(root, id);

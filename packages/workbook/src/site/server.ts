@@ -20,7 +20,7 @@ const routes = new LocalRoutes(root);
  */
 export function startSite(): Promise<RunningSite> {
   return startOnUsualPort(join(stateFolder(root), "site.json"), sitePorts, {
-    // Earlier versions stored no port, and took the first free one.
+    // A learner with progress may have browser data from an earlier version, which didn't record its port.
     isNew: !existsSync(join(stateFolder(root), basename(progressFile))),
     serve,
   });

@@ -17,7 +17,7 @@ export interface View {
   drawBody(room: Size): string;
   /** The lines that always stay in view, below the text. */
   drawFooter(columns: number): string;
-  /** While it's offered, the arrow keys move it, and only the other keys scroll. */
+  /** While `isOffered()` is true, the arrow keys move the selection instead of scrolling. */
   readonly selection?: { isOffered(): boolean; move(distance: number): void };
 }
 

@@ -9,7 +9,7 @@ import type { FailureScreen } from "./failure-screen.ts";
 export class EventScreen {
   private frames: CodeFrames | undefined;
   private row = 0;
-  /** The keys that were pressed during the replay. */
+  /** The net distance of the arrow keys that were pressed while the run was still being replayed. */
   private pendingMoves = 0;
   private remark = "Replaying the run…";
 

@@ -20,7 +20,7 @@ export interface FailureReport {
   readonly warnings?: readonly string[] | undefined;
 }
 
-/** The parts that give way to the run, in the order in which they do. */
+/** The optional parts of the screen, in the order in which they're dropped to make room for the run. */
 const extras = ["spacing", "requirements", "setup", "score"] as const;
 type Extra = (typeof extras)[number];
 
@@ -43,7 +43,7 @@ export class FailureScreen {
     this.run = run && new CompactRun(run);
   }
 
-  /** Shows as many extras as leave the run whole, and on its lanes. */
+  /** Shows as many extras as fit without shortening the run, or reducing its diagram (a lane per node) to a list. */
   draw(size: Size): string {
     this.run?.select(undefined);
     const bare = this.drawWith(new Set(), size);

@@ -6,7 +6,7 @@ export type Page =
   | { readonly name: "grade" | "event" | "report" | "lesson" | "experiments" | "diff" | "keys" }
   | { readonly name: "hint"; readonly level: number };
 
-/** The line above the list of keys, until the next key or save. A reset is armed only by being this line. */
+/** The line above the list of keys, shown until the next key or save. `r` resets only while the prompt is shown. */
 export type Notice =
   | { readonly kind: "message"; readonly text: string }
   | { readonly kind: "reset prompt"; readonly exercise: string };

@@ -1,6 +1,6 @@
 /**
- * What a watch remembers between saves, so that it can show a failing run before the earlier steps have been graded
- * again.
+ * Gives watch mode quick feedback. A full grade starts with the lesson's first step, so after a save we first replay
+ * the last failing run and check the current step's requirements. This class remembers those between saves.
  */
 import { readFeedback, recallHistory } from "@workbook/course/internal/feedback";
 import type { GradeSettings, RequirementRecord, Target } from "@workbook/grading";
@@ -52,7 +52,7 @@ export class WatchPreview {
       onRetry: (retry) => {
         listener.retry(lastFailure!, retry.outcome);
         if (retry.outcome !== "fails" || this.hasShownFailure) return;
-        // The next save replays the run as the search recorded it.
+        // Don't call `noteFailure`: the next save should replay the original failing run, and not this replay of it.
         this.hasShownFailure = true;
         listener.failure(readFeedback([retry.failure], target));
       },

@@ -21,7 +21,7 @@ export class GradeScheduler {
     this.grade = grade;
   }
 
-  /** Watches the files as they are now, so a second call overlooks the changes that haven't been reported yet. */
+  /** Starts watching from the files' current state. Calling it again discards changes that weren't reported yet. */
   watch(settings: GradeSettings, onSave = () => this.schedule()): void {
     this.files?.close();
     const folders = Object.keys(settings.targets).flatMap((id) => listGradedFolders(settings, id));

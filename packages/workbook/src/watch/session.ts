@@ -64,7 +64,7 @@ export class WatchSession {
   private grades: GradeScheduler;
   private view: GradeView;
   private state = gradeState;
-  /** True if the files have changed since the grade. That lasts only without `options.watch`. */
+  /** True if the files have changed since the grade. With `options.watch`, a new grade clears it immediately. */
   private isStale = false;
   /** Resolves when the page of the last grade's run has been written. */
   private runPage: Promise<void> = Promise.resolve();
@@ -130,7 +130,7 @@ export class WatchSession {
         const grade = await gradeOnce(settings, options, signal, view, preview);
         if (!grade) return;
 
-        // The ending of a solved exercise depends on the progress, which has been saved only now.
+        // Redraw, because the text for a solved exercise depends on the progress, which has only just been saved.
         view.update();
         this.runPage = writePages(settings, grade);
         await this.runPage;
@@ -190,7 +190,7 @@ export class WatchSession {
     });
   }
 
-  /** The first key only opens the code. */
+  /** Handles an arrow key. The first press opens the view of an event's code, and later ones move the selection. */
   private selectEvent(distance: number): void {
     if (this.state.page.name === "event") this.view.openEvents()?.move(distance);
     this.dispatch({ type: "select event" });
@@ -269,7 +269,7 @@ export class WatchSession {
   }
 
   private gradeAgain(): void {
-    // The old grade mustn't pass for the new one while that waits for its turn.
+    // Clear the screen now, so that the old grade isn't mistaken for the new one, which may have to wait.
     this.view = this.createView(this.grades.lastChange);
     this.isStale = false;
     this.grades.schedule();
@@ -298,7 +298,7 @@ export class WatchSession {
     const { exercise } = this;
     const backup = resetToStarter(exercise);
 
-    // The reset's own changes aren't a save, which would take its message away.
+    // Restart the watcher, so that the reset's own writes don't count as a save, which would clear the message below.
     this.grades.watch(this.settings, () => this.handleSave());
     this.gradeAgain();
     this.say(describeReset(exercise, backup));

@@ -19,7 +19,7 @@ export function changedGraderText(classToGrade: ClassToGrade): string {
   return tasks.length === 0 ? "" : `The grader has changed since the last run, for ${tasks.join(", ")}.\n`;
 }
 
-/** The warning of a preview, which prints no list of students to look at. */
+/** Lists the grades that a changed grader would lower, for `regrade` without `--publish`. */
 export async function fallsText(dir: string, gradebook: Gradebook): Promise<string> {
   const { listFalls, readClass } = await import("@workbook/classroom/internal");
   const data = readClass(dir, gradebook);
@@ -73,7 +73,8 @@ async function askToKeep(data: ClassData, published: Gradebook): Promise<void> {
 }
 
 /**
- * Applies `--keep-grades` or `--no-keep-grades`. A fall that was accepted is undone only for a student who is named.
+ * Applies `--keep-grades` or `--no-keep-grades`. If the instructor has already accepted a lowered grade, the earlier
+ * one is restored only when `--student` names that student.
  */
 async function applyOption(data: ClassData, options: KeepOptions): Promise<void> {
   const { isKept, listFalls } = await import("@workbook/classroom/internal");

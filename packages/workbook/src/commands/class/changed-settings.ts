@@ -2,7 +2,7 @@
 import type { ClassFolder } from "@workbook/classroom";
 import { formatLines } from "./messages.ts";
 
-/** Returns a function that records the settings as they are by then, and describes each change. */
+/** Call this before a command. Afterwards, the returned function saves the new settings and describes each change. */
 export async function watchSettings(folder: ClassFolder): Promise<() => string> {
   const { readClassSettings, readPublished, updatePublished } = await import("@workbook/classroom/internal");
   const read = () => {

@@ -80,7 +80,7 @@ async function run(dir: string, paths: readonly string[], options: Options): Pro
   const publication = await changeClass(dir, options, async () => {
     if (options.accept) await acceptGrades(folder, options);
 
-    // Nothing is reported as done while an option can still be rejected.
+    // Buffer the messages, because an invalid option can still roll back the changes that they report.
     const messages: string[] = [];
     imported = await importFiles(folder, files, options, (text) => messages.push(text));
     const decided = await recordDecisions(folder, options, (text) => messages.push(text));
@@ -182,7 +182,7 @@ async function importFiles(
   return result;
 }
 
-/** Beside `--student`, one archive or folder, or some source files, are that student's work. */
+/** With `--student`, imports one archive, one folder or some source files as that student's work. */
 async function importEmailedWork(folder: ClassFolder, files: readonly string[], options: Options) {
   const classroom = await import("@workbook/classroom/internal");
   if (options.student === undefined || files.length === 0) return undefined;
@@ -196,7 +196,8 @@ async function importEmailedWork(folder: ClassFolder, files: readonly string[], 
     );
   }
 
-  // The work names its exercise, but one archive has both the code and the tests.
+  // The files identify their exercise. But one archive has both code and tests, so if those have different deadlines,
+  // the instructor must say which task it's for.
   const settings = classroom.readClassSettings(folder.settings, () => {});
   const tasks = Object.keys(settings.tasks);
   const isAmbiguous = tasks.some((one) => classroom.isTests(one) && !classroom.sharesDeadline(settings, one));

@@ -47,7 +47,8 @@ async function collect(dir: string, options: Options): Promise<void> {
     requireClassGrader(root, folder);
     const collection = await collectClass(folder.dir, from, setStatusLine, task);
     setStatusLine("");
-    // `class` collects its stored downloads again, and without this one it would go back to older work.
+    // If the class has stored downloads, store this one too. `class` collects from those on every run, and would
+    // otherwise go back to older work.
     if (downloadsOf(folder).some(({ kind }) => kind === "works")) await importSubmissions(folder, [from], task);
 
     const shown = task === undefined ? collection : await filterByExercise(task, collection, from);

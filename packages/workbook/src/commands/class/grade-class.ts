@@ -82,7 +82,8 @@ async function regrade(dir: string, options: ClassOptions, publish: boolean): Pr
 }
 
 /**
- * A submission that gets no verdict is retried once with a longer timeout. After that, it is left to the instructor.
+ * Each round grades the submissions that have no verdict after exactly `attempts` tries. The pool tries a job twice, so
+ * the second round picks up the first one's leftovers, with a longer timeout. The rest are left to the instructor.
  */
 const rounds = [
   { attempts: 0, timeoutFactor: 1 },

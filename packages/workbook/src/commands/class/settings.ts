@@ -89,7 +89,8 @@ async function applyOptions(folder: ClassFolder, options: SettingsOptions, print
 }
 
 /**
- * Beside `--student`, an option for the whole class is probably a slip. A script gets a warning instead of a question.
+ * Asks for confirmation if `--student` is combined with an option for the whole class, such as `--late`, which is
+ * probably a mistake. Without a terminal, it only warns.
  * @throws Error when the instructor declines
  */
 export async function confirmClassOptions(options: SettingsOptions): Promise<void> {

@@ -29,7 +29,7 @@ export function takeSnapshot(folder: ClassFolder): () => void {
     for (const { path, stats, contents } of files) {
       const current = lstatSync(path, { throwIfNoEntry: false });
       if (!current || !contents.equals(readFileSync(path))) writeAtomic(path, contents);
-      // The class of an earlier version still depends on its dates.
+      // Restore the file's date too: a class from before `history.json` keeps its history in file dates.
       if (current?.mtimeMs !== stats.mtimeMs) utimesSync(path, stats.atime, stats.mtime);
     }
   };

@@ -76,8 +76,8 @@ const tsconfig = (folders: string) => `{
 `;
 
 /**
- * The launcher replaces this expression wherever it appears in a source file, even in a string, so it's written in
- * parts.
+ * The launcher replaces the expression for a module's own URL wherever it appears in a source file, even in a string.
+ * The template below needs it literally, so it's assembled from parts.
  */
 const ownUrl = ["import", "meta", "url"].join(".");
 
