@@ -143,17 +143,32 @@ describe("the canonical text", () => {
 
 describe("isSame", () => {
   const values: (Plain | undefined)[] = [
-    ...[undefined, null, 0, 1, "0", "", [], {}, [0], ["0"], [[0]], [undefined as never], [null], [null, null]],
-    ...[
-      { a: 0 },
-      { a: null },
-      { a: undefined },
-      { a: 0, b: 1 },
-      { b: 1, a: 0 },
-      { b: undefined, a: 0 },
-      { a: { b: [1] } },
-    ],
-    ...[{ toString: 1 }, { constructor: {} }, JSON.parse('{"__proto__":{}}'), JSON.parse('{"__proto__":{},"a":0}')],
+    undefined,
+    null,
+    0,
+    1,
+    "0",
+    "",
+    [],
+    {},
+    [0],
+    ["0"],
+    [[0]],
+    [undefined as never],
+    [null],
+    [null, null],
+    { a: 0 },
+    { a: null },
+    { a: undefined },
+    { a: undefined, b: 1 },
+    { a: 0, b: 1 },
+    { b: 1, a: 0 },
+    { b: undefined, a: 0 },
+    { a: { b: [1] } },
+    { toString: 1 },
+    { constructor: {} },
+    JSON.parse('{"__proto__":{}}'),
+    JSON.parse('{"__proto__":{},"a":0}'),
   ];
 
   it("is true exactly when the canonical texts are equal", () => {

@@ -216,7 +216,8 @@ export function isSame(left: Plain | undefined, right: Plain | undefined): boole
   for (const key of Object.keys(right)) if (right[key] !== undefined) unmatchedKeys++;
   for (const key of Object.keys(left)) {
     if (left[key] === undefined) continue;
-    if (!Object.hasOwn(right, key) || !isSame(left[key], right[key])) return false;
+    const isInRight = Object.hasOwn(right, key) && right[key] !== undefined;
+    if (!isInRight || !isSame(left[key], right[key])) return false;
     unmatchedKeys--;
   }
   return unmatchedKeys === 0;
