@@ -13,6 +13,7 @@ const exercise = {
   id: "00",
   steps: [{ requirements: { a: 1, b: 1, c: 1 } }],
   rules: {},
+  citations: [{ rules: [1] }],
   hints: [],
   starter: { "shop.ts": "starter" },
   given: {},
@@ -172,6 +173,21 @@ it.each<[Fault, string]>([
   const outcome = openBench().replay({ token: "" }).catch(String);
   await vi.advanceTimersByTimeAsync(600_000);
   expect(await outcome).toContain(message);
+});
+
+it("gives a replay's worker the citations, so that it can mark the events that break the rule", async () => {
+  const loadedByWorker = new Map<number, unknown>();
+  let loadedForReplay: unknown;
+  fault = (message, worker) => {
+    if (message.kind === "load") loadedByWorker.set(worker, message.exercise);
+    if (message.kind !== "replay") return false;
+
+    loadedForReplay = loadedByWorker.get(worker);
+    return { kind: "replayed" };
+  };
+
+  await Promise.all([openBench().replay({ token: "" }), vi.advanceTimersByTimeAsync(1_000)]);
+  expect(loadedForReplay).toMatchObject({ citations: exercise.citations });
 });
 
 it("names the download's size in a summary that doesn't change as the bytes arrive", () => {

@@ -98,8 +98,8 @@ export class GraderWorker implements GradingWorker<GradedMessage> {
 export class ReplayWorker {
   private readonly worker: Supervisor<ToGrader, FromGrader>;
 
-  constructor(script: string, { version, tests }: LoadedTests) {
-    this.worker = superviseGrader(script, { version, tests });
+  constructor(script: string, { version, tests, citations }: LoadedTests) {
+    this.worker = superviseGrader(script, { version, tests, citations });
   }
 
   /** @throws Error when the code cannot be loaded, when a step doesn't terminate, or when the worker fails */
