@@ -58,7 +58,7 @@ function fitsAlphabet(alphabet: string, word: string): boolean {
 /** Western names don't contain Greek letters, ligatures or the dotless i. */
 const isWestern = (word: string) => isLatin(word) && !/[Ωπµƒﬁﬂı]/u.test(word);
 
-/** In Russian, Ukrainian and related languages, four consonants in a row are rare. */
+/** In Russian, Ukrainian and related languages, five consonants in a row are rare. */
 const isCyrillic = (word: string) =>
   capitalizedWord.test(word) &&
   /^[а-яёіїєґў']+[.:]?$/iu.test(word) &&
