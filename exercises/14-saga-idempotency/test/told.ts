@@ -8,10 +8,13 @@ import type { Entry } from "#given/messages.ts";
 
 /** One charge: its state in the ledger, and the answers to it. */
 export interface Told {
+  /** What the ledger shows: nothing yet, a charge, or a charge and its refund. */
   readonly charge?: "stands" | "undone";
-  /** The definite answer to the charge, or the outcome that the sender showed. */
+  /** The receiver's final response to the charge, or the outcome that the sender reported. */
   readonly said?: string;
+  /** The receiver has responded `refunded`, which it may do even if nothing was charged. */
   readonly refunded?: boolean;
+  /** The receiver has responded `mismatch`: the key was reused for a different request. */
   readonly mismatched?: boolean;
   /** A false statement about it. */
   readonly untrue?: Diagnosis | undefined;
@@ -19,7 +22,7 @@ export interface Told {
 
 /** All charges. A simulation has hundreds, so they're in a persistent record, which an update doesn't copy whole. */
 export interface AllTold {
-  /** By key or by step. */
+  /** By idempotency key for the receiver, and by the saga's step for the sender. */
   readonly charges: PersistentRecord<Told>;
   /** The first false statement. */
   readonly untrue?: Diagnosis;

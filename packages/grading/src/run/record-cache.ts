@@ -13,9 +13,10 @@ interface CacheEntry {
   readonly record: RequirementRecord;
   /** The hash of the sources, with their comments and lines. */
   readonly hash: string;
+  /** The hash of all code outside the learner's function bodies. If that changes, every record is invalid. */
   readonly restHash: string | undefined;
   /** The index and fingerprint of each function that ran. */
-  readonly coveredFunctions: readonly (readonly [part: number, text: string])[];
+  readonly coveredFunctions: readonly (readonly [index: number, fingerprint: string])[];
 }
 
 /** Entries per requirement. Keeping several means that undoing an edit hits the cache. */
@@ -24,7 +25,7 @@ const maxEntries = 20;
 /** The records by requirement, the newest first. */
 const entries = new Map<string, readonly CacheEntry[]>();
 
-/** The cache, as seen by one grade of a watch. */
+/** One grade's view of the cache, which lasts as long as watch mode runs. */
 export class RecordCache {
   private readonly bundles: readonly TargetBundle[];
   /** Part of every key, because a change to the settings or the tests invalidates all records. */
@@ -38,6 +39,7 @@ export class RecordCache {
   /**
    * A cached record that a new search would reproduce, apart from its times.
    *
+   * @param index the test case's position in the grade
    * @param name the test case's name, which starts with its exercise
    */
   lookup(index: number, name: string): RequirementRecord | undefined {
@@ -78,7 +80,7 @@ function isValidFor(
   return coveredFunctions.every(([part, text]) => parts.texts[part] === text);
 }
 
-/** True if a record may depend on line numbers or exact sources, through its run, its token or a note. */
+/** True if a record may depend on line numbers or exact sources, through its run, its replay token or a note. */
 function showsLines({ status, trace, notes }: RequirementRecord): boolean {
   return status === "failed" || trace !== "" || notes.length > 0;
 }
