@@ -32,7 +32,7 @@ beforeAll(async () => {
     dashboard.once("exit", () => reject(new Error(`the dashboard did not stay up: ${output}`)));
     dashboard.stdout?.on("data", (text) => {
       const [, url] = /^Course site: (http\S+)$/m.exec((output += text)) ?? [];
-      if (url) resolve(url);
+      if (url) resolve(new URL("/", url).href);
     });
   });
   browser = await launch();
