@@ -4,7 +4,7 @@ import type { Context, Trace } from "@workbook/harness";
 import { describe, expect, it } from "vitest";
 import { type NarratedRun, narrateRun } from "../src/board/narrated-run.ts";
 import { toHtml } from "../src/html.ts";
-import { layOut } from "../src/layout/layout.ts";
+import { layOut, undecidedIn } from "../src/layout/layout.ts";
 import { script, scriptHash } from "../src/page-script.ts";
 import { story } from "../src/words/narration.ts";
 import { deliver, record } from "./support/record.ts";
@@ -175,6 +175,22 @@ describe("a node's final state", () => {
   it("also appears beside the board", async () => {
     const [, p1] = narrateRun(await decider(false)).lanes;
     expect(p1!.states.at(-1)!.memory).toEqual({ decision: "abort", forgotten: true });
+  });
+
+  it("counts as undecided only if the node is up and has never decided", async () => {
+    const nodes = {
+      decided: (ctx: Context) => ({ onStart: () => ctx.decide("abort") }),
+      waiting: () => ({}),
+      down: () => ({}),
+      restarted: () => ({}),
+    };
+    const trace = await record(nodes, [
+      { kind: "crash", node: "down", survivors: 0 },
+      { kind: "crash", node: "restarted", survivors: 0 },
+      { kind: "restart", node: "restarted" },
+    ]);
+
+    expect(undecidedIn(trace)).toEqual(["waiting", "restarted"]);
   });
 
   it("keeps the decision if the log has it", async () => {

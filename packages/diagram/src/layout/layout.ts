@@ -142,25 +142,31 @@ function describeFinalState(
   idle: IdlePeriod | undefined,
   forgotten: boolean,
 ): string {
-  const expectsDecisions =
-    trace.violation?.waits !== undefined ||
-    trace.steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"));
   const outcomes: string[] = decisions.map((decision) => (decision === "commit" ? "committed" : "aborted"));
   if (outcomes.length > 0 && forgotten) outcomes.push("forgot it");
 
   const parts: string[] = [];
   if (outcomes.length > 0) parts.push(outcomes.join(", then "));
-  else if (expectsDecisions && !trace.omittedEvents) parts.push("undecided");
+  else if (isUndecided(trace, decisions)) parts.push("undecided");
 
   const isStillIdle = idle !== undefined && idle.untilRow === undefined;
   if (isStillIdle) parts.push(idle.status);
   return parts.join(", ");
 }
 
+/** False in a protocol without decisions, and if the decision could be among the omitted events. */
+function isUndecided(trace: Trace, decisions: readonly Decision[]): boolean {
+  const expectsDecisions =
+    trace.violation?.waits !== undefined ||
+    trace.steps.some(({ effects }) => effects.some(({ kind }) => kind === "decide"));
+  return decisions.length === 0 && expectsDecisions && !trace.omittedEvents;
+}
+
 /** The nodes that are up at the end of a run and have not decided, although another node has. */
 export function undecidedIn(trace: Trace): string[] {
   const { lanes } = layOut(trace);
-  return lanes.filter(({ ending }) => ending === "undecided").map(({ title }) => title);
+  const endsUp = ({ idle }: Lane) => idle.every(({ untilRow }) => untilRow !== undefined);
+  return lanes.filter((lane) => endsUp(lane) && isUndecided(trace, lane.decisions)).map(({ title }) => title);
 }
 
 function findPartitions(trace: Trace, rows: readonly Row[]): Partition[] {
