@@ -92,7 +92,7 @@ test("each problem has a message for the instructor", () => {
     shallow-clone: the clone is shallow; clone the whole history
     no-match: no student in the roster has this name or id; add the student to roster.csv, or rename this to the student's id
     no-match-or-group: no student or group in the roster has this name; add the student or a group column to roster.csv, or rename this to the student's id
-    no-match-or-anonymous: no student in the roster has this name; if the platform hides the students' names; turn this off in the assignment, and download again
+    no-match-or-anonymous: no student in the roster has this name; if the platform hides the students' names, turn this off in the assignment, and download again
     anonymous: the platform hides the students' names; turn this off in the assignment, and download again
     not-a-submission: is not a submission and matches no student; you can ignore it
     ambiguous: it could be ann or bo; rename this to the student's id

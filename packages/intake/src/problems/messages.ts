@@ -218,7 +218,7 @@ const matchMessages = {
   ],
   "no-match-or-anonymous": () => [
     "no student in the roster has this name",
-    `if the platform hides the students' names; ${showNames}`,
+    `if the platform hides the students' names, ${showNames}`,
   ],
   anonymous: () => ["the platform hides the students' names", showNames],
   "not-a-submission": () => ["is not a submission and matches no student", "you can ignore it"],
