@@ -1,6 +1,8 @@
 /**
  * Gradebooks come back from an export as they were downloaded, to the byte, with points where they belong. Canvas and
  * Moodle read only UTF-8, so a download that a spreadsheet has saved in another encoding comes back in UTF-8.
+ *
+ * @module-tag thorough
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** Downloads that a class keeps, and collects again with each change. */
+/**
+ * Downloads that a class keeps, and collects again with each change.
+ *
+ * @module-tag thorough
+ */
 
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";

@@ -1,4 +1,8 @@
-/** State that a node's fields don't show, and the repeated steps that a search can skip if a node has none. */
+/**
+ * State that a node's fields don't show, and the repeated steps that a search can skip if a node has none.
+ *
+ * @module-tag thorough
+ */
 import type { Input, StepRequest } from "@workbook/harness";
 import { describe, expect, test } from "vitest";
 import { openToy, start } from "./fixtures/steps.ts";

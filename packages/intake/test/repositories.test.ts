@@ -1,4 +1,8 @@
-/** Repositories whose last commit does not hold all of the student's work. */
+/**
+ * Repositories whose last commit does not hold all of the student's work.
+ *
+ * @module-tag thorough
+ */
 
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";

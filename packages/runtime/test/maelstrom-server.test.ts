@@ -1,4 +1,8 @@
-/** One of Maelstrom's nodes, with a store whose answers each test chooses. */
+/**
+ * One of Maelstrom's nodes, with a store whose answers each test chooses.
+ *
+ * @module-tag thorough
+ */
 import { describe, expect, it, vi } from "vitest";
 import { parseTransaction, toSteps, withReadResults } from "../src/maelstrom/list-append.ts";
 import type { TransactionResult } from "../src/maelstrom/list-client.ts";

@@ -1,4 +1,8 @@
-/** The grade and the dashboard name the same step, and the grade cites the rule that the run breaks. */
+/**
+ * The grade and the dashboard name the same step, and the grade cites the rule that the run breaks.
+ *
+ * @module-tag thorough
+ */
 
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
