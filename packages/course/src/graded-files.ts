@@ -1,8 +1,8 @@
 /** Identifies a version of a learner's code, so that a stored verdict says which files it is about. */
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { GradeSettings } from "@workbook/grading";
-import { homeOf, isTestFile, sourcesIn, workFolder } from "@workbook/grading/course";
+import { homeOf, isTestFile, workFolder } from "@workbook/grading/course";
+import { readLiveSources } from "@workbook/grading/internal/live-sources";
 import { contentHash } from "@workbook/launcher";
 
 /** The versions of the code of some exercises, by id. */
@@ -14,8 +14,8 @@ export type Versions = ReadonlyMap<string, string>;
 export function readVersion(root: string, exercise: string): string {
   const folders = [workFolder(root, exercise), join(root, "exercises", exercise, "given")];
   const listings = folders.map((folder) => {
-    const paths = existsSync(folder) ? sourcesIn(folder).filter((path) => !isTestFile(path)) : [];
-    return paths.map((path) => [path, contentHash(readFileSync(join(folder, path)))]);
+    const files = readLiveSources(folder).filter(([path]) => !isTestFile(path));
+    return files.map(([path, bytes]) => [path, contentHash(bytes)]);
   });
   return contentHash(Buffer.from(JSON.stringify(listings)));
 }

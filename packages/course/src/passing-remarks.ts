@@ -1,8 +1,8 @@
 /** Extra notes for a grade with no failures: the code's type errors, and why its `console.log` printed nothing. */
-import { join } from "node:path";
-import { readSource, sourcesIn, workFolder } from "@workbook/compiler/target";
+import { decodeSource, workFolder } from "@workbook/compiler/target";
 import type { RequirementRecord, Target } from "@workbook/grading";
 import { isTestFile, npmRun, shortName } from "@workbook/grading/course";
+import { readLiveSources } from "@workbook/grading/internal/live-sources";
 import { sampleCommand } from "@workbook/grading/report-text";
 import { isOwnWork } from "@workbook/grading-core";
 import { root } from "./installation.ts";
@@ -52,9 +52,9 @@ function describeSilentLogs(exercise: string, target: Target): string {
 async function usesConsole(exercise: string, { kind, dir }: Target): Promise<boolean> {
   if (kind !== "submission") return false;
   const folder = dir ?? workFolder(root, exercise);
-  const sources = sourcesIn(folder)
-    .filter((path) => !isTestFile(path))
-    .map((path) => readSource(join(folder, path)))
+  const sources = readLiveSources(folder)
+    .filter(([path]) => !isTestFile(path))
+    .map(([, bytes]) => decodeSource(bytes))
     .filter((source) => source.includes("console"));
   // Most grades don't need to load the parser.
   if (sources.length === 0) return false;

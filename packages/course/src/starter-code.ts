@@ -1,8 +1,8 @@
 /** Compares a learner's `src/` with the starter that they received, whatever they have done to `starter/` since. */
-import { existsSync } from "node:fs";
 import { decodeSource, isSourceName } from "@workbook/compiler/target";
-import { readSourceBytes, workFolder } from "@workbook/grading/course";
+import { workFolder } from "@workbook/grading/course";
 import { isStarterCode } from "@workbook/grading/feedback";
+import { readLiveSources } from "@workbook/grading/internal/live-sources";
 import { findStarterEdits, listStarterFiles } from "./update/original-starter.ts";
 import { findReceivedContents } from "./update/restore-starter.ts";
 
@@ -14,8 +14,7 @@ export function isStillStarter(root: string, id: string): boolean {
 
 /** The texts of the learner's source files, by their paths below `src`. */
 export function readWorkCode(root: string, id: string): Map<string, string> {
-  const folder = workFolder(root, id);
-  return decodeSources(existsSync(folder) ? readSourceBytes(folder) : new Map());
+  return decodeSources(new Map(readLiveSources(workFolder(root, id))));
 }
 
 /** The texts of the source files among those of {@link readReceivedStarter}. */

@@ -41,6 +41,11 @@ export function watchSources(
   return { close: () => clearInterval(timer) };
 }
 
+/** The source files below a folder, which may be deleted even while it's being listed. */
+export function listWatchedFiles(folder: string): string[] {
+  return listFolder(folder).map(([file]) => file);
+}
+
 function listFolder(folder: string): [file: string, stamp: string][] {
   const entries = unlessGone(() => readdirSync(folder, { withFileTypes: true })) ?? [];
   return entries.flatMap((entry) => {

@@ -5,20 +5,12 @@
  * @packageDocumentation
  */
 import { join } from "node:path";
-import {
-  homeOf,
-  isFile,
-  isFolder,
-  readSource,
-  shownPath,
-  sourcesIn,
-  type Target,
-  workFolder,
-} from "@workbook/compiler/target";
+import { decodeSource, homeOf, isFile, isFolder, shownPath, type Target, workFolder } from "@workbook/compiler/target";
 import { isOwnWork, type RequirementRecord } from "@workbook/grading-core";
 import { replayCommand } from "./commands.ts";
 import { shortName } from "./exercise.ts";
 import type { CitedRule } from "./feedback.ts";
+import { readLiveSources } from "./live-sources.ts";
 import { summarizeProof } from "./proof.ts";
 import { npmRun } from "./shell-folder.ts";
 import { isTestFile } from "./source-tests.ts";
@@ -86,7 +78,7 @@ export function describeTodo(root: string, { exercise, message }: RequirementRec
   const folder = dir ?? workFolder(root, exercise);
   if (kind !== "submission" || !isFolder(folder)) return message;
 
-  const calls = sourcesIn(folder).flatMap((path) => findTodos(join(folder, path)));
+  const calls = readLiveSources(folder).flatMap(([path, bytes]) => findTodos(join(folder, path), bytes));
   // A question may be built from parts, so the best match is the call with the longest common prefix.
   const [best] = calls.sort((a, b) => commonPrefix(b.text, message) - commonPrefix(a.text, message));
   return best ? `${shownPath(homeOf(root), best.file)}:${best.line}: ${message}` : message;
@@ -95,13 +87,13 @@ export function describeTodo(root: string, { exercise, message }: RequirementRec
 /** The file and line of each `todo` that is left in the learner's code. */
 export function locateTodos(root: string, exercise: string): string[] {
   const folder = workFolder(root, exercise);
-  const paths = sourcesIn(folder).filter((path) => !isTestFile(path));
-  const calls = paths.flatMap((path) => findTodos(join(folder, path)));
+  const files = readLiveSources(folder).filter(([path]) => !isTestFile(path));
+  const calls = files.flatMap(([path, bytes]) => findTodos(join(folder, path), bytes));
   return calls.map(({ file, line }) => `${shownPath(homeOf(root), file)}:${line}`);
 }
 
-function findTodos(file: string): { file: string; line: number; text: string }[] {
-  const source = readSource(file);
+function findTodos(file: string, bytes: Buffer): { file: string; line: number; text: string }[] {
+  const source = decodeSource(bytes);
   // Calls in comments don't count.
   const calls = source.matchAll(/(?<!\/\/.*|^\s*\/?\*.*)\b(?:todo|NotImplemented)\(\s*["'`]?(.*)/gm);
   return [...calls].map(({ index, 1: text = "" }) => ({ file, line: source.slice(0, index).split("\n").length, text }));

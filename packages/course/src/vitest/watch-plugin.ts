@@ -2,16 +2,15 @@
  * Reruns an exercise's tests when its code changes. Vite can't do that alone: its module graph lacks the code that the
  * model checker loads, and its watcher can lose a folder that is replaced.
  */
-import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { GradeSettings } from "@workbook/grading";
-import { isTestFile, sourcesIn } from "@workbook/grading/course";
+import { isTestFile } from "@workbook/grading/course";
 import { isInside } from "@workbook/launcher/internal/files";
 import type { Plugin } from "vitest/config";
 import type { Vitest } from "vitest/node";
 import { listGradedFolders } from "../graded-files.ts";
 import { learnerFolder } from "../installation.ts";
-import { type SourceChange, watchSources } from "../watch-sources.ts";
+import { listWatchedFiles, type SourceChange, watchSources } from "../watch-sources.ts";
 
 /** Vitest may be watching every exercise of the course. */
 const intervalMs = 300;
@@ -72,9 +71,6 @@ function createForwarder({ vite: { watcher } }: Vitest) {
 }
 
 function findTestFiles(id: string): string[] {
-  const folders = ["src", "test"]
-    .map((name) => join(learnerFolder, "exercises", id, name))
-    .filter((folder) => existsSync(folder));
-  const files = folders.flatMap((folder) => sourcesIn(folder).map((path) => join(folder, path)));
-  return files.filter(isTestFile);
+  const folders = ["src", "test"].map((name) => join(learnerFolder, "exercises", id, name));
+  return folders.flatMap(listWatchedFiles).filter(isTestFile);
 }
