@@ -6,7 +6,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sourcesIn } from "@workbook/compiler/target";
 
-/** The bytes of each source file that is still there, by its path below the folder, in sorted order. */
+/**
+ * The bytes of each source file that is still there, by its path below the folder, in sorted order. The result is empty
+ * if the folder or one of its subfolders disappears during the listing.
+ */
 export function readLiveSources(folder: string): [path: string, bytes: Buffer][] {
   const paths = unlessDeleted(() => sourcesIn(folder)) ?? [];
   return paths.flatMap((path): [string, Buffer][] => {

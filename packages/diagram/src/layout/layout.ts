@@ -165,8 +165,8 @@ function isUndecided(trace: Trace, decisions: readonly Decision[]): boolean {
 /** The nodes that are up at the end of a run and have not decided, although another node has. */
 export function undecidedIn(trace: Trace): string[] {
   const { lanes } = layOut(trace);
-  const endsUp = ({ idle }: Lane) => idle.every(({ untilRow }) => untilRow !== undefined);
-  return lanes.filter((lane) => endsUp(lane) && isUndecided(trace, lane.decisions)).map(({ title }) => title);
+  const isUpAtEnd = ({ idle }: Lane) => idle.every(({ untilRow }) => untilRow !== undefined);
+  return lanes.filter((lane) => isUpAtEnd(lane) && isUndecided(trace, lane.decisions)).map(({ title }) => title);
 }
 
 function findPartitions(trace: Trace, rows: readonly Row[]): Partition[] {
