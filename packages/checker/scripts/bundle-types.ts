@@ -7,7 +7,7 @@ import ts from "typescript";
 /** The files that declare public types. A name must be unique among them. */
 const sources = [
   ...readdirSync("src").flatMap((name) => (name.endsWith(".ts") ? `src/${name}` : [])),
-  "../compiler/src/standalone/cannot-check-error.ts",
+  "src/standalone/cannot-check-error.ts",
   "../grading-core/src/requirements/observer.ts",
   ...["context", "message", "node", "plain"].map((name) => `../harness/src/nodes/${name}.ts`),
   ...["isolation", "linearizability"].map((name) => `../properties/src/${name}/history.ts`),

@@ -4,8 +4,9 @@
  * `CannotCheckError`.
  */
 import { fileURLToPath } from "node:url";
-import { CannotCheckError, displayPath } from "@workbook/compiler/standalone";
 import type { Sandbox } from "@workbook/harness";
+import { CannotCheckError } from "./standalone/cannot-check-error.ts";
+import { displayPath } from "./standalone/test-runner.ts";
 
 export { CannotCheckError };
 

@@ -1,18 +1,13 @@
 /** Cluster definitions. Each remembers its file, because the checker runs an instrumented copy of the code. */
 import { normalize } from "node:path";
 import { fileURLToPath } from "node:url";
-import {
-  type ClusterBundle,
-  compileCluster,
-  compileService,
-  hasSecondParameter,
-  type ServiceBundle,
-  type ServiceOptions,
-} from "@workbook/compiler/standalone";
 import { type Context, copyPlain, type Cluster as EngineCluster } from "@workbook/harness";
 import { mutableCopy } from "@workbook/harness/internal";
 import * as z from "zod";
 import { CannotCheckError, locateCall } from "./cannot-check.ts";
+import { type ClusterBundle, compileCluster } from "./standalone/compile-cluster.ts";
+import { hasSecondParameter } from "./standalone/outer-writes.ts";
+import { compileService, type ServiceBundle, type ServiceOptions } from "./standalone/service-bundle.ts";
 import { findTestRunner } from "./test-runners.ts";
 import { parse, strictObject } from "./validation.ts";
 

@@ -2,10 +2,11 @@
  * Collects doubts: signs that a passing check tested less than its author thinks, such as a node that never got a
  * message, or a TypeError that the code caught. `coverage.ts` turns them into warnings.
  */
-import type { WatchHooks } from "@workbook/compiler/standalone";
+
 import type { Input, Sandbox } from "@workbook/harness";
 import { labelFunction } from "@workbook/harness/internal";
 import { ClockComparisons } from "./clock-comparisons.ts";
+import type { WatchHooks } from "./standalone/watch-hooks.ts";
 
 /** What it takes to make sense of an error in the nodes' code. */
 interface Code {

@@ -6,7 +6,7 @@
  * original that the user's test imported. If the effects differ, the test has probably mocked or changed something that
  * the copy lacks.
  */
-import type { LoadedCluster } from "@workbook/compiler/standalone";
+
 import type { Cluster, Context, Evaluation, LiveExecutor, LiveStep, StepRequest, StepResult } from "@workbook/harness";
 import { inProcessExecutor, isSame, LocalState, type Plain, Sandbox } from "@workbook/harness";
 import { keepKeyOrder } from "@workbook/harness/internal";
@@ -15,6 +15,7 @@ import { CannotCheckError, throwIfRefused } from "./cannot-check.ts";
 import { createInvoker } from "./client-protocol.ts";
 import type { Doubts } from "./doubts.ts";
 import { createCopyingReader } from "./record-copies.ts";
+import type { LoadedCluster } from "./standalone/load-cluster.ts";
 
 /** Thrown when a cluster isn't a model, and has to be checked as service code. Its message is never shown. */
 export class NeedsPlatform extends Error {}

@@ -1,6 +1,5 @@
 /** Exhaustive model checking. */
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import type { LoadedCluster } from "@workbook/compiler/standalone";
 import * as engine from "@workbook/explorer";
 import { findGrowth } from "@workbook/grading-core/growth";
 import {
@@ -22,6 +21,7 @@ import { type ModelExecutor, NeedsPlatform } from "./executor.ts";
 import type { Prepare } from "./prepare.ts";
 import type { Property } from "./properties.ts";
 import { canViolate } from "./simulate.ts";
+import type { LoadedCluster } from "./standalone/load-cluster.ts";
 import { TimerOrder } from "./timer-order.ts";
 import { amountFor, listLinks, parse, propertiesSchema, strictObject } from "./validation.ts";
 import { describeRun, replayAdvice } from "./violation.ts";

@@ -7,7 +7,7 @@
  *
  * A check starts by assuming a model, and starts over with service code if that was wrong.
  */
-import { findOuterWrite, type LoadedCluster, loadCluster, type ServiceBundle } from "@workbook/compiler/standalone";
+
 import { Observer } from "@workbook/grading-core/observer";
 import type { Cluster as EngineCluster, LiveExecutor } from "@workbook/harness";
 import { mutableCopy } from "@workbook/harness/internal";
@@ -21,6 +21,9 @@ import { Heap } from "./module-state/heap.ts";
 import { ServiceExecutor } from "./platform/service-executor.ts";
 import { hideUnknown } from "./platform/unknown-values.ts";
 import type { Property } from "./properties.ts";
+import { type LoadedCluster, loadCluster } from "./standalone/load-cluster.ts";
+import { findOuterWrite } from "./standalone/outer-writes.ts";
+import type { ServiceBundle } from "./standalone/service-bundle.ts";
 
 /** What the engine needs to check a cluster. */
 interface Prepared {

@@ -3,7 +3,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { isAbsolute } from "node:path";
 import { pathToFileURL } from "node:url";
 import { runInThisContext } from "node:vm";
-import { isSameFile, type TestRunner } from "@workbook/compiler/standalone";
+import { isSameFile, type TestRunner } from "./standalone/test-runner.ts";
 
 type Resolve = (specifier: string, importer: string, environment: string) => Promise<{ id: string } | null>;
 type Modules = ReadonlyMap<

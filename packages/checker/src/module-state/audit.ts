@@ -3,11 +3,13 @@
  * property reads that copy while the nodes change theirs, the verdict is about a different program than the author
  * thinks. This audit detects both.
  */
-import type { ModuleVariable, ServiceBundle } from "@workbook/compiler/standalone";
+
 import { CannotCheckError, refuseWith } from "../cannot-check.ts";
 import type { ClusterSource } from "../cluster.ts";
 import { isData } from "../plain-objects.ts";
 import type { Property } from "../properties.ts";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import type { ServiceBundle } from "../standalone/service-bundle.ts";
 import { Comparison } from "./comparison.ts";
 import { type FreshCopies, type Hook, loadFreshCopies } from "./fresh-copies.ts";
 import { type Heap, isObject } from "./heap.ts";

@@ -5,8 +5,9 @@
  */
 import { EventEmitter } from "node:events";
 import { isDate, isMap, isProxy, isRegExp, isSet } from "node:util/types";
-import { moduleMark, type ServiceBundle } from "@workbook/compiler/standalone";
 import { isStandIn } from "../platform/stand-in.ts";
+import { moduleMark } from "../standalone/module-variables.ts";
+import type { ServiceBundle } from "../standalone/service-bundle.ts";
 import { type Heap, isObject } from "./heap.ts";
 import { findNodeMock, isMock, isUnconfigured } from "./mocks.ts";
 

@@ -2,12 +2,14 @@
  * Loads two untouched copies of a cluster's modules, as a baseline for finding what the test has changed. The copies
  * get different clocks, seeds and host names, so that `comparison.ts` can ignore values that differ on every load.
  */
-import type { EvaluatedService, ModuleVariable, ServiceBundle } from "@workbook/compiler/standalone";
+
 import type { Input } from "@workbook/harness";
 import { CannotCheckError, watchRefusals } from "../cannot-check.ts";
 import type { ClusterSource } from "../cluster.ts";
 import { SearchPlatform } from "../platform/search-platform.ts";
 import { ServiceExecutor } from "../platform/service-executor.ts";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import type { EvaluatedService, ServiceBundle } from "../standalone/service-bundle.ts";
 import { findTestRunner } from "../test-runners.ts";
 
 export type Hook = (variables: readonly ModuleVariable[]) => void;

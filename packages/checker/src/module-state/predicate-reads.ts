@@ -3,7 +3,7 @@
  * functions.
  */
 import { isProxy } from "node:util/types";
-import { listOuterNames } from "@workbook/compiler/standalone";
+import { listOuterNames } from "../standalone/outer-writes.ts";
 import { isNamespace } from "./comparison.ts";
 import { findField, type Heap, isObject } from "./heap.ts";
 

@@ -2,8 +2,11 @@
  * Handles lazy singletons, as in `client ??= connect()`. If the test has already created one, it often can't be copied
  * into a node, but the node can create its own by calling the same function.
  */
-import { listInitializedNames, type ModuleVariable, type ServiceBundle } from "@workbook/compiler/standalone";
+
 import { isData } from "../plain-objects.ts";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import { listInitializedNames } from "../standalone/outer-writes.ts";
+import type { ServiceBundle } from "../standalone/service-bundle.ts";
 import type { Change } from "./test-setup.ts";
 import { findTwin } from "./test-values.ts";
 

@@ -4,9 +4,10 @@
  * a node to see whether it matters.
  */
 import { isMap, isProxy } from "node:util/types";
-import { isSameFile, type ModuleVariable, setupAdvice } from "@workbook/compiler/standalone";
 import { CannotCheckError } from "../cannot-check.ts";
 import type { ClusterSource } from "../cluster.ts";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import { isSameFile, setupAdvice } from "../standalone/test-runner.ts";
 import { findTestRunner } from "../test-runners.ts";
 import type { Difference } from "./comparison.ts";
 import { type Heap, isObject, type Scope } from "./heap.ts";

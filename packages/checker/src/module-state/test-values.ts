@@ -4,7 +4,8 @@
  * from its text, with copies of the variables that it captures. A value that can't be copied throws when it's used.
  */
 import { isDate, isMap, isProxy, isRegExp, isSet } from "node:util/types";
-import { findPlainExpression, type ModuleVariable } from "@workbook/compiler/standalone";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import { findPlainExpression } from "../standalone/outer-writes.ts";
 import { isNamespace } from "./comparison.ts";
 import { findField, type Heap, isObject } from "./heap.ts";
 import { createMockLibrary, findImplementation, isMock, isMockField } from "./mocks.ts";

@@ -1,10 +1,13 @@
 /** What a node sees of the globals of the test's process: the pure ones, copies of its data, and traps for the rest. */
-import { type ModuleVariable, type ServiceBundle, setupAdvice } from "@workbook/compiler/standalone";
+
 import { isWatched, type Sandbox } from "@workbook/harness";
 import { refuse } from "../cannot-check.ts";
 import { createVitest } from "../module-state/mocks.ts";
 import { createUnusable } from "../module-state/test-values.ts";
 import { isData } from "../plain-objects.ts";
+import type { ModuleVariable } from "../standalone/module-variables.ts";
+import type { ServiceBundle } from "../standalone/service-bundle.ts";
+import { setupAdvice } from "../standalone/test-runner.ts";
 import { createTrap } from "./stand-in.ts";
 
 type GlobalNames = ServiceBundle["globalNames"];

@@ -2,7 +2,7 @@
  * The operators and built-in functions of a search: interval arithmetic for unknown values, and JavaScript's own for
  * all others.
  */
-import type { ValueHooks } from "@workbook/compiler/standalone";
+import type { ValueHooks } from "../standalone/value-hooks.ts";
 import { createCheckingHook, type RandomIds } from "./random-ids.ts";
 import { type Facts, factsOf, samples, type UnknownValues, unknownText } from "./unknown-values.ts";
 

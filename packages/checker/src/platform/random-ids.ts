@@ -3,7 +3,7 @@
  * tries one value in place of all possible ones, which is sound only if the code just compares ids for equality. So it
  * stops at any operation that may depend on an id's characters, such as sorting.
  */
-import type { IdHooks } from "@workbook/compiler/standalone";
+import type { IdHooks } from "../standalone/value-hooks.ts";
 
 /** Fewer characters or bytes than these are likely to collide. */
 const minCharacters = 5;

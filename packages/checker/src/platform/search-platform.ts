@@ -1,7 +1,8 @@
 /** What the platform does differently in a search, which has no clock and can't try every random value. */
-import type { ValueHooks } from "@workbook/compiler/standalone";
+
 import type { Context, Effect, Sandbox } from "@workbook/harness";
 import { refuse } from "../cannot-check.ts";
+import type { ValueHooks } from "../standalone/value-hooks.ts";
 import { createHooks, createSearchGlobals } from "./operators.ts";
 import type { Platform } from "./platform.ts";
 import { RandomIds } from "./random-ids.ts";

@@ -2,7 +2,7 @@
  * Runs nodes as service code (see `prepare.ts`), on a virtual platform. The checker can't read such a node's state, so
  * a search identifies the state by the inputs that the node has received, and restores it by replaying them.
  */
-import { createLifecycleCheck, type ServiceBundle } from "@workbook/compiler/standalone";
+
 import type {
   Cluster,
   Evaluation,
@@ -22,6 +22,8 @@ import { createInvoker } from "../client-protocol.ts";
 import { Doubts } from "../doubts.ts";
 import { describeSharedChange } from "../executor.ts";
 import { createCopyingReader } from "../record-copies.ts";
+import { createLifecycleCheck } from "../standalone/lifecycle-names.ts";
+import type { ServiceBundle } from "../standalone/service-bundle.ts";
 import { SearchPlatform } from "./search-platform.ts";
 import { type Service, ServiceNode } from "./service-node.ts";
 import { type LiveNode, StepCache } from "./step-cache.ts";

@@ -2,12 +2,14 @@
  * Starts one incarnation of service code: makes its platform, evaluates its modules, and connects its handlers to the
  * harness.
  */
-import { type EvaluatedService, requireNode, type ServiceBundle } from "@workbook/compiler/standalone";
+
 import { type Context, type Plain, Refusal, type Sandbox } from "@workbook/harness";
 import { mutableCopy } from "@workbook/harness/internal";
 import { CannotCheckError, refuse, refuseWith } from "../cannot-check.ts";
 import { bindClient } from "../client.ts";
 import type { Doubts } from "../doubts.ts";
+import { requireNode } from "../standalone/load-cluster.ts";
+import type { EvaluatedService, ServiceBundle } from "../standalone/service-bundle.ts";
 import { BuiltInState } from "./built-in-state.ts";
 import { createVirtualTime } from "./clock.ts";
 import { createGlobals } from "./globals.ts";

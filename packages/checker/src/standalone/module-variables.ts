@@ -1,11 +1,17 @@
 /** Makes the top-level variables of the project's own modules accessible from outside a bundle. */
 import { resolve } from "node:path";
+import {
+  type BundleMap,
+  fieldName,
+  formatLocation,
+  type Insertion,
+  identifierName,
+  locateNode,
+  prependToBody,
+} from "@workbook/compiler/internal/passes";
 import type { AnyNode, Node } from "acorn";
 import { fullAncestor } from "acorn-walk";
 import type { Scope, Variable } from "eslint-scope";
-import { fieldName, identifierName } from "../analysis/syntax-index.ts";
-import { type BundleMap, formatLocation, locateNode } from "../bundle/source-map.ts";
-import { type Insertion, prependToBody } from "../instrument/insertions.ts";
 
 /** The function to which a bundle passes its variables. */
 export const exposeName = "__checkerExpose";

@@ -1,32 +1,20 @@
-/** Internal: compiles a cluster from any project and loads it into this process, for `@workbook/checker`. */
+/** Loads a compiled cluster into this process. */
 import { compileFunction } from "node:vm";
+import {
+  createErrorLocator,
+  findWriteSite,
+  hookSuffix,
+  type NodePart,
+  shadowGlobals,
+} from "@workbook/compiler/internal/passes";
 import { type Evaluation, type NodeFactory, Refusal, Sandbox, stepLimit } from "@workbook/harness";
 import { awaits, captureHooks, type Inspection } from "@workbook/harness/internal";
-import { createErrorLocator, findWriteSite, type NodePart } from "../bundle/source-map.ts";
-import { hookSuffix } from "../instrument/insertions.ts";
-import { shadowGlobals } from "../load/host-globals.ts";
 import { type ClusterBundle, clientName, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";
 import { createSlipCheck } from "./engine-errors.ts";
 import { createLifecycleCheck } from "./lifecycle-names.ts";
 import { type SharedChange, SharedState } from "./shared-state.ts";
 import { type WatchHooks, watchName } from "./watch-hooks.ts";
-
-export { CannotCheckError } from "./cannot-check-error.ts";
-export { type ClusterBundle, clientName, compileCluster } from "./compile-cluster.ts";
-export { createLifecycleCheck } from "./lifecycle-names.ts";
-export { type ModuleVariable, moduleMark } from "./module-variables.ts";
-export {
-  findOuterWrite,
-  findPlainExpression,
-  hasSecondParameter,
-  listInitializedNames,
-  listOuterNames,
-} from "./outer-writes.ts";
-export { compileService, type EvaluatedService, type ServiceBundle, type ServiceOptions } from "./service-bundle.ts";
-export { displayPath, isSameFile, setupAdvice, type TestRunner } from "./test-runner.ts";
-export type { IdHooks, ValueHooks } from "./value-hooks.ts";
-export type { WatchHooks } from "./watch-hooks.ts";
 
 /** An instrumented cluster, evaluated once. */
 export interface LoadedCluster {

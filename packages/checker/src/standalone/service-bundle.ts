@@ -6,14 +6,23 @@
 import { dirname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
+import {
+  applyInsertions,
+  type BundleMap,
+  createErrorLocator,
+  type Insertion,
+  identifierName,
+  isFunction,
+  isLoop,
+  locate,
+  locateNode,
+  prependToBody,
+  wrap,
+} from "@workbook/compiler/internal/passes";
 import { isWatched, type NodeFactory, Sandbox } from "@workbook/harness";
 import { type AnyNode, type CallExpression, type Node, type Program, parse } from "acorn";
 import { full, fullAncestor } from "acorn-walk";
 import { analyze, type Variable } from "eslint-scope";
-import { identifierName, isFunction, isLoop } from "../analysis/syntax-index.ts";
-import { type BundleMap, createErrorLocator, locate, locateNode } from "../bundle/source-map.ts";
-import { type Insertion, prependToBody, wrap } from "../instrument/insertions.ts";
-import { applyInsertions } from "../instrument/instrument.ts";
 import { CannotCheckError } from "./cannot-check-error.ts";
 import { bundleCluster, type ClusterOrigin, clientName, defineName } from "./compile-cluster.ts";
 import { importName } from "./dynamic-imports.ts";

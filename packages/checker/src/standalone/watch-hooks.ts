@@ -2,9 +2,9 @@
  * Instrumentation behind the warnings of a passing check. It reports the errors that the code catches, which may hide a
  * typo, and what the code computes from the clock, which may reveal an untested deadline. No hook changes a value.
  */
+
+import { fieldName, type Insertion, identifierName, wrap } from "@workbook/compiler/internal/passes";
 import type { AnyNode, BinaryExpression, CallExpression, Node } from "acorn";
-import { fieldName, identifierName } from "../analysis/syntax-index.ts";
-import { type Insertion, wrap } from "../instrument/insertions.ts";
 
 /** The name under which the code finds the {@link WatchHooks}. */
 export const watchName = "__checkerWatch";

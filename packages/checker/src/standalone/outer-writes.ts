@@ -1,9 +1,9 @@
 /** Analyzes a function by its text: what it reads and writes outside itself, and whether it has any logic. */
+
+import { fieldName, identifierName, mutatingMethods } from "@workbook/compiler/internal/passes";
 import { type AnyNode, type Program, parse } from "acorn";
 import { full } from "acorn-walk";
 import { analyze } from "eslint-scope";
-import { mutatingMethods } from "../analysis/dependences.ts";
-import { fieldName, identifierName } from "../analysis/syntax-index.ts";
 
 type AnyFunction = (...args: never[]) => unknown;
 

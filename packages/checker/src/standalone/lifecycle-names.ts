@@ -2,8 +2,9 @@
  * Finds a method that was meant to run when a node starts. Any other misspelled handler fails as soon as its message or
  * timer arrives.
  */
+
+import { isHandlerName } from "@workbook/compiler/internal/passes";
 import { Refusal } from "@workbook/harness";
-import { isHandlerName } from "../analysis/syntax-index.ts";
 
 const startSynonyms = ["restart", "restarted", "recover", "recovery", "init", "initialize", "boot", "crash", "crashed"];
 /** Matches `start`, `startup` and `started`, and typos such as `strat`. */

@@ -10,16 +10,19 @@ import { isBuiltin } from "node:module";
 import { dirname, resolve } from "node:path";
 import { unescape as unescapeUrl } from "node:querystring";
 import { decodedMappings, LEAST_UPPER_BOUND, originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
+import {
+  type Bundle,
+  type BundleMap,
+  chooseTickName,
+  instrument,
+  isLocal,
+  rejectDynamicCode,
+  type Segment,
+} from "@workbook/compiler/internal/passes";
 import { isWatched } from "@workbook/harness";
 import { type AnyNode, getLineInfo, parse } from "acorn";
 import { type BuildFailure, type BuildOptions, build, type Location, type Plugin } from "esbuild";
 import { analyze } from "eslint-scope";
-import { isLocal } from "../analysis/syntax-index.ts";
-import type { Bundle } from "../bundle/compile.ts";
-import { rejectDynamicCode } from "../bundle/dynamic-code.ts";
-import type { BundleMap, Segment } from "../bundle/source-map.ts";
-import { chooseTickName } from "../instrument/insertions.ts";
-import { instrument } from "../instrument/instrument.ts";
 import { CannotCheckError } from "./cannot-check-error.ts";
 import { delayImports } from "./dynamic-imports.ts";
 import { createMockPlugin, type ModuleMock } from "./module-mocks.ts";

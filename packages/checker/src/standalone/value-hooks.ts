@@ -6,6 +6,8 @@
  * hooks. It does the same for arithmetic, which should work on unknown values, and for operations that read the
  * characters of a random id.
  */
+
+import { fieldName, type Insertion, identifierName, wrap } from "@workbook/compiler/internal/passes";
 import type {
   AnyNode,
   AssignmentExpression,
@@ -16,8 +18,6 @@ import type {
   UnaryExpression,
 } from "acorn";
 import { fullAncestor } from "acorn-walk";
-import { fieldName, identifierName } from "../analysis/syntax-index.ts";
-import { type Insertion, wrap } from "../instrument/insertions.ts";
 
 /**
  * What instrumented code calls. Unless its comment says otherwise, a hook returns its argument, or stops the search.

@@ -2,9 +2,10 @@
  * Finds where a test configures a package. The checker doesn't compare the state of packages, so this goes by the names
  * of the calls.
  */
+
+import { fieldName, identifierName } from "@workbook/compiler/internal/passes";
 import { type AnyNode, parse } from "acorn";
 import { simple } from "acorn-walk";
-import { fieldName, identifierName } from "../analysis/syntax-index.ts";
 
 const setupVerbs = ["config", "set", "init", "use", "extend", "register", "enable", "disable"];
 
