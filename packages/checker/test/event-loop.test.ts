@@ -6,7 +6,7 @@
 import { stat } from "node:fs";
 import { always, defineCluster, explore, simulate } from "@workbook/checker";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { interpret, kinds, type Program } from "./support/event-loop-program.ts";
 
 const interpreting = defineCluster("interpreting", (program: Program) => ({
@@ -37,11 +37,11 @@ test.for([
   { timeout: 600_000 },
   async ([, check, size, programs, numRuns]) => {
     const agrees = fc.asyncProperty(fc.boolean(), programs, async (usesTimers, body) => {
-      const expected = await runInNode({ usesTimers, body });
-      const isSame = always("same order", ({ emitted }) => {
-        for (const order of emitted) expect(order).toEqual(expected);
-        return true;
-      });
+      const expected = JSON.stringify(await runInNode({ usesTimers, body }));
+      // The checker inspects all that a predicate can reach, and `expect` would lead it through all of Vitest.
+      const isSame = always(`the order is ${expected}`, ({ emitted }) =>
+        emitted.every((order) => JSON.stringify(order) === expected),
+      );
       await check(interpreting({ usesTimers, body }), { properties: [isSame], ...size });
     });
 
